@@ -34,7 +34,7 @@ import {
   LIVE_CAPABILITIES,
   reexecutedInstance,
 } from './reexecution/model.ts';
-import type { World as Members, Program } from './reexecution/program.ts';
+import type { LiveProgram, WorldMembers as Members } from './reexecution/program.ts';
 import { replaceGlobals } from './runtime/globals.ts';
 import { connectTo } from './snapshot/clients.ts';
 import { createFakes } from './snapshot/fakes/fake.ts';
@@ -124,7 +124,7 @@ function withTasks(options: object): object {
 
 type ErasedSystem = Omit<System<never, never, NoRules>, 'types'>;
 
-function createReexecutedModel(definition: Erased, world: Program['world']): ErasedSystem {
+function createReexecutedModel(definition: Erased, world: LiveProgram['world']): ErasedSystem {
   const { name, replaces = {} } = definition;
   return {
     name,

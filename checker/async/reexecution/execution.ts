@@ -7,12 +7,19 @@ import type { Servers } from '../servers/contract.ts';
 import { type LiveFault } from '../tasks/settings.ts';
 import { FakeMoves } from './fake-moves.ts';
 import type { LiveFakes } from './live-fakes.ts';
-import { type Actor, isBeginning, isEnabling, type Move, type NamedMove, named } from './move.ts';
-import type { Program } from './program.ts';
-import type { Scene } from './scene.ts';
+import {
+  isBeginning,
+  isEnabling,
+  type Move,
+  type NamedMove,
+  nameMoves,
+  type TaskActor,
+} from './move.ts';
+import type { LiveProgram } from './program.ts';
+import type { MoveContext } from './scene.ts';
 import { ServerMoves } from './server-moves.ts';
-import type { Stage } from './stage.ts';
-import type { Line } from './step-log.ts';
+import type { ExecutionEnvironment } from './stage.ts';
+import type { LoggedStep } from './step-log.ts';
 import { Task } from './task.ts';
 import { taskMoves } from './task-moves.ts';
 import { TimerMoves } from './timer-moves.ts';
@@ -21,8 +28,8 @@ import { TimerMoves } from './timer-moves.ts';
 const UNWINDING_ROUNDS = 20;
 
 /** One execution of a program: its tasks from their beginning, one move at a time. */
-export class Execution implements Scene {
-  readonly stage: Stage;
+export class Execution implements MoveContext {
+  readonly stage: ExecutionEnvironment;
   readonly servers: Servers<Task>;
   readonly fakes: LiveFakes;
   readonly tasks: Task[];
@@ -31,7 +38,7 @@ export class Execution implements Scene {
   readonly timerMoves = new TimerMoves(this);
   /** The keys of the moves that were taken. */
   readonly schedule: string[] = [];
-  current: Actor | undefined;
+  current: TaskActor | undefined;
   /** The task to which code is attributed if its async context names none. */
   lastTask: Task | undefined;
   /** The responses of servers and fakes in the last step, without values. */
@@ -43,7 +50,12 @@ export class Execution implements Scene {
   readonly #disconnected = new Set<Task>();
   #isOver = false;
 
-  constructor(program: Program, stage: Stage, servers: Servers<Task>, fakes: LiveFakes) {
+  constructor(
+    program: LiveProgram,
+    stage: ExecutionEnvironment,
+    servers: Servers<Task>,
+    fakes: LiveFakes,
+  ) {
     this.stage = stage;
     this.servers = servers;
     this.fakes = fakes;
@@ -63,7 +75,7 @@ export class Execution implements Scene {
 
   observe = (shape: string): void => void this.observed.push(shape);
 
-  switchTo(actor: Actor | undefined): void {
+  switchTo(actor: TaskActor | undefined): void {
     this.current = actor;
     if (actor === undefined) return;
     actor.task.call = actor.call;
@@ -75,7 +87,7 @@ export class Execution implements Scene {
     const names = this.tasks.map(({ name }) => name);
     if (this.#isOver) return [];
     const choices = this.serverMoves.choices();
-    if (choices.length > 0) return named(choices, names);
+    if (choices.length > 0) return nameMoves(choices, names);
     const possible = [
       ...taskMoves(this),
       ...this.serverMoves.moves(),
@@ -87,7 +99,7 @@ export class Execution implements Scene {
     const running = ready.filter((move) => isEnabling(move) && move.budget === undefined);
     const more = running.length === 0 ? this.timerMoves.afterWaiting() : this.#pauses(running);
     const all = [...ready, ...more];
-    return named(all.length === 0 || all.some(isEnabling) ? all : [this.#end(), ...all], names);
+    return nameMoves(all.length === 0 || all.some(isEnabling) ? all : [this.#end(), ...all], names);
   }
 
   #withoutOverlap(moves: readonly Move[]): readonly Move[] {
@@ -133,12 +145,12 @@ export class Execution implements Scene {
   /** @param unwinds whether crashed tasks still get errors and immediates. Pools of real connections need that to recover. */
   async settle(unwinds = this.stage.hasServers): Promise<void> {
     const { stage, servers } = this;
-    const fireTimer = this.timerMoves.plumbing(unwinds);
+    const fireTimer = this.timerMoves.automaticTimers(unwinds);
     const failCall = this.fakes.unwinder();
-    const proceed = () => stage.refusal === undefined && ((unwinds && failCall()) || fireTimer());
+    const proceed = () => stage.rejection === undefined && ((unwinds && failCall()) || fireTimer());
     do await stage.quiescence.reach(servers, proceed, this.lastTask?.name ?? 'The code');
     while ((await this.serverMoves.endExpiredWaits()) || (await this.timerMoves.updateServers()));
-    if (stage.refusal !== undefined) throw stage.refusal;
+    if (stage.rejection !== undefined) throw stage.rejection;
     this.serverMoves.noteRequests();
   }
 
@@ -164,13 +176,15 @@ export class Execution implements Scene {
   async abandon(): Promise<void> {
     const all = this.#incarnations;
     const isUnfinished = () => all.some(({ unfinishedCalls }) => unfinishedCalls.length > 0);
-    const hasRequests = this.servers.connections.some((one) => one.pending ?? one.queue[0]);
+    const hasRequests = this.servers.connections.some(
+      (connection) => connection.pending ?? connection.queue[0],
+    );
     if (!isUnfinished() && !hasRequests) return;
     this.servers.hold();
     this.switchTo(undefined);
     for (const task of all) task.isDown = true;
     for (let round = 0; round < UNWINDING_ROUNDS; round++) {
-      this.stage.refusal = undefined;
+      this.stage.rejection = undefined;
       for (const task of all) await this.servers.crash(task);
       // The execution already has its result, or an error that this one would hide.
       await this.settle(true).catch(() => {});
@@ -179,7 +193,7 @@ export class Execution implements Scene {
   }
 }
 
-function noteMove({ actor, budget }: Move, line: Line | undefined): void {
+function noteMove({ actor, budget }: Move, line: LoggedStep | undefined): void {
   if (line === undefined) return;
   if (budget !== undefined) line.incident = `fault: ${budget}`;
   if (actor === undefined) return;

@@ -18,18 +18,18 @@ import { WaitLimit } from '../servers/waiting.ts';
 import { taskCutOff } from '../tasks/endings.ts';
 import { LIVE_FAULTS } from '../tasks/settings.ts';
 import { exploredByPause } from '../tasks/time.ts';
-import { type Program } from './program.ts';
+import { type LiveProgram } from './program.ts';
 import { ScheduleSearch } from './search/search.ts';
-import { type Session, withSession } from './session.ts';
+import { type CheckSession, withSession } from './session.ts';
 
 /** Checks a program by running it from the beginning for each schedule. */
-export const reexecutorOf = (program: Program): Executor => ({
+export const reexecutorOf = (program: LiveProgram): Executor => ({
   async search(configuration, options) {
     rejectUnsupported(configuration, options);
     const { schedule, signal } = options;
     if (schedule !== undefined) rejectForeignSchedule(schedule, program);
     const limit = new WaitLimit(options.limits.seconds, signal);
-    const searchIn = async (session: Session): Promise<ExecutorResult> => {
+    const searchIn = async (session: CheckSession): Promise<ExecutorResult> => {
       const search = new ScheduleSearch(session, configuration, program.settings, options);
       await (schedule === undefined ? search.run() : search.replay(schedule)).catch((error) => {
         if (error !== limit.signal.reason || !limit.expiry?.cause) throw error;
@@ -39,7 +39,7 @@ export const reexecutorOf = (program: Program): Executor => ({
       if (isComplete || (session.hasServers && isViolatedAtEnd(search, configuration)))
         rejectIdle(search, session.hasServers);
       const isReplay = schedule !== undefined;
-      return executedBy(search, { program, configuration, isComplete, session, isReplay });
+      return collectResult(search, { program, configuration, isComplete, session, isReplay });
     };
     const executed = await withSession(program, limit, searchIn)
       .catch((error) => afterCutoff(error, limit, configuration))
@@ -79,8 +79,8 @@ function afterCutoff(
 }
 
 interface Context {
-  readonly program: Program;
-  readonly session: Session;
+  readonly program: LiveProgram;
+  readonly session: CheckSession;
   readonly configuration: Configuration;
   readonly isComplete: boolean;
 
@@ -88,7 +88,7 @@ interface Context {
   readonly isReplay: boolean;
 }
 
-function executedBy(search: ScheduleSearch, context: Context): ExecutorResult {
+function collectResult(search: ScheduleSearch, context: Context): ExecutorResult {
   const { program, configuration, isComplete, session, isReplay } = context;
   const { runner, schedules, decided } = search;
   const { settings } = program;
@@ -96,7 +96,7 @@ function executedBy(search: ScheduleSearch, context: Context): ExecutorResult {
     ({ name, kind }) => !isReplay || kind !== 'reachable' || decided.has(name),
   );
   const builtIn = [...decided.values()].filter(
-    ({ name }) => !declared.some((one) => one.name === name),
+    ({ name }) => !declared.some((property) => property.name === name),
   );
   const isExhaustive = isComplete && !isReplay;
   const witnesses = declared.flatMap(({ name, kind }) =>
@@ -114,10 +114,12 @@ function executedBy(search: ScheduleSearch, context: Context): ExecutorResult {
     cuts: { [FORMER_NAMES.preemptions]: schedules.pruned, [FORMER_NAMES.maxSteps]: runner.cuts },
     properties: [
       ...builtIn,
-      ...declared.map((one) => decided.get(one.name) ?? undecided(one, isComplete, search)),
+      ...declared.map(
+        (property) => decided.get(property.name) ?? undecided(property, isComplete, search),
+      ),
     ],
     findings: [
-      ...(isExhaustive ? search.judge.endings.findings(witnesses) : []),
+      ...(isExhaustive ? search.evaluator.endings.findings(witnesses) : []),
       ...(isExhaustive && settings.pause === 0 ? runner.outrun.values() : []),
       ...Array.from(runner.cutOff, (task) => taskCutOff(task, settings)),
       ...runner.findings.values(),
@@ -142,7 +144,7 @@ const ONE_STEP = 'A statement or a script is one step, so races inside it were n
 function undecided(
   { name, kind, atEnd }: Property<Subject>,
   isComplete: boolean,
-  { judge }: ScheduleSearch,
+  { evaluator: judge }: ScheduleSearch,
 ): PropertyResult {
   if (!isComplete) return { name, kind, status: 'undecided' };
   if (kind === 'reachable') return { name, kind, status: 'unreachable' };
@@ -156,7 +158,7 @@ const isViolatedAtEnd = ({ decided }: ScheduleSearch, { properties }: Configurat
   (decided.has(NO_HANG) || properties.some(({ name, atEnd }) => atEnd && decided.has(name)));
 
 /** Code that bypasses its clients has only one interleaving, whose verdict says nothing about races. */
-function rejectIdle({ runner, judge }: ScheduleSearch, hasServers: boolean): void {
+function rejectIdle({ runner, evaluator: judge }: ScheduleSearch, hasServers: boolean): void {
   if (runner.hasRequests || runner.hasTimers) return;
   const errors = judge.endings.findings().map(({ seen }) => ` ${seen}`);
   throw new ModelError(
@@ -189,15 +191,15 @@ function rejectUnsupported(
 }
 
 /** A schedule with other task names would be skipped entirely, and so would test nothing. */
-function rejectForeignSchedule(schedule: readonly string[], { tasks }: Program): void {
+function rejectForeignSchedule(schedule: readonly string[], { tasks }: LiveProgram): void {
   const isKnown = (key: string) =>
     /^(wait|timer|end)\b/.test(key) ||
     [...tasks.keys()].some(
       (task) => key.startsWith(task) && /^($|[ .:#])/.test(key.slice(task.length)),
     );
-  const stray = schedule.find((key) => !isKnown(key));
-  if (stray !== undefined)
+  const unknown = schedule.find((key) => !isKnown(key));
+  if (unknown !== undefined)
     throw new UsageError(
-      `The schedule has the step "${stray}", which belongs to none of the tasks: ${[...tasks.keys()].join(', ')}.`,
+      `The schedule has the step "${unknown}", which belongs to none of the tasks: ${[...tasks.keys()].join(', ')}.`,
     );
 }

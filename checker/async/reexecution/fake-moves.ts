@@ -5,20 +5,26 @@
 
 import { inCall } from '../tasks/step-text.ts';
 import { valueText } from './forms.ts';
-import type { FakeCall, Outcome } from './live-fakes.ts';
-import { FATE_TEXTS, FATES, type Fate, fatefulMoves, type Move } from './move.ts';
-import type { Scene } from './scene.ts';
+import type { FakeCall, LiveCallOutcome } from './live-fakes.ts';
+import {
+  type Move,
+  RESPONSE_FAULT_TEXTS,
+  RESPONSE_FAULTS,
+  type ResponseFault,
+  responseFaultMoves,
+} from './move.ts';
+import type { MoveContext } from './scene.ts';
 
 /** The moves in which calls of live fakes take effect and return. */
 export class FakeMoves {
-  readonly #scene: Scene;
+  readonly #context: MoveContext;
   /** Calls that have timed out for their task, but may still take effect. */
-  readonly #strays = new Set<FakeCall>();
+  readonly #timedOut = new Set<FakeCall>();
   /** The call whose response the last step has deferred. */
   #justDelayed: FakeCall | undefined;
 
-  constructor(scene: Scene) {
-    this.#scene = scene;
+  constructor(context: MoveContext) {
+    this.#context = context;
   }
 
   beginStep(): void {
@@ -26,17 +32,17 @@ export class FakeMoves {
   }
 
   moves(): readonly Move[] {
-    const calls = [...this.#scene.fakes.calls].filter(({ task }) => !task.isDown);
+    const calls = [...this.#context.fakes.calls].filter(({ task }) => !task.isDown);
     return [
       ...calls.flatMap((call) => (call.isInvoked ? this.#returns(call) : this.#sends(call, calls))),
-      ...[...this.#strays].flatMap((call) => this.#lateEffects(call)),
+      ...[...this.#timedOut].flatMap((call) => this.#lateEffects(call)),
     ];
   }
 
   #sends(call: FakeCall, all: readonly FakeCall[]): readonly Move[] {
     const { task, shape } = call;
-    const { hasBudget } = this.#scene;
-    const send = (fate?: Fate) => this.#send(call, fate);
+    const { hasBudget } = this.#context;
+    const send = (fault?: ResponseFault) => this.#send(call, fault);
     const direct: Move = { actor: call, shape, kind: 'progress', take: send };
     const moves = [direct];
     // Within a process, a response can be overtaken without any fault.
@@ -44,15 +50,15 @@ export class FakeMoves {
       all.some((other) => other !== call && other.task === task) ||
       task.idleCalls.length + task.unfinishedCalls.length > 1 ||
       task.host.timers.pending().size > 0 ||
-      this.#scene.stage.mode.sharing?.allowsLate();
-    const detour = async () => {
+      this.#context.stage.mode.sharing?.allowsLate();
+    const defer = async () => {
       await send('delay');
       this.#justDelayed = call;
     };
     const delays = canBeOvertaken ? undefined : direct;
-    if (canBeOvertaken || this.#scene.stage.hasServers)
-      moves.push({ ...direct, kind: 'deferral', variant: 'overtaken', delays, take: detour });
-    moves.push(...fatefulMoves(call, shape, FATES.filter(hasBudget), send));
+    if (canBeOvertaken || this.#context.stage.hasServers)
+      moves.push({ ...direct, kind: 'deferral', variant: 'overtaken', delays, take: defer });
+    moves.push(...responseFaultMoves(call, shape, RESPONSE_FAULTS.filter(hasBudget), send));
     for (const variant of hasBudget('loss') ? ['lost', 'timeout'] : []) {
       const take = () => this.#lose(call, variant === 'timeout');
       moves.push({ actor: call, shape, kind: 'fault', budget: 'loss', variant, take });
@@ -65,60 +71,60 @@ export class FakeMoves {
     if (outcome === undefined) return [];
     const shape = `the response to ${call.shape}`;
     const text = () => `receives the response to ${call.text()}${outcomeText(outcome)}`;
-    const take = (fate?: Fate) => this.#arrive(call, outcome, fate, text);
+    const take = (fault?: ResponseFault) => this.#arrive(call, outcome, fault, text);
     return [
       { actor: call, shape, kind: 'progress', endsDeferral: call === this.#justDelayed, take },
-      ...fatefulMoves(call, shape, ['crash', 'loss'], take),
+      ...responseFaultMoves(call, shape, ['crash', 'loss'], take),
     ];
   }
 
-  async #send(call: FakeCall, fate: Fate | undefined): Promise<void> {
-    const scene = this.#scene;
+  async #send(call: FakeCall, fault: ResponseFault | undefined): Promise<void> {
+    const context = this.#context;
     // The fake may change its arguments.
-    const request = scene.stage.mode.isLogged ? call.text() : '';
-    scene.fakes.invoke(call);
-    await scene.settle();
+    const request = context.stage.mode.isLogged ? call.text() : '';
+    context.fakes.invoke(call);
+    await context.settle();
     const { outcome } = call;
-    await this.#arrive(call, outcome, fate, () => request + outcomeText(outcome));
+    await this.#arrive(call, outcome, fault, () => request + outcomeText(outcome));
   }
 
   async #arrive(
     call: FakeCall,
-    outcome: Outcome | undefined,
-    fate: Fate | undefined,
+    outcome: LiveCallOutcome | undefined,
+    fault: ResponseFault | undefined,
     text: () => string,
   ): Promise<void> {
-    const scene = this.#scene;
-    scene.observe(outcome === undefined ? 'waits' : 'error' in outcome ? 'throws' : 'returns');
-    this.#log(call, () => text() + (fate === undefined ? '' : FATE_TEXTS[fate]));
-    if (fate === 'crash') await scene.crash(call.task);
-    else if (fate === 'loss') scene.fakes.respond(call, { error: call.lossError() }, true);
-    else if (fate === undefined && outcome !== undefined) scene.fakes.respond(call, outcome);
+    const context = this.#context;
+    context.observe(outcome === undefined ? 'waits' : 'error' in outcome ? 'throws' : 'returns');
+    this.#log(call, () => text() + (fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault]));
+    if (fault === 'crash') await context.crash(call.task);
+    else if (fault === 'loss') context.fakes.respond(call, { error: call.lossError() }, true);
+    else if (fault === undefined && outcome !== undefined) context.fakes.respond(call, outcome);
   }
 
-  #lose(call: FakeCall, isStray: boolean): void {
-    this.#log(call, () => `${call.text()} ${isStray ? 'times out on its way' : 'is lost'}`);
-    if (isStray) this.#strays.add(call);
-    this.#scene.fakes.respond(call, { error: call.lossError() }, true);
+  #lose(call: FakeCall, isTimeout: boolean): void {
+    this.#log(call, () => `${call.text()} ${isTimeout ? 'times out on its way' : 'is lost'}`);
+    if (isTimeout) this.#timedOut.add(call);
+    this.#context.fakes.respond(call, { error: call.lossError() }, true);
   }
 
   /** A fake that observes crashes takes no more requests from a crashed task. */
   #lateEffects(call: FakeCall): readonly Move[] {
-    if (call.task.isDown && this.#scene.fakes.observesCrashes) return [];
+    if (call.task.isDown && this.#context.fakes.observesCrashes) return [];
     const take = () => {
-      this.#strays.delete(call);
+      this.#timedOut.delete(call);
       this.#log(call, () => `${call.text()}, which had timed out, takes effect`);
-      this.#scene.fakes.invoke(call);
+      this.#context.fakes.invoke(call);
     };
     return [{ actor: call, kind: 'fault', variant: 'stray', shape: call.shape, take }];
   }
 
   #log({ task, call }: FakeCall, text: () => string): void {
-    this.#scene.stage.log.add(task.name, () => inCall(call, text()));
+    this.#context.stage.log.add(task.name, () => inCall(call, text()));
   }
 }
 
-function outcomeText(outcome: Outcome | undefined): string {
+function outcomeText(outcome: LiveCallOutcome | undefined): string {
   if (outcome === undefined) return ' waits';
   if ('error' in outcome) return ` ✗ ${valueText(outcome.error)}`;
   const { value } = outcome;

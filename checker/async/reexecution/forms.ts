@@ -22,38 +22,39 @@ export const valueText = (value: unknown): string => {
 };
 
 /** A live fake or a task's status in a trace. */
-export const formOfLive = (value: unknown): Json => canonicalForm(dataOrName(value) ?? null);
+export const serialiseLiveValue = (value: unknown): Json =>
+  canonicalForm(dataOrName(value) ?? null);
 
 /** The tables or keys of a server in a trace. Rows have no order, so a table is a set, and a trace shows the rows that come and go. */
-export function formOfServer(view: unknown, earlier?: Json): Json {
+export function serialiseServer(view: unknown, earlier?: Json): Json {
   const { exact = {} } = detailsOf(view);
   const parts = Object.entries(Object.getOwnPropertyDescriptors(view)).flatMap(
     ([name, { value }]) => {
       // A locked table has no value, and keeps the rows that it last had.
-      const form: Json | undefined =
+      const json: Json | undefined =
         value === undefined
           ? Object(earlier)[name]
-          : formOfPart(Object.hasOwn(exact, name) ? exact[name] : value);
-      return form === undefined ? [] : [[name, form] as const];
+          : serialisePart(Object.hasOwn(exact, name) ? exact[name] : value);
+      return json === undefined ? [] : [[name, json] as const];
     },
   );
   return Object.fromEntries(parts);
 }
 
 /** Adds what a trace does not show of Redis keys. Tags are no part of a path, so whatever ignores a key ignores this too. */
-export function withKeyTraits(form: Json, view: unknown): Json {
+export function withKeyTraits(json: Json, view: unknown): Json {
   const { keys } = detailsOf(view);
-  if (keys === undefined) return form;
-  const noting = (text: string, has: (details: KeyDetails) => boolean) =>
+  if (keys === undefined) return json;
+  const annotate = (text: string, has: (details: KeyDetails) => boolean) =>
     Object.fromEntries([...keys].flatMap(([key, details]) => (has(details) ? [[key, text]] : [])));
   return {
-    ...Object(form),
-    '#expiry': noting('a time to live', ({ expires }) => expires),
-    '#type': noting('a set', ({ type }) => type === 'set'),
+    ...Object(json),
+    '#expiry': annotate('a time to live', ({ expires }) => expires),
+    '#type': annotate('a set', ({ type }) => type === 'set'),
   };
 }
 
-const formOfPart = (part: unknown): Json =>
+const serialisePart = (part: unknown): Json =>
   Array.isArray(part) && part.every((row) => typeof row === 'object')
     ? { '#set': part.map(canonicalForm) }
     : canonicalForm(part);

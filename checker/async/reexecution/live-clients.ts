@@ -52,7 +52,7 @@ export class LiveClients {
   /**
    * Wraps a value that a fake returns to a task. Only the async methods of a handle are steps, because it may also be an ordinary record.
    */
-  #received(value: unknown, label: string): unknown {
+  #wrapResult(value: unknown, label: string): unknown {
     if (!isObject(value)) return value;
     if (!this.#clients.has(value) && !isHandle(value)) return value;
     return this.#clientOf(value, () =>
@@ -76,10 +76,10 @@ export class LiveClients {
 
   #step(label: string, self: unknown, method: object): (...args: readonly unknown[]) => unknown {
     return (...args) => {
-      const passed = args.map((one) => this.#passed(one, label));
+      const passed = args.map((arg) => this.#wrapArgument(arg, label));
       const invoke = () => Reflect.apply(Object(method), self, passed);
       if (isAsyncGenerator(method)) return this.#iterator(label, Object(invoke()));
-      return this.#submit(label, args, invoke).then((value) => this.#received(value, label));
+      return this.#submit(label, args, invoke).then((value) => this.#wrapResult(value, label));
     };
   }
 
@@ -92,12 +92,12 @@ export class LiveClients {
     return iterable;
   }
 
-  #passed(argument: unknown, label: string): unknown {
+  #wrapArgument(argument: unknown, label: string): unknown {
     if (this.#arguments.has(argument)) return this.#arguments.get(argument);
     if (typeof argument !== 'function') return argument;
     const callback = new Proxy(argument, {
       apply: (_, self, args) => {
-        const received = args.map((one) => this.#received(one, label));
+        const received = args.map((arg) => this.#wrapResult(arg, label));
         return this.#runCallback(() => Reflect.apply(argument, self, received));
       },
     });

@@ -19,32 +19,32 @@ import {
 import { truncateLine } from '../tasks/step-text.ts';
 import { valueText } from './forms.ts';
 import { LiveClients } from './live-clients.ts';
-import type { Actor } from './move.ts';
-import type { Program, World } from './program.ts';
-import type { Owner, Stage } from './stage.ts';
+import type { TaskActor } from './move.ts';
+import type { LiveProgram, WorldMembers } from './program.ts';
+import type { ExecutionEnvironment, Owner } from './stage.ts';
 import type { Clients, Task } from './task.ts';
 import { createWorld, isForOwnServer, type Replaced, responderTo } from './world.ts';
 
-export type Outcome = { readonly value: unknown } | { readonly error: unknown };
+export type LiveCallOutcome = { readonly value: unknown } | { readonly error: unknown };
 
 /** A call of a fake whose response the task has not received. */
-export interface FakeCall extends Actor {
+export interface FakeCall extends TaskActor {
   readonly shape: string;
   readonly text: () => string;
   /** The error for a lost request. */
   readonly lossError: () => Error;
   readonly invoke: () => unknown;
-  readonly respond: (outcome: Outcome) => void;
+  readonly respond: (outcome: LiveCallOutcome) => void;
   isInvoked?: boolean;
-  outcome?: Outcome;
+  outcome?: LiveCallOutcome;
 }
 
 /** A crashed task that tries again forever gets this many errors at a time. */
-const MOST_ERRORS = 20;
+const MAX_ERRORS = 20;
 
 /** The fakes of one execution, and the calls that wait for them. */
 export class LiveFakes {
-  readonly byName: World;
+  readonly byName: WorldMembers;
   /** The timers, the clock and the random numbers that all fakes share. */
   readonly host: VirtualHost;
   /** Runs the code of fakes that no task has called, and the properties. */
@@ -53,13 +53,13 @@ export class LiveFakes {
   readonly calls = new Set<FakeCall>();
   /** Warnings about uses of the fakes that may hide a bug. */
   readonly findings: Finding[] = [];
-  readonly #stage: Stage;
+  readonly #environment: ExecutionEnvironment;
   readonly #replaced: Replaced;
 
-  constructor(program: Program, stage: Stage, replaced: Replaced) {
-    this.#stage = stage;
+  constructor(program: LiveProgram, environment: ExecutionEnvironment, replaced: Replaced) {
+    this.#environment = environment;
     this.#replaced = replaced;
-    this.host = stage.newHost('world', () => '');
+    this.host = environment.newHost('world', () => '');
     this.observer = this.#ownerFor(undefined);
     this.byName = runAs(this.observer, () => createWorld(program)).fakes;
   }
@@ -72,12 +72,12 @@ export class LiveFakes {
     const clients = new LiveClients(
       (shape, args, invoke) => {
         const text = () =>
-          `${shape}(${args.map((one) => truncateLine(valueText(one), 70)).join(', ')})`;
+          `${shape}(${args.map((arg) => truncateLine(valueText(arg), 70)).join(', ')})`;
         return this.#submit(task, {
           shape,
           text,
           invoke,
-          lossError: noAnswer,
+          lossError: lostRequestError,
         });
       },
       (callback) => (task.isDown ? undefined : runAs(task, callback)),
@@ -101,9 +101,9 @@ export class LiveFakes {
   /** Calls the method. Its outcome is known once the process is quiescent, unless the call has to wait. */
   invoke(call: FakeCall): void {
     call.isInvoked = true;
-    const end = (outcome: Outcome) => {
+    const end = (outcome: LiveCallOutcome) => {
       call.outcome = outcome;
-      this.#stage.quiescence.noteEvent();
+      this.#environment.quiescence.noteEvent();
     };
     const run = async () => {
       const result = call.invoke();
@@ -121,7 +121,7 @@ export class LiveFakes {
     );
   }
 
-  respond(call: FakeCall, outcome: Outcome, isFault = false): void {
+  respond(call: FakeCall, outcome: LiveCallOutcome, isFault = false): void {
     this.calls.delete(call);
     if ('error' in outcome)
       call.task.errorSources.set(outcome.error, { isFault, callSite: undefined });
@@ -143,16 +143,16 @@ export class LiveFakes {
     let errors = 0;
     return () => {
       const call = [...this.calls].find(({ task }) => task.isDown);
-      if (call === undefined || errors++ >= MOST_ERRORS) return false;
+      if (call === undefined || errors++ >= MAX_ERRORS) return false;
       this.respond(call, { error: call.lossError() }, true);
       return true;
     };
   }
 
-  #submit(task: Task, call: Omit<FakeCall, keyof Actor | 'respond'>): Promise<unknown> {
-    this.#stage.quiescence.noteEvent();
+  #submit(task: Task, call: Omit<FakeCall, keyof TaskActor | 'respond'>): Promise<unknown> {
+    this.#environment.quiescence.noteEvent();
     return new Promise((resolve, reject) => {
-      const respond = (outcome: Outcome) =>
+      const respond = (outcome: LiveCallOutcome) =>
         'error' in outcome ? reject(outcome.error) : resolve(outcome.value);
       this.calls.add({ task, call: task.call, respond, ...call });
     });
@@ -184,9 +184,9 @@ export class LiveFakes {
   #ownerFor(task: Task | undefined): Owner {
     const fetch = () => abortSearch('a fake calls fetch. Let it compute its response itself.');
     return {
-      stage: this.#stage,
+      stage: this.#environment,
       host: this.host,
-      live: this.#stage.hooks(fetch),
+      live: this.#environment.hooks(fetch),
       callFake: (of) =>
         abortSearch(`a fake calls ${of} through a replaced module. Call that fake directly.`),
       replacementFor: (object) =>
@@ -201,8 +201,8 @@ export class LiveFakes {
   readonly #failed = (error: unknown): void => {
     const ending = describeFailure('a fake', classifyFailure(error, undefined));
     const message = `${violationText(ending)} outside a call, where no task can receive the error.`;
-    this.#stage.refuse(new ModelError(message, { cause: error }));
+    this.#environment.reject(new ModelError(message, { cause: error }));
   };
 }
 
-const noAnswer = (): Error => new Error('no answer');
+const lostRequestError = (): Error => new Error('no answer');

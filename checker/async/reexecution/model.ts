@@ -7,7 +7,7 @@ import type { SystemInstance } from '../../language/model/instance.ts';
 import type { BuiltInBound } from '../../language/model/model.ts';
 import type { Executor } from '../../search/executor.ts';
 import { isServer } from '../servers/server.ts';
-import type { Program, World } from './program.ts';
+import type { LiveProgram, WorldMembers } from './program.ts';
 
 /** Searches cannot run in parallel, because they would share a database. Most branches of an application are not meant to run. */
 export const LIVE_CAPABILITIES: Capabilities = {
@@ -35,7 +35,7 @@ export const LIVE_BOUNDS = {
  * Whether a world that is not a function has real servers.
  * @throws ModelError if a fake beside them would keep its state from one execution to the next
  */
-export function consistsOfServers(name: string, world: World): boolean {
+export function consistsOfServers(name: string, world: WorldMembers): boolean {
   if (!Object.values(world).some(isServer)) return false;
   const [fake] = Object.entries(world).find(([, member]) => !isServer(member)) ?? [];
   if (fake === undefined) return true;
@@ -45,12 +45,12 @@ export function consistsOfServers(name: string, world: World): boolean {
 }
 
 /** Models that are not re-executed need not load the executor. */
-const lazyExecutor = (program: Program): Executor => ({
+const lazyExecutor = (program: LiveProgram): Executor => ({
   search: async (...args) => (await import('./executor.ts')).reexecutorOf(program).search(...args),
 });
 
 /** A model without states or actions of its own. */
-export const reexecutedInstance = (name: string, program: Program): SystemInstance => ({
+export const reexecutedInstance = (name: string, program: LiveProgram): SystemInstance => ({
   kind: 'system',
   name,
   isAsync: true,

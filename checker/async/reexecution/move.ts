@@ -8,17 +8,17 @@ import { callName } from '../tasks/status.ts';
 import type { Task } from './task.ts';
 
 /** A request to a server, or the task itself if `call` is empty. Preemptions are switches between actors. */
-export interface Actor {
+export interface TaskActor {
   readonly task: Task;
   readonly call: string;
 }
 
-export const nameOf = ({ task, call }: Actor): string => callName(task.name, call);
+export const nameOf = ({ task, call }: TaskActor): string => callName(task.name, call);
 
 /** Something that can happen next in an execution. */
 export interface Move {
   /** Undefined for the clock, the timers of fakes and the end of the execution. */
-  readonly actor: Actor | undefined;
+  readonly actor: TaskActor | undefined;
   /**
    * - `progress` lets the code continue. It is a preemption unless it is the oldest one of the actor that is running, or of any actor if
    *   that one cannot continue.
@@ -55,7 +55,7 @@ export const isBeginning = ({ shape }: Move): boolean => shape === 'begins';
 export const ownerOf = ({ actor }: Move): string => (actor === undefined ? '' : nameOf(actor));
 
 /** Names the moves, and puts faults last. The moves of one actor keep their order. */
-export function named(moves: readonly Move[], tasks: readonly string[]): readonly NamedMove[] {
+export function nameMoves(moves: readonly Move[], tasks: readonly string[]): readonly NamedMove[] {
   const counts = new Map<string, number>();
   const rank = (move: Move) =>
     (move.actor === undefined ? -1 : tasks.indexOf(move.actor.task.name)) +
@@ -71,30 +71,30 @@ export function named(moves: readonly Move[], tasks: readonly string[]): readonl
 }
 
 /** A fault that keeps a response from arriving at once. */
-export type Fate = (typeof FATES)[number];
+export type ResponseFault = (typeof RESPONSE_FAULTS)[number];
 
-export const FATES = ['crash', 'loss', 'delay'] as const;
+export const RESPONSE_FAULTS = ['crash', 'loss', 'delay'] as const;
 
-export const FATE_TEXTS: Readonly<Record<Fate, string>> = {
+export const RESPONSE_FAULT_TEXTS: Readonly<Record<ResponseFault, string>> = {
   crash: ', then crashes',
   loss: ', but the response is lost',
   delay: ', response delayed',
 };
 
-const FATE_VARIANTS: Readonly<Record<Fate, string>> = {
+const RESPONSE_FAULT_VARIANTS: Readonly<Record<ResponseFault, string>> = {
   crash: 'then-crash',
   loss: 'response-lost',
   delay: 'late',
 };
 
 /** The moves in which a fault strikes between the effect of a request and its response. */
-export const fatefulMoves = (
-  actor: Actor,
+export const responseFaultMoves = (
+  actor: TaskActor,
   shape: string,
-  fates: readonly Fate[],
-  take: (fate: Fate) => unknown,
+  faults: readonly ResponseFault[],
+  take: (fault: ResponseFault) => unknown,
 ): readonly Move[] =>
-  fates.map((fate) => {
-    const variant = FATE_VARIANTS[fate];
-    return { actor, shape, kind: 'fault', budget: fate, variant, take: () => take(fate) };
+  faults.map((fault) => {
+    const variant = RESPONSE_FAULT_VARIANTS[fault];
+    return { actor, shape, kind: 'fault', budget: fault, variant, take: () => take(fault) };
   });

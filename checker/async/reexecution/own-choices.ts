@@ -22,15 +22,15 @@ export function isCalledByUser(callees: readonly (CallableFunction | undefined)[
 }
 
 /** Reading a stack is slow, and a driver may draw a number for every statement. */
-const MOST_EXAMINED = 2000;
+const MAX_EXAMINED = 2000;
 
 /** Notes only the random numbers that the user's code draws itself. Drivers draw theirs for ids and reconnection delays. */
-export class OwnChoices {
+export class UserRandomChoices {
   readonly #choices = new RandomChoices();
   #examined = 0;
 
   readonly note = (source: string): void => {
-    if (this.#examined++ >= MOST_EXAMINED) return;
+    if (this.#examined++ >= MAX_EXAMINED) return;
     const draw = source === 'Math.random' ? Math.random : builtIn?.('node:crypto').randomInt;
     if (isCalledByUser([draw])()) this.#choices.note(source);
   };

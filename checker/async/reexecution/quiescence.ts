@@ -2,25 +2,25 @@
 
 import { ModelError } from '../../language/errors.ts';
 import type { Servers } from '../servers/contract.ts';
-import { RealWork } from './real-work.ts';
+import { PendingOperations } from './real-work.ts';
 
 /** Milliseconds of waiting. They are counted rather than measured, so time in a debugger does not count. */
-const PATIENCE = 3000;
+const TIMEOUT = 3000;
 const BUSY_LIMIT = 15_000;
 
 /** Turns of the event loop before waiting becomes sleeping. */
 const SPINS = 30;
 
 /** After a turn of the event loop, all ticks and promise callbacks have run. */
-export const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+export const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 const sleep = (milliseconds: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** Polls a condition in real time, and returns whether it became true. */
-export async function comesTrue(isTrue: () => boolean, patience = PATIENCE): Promise<boolean> {
-  for (let turns = 0; turns < SPINS + patience && !isTrue(); turns++)
-    await (turns < SPINS ? turn() : sleep(1));
+export async function pollUntil(isTrue: () => boolean, timeout = TIMEOUT): Promise<boolean> {
+  for (let turns = 0; turns < SPINS + timeout && !isTrue(); turns++)
+    await (turns < SPINS ? nextTurn() : sleep(1));
   return isTrue();
 }
 
@@ -28,15 +28,15 @@ export async function comesTrue(isTrue: () => boolean, patience = PATIENCE): Pro
 export class Quiescence {
   /** Whether the code has started work in this execution whose end Holds cannot see. */
   hasUnseenWork = false;
-  readonly #work: RealWork;
+  readonly #work: PendingOperations;
   /** Counts what the code does that the scheduler sees: requests, timers and ends of tasks. */
   #events = 0;
   /** The count at which the code last started work that it probably waits for. */
   #unseenAt = -1;
 
-  constructor(refuse: (error: ModelError) => void) {
-    this.#work = new RealWork({
-      onThread: () => refuse(new ModelError(THREAD)),
+  constructor(reject: (error: ModelError) => void) {
+    this.#work = new PendingOperations({
+      onThread: () => reject(new ModelError(THREAD)),
       onOperation: this.noteUnseenWork,
       onTimer: () => {
         this.hasUnseenWork = true;
@@ -64,13 +64,13 @@ export class Quiescence {
   async reach(
     servers: Pick<Servers, 'advance' | 'isBusy'>,
     proceed: () => boolean,
-    who: string,
+    taskName: string,
   ): Promise<void> {
     for (let idle = 0; ; ) {
       const hasMoved = await servers.advance();
       const events = this.#events;
-      await turn();
-      if (this.#work.isPending || servers.isBusy) await this.#wait(idle++, who);
+      await nextTurn();
+      if (this.#work.isPending || servers.isBusy) await this.#wait(idle++, taskName);
       else if (hasMoved || this.#events !== events || proceed()) continue;
       else if (this.#unseenAt !== events) return;
       else if (!(await this.#seesEvent())) this.#unseenAt = -1;
@@ -78,23 +78,23 @@ export class Quiescence {
   }
 
   /** @throws ModelError if code that seems to hang continues after all, because of something that Holds does not control */
-  async confirmHang(who: string): Promise<void> {
+  async confirmHang(taskName: string): Promise<void> {
     if (!this.hasUnseenWork || !(await this.#seesEvent())) return;
     throw new ModelError(
-      `${who} waits for something that Holds cannot control, such as another thread or a timer function that a module saved before Holds was loaded. Import Holds first, or pass the code a fake instead.`,
+      `${taskName} waits for something that Holds cannot control, such as another thread or a timer function that a module saved before Holds was loaded. Import Holds first, or pass the code a fake instead.`,
     );
   }
 
   #seesEvent(): Promise<boolean> {
     const events = this.#events;
-    return comesTrue(() => this.#events !== events);
+    return pollUntil(() => this.#events !== events);
   }
 
-  async #wait(idle: number, who: string): Promise<void> {
-    if (idle === SPINS + PATIENCE) this.#work.ignoreNative();
+  async #wait(idle: number, taskName: string): Promise<void> {
+    if (idle === SPINS + TIMEOUT) this.#work.ignoreNative();
     if (idle > SPINS + BUSY_LIMIT)
       throw new ModelError(
-        `${who} has been busy with files, sockets or the thread pool for ${BUSY_LIMIT / 1000} seconds without making a request. Look for a loop that never ends.`,
+        `${taskName} has been busy with files, sockets or the thread pool for ${BUSY_LIMIT / 1000} seconds without making a request. Look for a loop that never ends.`,
       );
     if (idle >= SPINS) await sleep(1);
   }

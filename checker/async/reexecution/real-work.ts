@@ -27,7 +27,7 @@ export interface UnseenWork {
 }
 
 /** Watches the real operations that tasks and fakes start, so that the executor can wait for them instead of sleeping. */
-export class RealWork {
+export class PendingOperations {
   readonly #pending = new Map<number, { readonly type: string; readonly resource: object }>();
   /** The types of native resources that have turned out to stay open. */
   readonly #endless = new Set<string>();

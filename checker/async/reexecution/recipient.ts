@@ -9,7 +9,7 @@ import { Task } from './task.ts';
  * has freed the connection, so only the response shows who has issued it.
  * @param onFound is called before that task can have ended
  */
-export async function findRecipient(deliver: () => void, onFound: (task: Task) => void) {
+export async function findIssuingTask(deliver: () => void, onFound: (task: Task) => void) {
   const resumed: unknown[] = [];
   let settled = 0;
   const stop = builtIn?.('node:v8').promiseHooks.createHook({

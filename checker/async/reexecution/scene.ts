@@ -1,27 +1,27 @@
 import type { Servers } from '../servers/contract.ts';
 import { type LiveFault } from '../tasks/settings.ts';
 import type { LiveFakes } from './live-fakes.ts';
-import type { Actor } from './move.ts';
-import type { Stage } from './stage.ts';
+import type { TaskActor } from './move.ts';
+import type { ExecutionEnvironment } from './stage.ts';
 import type { Task } from './task.ts';
 
 /**
  * The view of a running execution that the `*-moves.ts` files use to list and take scheduling decisions. It is separate from `Execution` to
  * avoid an import cycle.
  */
-export interface Scene {
-  readonly stage: Stage;
+export interface MoveContext {
+  readonly stage: ExecutionEnvironment;
   readonly servers: Servers<Task>;
   readonly fakes: LiveFakes;
   /** The present incarnation of each task. */
   readonly tasks: readonly Task[];
   /** The actor whose step this is. */
-  readonly current: Actor | undefined;
+  readonly current: TaskActor | undefined;
   /** Sentences that the verdict must include because of this execution. */
   readonly caveats: Set<string>;
   hasBudget(fault: LiveFault): boolean;
   /** Attributes the following code to an actor. After undefined, no switch is a preemption. */
-  switchTo(actor: Actor | undefined): void;
+  switchTo(actor: TaskActor | undefined): void;
   /** Notes what a server or a fake has done in this step, without values. A repetition must observe the same. */
   observe(shape: string): void;
   /** Lets the code and the servers work until nothing moves. */

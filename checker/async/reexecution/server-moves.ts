@@ -7,10 +7,17 @@ import { ModelError } from '../../language/errors.ts';
 import type { Response, ServerConnection, ServerRequest } from '../servers/contract.ts';
 import { abandonedRequestWarning } from '../servers/sessions/findings.ts';
 import { inCall, shortenStatement, truncateLine } from '../tasks/step-text.ts';
-import { type Actor, FATE_TEXTS, FATES, type Fate, fatefulMoves, type Move } from './move.ts';
-import { findRecipient } from './recipient.ts';
-import type { Scene } from './scene.ts';
-import { type Line, WAITS } from './step-log.ts';
+import {
+  type Move,
+  RESPONSE_FAULT_TEXTS,
+  RESPONSE_FAULTS,
+  type ResponseFault,
+  responseFaultMoves,
+  type TaskActor,
+} from './move.ts';
+import { findIssuingTask } from './recipient.ts';
+import type { MoveContext } from './scene.ts';
+import { type LoggedStep, WAITS } from './step-log.ts';
 import type { Task } from './task.ts';
 
 /** Drivers reconnect within this many milliseconds, during which the other tasks would not stand still. */
@@ -20,8 +27,8 @@ const RECONNECT = 250;
 export class ServerMoves {
   /** Whether the last step has released a lock for which several statements waited, so that the server has chosen among them. */
   hasServerChosen = false;
-  readonly #scene: Scene;
-  readonly #actors = new WeakMap<ServerRequest<Task>, Actor>();
+  readonly #context: MoveContext;
+  readonly #actors = new WeakMap<ServerRequest<Task>, TaskActor>();
   /** Cancels the timeout of each blocking command. */
   readonly #timeouts = new Map<ServerConnection<Task>, () => void>();
   readonly #expired: ServerConnection<Task>[] = [];
@@ -33,15 +40,15 @@ export class ServerMoves {
   /** The abandoned statements that the server continues to run. */
   readonly #lingering = new Map<ServerConnection<Task>, () => void>();
   /** The lines about each connection's present statement. */
-  readonly #lines = new Map<ServerConnection<Task>, readonly Line[]>();
+  readonly #lines = new Map<ServerConnection<Task>, readonly LoggedStep[]>();
 
-  constructor(scene: Scene) {
-    this.#scene = scene;
+  constructor(context: MoveContext) {
+    this.#context = context;
   }
 
   beginStep(): void {
     this.#justDeferred = undefined;
-    this.#waiters = this.#scene.servers.connections.filter(
+    this.#waiters = this.#context.servers.connections.filter(
       ({ pending }) => pending?.response === undefined && pending?.blockers.length,
     );
   }
@@ -49,7 +56,7 @@ export class ServerMoves {
   endStep(): void {
     const waiters = this.#waiters;
     this.hasServerChosen = waiters.length > 1 && waiters.some(({ pending }) => pending?.response);
-    if (this.hasServerChosen) this.#scene.caveats.add(SERVER_CHOOSES);
+    if (this.hasServerChosen) this.#context.caveats.add(SERVER_CHOOSES);
     for (const [connection, logEnd] of this.#lingering)
       if (!connection.isAbandoned && this.#lingering.delete(connection)) logEnd();
     for (const [connection, cancel] of this.#timeouts) {
@@ -69,7 +76,7 @@ export class ServerMoves {
 
   /** Attributes new requests to the running calls. @throws ModelError if tasks that may crash turn out to share a client */
   noteRequests(): void {
-    const { servers, current } = this.#scene;
+    const { servers, current } = this.#context;
     for (const connection of servers.connections) {
       const { queue, server } = connection;
       const names = new Set(queue.flatMap(({ task }) => (task && !task.isDown ? task.name : [])));
@@ -83,22 +90,24 @@ export class ServerMoves {
         this.#actors.set(request, { task, call: task.call });
         if (current === undefined || current.task === task || task.isDown) continue;
         this.#noteSharing('wait for each other in memory, for example in a pool');
-        this.#scene.stage.mode.sharing?.note(server, false);
+        this.#context.stage.mode.sharing?.note(server, false);
       }
     }
   }
 
   #noteQueue(shared: ServerConnection<Task>): void {
-    const { servers, stage } = this.#scene;
-    const isOther = (one: ServerConnection<Task>) =>
-      one !== shared && one.server === shared.server && one.user?.stage === stage;
-    stage.mode.sharing?.note(shared.server, servers.connections.some(isOther));
+    const { servers, stage: environment } = this.#context;
+    const isOther = (candidate: ServerConnection<Task>) =>
+      candidate !== shared &&
+      candidate.server === shared.server &&
+      candidate.user?.stage === environment;
+    environment.mode.sharing?.note(shared.server, servers.connections.some(isOther));
   }
 
   /** A crash keeps the task's connections for its next incarnation, so their statements cannot continue. */
   noteCrash(task: Task): void {
-    if (!this.#scene.hasBudget('restart')) return;
-    for (const connection of this.#scene.servers.connections) {
+    if (!this.#context.hasBudget('restart')) return;
+    for (const connection of this.#context.servers.connections) {
       const request = connection.pending?.request;
       if (request?.task === task && connection.waitsToCommit && !connection.isAbandoned)
         connection.warn(abandonedRequestWarning(request, 'crashed while it waited for a lock in'));
@@ -106,24 +115,24 @@ export class ServerMoves {
   }
 
   #noteSharing(how: string): void {
-    if (this.#scene.hasBudget('crash'))
+    if (this.#context.hasBudget('crash'))
       throw new ModelError(
         `a task cannot crash alone, because the tasks ${how}. Give each task its own clients, or make the tasks requests of one server.`,
       );
-    this.#scene.caveats.add(`The tasks ${how}, so the verdict is about a single process.`);
+    this.#context.caveats.add(`The tasks ${how}, so the verdict is about a single process.`);
   }
 
   /** The choices that a server must make before anything else happens. */
   choices(): readonly Move[] {
-    const abandoned = this.#scene.servers.connections.filter(
-      (one) => one.isAbandoned && !this.#lingering.has(one),
+    const abandoned = this.#context.servers.connections.filter(
+      (candidate) => candidate.isAbandoned && !this.#lingering.has(candidate),
     );
     if (abandoned.length === 0) return this.#victims();
-    return abandoned.flatMap((one) => this.#fatesOfAbandoned(one)).toSorted(byShape);
+    return abandoned.flatMap((candidate) => this.#choicesForAbandoned(candidate)).toSorted(byShape);
   }
 
   /** PostgreSQL notices that the client of a waiting statement has gone only if it is configured to check. */
-  #fatesOfAbandoned(connection: ServerConnection<Task>): readonly Move[] {
+  #choicesForAbandoned(connection: ServerConnection<Task>): readonly Move[] {
     const request = connection.pending?.request;
     const actor = request && this.#actorOf(request);
     if (request === undefined || actor === undefined) return [];
@@ -135,7 +144,7 @@ export class ServerMoves {
     const choice = (variant: string, decide: () => unknown): Move => {
       const take = () => {
         this.#waiters = [];
-        this.#scene.switchTo(undefined);
+        this.#context.switchTo(undefined);
         return decide();
       };
       return { actor, kind: 'choice', variant, shape: request.shape, take };
@@ -148,14 +157,14 @@ export class ServerMoves {
 
   /** PostgreSQL would abort the transaction whose timer runs out first. Here each member of the cycle is tried. */
   #victims(): readonly Move[] {
-    const moves = this.#scene.servers.deadlocked().flatMap((connection): readonly Move[] => {
+    const moves = this.#context.servers.deadlocked().flatMap((connection): readonly Move[] => {
       const request = connection.pending?.request;
       const actor = request && this.#actorOf(request);
       if (request === undefined || actor === undefined) return [];
       const take = async () => {
         this.#waiters = [];
         await connection.abortAsVictim();
-        await this.#scene.settle();
+        await this.#context.settle();
         await this.#arrive(connection, actor, 'is the victim of a deadlock');
       };
       return [{ actor, kind: 'choice', variant: 'victim', shape: request.shape, take }];
@@ -165,8 +174,12 @@ export class ServerMoves {
 
   /** Which connection of a pool a task gets varies, so the moves are ordered by their statements. */
   moves(): readonly Move[] {
-    return this.#scene.servers.connections
-      .flatMap((one) => [...this.#sends(one), ...this.#returns(one), ...this.#messages(one)])
+    return this.#context.servers.connections
+      .flatMap((candidate) => [
+        ...this.#sends(candidate),
+        ...this.#returns(candidate),
+        ...this.#messages(candidate),
+      ])
       .toSorted(byShape);
   }
 
@@ -175,13 +188,13 @@ export class ServerMoves {
     const actor = request && this.#actorOf(request);
     if (request === undefined || actor === undefined) return [];
     const { shape } = request;
-    const send = async (fate?: Fate, isDeferred = false) => {
+    const send = async (fault?: ResponseFault, isDeferred = false) => {
       if (!hasDeferredCommit) this.#lines.delete(connection);
       await connection.send(isDeferred);
-      await this.#scene.settle();
+      await this.#context.settle();
       // A driver that prepares a statement first sends its parameters in a second request.
       const { text } = connection.pending?.request ?? request;
-      await this.#arrive(connection, actor, shortenStatement(text), fate, request);
+      await this.#arrive(connection, actor, shortenStatement(text), fault, request);
       if (isDeferred) this.#justDeferred = connection;
     };
     const lose = () => {
@@ -192,13 +205,13 @@ export class ServerMoves {
     const direct: Move = { actor, shape, kind: 'progress', endsDeferral, take: send };
     const moves: Move[] = [
       direct,
-      ...fatefulMoves(actor, shape, FATES.filter(this.#scene.hasBudget), send),
+      ...responseFaultMoves(actor, shape, RESPONSE_FAULTS.filter(this.#context.hasBudget), send),
       { actor, shape, kind: 'fault', budget: 'loss', variant: 'lost', take: lose },
     ];
     const defer = () => send(undefined, true);
     if (canDeferCommit && this.#hasRivals(actor, connection))
       moves.push({ actor, shape, kind: 'deferral', variant: 'uncommitted', take: defer });
-    const mayBeLate = this.#scene.stage.mode.sharing?.allowsLate(connection.server);
+    const mayBeLate = this.#context.stage.mode.sharing?.allowsLate(connection.server);
     const delays = mayBeLate && this.#hasRivals(actor, connection) ? undefined : direct;
     const delay = async () => {
       await send('delay');
@@ -213,12 +226,12 @@ export class ServerMoves {
   }
 
   /** Whether any other statement could run before this one commits. */
-  #hasRivals({ task }: Actor, connection: ServerConnection<Task>): boolean {
-    const { tasks, servers } = this.#scene;
+  #hasRivals({ task }: TaskActor, connection: ServerConnection<Task>): boolean {
+    const { tasks, servers } = this.#context;
     return (
       tasks.some((other) => other !== task && (other.isActive || other.status.at === 'running')) ||
       task.idleCalls.length + task.unfinishedCalls.length > 1 ||
-      (this.#scene.hasBudget('duplication') && tasks.some(({ hasBegun }) => !hasBegun)) ||
+      (this.#context.hasBudget('duplication') && tasks.some(({ hasBegun }) => !hasBegun)) ||
       servers.connections.some((other) => other !== connection && (other.next ?? other.pending))
     );
   }
@@ -229,18 +242,18 @@ export class ServerMoves {
     if (!request || !actor || !response || actor.task.isDown) return [];
     const shape = `the response to ${request.shape}`;
     const endsDeferral = connection === this.#justDeferred || this.#awaitingMessage.has(request);
-    const take = (fate?: Fate) => this.#arrive(connection, actor, 'resumes', fate);
+    const take = (fault?: ResponseFault) => this.#arrive(connection, actor, 'resumes', fault);
     return [
       { actor, shape, kind: 'progress', endsDeferral, take },
-      ...fatefulMoves(actor, shape, ['crash', 'loss'], take),
+      ...responseFaultMoves(actor, shape, ['crash', 'loss'], take),
     ];
   }
 
   #messages(connection: ServerConnection<Task>): readonly Move[] {
     const { message, user } = connection;
-    const { tasks, stage } = this.#scene;
+    const { tasks, stage: environment } = this.#context;
     // A connection that subscribed before the check belongs to no task.
-    const task = user?.stage === stage ? user : tasks.find(({ isDown }) => !isDown);
+    const task = user?.stage === environment ? user : tasks.find(({ isDown }) => !isDown);
     if (message === undefined || task === undefined || task.isDown) return [];
     const actor = { task, call: task.call };
     const take = () => {
@@ -253,20 +266,20 @@ export class ServerMoves {
 
   async #arrive(
     connection: ServerConnection<Task>,
-    actor: Actor,
+    actor: TaskActor,
     text: string,
-    fate?: Fate,
+    fault?: ResponseFault,
     sent?: ServerRequest<Task>,
   ) {
     const { pending, server } = connection;
     const response = pending?.response;
     const outcome = pending && !response ? waitText(pending.blockers) : (response?.text ?? '');
-    this.#scene.observe(response?.shape ?? 'waits');
+    this.#context.observe(response?.shape ?? 'waits');
     const line = `${text} ${response?.rows ? outcome : truncateLine(outcome, 120)}`.trim();
-    this.#log(actor, line + (fate === undefined ? '' : FATE_TEXTS[fate]));
+    this.#log(actor, line + (fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault]));
     const lines = [
       ...(this.#lines.get(connection) ?? []),
-      ...this.#scene.stage.log.lines.slice(-1),
+      ...this.#context.stage.log.lines.slice(-1),
     ];
     this.#lines.set(connection, lines);
     const [last, request] = [lines.at(-1), sent ?? pending?.request];
@@ -274,21 +287,21 @@ export class ServerMoves {
       last.statement = { ...request, server, rows: response?.rows };
       last.incident = incidentOf(pending);
     }
-    if (fate === 'crash') await this.#scene.crash(actor.task);
-    else if (fate === 'loss') await this.#drop(connection, actor.task);
+    if (fault === 'crash') await this.#context.crash(actor.task);
+    else if (fault === 'loss') await this.#drop(connection, actor.task);
     else if (response === undefined) this.#startTimeout(connection, actor.task);
-    else if (fate === undefined) await this.#deliver(connection, actor.task, lines);
+    else if (fault === undefined) await this.#deliver(connection, actor.task, lines);
   }
 
   /** Corrects the trace if another task turns out to have issued the statement. Its moves keep their names. */
   async #deliver(
     connection: ServerConnection<Task>,
     sender: Task,
-    lines: readonly Line[],
+    lines: readonly LoggedStep[],
   ): Promise<void> {
     const deliver = () => sender.run(() => connection.deliver());
-    if (!this.#scene.stage.mode.isTraced && !this.#mayHaveQueued()) return deliver();
-    return findRecipient(deliver, (issuer) => {
+    if (!this.#context.stage.mode.isTraced && !this.#mayHaveQueued()) return deliver();
+    return findIssuingTask(deliver, (issuer) => {
       if (issuer === sender || issuer.stage !== sender.stage) return;
       for (const line of lines) {
         line.lane = issuer.name;
@@ -300,7 +313,7 @@ export class ServerMoves {
 
   /** Whether an unfinished task seems to have no request. Looking for the issuer of every response would be slow. */
   #mayHaveQueued(): boolean {
-    const { servers, tasks } = this.#scene;
+    const { servers, tasks } = this.#context;
     const senders = servers.connections.map(
       ({ pending, queue }) => (pending?.request ?? queue[0])?.task,
     );
@@ -319,7 +332,7 @@ export class ServerMoves {
     const { timers } = task.host;
     const earlier = timers.pending();
     await connection.drop(task);
-    await this.#scene.settle();
+    await this.#context.settle();
     for (const [id, { wait }] of timers.pending())
       if (!earlier.has(id) && wait <= RECONNECT) task.run(() => timers.fire(id));
   }
@@ -331,13 +344,13 @@ export class ServerMoves {
       this.#log(actor, truncateLine(`${request.text} ${response.text}`, 110));
   }
 
-  #actorOf(request: ServerRequest<Task>): Actor | undefined {
+  #actorOf(request: ServerRequest<Task>): TaskActor | undefined {
     const { task } = request;
     return this.#actors.get(request) ?? (task && { task, call: task.call });
   }
 
-  #log({ task, call }: Actor, text: string): void {
-    this.#scene.stage.log.add(task.name, () => inCall(call, text));
+  #log({ task, call }: TaskActor, text: string): void {
+    this.#context.stage.log.add(task.name, () => inCall(call, text));
   }
 }
 

@@ -22,9 +22,9 @@ import { sockets } from '../servers/sockets.ts';
 import type { WaitLimit } from '../servers/waiting.ts';
 import { Execution } from './execution.ts';
 import { LiveFakes } from './live-fakes.ts';
-import type { Program, World } from './program.ts';
+import type { LiveProgram, WorldMembers } from './program.ts';
 import { Quiescence } from './quiescence.ts';
-import { type Mode, type Owner, Stage } from './stage.ts';
+import { ExecutionEnvironment, type ExecutionMode, type Owner } from './stage.ts';
 import { Task } from './task.ts';
 import { createWorld, guardAgainstReuse } from './world.ts';
 
@@ -33,13 +33,13 @@ const turns = shared('holds.reexecution', () => ({ last: Promise.resolve() }));
 
 /** Opens the servers of a program, and closes them when `use` has ended in any way. */
 export function withSession<Result>(
-  program: Program,
+  program: LiveProgram,
   limit: WaitLimit,
-  use: (session: Session) => Promise<Result>,
+  use: (session: CheckSession) => Promise<Result>,
 ): Promise<Result> {
   const result = limit
     .awaitTurn('another check in this process', turns.last)
-    .then(() => runAs(HOLDS, () => Session.run(program, limit, use)).finally(endLiveContexts));
+    .then(() => runAs(HOLDS, () => CheckSession.run(program, limit, use)).finally(endLiveContexts));
   turns.last = Promise.allSettled([turns.last, result]).then(ignore);
   return result;
 }
@@ -47,23 +47,23 @@ export function withSession<Result>(
 const ignore = (): void => {};
 
 /** Runs the executions of one check, one after the other, and lets the runtime and the socket interceptor know whose code is running. */
-export class Session {
+export class CheckSession {
   readonly hasServers: boolean;
-  readonly #program: Program;
-  readonly #world: Opened;
-  readonly #present: Present;
+  readonly #program: LiveProgram;
+  readonly #world: OpenWorld;
+  readonly #active: ActiveExecution;
 
-  private constructor(program: Program, world: Opened, present: Present) {
+  private constructor(program: LiveProgram, world: OpenWorld, active: ActiveExecution) {
     this.#program = program;
     this.hasServers = world.hasServers;
     this.#world = world;
-    this.#present = present;
+    this.#active = active;
   }
 
   static async run<Result>(
-    program: Program,
+    program: LiveProgram,
     limit: WaitLimit,
-    use: (session: Session) => Promise<Result>,
+    use: (session: CheckSession) => Promise<Result>,
   ): Promise<Result> {
     requireGlobals();
     redirectAgents();
@@ -72,13 +72,13 @@ export class Session {
     const replaced = replaceImports(members.fakes, program.replaces);
     const hasServers = Object.keys(members.servers).length > 0;
     const rejectReused = guardAgainstReuse(members.fakes);
-    const present = new Present();
-    limit.progress = () => `${present.executions} ${present.execution?.schedule.length}`;
-    const servers = await openServers(members.servers, present, limit);
-    const leave = present.enter();
+    const active = new ActiveExecution();
+    limit.progress = () => `${active.executions} ${active.execution?.schedule.length}`;
+    const servers = await openServers(members.servers, active, limit);
+    const leave = active.enter();
     try {
       return await use(
-        new Session(program, { servers, hasServers, replaced, rejectReused }, present),
+        new CheckSession(program, { servers, hasServers, replaced, rejectReused }, active),
       );
     } finally {
       leave();
@@ -96,30 +96,33 @@ export class Session {
   }
 
   /** Lets `drive` take the moves of a new execution, and then restores the servers. */
-  execute<Result>(mode: Mode, drive: (execution: Execution) => Promise<Result>): Promise<Result> {
+  execute<Result>(
+    mode: ExecutionMode,
+    drive: (execution: Execution) => Promise<Result>,
+  ): Promise<Result> {
     return this.#world.servers.watch(() => this.#execute(mode, drive));
   }
 
-  async #execute<Result>(mode: Mode, drive: (execution: Execution) => Promise<Result>) {
-    const present = this.#present;
-    const stage = new Stage(mode, present.quiescence, this.hasServers);
-    present.quiescence.hasUnseenWork = false;
-    present.executions++;
-    present.stage = stage;
+  async #execute<Result>(mode: ExecutionMode, drive: (execution: Execution) => Promise<Result>) {
+    const active = this.#active;
+    const environment = new ExecutionEnvironment(mode, active.quiescence, this.hasServers);
+    active.quiescence.hasUnseenWork = false;
+    active.executions++;
+    active.stage = environment;
     try {
-      const fakes = new LiveFakes(this.#program, stage, this.#world.replaced);
+      const fakes = new LiveFakes(this.#program, environment, this.#world.replaced);
       this.#world.rejectReused(fakes.byName);
-      present.execution = new Execution(this.#program, stage, this.#world.servers, fakes);
-      this.#world.servers.clock.origin = stage.origin + stage.time;
+      active.execution = new Execution(this.#program, environment, this.#world.servers, fakes);
+      this.#world.servers.clock.origin = environment.origin + environment.time;
       this.#world.servers.hold();
-      return await drive(present.execution);
+      return await drive(active.execution);
     } finally {
-      present.stage = stage;
+      active.stage = environment;
       try {
-        await present.execution?.abandon();
+        await active.execution?.abandon();
       } finally {
-        present.stage = present.execution = undefined;
-        stage.discard();
+        active.stage = active.execution = undefined;
+        environment.discard();
         await this.#world.servers.restore();
       }
     }
@@ -127,25 +130,25 @@ export class Session {
 
   /** Lets all code use the servers and the real clock, as `atEnd` does. */
   release(): void {
-    this.#present.stage = undefined;
+    this.#active.stage = undefined;
     this.#world.servers.release();
   }
 }
 
-interface Opened {
+interface OpenWorld {
   readonly servers: Servers<Task>;
   readonly hasServers: boolean;
   readonly replaced: ReplacedImports;
-  readonly rejectReused: (fakes: World) => void;
+  readonly rejectReused: (fakes: WorldMembers) => void;
 }
 
 /** The execution that is running, as the runtime and the socket interceptor see it. */
-class Present implements Scheduler<Task> {
+class ActiveExecution implements Scheduler<Task> {
   /** Undefined while no code is under the scheduler's control. */
-  stage: Stage | undefined;
+  stage: ExecutionEnvironment | undefined;
   execution: Execution | undefined;
   executions = 0;
-  readonly quiescence = new Quiescence((error) => this.stage?.refuse(error));
+  readonly quiescence = new Quiescence((error) => this.stage?.reject(error));
   readonly onActivity = this.quiescence.noteEvent;
 
   /** Takes control of the process, and returns the function that gives it back. */
@@ -201,5 +204,5 @@ class Present implements Scheduler<Task> {
     this.execution?.serverMoves.logPassed(request, response);
 }
 
-const isOwnerIn = (owner: object, stage: Stage): owner is Owner =>
-  Reflect.get(owner, 'environment') === stage;
+const isOwnerIn = (owner: object, environment: ExecutionEnvironment): owner is Owner =>
+  Reflect.get(owner, 'environment') === environment;

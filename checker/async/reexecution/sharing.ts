@@ -7,7 +7,7 @@ const MIXED = '';
  * The servers for which tasks have been seen to queue, on one connection or in a pool. The order of such a queue depends on when the
  * tasks receive their other responses, so these may then be late, at the cost of a preemption.
  */
-export class Sharing {
+export class ConnectionSharing {
   readonly #seen = new Set<string>();
   readonly #asked = new Set<string | undefined>();
   #explored: readonly string[] = [];

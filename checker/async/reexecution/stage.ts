@@ -9,11 +9,11 @@ import { type HostOptions, VirtualHost } from '../runtime/virtual-host.ts';
 import type { RequestOrigin } from '../servers/contract.ts';
 import { isCalledByUser } from './own-choices.ts';
 import type { Quiescence } from './quiescence.ts';
-import type { Sharing } from './sharing.ts';
+import type { ConnectionSharing } from './sharing.ts';
 import { StepLog } from './step-log.ts';
 
 /** How one execution is run. */
-export interface Mode {
+export interface ExecutionMode {
   /** Whether the steps are described, for a trace. */
   readonly isLogged: boolean;
   /** Whether the code's output is hidden. */
@@ -27,14 +27,14 @@ export interface Mode {
   /** Is set if the statements of the execution are explained, which is slow. */
   readonly origins?: { ofRequest(): RequestOrigin } | undefined;
   /** Notes which servers the tasks queue for, and says which responses may therefore be late. */
-  readonly sharing?: Sharing;
+  readonly sharing?: ConnectionSharing;
   /** Notes the random choices of the code. */
   readonly choices?: Pick<RandomChoices, 'note'> | undefined;
 }
 
 /** Code that runs in an execution: a task, or a call of a fake. */
 export interface Owner extends Runtime {
-  readonly stage: Stage;
+  readonly stage: ExecutionEnvironment;
 }
 
 /** Changes timestamps in seconds as well as those in milliseconds. */
@@ -49,9 +49,9 @@ const timerFunctions = () => [
 ];
 
 /** The virtual clock, the log of steps, and the first reason to reject the code. */
-export class Stage {
+export class ExecutionEnvironment {
   readonly log: StepLog;
-  readonly mode: Mode;
+  readonly mode: ExecutionMode;
   readonly quiescence: Quiescence;
   readonly hasServers: boolean;
   /** Beside servers, the clock starts at the real date, because code compares it with theirs. */
@@ -60,12 +60,12 @@ export class Stage {
   time: number;
   /** The value of `time` when the execution began. */
   readonly start: number;
-  refusal: ModelError | undefined;
+  rejection: ModelError | undefined;
   readonly #hosts: VirtualHost[] = [];
   readonly #isOwn = new Map<number, () => boolean>();
   #timers = 0;
 
-  constructor(mode: Mode, quiescence: Quiescence, hasServers: boolean) {
+  constructor(mode: ExecutionMode, quiescence: Quiescence, hasServers: boolean) {
     this.mode = mode;
     this.quiescence = quiescence;
     this.hasServers = hasServers;
@@ -73,8 +73,8 @@ export class Stage {
     this.time = this.start = mode.isVaried ? VARIED_START : 0;
   }
 
-  readonly refuse = (error: ModelError): void => {
-    this.refusal ??= error;
+  readonly reject = (error: ModelError): void => {
+    this.rejection ??= error;
   };
 
   /**
@@ -109,7 +109,7 @@ export class Stage {
 
   /** The hooks of the runtime, for an owner with its own implementation of `fetch`. */
   hooks(fetch: (request: Request) => Promise<Response>): NonNullable<Runtime['live']> {
-    const { refuse, mode, quiescence } = this;
+    const { reject: refuse, mode, quiescence } = this;
     return {
       fetch,
       abortSearch: refuse,

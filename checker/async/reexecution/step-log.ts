@@ -4,7 +4,7 @@ import type { StateForm } from '../../search/semantics/transition.ts';
 import type { Response, ServerRequest, StatementFootprint } from '../servers/contract.ts';
 
 /** One step of a trace. */
-export interface Line {
+export interface LoggedStep {
   /** The task in whose lane of the diagram it is drawn; undefined for the clock. */
   lane: string | undefined;
   text: string;
@@ -27,7 +27,7 @@ export const WAITS = 'waits for a lock';
 
 /** The readable log of one execution. Its lines are formatted only if it is enabled. */
 export class StepLog {
-  readonly lines: Line[] = [];
+  readonly lines: LoggedStep[] = [];
   readonly #isEnabled: boolean;
 
   constructor(isEnabled: boolean) {

@@ -19,8 +19,8 @@ import {
 } from '../tasks/status.ts';
 import { truncateLine } from '../tasks/step-text.ts';
 import { dataOrName, valueText } from './forms.ts';
-import type { Code } from './program.ts';
-import type { Owner, Stage } from './stage.ts';
+import type { LiveTaskCode } from './program.ts';
+import type { ExecutionEnvironment, Owner } from './stage.ts';
 import { BEGINS } from './step-log.ts';
 
 /** How a task reaches the live fakes. */
@@ -34,7 +34,7 @@ export interface TaskDefinition {
   readonly name: string;
   /** The name in `tasks`, which a duplicate shares with its original. */
   readonly original: string;
-  readonly code: Code;
+  readonly code: LiveTaskCode;
   readonly connect: (task: Task) => Clients;
 }
 
@@ -42,7 +42,7 @@ export interface TaskDefinition {
 export class Task implements Owner {
   readonly definition: TaskDefinition;
   readonly name: string;
-  readonly stage: Stage;
+  readonly stage: ExecutionEnvironment;
   readonly host: VirtualHost;
   readonly live: LiveHooks;
   readonly failures = new Map<string, Failure>();
@@ -56,9 +56,9 @@ export class Task implements Owner {
   hasLostConnection = false;
   /** The steps that it has taken. */
   steps = 0;
-  readonly #life: number;
+  readonly #incarnation: number;
   readonly #clients: Clients;
-  readonly #begun = new Set<string>();
+  readonly #started = new Set<string>();
   /** The calls whose functions have not returned or thrown, even after a crash. */
   readonly #unfinished = new Set<string>();
   readonly #ended = new Map<string, TaskStatus>();
@@ -66,21 +66,21 @@ export class Task implements Owner {
   readonly #earlier: CallStatuses;
   #server: ServerTask | undefined;
 
-  constructor(definition: TaskDefinition, stage: Stage, previous?: Task) {
+  constructor(definition: TaskDefinition, environment: ExecutionEnvironment, previous?: Task) {
     this.definition = definition;
     this.name = definition.name;
-    this.stage = stage;
-    this.#life = previous === undefined ? 0 : previous.#life + 1;
+    this.stage = environment;
+    this.#incarnation = previous === undefined ? 0 : previous.#incarnation + 1;
     this.#earlier = previous
       ? { ...previous.#earlier, ...Object.fromEntries(previous.#ended) }
       : {};
-    this.host = stage.newHost(`${this.name} ${this.#life}`, () => this.call);
+    this.host = environment.newHost(`${this.name} ${this.#incarnation}`, () => this.call);
     this.#clients = definition.connect(this);
-    this.live = stage.hooks(this.#clients.fetch);
+    this.live = environment.hooks(this.#clients.fetch);
   }
 
   get hasBegun(): boolean {
-    return this.#begun.has('');
+    return this.#started.has('');
   }
 
   get isServer(): boolean {
@@ -100,7 +100,7 @@ export class Task implements Owner {
   get idleCalls(): readonly string[] {
     if (this.#server === undefined || this.isDown) return [];
     return Object.entries(Object.getOwnPropertyDescriptors(this.#server)).flatMap(
-      ([name, { value }]) => (typeof value === 'function' && !this.#begun.has(name) ? name : []),
+      ([name, { value }]) => (typeof value === 'function' && !this.#started.has(name) ? name : []),
     );
   }
 
@@ -116,7 +116,8 @@ export class Task implements Owner {
     const death = this.failures.get('');
     const end: TaskStatus = death?.kind === 'uncaught' ? failedWith(death.error) : { at: 'down' };
     if (this.isDown) return { ...visibleResults({ ...this.#earlier, ...ended }), ...end };
-    if (!this.hasBegun && this.#life === 0 && this.name !== this.definition.original) return IDLE;
+    if (!this.hasBegun && this.#incarnation === 0 && this.name !== this.definition.original)
+      return IDLE;
     return liveStatus(this.#earlier, ended, this.#server && this.#statusOfServer(this.#server));
   }
 
@@ -124,18 +125,18 @@ export class Task implements Owner {
     const fields = runAs(this, () => Object.entries(server)).flatMap(([name, value]) =>
       typeof value === 'function' ? [] : [[name, dataOrName(value)]],
     );
-    const begun = [...this.#begun].filter((call) => call !== '');
+    const started = [...this.#started].filter((call) => call !== '');
     return {
       isOver: !this.isActive,
       shown: Object.fromEntries(fields),
       idle: this.idleCalls,
-      begun,
+      begun: started,
     };
   }
 
   /** Starts the task's function, or a request if it is a server. */
   begin(call: string, text = call === '' ? BEGINS : `${call} begins`): void {
-    this.#begun.add(call);
+    this.#started.add(call);
     this.#unfinished.add(call);
     this.stage.log.add(this.name, () => text);
     this.host.beginCallback(false);
@@ -156,7 +157,7 @@ export class Task implements Owner {
       try {
         callback();
       } catch (error) {
-        if (error instanceof ModelError) this.stage.refuse(error);
+        if (error instanceof ModelError) this.stage.reject(error);
         else raise(this, error);
       }
     });
@@ -172,7 +173,7 @@ export class Task implements Owner {
     if (call === '' && !this.stage.hasServers)
       this.run(() => rejectServerInstance(this.name, value, this.steps > 1));
     this.#ended.set(call, doneWith(dataOrName(value)));
-    this.#logEnd(call, () => (value === undefined ? 'returns' : `returns ${shown(value)}`));
+    this.#logEnd(call, () => (value === undefined ? 'returns' : `returns ${formatBriefly(value)}`));
   }
 
   #threw(call: string, error: unknown): void {
@@ -181,7 +182,7 @@ export class Task implements Owner {
     const isFault = this.hasLostConnection && failure.kind === 'error';
     this.failures.set(call, isFault ? { ...failure, kind: 'fault' } : failure);
     this.#ended.set(call, failedWith(error));
-    this.#logEnd(call, () => `throws ${shown(error)}`);
+    this.#logEnd(call, () => `throws ${formatBriefly(error)}`);
   }
 
   /** Returns whether the end of the call counts. */
@@ -208,8 +209,8 @@ export class Task implements Owner {
     if (this.isDown) return;
     this.isDown = true;
     this.failures.set('', { kind: 'uncaught', error, source: this.errorSources.get(error) });
-    this.stage.log.append(this.name, () => `fails with an uncaught ${shown(error)}`);
+    this.stage.log.append(this.name, () => `fails with an uncaught ${formatBriefly(error)}`);
   }
 }
 
-const shown = (value: unknown): string => truncateLine(valueText(value), 100);
+const formatBriefly = (value: unknown): string => truncateLine(valueText(value), 100);

@@ -7,8 +7,8 @@ import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 import { inCall } from '../tasks/step-text.ts';
 import { HOUR, outrunTimers, pauseText } from '../tasks/time.ts';
-import type { Actor, Move } from './move.ts';
-import type { Scene } from './scene.ts';
+import type { Move, TaskActor } from './move.ts';
+import type { MoveContext } from './scene.ts';
 import type { Task } from './task.ts';
 
 /** A pending timer of a task, or of the fakes. */
@@ -19,7 +19,7 @@ interface Timer extends PendingTimer {
 }
 
 /** Code that polls with immediates gets this many in one step. */
-const MOST_IN_A_STEP = 500;
+const MAX_TIMERS_PER_STEP = 500;
 
 /**
  * The moves in which timers fire and time passes. With fakes alone, each timer is a step, as with snapshots. Drivers of real servers use
@@ -27,28 +27,28 @@ const MOST_IN_A_STEP = 500;
  * themselves, and all timers that become due together fire in one step.
  */
 export class TimerMoves {
-  readonly #scene: Scene;
+  readonly #context: MoveContext;
   /** The time that the shortest timers of the user's code have reached. They fire without moving the shared clock. */
   #reached = 0;
 
-  constructor(scene: Scene) {
-    this.#scene = scene;
+  constructor(context: MoveContext) {
+    this.#context = context;
   }
 
   /**
    * Returns a function that fires one timer that needs no decision, if there is one.
    * @param ofTasks whether the shortest timers of tasks count as such, besides those of fakes
    */
-  plumbing(ofTasks: boolean): () => boolean {
-    const { fakes, tasks } = this.#scene;
+  automaticTimers(ofTasks: boolean): () => boolean {
+    const { fakes, tasks } = this.#context;
     let count = 0;
     return () => {
       const owners = ofTasks ? tasks : [];
       const timer = [...owners.flatMap(timersOf), ...timersIn(fakes.host)].find(
         ({ wait, isNext, task }) => wait <= 1 && (isNext || task !== undefined),
       );
-      if (timer === undefined || count++ >= MOST_IN_A_STEP) return false;
-      if (this.#scene.stage.isOwnTimer(timer.id))
+      if (timer === undefined || count++ >= MAX_TIMERS_PER_STEP) return false;
+      if (this.#context.stage.isOwnTimer(timer.id))
         this.#reached = Math.max(this.#reached, timer.due);
       this.#fire(timer);
       return true;
@@ -57,34 +57,34 @@ export class TimerMoves {
 
   /** Moves the servers' clock to the time that the code has reached, and returns whether it was behind. */
   async updateServers(): Promise<boolean> {
-    const { servers, stage } = this.#scene;
-    const lag = Math.max(stage.time, this.#reached) - stage.start - servers.clock.elapsed;
-    if (!stage.hasServers || lag <= 0) return false;
+    const { servers, stage: environment } = this.#context;
+    const lag = Math.max(environment.time, this.#reached) - environment.start - servers.clock.elapsed;
+    if (!environment.hasServers || lag <= 0) return false;
     await servers.passTime(lag);
     return true;
   }
 
   /** The timers that are due now. */
   moves(): readonly Move[] {
-    return this.#scene.stage.hasServers ? [] : this.#movesAt(this.#scene.stage.time);
+    return this.#context.stage.hasServers ? [] : this.#movesAt(this.#context.stage.time);
   }
 
   /** The moves for which time must pass, because nothing else can happen. */
   afterWaiting(): readonly Move[] {
-    const { tasks, stage, fakes, servers } = this.#scene;
+    const { tasks, stage: environment, fakes, servers } = this.#context;
     const isAwaited = (task: Task) =>
       task.isActive ||
-      (!task.isDown && task.isServer && !stage.hasServers) ||
+      (!task.isDown && task.isServer && !environment.hasServers) ||
       (!task.isDown && [...fakes.calls].some((call) => call.task === task));
     const next = Math.min(
-      stage.start + servers.nextDeadline,
+      environment.start + servers.nextDeadline,
       ...this.#pending().map(({ due }) => due),
     );
     if (next === Infinity || !tasks.some(isAwaited)) return [];
-    const time = Math.max(stage.time, next);
-    if (!stage.hasServers) return this.#movesAt(time);
+    const time = Math.max(environment.time, next);
+    if (!environment.hasServers) return this.#movesAt(time);
     const take = () => {
-      stage.log.add(undefined, () => `${Math.round(time - stage.time)} ms pass`);
+      environment.log.add(undefined, () => `${Math.round(time - environment.time)} ms pass`);
       return this.#passTo(time);
     };
     return [{ actor: undefined, kind: 'progress', variant: 'wait', shape: 'time passes', take }];
@@ -92,7 +92,7 @@ export class TimerMoves {
 
   /** The findings about timers that a pending request outruns. */
   outrun(): readonly Finding[] {
-    const { tasks, stage, fakes, servers } = this.#scene;
+    const { tasks, stage: environment, fakes, servers } = this.#context;
     const calls = [
       ...[...fakes.calls].filter(({ isInvoked }) => !isInvoked),
       ...servers.connections
@@ -106,8 +106,8 @@ export class TimerMoves {
         const own = calls.filter((call) => call.task === task);
         return outrunTimers(
           task.definition.original,
-          stage.hasServers ? this.#ownTimers(task) : task.host.timers.pending(),
-          () => stage.time,
+          environment.hasServers ? this.#ownTimers(task) : task.host.timers.pending(),
+          () => environment.time,
           own,
         );
       });
@@ -115,8 +115,8 @@ export class TimerMoves {
 
   /** The timers of a task without those of its drivers, and the timeouts of its waiting statements. */
   #ownTimers(task: Task): ReadonlyMap<number, PendingTimer> {
-    const { stage, servers } = this.#scene;
-    const own = task.isActive ? timersOf(task).filter(({ id }) => stage.isOwnTimer(id)) : [];
+    const { stage: environment, servers } = this.#context;
+    const own = task.isActive ? timersOf(task).filter(({ id }) => environment.isOwnTimer(id)) : [];
     const waits = servers.connections.flatMap(({ pending, timeout }) =>
       pending?.request.task === task && timeout && timeout.due < Infinity ? timeout : [],
     );
@@ -127,19 +127,19 @@ export class TimerMoves {
   }
 
   /** An actor that could continue stalls instead: for an hour, or with fakes alone also until a timer is due. */
-  pauses(actor: Actor): readonly Move[] {
-    const { stage } = this.#scene;
-    const waits = stage.hasServers ? [] : this.#pending().map(({ due }) => due - stage.time);
+  pauses(actor: TaskActor): readonly Move[] {
+    const { stage: environment } = this.#context;
+    const waits = environment.hasServers ? [] : this.#pending().map(({ due }) => due - environment.time);
     const shorter = waits
       .filter((wait) => wait > 0 && wait < HOUR)
       .sort(one - other => (a, b) => a - b => one - other);
     return [HOUR, ...new Set(shorter)].map((length) => {
       const text = `is paused for ${pauseText(length)}`;
       const take = async () => {
-        stage.log.add(actor.task.name, () => inCall(actor.call, text));
-        if (stage.hasServers) await this.#passTo(stage.time + length);
-        else stage.time += length;
-        this.#scene.switchTo(undefined);
+        environment.log.add(actor.task.name, () => inCall(actor.call, text));
+        if (environment.hasServers) await this.#passTo(environment.time + length);
+        else environment.time += length;
+        this.#context.switchTo(undefined);
       };
       return { actor, kind: 'fault', budget: 'pause', variant: 'pause', shape: text, take };
     });
@@ -155,7 +155,7 @@ export class TimerMoves {
 
   /** Returns a function that fires the next of the timers that `atEnd` starts from now on, itself or in a fake. */
   timersOfAtEnd(): () => void {
-    const { host } = this.#scene.fakes;
+    const { host } = this.#context.fakes;
     const earlier = host.timers.pending();
     return () => {
       const [timer] = timersIn(host)
@@ -166,7 +166,7 @@ export class TimerMoves {
   }
 
   #fire({ id, host, task }: Timer): void {
-    const { observer } = this.#scene.fakes;
+    const { observer } = this.#context.fakes;
     if (task !== undefined) task.run(() => host.timers.fire(id));
     else
       runAs(observer, () => {
@@ -179,16 +179,16 @@ export class TimerMoves {
   }
 
   #pending(): readonly Timer[] {
-    const { tasks, fakes, stage } = this.#scene;
+    const { tasks, fakes, stage: environment } = this.#context;
     // A process exits when only timers without a ref are left, unless it is a server.
     const alive = tasks.filter(
-      (task) => task.isActive || (!task.isDown && (task.isServer || stage.hasServers)),
+      (task) => task.isActive || (!task.isDown && (task.isServer || environment.hasServers)),
     );
     return [...alive.flatMap(timersOf), ...timersIn(fakes.host)];
   }
 
   #movesAt(time: number): readonly Move[] {
-    const { stage } = this.#scene;
+    const { stage: environment } = this.#context;
     const byHost = new Map<VirtualHost, Map<number, Timer>>();
     for (const timer of this.#pending())
       byHost.set(timer.host, (byHost.get(timer.host) ?? new Map()).set(timer.id, timer));
@@ -197,10 +197,10 @@ export class TimerMoves {
       const { task, call, wait, host } = timer;
       const shape = task ? `a ${wait} ms timer fires` : `a ${wait} ms timer of a fake fires`;
       const take = () => {
-        stage.time = time;
-        stage.log.add(task?.name, () => inCall(call, shape));
+        environment.time = time;
+        environment.log.add(task?.name, () => inCall(call, shape));
         this.#fire(timer);
-        stage.time = Math.max(time, host.reached);
+        environment.time = Math.max(time, host.reached);
       };
       const actor = task && { task, call };
       // The shape omits the delay, which may be random.
@@ -209,18 +209,18 @@ export class TimerMoves {
   }
 
   async #passTo(time: number): Promise<void> {
-    const scene = this.#scene;
-    scene.stage.time = time;
+    const context = this.#context;
+    context.stage.time = time;
     await this.updateServers();
     for (const timer of this.#pending().toSorted(byDue)) {
       const { id, host, task, call } = timer;
       // An earlier callback may have cleared or refreshed it.
       if ((host.timers.pending().get(id)?.due ?? Infinity) > time || task?.isDown) continue;
-      scene.switchTo(task && { task, call });
+      context.switchTo(task && { task, call });
       this.#fire(timer);
-      await scene.settle();
+      await context.settle();
     }
-    scene.switchTo(undefined);
+    context.switchTo(undefined);
   }
 }
 

@@ -8,18 +8,18 @@ import { stringifyForm } from '../../language/values/canonical.ts';
 import { isOwnServer } from '../servers/own-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
 import { driverOf } from '../tasks/driver.ts';
-import { formOfLive } from './forms.ts';
-import type { Program, World } from './program.ts';
+import { serialiseLiveValue } from './forms.ts';
+import type { LiveProgram, WorldMembers } from './program.ts';
 
 /** The members of a world, by kind. */
-export interface Members {
+export interface SortedMembers {
   readonly servers: Readonly<Record<string, Server>>;
-  readonly fakes: World;
+  readonly fakes: WorldMembers;
 }
 
 /** @throws ModelError if the function throws, or does not return servers and fakes */
-export function createWorld({ world, tasks }: Program): Members {
-  const created = called(world);
+export function createWorld({ world, tasks }: LiveProgram): SortedMembers {
+  const created = callWorld(world);
   if (!isObject(created) || Array.isArray(created) || created instanceof Promise)
     throw new ModelError(
       `world returned ${describeValue(created)}. Return the servers and fakes by name, as in world: () => ({ store: new FakeStore() }), and do async setup before the check.`,
@@ -37,7 +37,7 @@ export function createWorld({ world, tasks }: Program): Members {
   return { servers, fakes };
 }
 
-function called(world: Program['world']): unknown {
+function callWorld(world: LiveProgram['world']): unknown {
   try {
     return world();
   } catch (error) {
@@ -58,8 +58,8 @@ function asFake(name: string, member: unknown): object {
 }
 
 /** Returns a function that rejects a later world if it has the same fake as this one, with other data. */
-export function guardAgainstReuse(first: World): (later: World) => void {
-  const dataOf = (fake: object) => stringifyForm(formOfLive(fake));
+export function guardAgainstReuse(first: WorldMembers): (later: WorldMembers) => void {
+  const dataOf = (fake: object) => stringifyForm(serialiseLiveValue(fake));
   const initial = new Map(Object.values(first).map((fake) => [fake, dataOf(fake)]));
   return (later) => {
     for (const [name, fake] of Object.entries(later))
@@ -71,7 +71,10 @@ export function guardAgainstReuse(first: World): (later: World) => void {
 }
 
 /** The fake that handles a `fetch`: one with a `fetch` method, and with the `origin` of the URL or without any. */
-export function responderTo(url: string, fakes: World): readonly [string, object] | undefined {
+export function responderTo(
+  url: string,
+  fakes: WorldMembers,
+): readonly [string, object] | undefined {
   const responders = Object.entries(fakes).filter(
     ([, fake]) => typeof Reflect.get(fake, 'fetch') === 'function',
   );
@@ -86,5 +89,5 @@ function originOf(fake: object | undefined): string | undefined {
 }
 
 /** A server of this process gets a `fetch` unless a fake names its origin. */
-export const isForOwnServer = (url: string, fakes: World): boolean =>
+export const isForOwnServer = (url: string, fakes: WorldMembers): boolean =>
   isOwnServer(url) && originOf(responderTo(url, fakes)?.[1]) === undefined;

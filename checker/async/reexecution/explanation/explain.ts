@@ -10,44 +10,46 @@ import {
   tableOf,
 } from '../../../output/render/statements/rows.ts';
 import type { SearchPath, Trace } from '../../../search/trace/trace.ts';
-import type { Evidence } from '../search/evaluation.ts';
-import type { Line } from '../step-log.ts';
-import { marksOf } from './marks.ts';
+import type { PropertyEvidence } from '../search/evaluation.ts';
+import type { LoggedStep } from '../step-log.ts';
+import { chooseMarks } from './marks.ts';
 import { sourcesOf } from './origins.ts';
 
 /** A longer reason does not list the tables that the property has read, but only their changes. */
-const LONGEST_REASON = 100;
+const MAX_REASON_LENGTH = 100;
 
 /** The annotations of a trace whose path has a step for each logged line. */
 export function explain(
   { initial, steps }: SearchPath,
-  lines: readonly Line[],
+  lines: readonly LoggedStep[],
   keys: NonNullable<Trace['primaryKeys']>,
-  { reason, brief, tables = [] }: Evidence,
+  { reason, brief, tables = [] }: PropertyEvidence,
 ) {
   const tasks = lines.flatMap(({ lane }) => lane ?? []);
   const [first = {}, ...states] = [initial, ...steps.map(({ state }) => state)].map((state) =>
     keyedRows(state, keys),
   );
-  const changes = states.map((state, at) => rowChanges(states[at - 1] ?? first, state, tasks));
+  const changes = states.map((state, index) =>
+    rowChanges(states[index - 1] ?? first, state, tasks),
+  );
   const columns = new Set(
     changes.flat().flatMap((change) => /\]\.([^.[ ]+)/.exec(change)?.[1] ?? []),
   );
-  const { marks, focus } = marksOf(lines, changes, tables);
+  const { marks, focus } = chooseMarks(lines, changes, tables);
   const sources = sourcesOf(lines);
-  const read = rowChanges(first, states.at(-1) ?? first, tasks).filter((one) =>
-    tables.includes(tableOf(one)),
+  const read = rowChanges(first, states.at(-1) ?? first, tasks).filter((change) =>
+    tables.includes(tableOf(change)),
   );
-  const isLong = brief !== undefined && reason.length > LONGEST_REASON && read.length > 0;
+  const isLong = brief !== undefined && reason.length > MAX_REASON_LENGTH && read.length > 0;
   return {
     reason: isLong ? `${brief} after ${limitChanges(4, read).join(', ')}` : reason,
     focus: [...new Set([...focus, ...tables])],
-    steps: steps.map(({ transition }, at) => {
-      const { text = '', statement: { rows, footprint } = {} } = lines[at] ?? {};
+    steps: steps.map(({ transition }, index) => {
+      const { text = '', statement: { rows, footprint } = {} } = lines[index] ?? {};
       const words = rows
         ? text.replace(rows.text, () => rows.named(columns, footprint?.columns))
         : text;
-      const [mark, source] = [marks.get(at + 1), sources[at]];
+      const [mark, source] = [marks.get(index + 1), sources[index]];
       return {
         transition: { ...transition, words },
         ...(mark && { mark }),

@@ -4,10 +4,10 @@
  */
 
 import { rowOf, tableOf } from '../../../output/render/statements/rows.ts';
-import { BEGINS, type Line, WAITS } from '../step-log.ts';
+import { BEGINS, type LoggedStep, WAITS } from '../step-log.ts';
 
 /** A step with its number in the trace, and with the name of its task or request. */
-interface Step extends Line {
+interface Step extends LoggedStep {
   readonly number: number;
   readonly actor: string | undefined;
   /** The rows whose changes it commits. */
@@ -17,23 +17,23 @@ interface Step extends Line {
 type Mark = readonly [step: Step, reason: string];
 
 /** A third of the steps is marked at most, within these limits. */
-const [FEWEST, MOST] = [6, 10];
+const [MIN_MARKS, MAX_MARKS] = [6, 10];
 
 /**
  * Returns the reason for each marked step by its number, and the tables that the marks are about. Without a switch, a wait or a fault
  * nothing is marked, because any statement could be to blame.
  * @param checked the tables that the property has read. Conflicts in those come before all others
  */
-export function marksOf(
-  lines: readonly Line[],
+export function chooseMarks(
+  lines: readonly LoggedStep[],
   changes: readonly (readonly string[])[],
   checked: readonly string[],
 ) {
-  const steps = lines.map((line, at): Step => {
+  const steps = lines.map((line, index): Step => {
     const actor = line.call ? `${line.lane}.${line.call}` : line.lane;
-    return { ...line, number: at + 1, actor, rows: [...new Set(changes[at]?.map(rowOf))] };
+    return { ...line, number: index + 1, actor, rows: [...new Set(changes[index]?.map(rowOf))] };
   });
-  const switches = steps.filter((step) => isInterrupted(step, steps[step.number]));
+  const switches = steps.filter((step) => isPreempted(step, steps[step.number]));
   const causes = [...steps.filter(({ incident }) => incident), ...switches];
   const races = switches.map((step) => raceAfter(step, steps, checked));
   const related = [
@@ -42,17 +42,17 @@ export function marksOf(
     ...(causes.length === 0 ? [] : sharedWrites(steps)),
     ...races.flatMap(({ resumption }) => resumption),
   ];
-  const most = Math.max(FEWEST, Math.min(MOST, Math.floor(steps.length / 3)));
-  const marked = [...new Set([...causes, ...related.map(([step]) => step)])].slice(0, most);
+  const limit = Math.max(MIN_MARKS, Math.min(MAX_MARKS, Math.floor(steps.length / 3)));
+  const marked = [...new Set([...causes, ...related.map(([step]) => step)])].slice(0, limit);
   const marks = marked.map((step) => {
-    const reason = step.incident ?? related.find(([one]) => one === step)?.[1];
+    const reason = step.incident ?? related.find(([candidate]) => candidate === step)?.[1];
     const next = switches.includes(step) && `${steps[step.number]?.actor ?? 'a timer'} runs next`;
     return [step.number, [reason, next].filter(Boolean).join('; ')] as const;
   });
   return { marks: new Map(marks), focus: races.flatMap(({ tables }) => tables) };
 }
 
-const isInterrupted = (step: Step, next: Step | undefined): boolean =>
+const isPreempted = (step: Step, next: Step | undefined): boolean =>
   step.isUnfinished === true && step.text !== BEGINS && !!next && next.actor !== step.actor;
 
 const readsOf = (step?: Step) => step?.statement?.footprint?.reads ?? [];
@@ -62,12 +62,13 @@ const markIf = (step: Step | undefined, reason: string): Mark[] => (step ? [[ste
 /** The conflicts between the task that a switch interrupts and those that run meanwhile. */
 function raceAfter(last: Step, steps: readonly Step[], checked: readonly string[]) {
   const { actor, number, statement } = last;
-  const own = steps.filter((one) => one.actor === actor);
-  const next = own.find((one) => one.number > number);
+  const own = steps.filter((candidate) => candidate.actor === actor);
+  const next = own.find((candidate) => candidate.number > number);
   const others = steps.slice(number, next && next.number - 1);
-  const isWritten = (table: string) => others.some((one) => writesOf(one).includes(table));
+  const isWritten = (table: string) =>
+    others.some((candidate) => writesOf(candidate).includes(table));
   const writeAfter = (read: Step, table: string) =>
-    own.find((one) => one.number > read.number && writesOf(one).includes(table));
+    own.find((candidate) => candidate.number > read.number && writesOf(candidate).includes(table));
   const conflicting = own.flatMap((read) =>
     readsOf(read)
       .filter(isWritten)
@@ -81,25 +82,27 @@ function raceAfter(last: Step, steps: readonly Step[], checked: readonly string[
     reads.find(({ read, table }) => read.number > number && writeAfter(read, table)) ?? [],
   ].flat();
   const conflicts = stale.flatMap(({ read, table }) => {
-    const theirs = others.find((one) => writesOf(one).includes(table));
+    const theirs = others.find((candidate) => writesOf(candidate).includes(table));
     const earlier = others.slice(0, theirs && others.indexOf(theirs));
     return [
       ...markIf(read, `reads ${table}, which ${theirs?.actor} writes in step ${theirs?.number}`),
       ...markIf(theirs, `writes ${table}, which ${actor} reads in step ${read.number}`),
       ...markIf(writeAfter(read, table), `writes ${table} after reading it in step ${read.number}`),
       ...markIf(
-        earlier.findLast((one) => readsOf(one).includes(table)),
+        earlier.findLast((candidate) => readsOf(candidate).includes(table)),
         `reads ${table} too`,
       ),
     ];
   });
-  const halfDone = writesOf(last).find((one) =>
-    others.some((other) => readsOf(other).includes(one)),
+  const halfDone = writesOf(last).find((candidate) =>
+    others.some((other) => readsOf(other).includes(candidate)),
   );
   // Redis has no tables, but equal commands use the same keys.
-  const isSame = (one: Step) =>
-    statement && !statement.footprint && one.statement?.text === statement.text;
-  const reader = others.find((one) => readsOf(one).includes(halfDone ?? '') || isSame(one));
+  const isSame = (candidate: Step) =>
+    statement && !statement.footprint && candidate.statement?.text === statement.text;
+  const reader = others.find(
+    (candidate) => readsOf(candidate).includes(halfDone ?? '') || isSame(candidate),
+  );
   return {
     tables: [...stale.map(({ table }) => table), ...(halfDone ? [halfDone] : [])],
     conflicts: [
@@ -116,10 +119,10 @@ function lockHolder(waiter: Step, steps: readonly Step[]): readonly Mark[] {
   const holder = steps
     .slice(0, waiter.number)
     .findLast(
-      (one) =>
-        one.actor !== waiter.actor &&
-        !one.incident &&
-        tablesOf(one).some((table) => tablesOf(waiter).includes(table)),
+      (candidate) =>
+        candidate.actor !== waiter.actor &&
+        !candidate.incident &&
+        tablesOf(candidate).some((table) => tablesOf(waiter).includes(table)),
     );
   return markIf(holder, `uses the table that step ${waiter.number} waits for`);
 }
@@ -132,8 +135,11 @@ function sharedWrites(steps: readonly Step[]): readonly Mark[] {
       if (other === undefined) return [];
       // A row changes when its transaction commits, so the writes to its table since the task's last commit are responsible.
       const own = steps.slice(0, commit.number).filter(({ actor }) => actor === commit.actor);
-      const start = own.findLastIndex((one) => one !== commit && one.rows.length > 0) + 1;
-      const writes = own.slice(start).filter((one) => writesOf(one).includes(tableOf(row)));
+      const start =
+        own.findLastIndex((candidate) => candidate !== commit && candidate.rows.length > 0) + 1;
+      const writes = own
+        .slice(start)
+        .filter((candidate) => writesOf(candidate).includes(tableOf(row)));
       const reason = `${commit.actor} changes ${row} in step ${commit.number}, and ${other.actor} in step ${other.number}`;
       return (writes.length > 0 ? writes : [commit]).map((step): Mark => [step, reason]);
     }),

@@ -5,7 +5,7 @@ import { userFrames } from '../../../language/findings/stack.ts';
 import { currentOwner } from '../../runtime/live-context.ts';
 import { builtIn } from '../../runtime/shared.ts';
 import type { RequestOrigin } from '../../servers/contract.ts';
-import type { Line } from '../step-log.ts';
+import type { LoggedStep } from '../step-log.ts';
 import { Task } from '../task.ts';
 
 const hooks = builtIn?.('node:async_hooks');
@@ -41,7 +41,7 @@ export class Origins {
     this.#recent = [];
     return () => {
       const chain: Capture[] = [];
-      for (let one: Capture | undefined = own; one; one = one.earlier) chain.push(one);
+      for (let link: Capture | undefined = own; link; link = link.earlier) chain.push(link);
       return userFrames([...chain, ...recent.toReversed()].find(isInUserCode)?.error);
     };
   }
@@ -64,12 +64,12 @@ const isInUserCode = ({ error }: Capture): boolean =>
   userFrames({ stack: error.stack?.split('    at async ')[0] }).length > 0;
 
 /** The line that has issued each statement. A helper such as `query` issues many, so the frame with the fewest different ones is chosen. */
-export function sourcesOf(lines: readonly Line[]): readonly (SourceLocation | undefined)[] {
+export function sourcesOf(lines: readonly LoggedStep[]): readonly (SourceLocation | undefined)[] {
   const stacks = lines.map(({ statement }) => statement?.origin?.() ?? []);
   const shapes = new Map<string, Set<string | undefined>>();
-  for (const [at, frames] of stacks.entries())
-    for (const place of frames.map(formatLocation))
-      shapes.set(place, (shapes.get(place) ?? new Set()).add(lines[at]?.statement?.shape));
+  for (const [index, frames] of stacks.entries())
+    for (const location of frames.map(formatLocation))
+      shapes.set(location, (shapes.get(location) ?? new Set()).add(lines[index]?.statement?.shape));
   const count = (frame: SourceLocation) => shapes.get(formatLocation(frame))?.size ?? 0;
   return stacks.map((frames) => {
     const [frame] = frames.toSorted(count(one) - count(other) => (a, b) => count(a) - count(b) => count(one) - count(other));

@@ -15,7 +15,7 @@ import { callName, pathOf } from '../../tasks/status.ts';
 import { shortenStatement } from '../../tasks/step-text.ts';
 import { TaskOutcomes } from '../../tasks/task-outcomes.ts';
 import type { Execution } from '../execution.ts';
-import { type Actor, nameOf } from '../move.ts';
+import { nameOf, type TaskActor } from '../move.ts';
 import type { Task } from '../task.ts';
 
 /** Records how tasks end in the executions of one search, and applies the rules of `tasks/endings.ts`. */
@@ -51,7 +51,12 @@ export class Endings {
   }
 
   /** An `atEnd` cannot be evaluated again for another status, so only what it has read counts. */
-  #reactionTo(actor: Actor, kind: FailureKind, view: object, reads: ReadonlySet<string>): Reaction {
+  #reactionTo(
+    actor: TaskActor,
+    kind: FailureKind,
+    view: object,
+    reads: ReadonlySet<string>,
+  ): Reaction {
     const path = pathOf(actor.task.name, actor.call);
     const [others, fields] = isViolation(kind)
       ? [['running', 'done'], ['error']]
@@ -85,7 +90,7 @@ export function hangIn(execution: Execution): string | undefined {
 function awaited({ servers, fakes }: Execution, task: Task, call: string): string {
   const blocked = servers.connections.find(({ pending }) => pending?.request.task === task);
   if (blocked?.pending !== undefined) return shortenStatement(blocked.pending.request.text);
-  const ofFake = [...fakes.calls].find((one) => one.task === task && one.call === call);
+  const ofFake = [...fakes.calls].find((pending) => pending.task === task && pending.call === call);
   if (ofFake !== undefined) return `${ofFake.text()}, whose promise the fake never settles`;
   return servers.connections.length === 0
     ? 'a promise that never settles'
@@ -93,9 +98,9 @@ function awaited({ servers, fakes }: Execution, task: Task, call: string): strin
 }
 
 /** Describes the task that has left a transaction open at the end of an execution, if there is one. */
-export function openTransactionIn({ servers, stage }: Execution): string | undefined {
+export function openTransactionIn({ servers, stage: environment }: Execution): string | undefined {
   const open = servers.connections.find(
-    ({ isInTransaction, user }) => isInTransaction && user?.stage === stage && !user.isDown,
+    ({ isInTransaction, user }) => isInTransaction && user?.stage === environment && !user.isDown,
   );
   return open && `${open.user?.name} has ended without COMMIT or ROLLBACK on ${open.server}`;
 }

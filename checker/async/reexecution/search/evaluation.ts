@@ -15,11 +15,11 @@ import { runAs } from '../../runtime/live-context.ts';
 import { abbreviate } from '../../tasks/endings.ts';
 import { isStatus, messageOf } from '../../tasks/status.ts';
 import type { Execution } from '../execution.ts';
-import { formOfLive, formOfServer } from '../forms.ts';
-import { comesTrue, turn } from '../quiescence.ts';
+import { serialiseLiveValue, serialiseServer } from '../forms.ts';
+import { nextTurn, pollUntil } from '../quiescence.ts';
 
 /** Why a property is violated, or why a witness is reached. */
-export interface Evidence {
+export interface PropertyEvidence {
   readonly reason: string;
   readonly stack?: readonly StackFrame[];
   /** Whether the predicate of a witness has thrown, which is a violation too. */
@@ -30,7 +30,7 @@ export interface Evidence {
 }
 
 /** The state at one point of an execution: the data of the servers, the fakes themselves, and the status of each task. */
-export class Moment {
+export class ExecutionView {
   readonly view: Readonly<Record<string, unknown>>;
   readonly #execution: Execution;
   readonly #servers: Readonly<Record<string, unknown>>;
@@ -42,28 +42,28 @@ export class Moment {
     this.#servers = servers;
   }
 
-  static async of(execution: Execution): Promise<Moment> {
-    return new Moment(execution, await execution.servers.view());
+  static async of(execution: Execution): Promise<ExecutionView> {
+    return new ExecutionView(execution, await execution.servers.view());
   }
 
   /** @param earlier supplies the rows of tables that a task has locked */
-  form(names: readonly string[] = Object.keys(this.view), earlier?: StateForm): StateForm {
+  serialise(names: readonly string[] = Object.keys(this.view), earlier?: StateForm): StateForm {
     const formOf = (name: string) =>
       name in this.#servers
-        ? formOfServer(this.view[name], earlier?.[name])
-        : formOfLive(this.view[name]);
+        ? serialiseServer(this.view[name], earlier?.[name])
+        : serialiseLiveValue(this.view[name]);
     return runAs(this.#execution.fakes.observer, () =>
       Object.fromEntries(names.map((name) => [name, formOf(name)])),
     );
   }
 
   /** Evaluates an invariant or a witness. The result is undefined if this state does not decide it. */
-  evaluate({ kind, name, predicate }: Property<Subject>): Evidence | undefined {
+  evaluate({ kind, name, predicate }: Property<Subject>): PropertyEvidence | undefined {
     if (predicate.over !== 'state') return undefined;
     const reads = new Set<string>();
     try {
       const verdict = runAs(this.#execution.fakes.observer, () =>
-        predicate.holds(this.#watched(reads), undefined),
+        predicate.holds(this.#trackReads(reads), undefined),
       );
       if ((verdict === true) !== (kind === 'reachable')) return undefined;
       return this.#evidenceFor(verdict, reads);
@@ -79,14 +79,14 @@ export class Moment {
   async evaluateAtEnd(
     { name, atEnd }: Property<Subject>,
     reads: Set<string>,
-  ): Promise<Evidence | undefined> {
+  ): Promise<PropertyEvidence | undefined> {
     const { fakes, servers, timerMoves } = this.#execution;
-    let outcome: { readonly evidence: () => Evidence | undefined } | undefined;
-    const end = (evidence: () => Evidence | undefined) => {
+    let outcome: { readonly evidence: () => PropertyEvidence | undefined } | undefined;
+    const end = (evidence: () => PropertyEvidence | undefined) => {
       outcome = { evidence };
     };
     const fireTimer = timerMoves.timersOfAtEnd();
-    const done = runAs(fakes.observer, async () => atEnd?.(this.#watched(reads))).then(
+    const done = runAs(fakes.observer, async () => atEnd?.(this.#trackReads(reads))).then(
       (verdict) =>
         end(() =>
           verdict === false || verdict instanceof Because
@@ -99,34 +99,34 @@ export class Moment {
       if (outcome === undefined) fireTimer();
       return outcome !== undefined || servers.rejection !== undefined;
     };
-    await Promise.race([done, turn().then(() => comesTrue(hasEnded, AT_END_PATIENCE))]);
+    await Promise.race([done, nextTurn().then(() => pollUntil(hasEnded, AT_END_TIMEOUT))]);
     if (outcome !== undefined) return outcome.evidence();
     if (servers.rejection) throw servers.rejection;
     throw new ModelError(
-      `atEnd "${name}" has not returned for ${AT_END_PATIENCE / 1000} seconds. Look for a promise that never settles, or a connection that a task has not released.`,
+      `atEnd "${name}" has not returned for ${AT_END_TIMEOUT / 1000} seconds. Look for a promise that never settles, or a connection that a task has not released.`,
     );
   }
 
-  #evidenceFor(verdict: unknown, reads: ReadonlySet<string>): Evidence {
+  #evidenceFor(verdict: unknown, reads: ReadonlySet<string>): PropertyEvidence {
     const tables = [...reads].filter((read) =>
       Object.keys(this.#servers).some((name) => read.startsWith(`${name}.`)),
     );
     if (verdict instanceof Because) return { reason: verdict.reason, tables };
     const names = Object.keys(this.view).filter((name) => reads.has(name));
-    const room = LONGEST / names.length;
-    const parts = Object.entries(this.form(names)).map(([name, form]) => {
+    const maxLength = MAX_STATE_LENGTH / names.length;
+    const parts = Object.entries(this.serialise(names)).map(([name, form]) => {
       const read = Object.entries(Object(form)).filter(([part]) => reads.has(`${name}.${part}`));
-      const shown = name in this.#servers && read.length > 0 ? Object.fromEntries(read) : form;
-      return `${name} ${formatAbbreviated(Object(shown), room)}`;
+      const included = name in this.#servers && read.length > 0 ? Object.fromEntries(read) : form;
+      return `${name} ${formatAbbreviated(Object(included), maxLength)}`;
     });
-    const reasonWith = (shown: readonly string[]) =>
-      `the condition is ${verdict}${shown.length === 0 ? '' : ` with ${shown.join(', ')}`}`;
-    const brief = reasonWith(parts.filter((_, at) => !(String(names[at]) in this.#servers)));
+    const reasonWith = (included: readonly string[]) =>
+      `the condition is ${verdict}${included.length === 0 ? '' : ` with ${included.join(', ')}`}`;
+    const brief = reasonWith(parts.filter((_, index) => !(String(names[index]) in this.#servers)));
     return { reason: reasonWith(parts), tables, brief };
   }
 
   /** Fakes stay unwrapped, because a proxy would hide their private fields. */
-  #watched(reads: Set<string>): object {
+  #trackReads(reads: Set<string>): object {
     const { byName } = this.#execution.fakes;
     const watch = (object: object, prefix: string): object =>
       new Proxy(object, {
@@ -144,13 +144,13 @@ export class Moment {
   }
 }
 
-const AT_END_PATIENCE = 10_000;
+const AT_END_TIMEOUT = 10_000;
 
 /** The maximum length of the state in a reason. */
-const LONGEST = 240;
+const MAX_STATE_LENGTH = 240;
 
 /** A failed assertion or any other exception violates the property, unless Holds itself has rejected something. */
-function evidenceOfError(property: string, error: unknown): Evidence {
+function evidenceOfError(property: string, error: unknown): PropertyEvidence {
   if (error instanceof ModelError)
     throw new ModelError(`property "${property}": ${error.message}`, { cause: error.cause });
   const { name = 'Error' } = Object(error);

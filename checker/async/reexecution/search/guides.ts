@@ -4,7 +4,7 @@ import { truncateLine } from '../../tasks/step-text.ts';
 import type { Execution } from '../execution.ts';
 import { isEnabling, type NamedMove, ownerOf } from '../move.ts';
 import type { Task } from '../task.ts';
-import { type Choice, defaultMove, pathTo, type Schedules, situationOf } from './schedules.ts';
+import { type Choice, defaultMove, pathTo, type Schedules, signatureOf } from './schedules.ts';
 
 /** Chooses the moves of one execution. */
 export interface Guide {
@@ -22,14 +22,18 @@ export class Divergence extends Error {
   /** Whether the server had a choice in the last step, so that the code is not to blame. */
   readonly isByServer: boolean;
 
-  constructor(expected: string, actual: string, { schedule, serverMoves, stage }: Execution) {
+  constructor(
+    expected: string,
+    actual: string,
+    { schedule, serverMoves, stage: environment }: Execution,
+  ) {
     const only = (own: string, other: string) => {
       const others = other.split('\n');
       const lines = own.split('\n').filter((line) => !others.includes(line));
       return truncateLine(lines.join('; '), 300) || 'nothing else was possible';
     };
     const where = schedule.length === 0 ? 'At the start' : `After the steps ${schedule.join(', ')}`;
-    const hint = stage.hasServers && stage.hasReadDate ? `\n${CLOCK}` : '';
+    const hint = environment.hasServers && environment.hasReadDate ? `\n${CLOCK}` : '';
     super(
       `${where}:\n  at first: ${only(expected, actual)}\n  now: ${only(actual, expected)}${hint}`,
     );
@@ -42,7 +46,7 @@ export class PrefixGuide implements Guide {
   /** The last choice so far. */
   last: Choice | undefined;
   /** Whether the server has led this execution away from the prefix, which is then still to be tried. */
-  hasStrayed = false;
+  hasLeftPrefix = false;
   #path: readonly Choice[];
   readonly #schedules: Schedules | undefined;
   /** The last choice of each actor, with its task. */
@@ -60,18 +64,18 @@ export class PrefixGuide implements Guide {
     schedule.length >= this.#path.length || serverMoves.hasServerChosen;
 
   choose(moves: readonly NamedMove[], execution: Execution): NamedMove | undefined {
-    const situation = situationOf(execution, moves);
+    const signature = signatureOf(execution, moves);
     const planned = this.#path[execution.schedule.length];
-    if (planned !== undefined && planned.situation !== situation) {
-      if (!this.#isNewSequel(planned, situation, execution))
-        throw new Divergence(planned.situation, situation, execution);
-      this.hasStrayed = true;
+    if (planned !== undefined && planned.signature !== signature) {
+      if (!this.#isNewServerChoice(planned, signature, execution))
+        throw new Divergence(planned.signature, signature, execution);
+      this.hasLeftPrefix = true;
       this.#path = [];
     }
     this.#noteMessages(moves);
     const next =
       this.#path[execution.schedule.length] ??
-      this.#schedules?.branch(this.last, situation, execution, moves);
+      this.#schedules?.branch(this.last, signature, execution, moves);
     this.last = next ?? this.last;
     const move = moves.find(({ key }) => key === next?.key);
     if (move?.actor && next) this.#latest.set(ownerOf(move), [move.actor.task, next]);
@@ -92,12 +96,12 @@ export class PrefixGuide implements Guide {
   }
 
   /** A new choice of the server is explored too, once. */
-  #isNewSequel(planned: Choice, situation: string, { serverMoves }: Execution): boolean {
+  #isNewServerChoice(planned: Choice, signature: string, { serverMoves }: Execution): boolean {
     const { previous } = planned;
     if (!serverMoves.hasServerChosen || !this.#schedules || !previous) return false;
-    previous.sequels ??= new Set([planned.situation]);
-    if (previous.sequels.has(situation)) return false;
-    previous.sequels.add(situation);
+    previous.serverChoices ??= new Set([planned.signature]);
+    if (previous.serverChoices.has(signature)) return false;
+    previous.serverChoices.add(signature);
     return true;
   }
 }
@@ -121,7 +125,7 @@ export class SavedGuide implements Guide {
     for (let key = this.#keys.shift(); key !== undefined; key = this.#keys.shift()) {
       const isOfTask = (move: NamedMove) =>
         isEnabling(move) && [':', '#'].some((sign) => `${key}:`.startsWith(ownerOf(move) + sign));
-      const move = moves.find((one) => one.key === key) ?? moves.find(isOfTask);
+      const move = moves.find((candidate) => candidate.key === key) ?? moves.find(isOfTask);
       if (move !== undefined) return move;
     }
     return defaultMove(moves, execution);

@@ -13,21 +13,21 @@ import type { Property } from '../../../language/property/property.ts';
 import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
 import type { Execution } from '../execution.ts';
 import { Endings, hangIn, openTransactionIn } from './endings.ts';
-import { type Evidence, Moment } from './evaluation.ts';
+import { ExecutionView, type PropertyEvidence } from './evaluation.ts';
 
 /** A violation, or a witness that is reached. */
-export interface Decision extends Evidence {
+export interface PropertyDecision extends PropertyEvidence {
   readonly name: string;
   readonly kind: 'invariant' | 'reachable';
 }
 
 /** Compares the end of an execution with those of serial executions. */
 interface Comparison {
-  evaluate(execution: Execution, moment: Moment): Evidence | undefined;
+  evaluate(execution: Execution, view: ExecutionView): PropertyEvidence | undefined;
 }
 
 /** Evaluates the declared and the built-in properties in the executions of one search. */
-export class Judge {
+export class PropertyEvaluator {
   readonly endings: Endings;
   /** Whether any execution has come to a regular end, where `atEnd` is evaluated. */
   hasSeenEnd = false;
@@ -44,13 +44,13 @@ export class Judge {
   async afterStep(
     execution: Execution,
     isOpen: (name: string) => boolean,
-  ): Promise<readonly Decision[]> {
+  ): Promise<readonly PropertyDecision[]> {
     const open = this.#properties.filter(({ name, atEnd }) => !atEnd && isOpen(name));
     if (open.length === 0) return [];
-    const moment = await Moment.of(execution);
-    return open.flatMap((property): readonly Decision[] => {
+    const view = await ExecutionView.of(execution);
+    return open.flatMap((property): readonly PropertyDecision[] => {
       const { name, kind } = property;
-      const evidence = moment.evaluate(property);
+      const evidence = view.evaluate(property);
       if (evidence === undefined) return [];
       if (kind !== 'reachable') return [{ ...evidence, name, kind: 'invariant' }];
       if (!evidence.hasThrown) return [{ ...evidence, name, kind }];
@@ -63,20 +63,20 @@ export class Judge {
    * The violations of an execution in which nothing more can happen.
    * @param release lets the code of `atEnd` use the servers
    */
-  async atEnd(execution: Execution, release: () => void): Promise<readonly Decision[]> {
+  async atEnd(execution: Execution, release: () => void): Promise<readonly PropertyDecision[]> {
     const hang = hangIn(execution);
     if (hang !== undefined) await execution.stage.quiescence.confirmHang('a task');
     const transaction = hang === undefined ? openTransactionIn(execution) : undefined;
-    const moment = await Moment.of(execution);
+    const view = await ExecutionView.of(execution);
     const reads = new Set<string>();
-    const declared: Decision[] = [];
+    const declared: PropertyDecision[] = [];
     if (hang === undefined && transaction === undefined) {
       this.hasSeenEnd = true;
       // This comes first, because an `atEnd` may change the fakes.
-      const notSerial = this.#serial?.evaluate(execution, moment);
+      const notSerial = this.#serial?.evaluate(execution, view);
       if (execution.stage.hasServers) release();
       for (const property of this.#properties.filter(({ atEnd }) => atEnd)) {
-        const evaluate = () => moment.evaluateAtEnd(property, reads);
+        const evaluate = () => view.evaluateAtEnd(property, reads);
         const evidence = property.serial
           ? notSerial
           : await execution.servers.confine(`atEnd "${property.name}"`, evaluate);
@@ -85,7 +85,7 @@ export class Judge {
     }
     // A failed task is the likely cause of whatever else is wrong.
     return [
-      ...violation(NO_TASK_FAILURE, this.endings.note(execution, moment.view, reads)),
+      ...violation(NO_TASK_FAILURE, this.endings.note(execution, view.view, reads)),
       ...violation(NO_HANG, hang),
       ...violation(NO_OPEN_TRANSACTION, transaction),
       ...declared,
@@ -93,7 +93,7 @@ export class Judge {
   }
 }
 
-const violation = (name: string, reason: string | undefined): readonly Decision[] =>
+const violation = (name: string, reason: string | undefined): readonly PropertyDecision[] =>
   reason === undefined ? [] : [{ name, kind: 'invariant', reason }];
 
 function testsOf({ kind, predicate, atEnd }: Property<Subject>): readonly PropertyTest[] {

@@ -8,7 +8,7 @@ import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import { areEqualForms, type Json, stringifyForm } from '../../../language/values/canonical.ts';
 
 /** The data of the world, and the results of the tasks that have succeeded, by name. */
-export type Outcome = Readonly<Record<string, Json>>;
+export type FinalData = Readonly<Record<string, Json>>;
 
 /** Replaces a generated value, and the generated keys of an object. */
 const ANY = '*';
@@ -18,21 +18,21 @@ const inside = (path: string, key: string): string =>
   key.startsWith('#') ? path : path === '' ? key : `${path}.${key}`;
 
 /** Rows have no order, and share the path of their table. The items of any other array have their index. */
-const areRows = (form: Json): form is Json[] => Array.isArray(form) && form.every(isObject);
+const areRows = (json: Json): json is Json[] => Array.isArray(json) && json.every(isObject);
 
 type ByPath = Map<string, string[]>;
 
 /** The primitive values and the keys of the objects at each path. */
-function contentsOf(outcome: Outcome) {
+function contentsOf(outcome: FinalData) {
   const values: ByPath = new Map();
   const keys: ByPath = new Map();
   const add = (to: ByPath, path: string, text: string) =>
     to.get(path)?.push(text) ?? to.set(path, [text]);
-  function visit(form: Json, path: string): void {
-    if (!isObject(form)) add(values, path, stringifyForm(form));
-    else if (areRows(form)) for (const row of form) visit(row, path);
+  function visit(json: Json, path: string): void {
+    if (!isObject(json)) add(values, path, stringifyForm(json));
+    else if (areRows(json)) for (const row of json) visit(row, path);
     else
-      for (const [key, part] of Object.entries<Json>(form)) {
+      for (const [key, part] of Object.entries<Json>(json)) {
         add(keys, path, key);
         visit(part, inside(path, key));
       }
@@ -62,14 +62,14 @@ export class Mask {
   }
 
   /** Compares two outcomes of the same schedule. Whatever differs is generated. */
-  learn(outcome: Outcome, repeated: Outcome): void {
-    const [one, other] = [contentsOf(outcome), contentsOf(repeated)];
-    this.#learnValues(one.values, other.values);
-    this.#learnKeys(one.keys, other.keys);
+  learn(outcome: FinalData, repeated: FinalData): void {
+    const [first, other] = [contentsOf(outcome), contentsOf(repeated)];
+    this.#learnValues(first.values, other.values);
+    this.#learnKeys(first.keys, other.keys);
   }
 
-  #learnValues(one: ByPath, other: ByPath): void {
-    for (const [path, values] of one) {
+  #learnValues(first: ByPath, other: ByPath): void {
+    for (const [path, values] of first) {
       const others = other.get(path);
       if (others === undefined) continue;
       if (!areEqualForms(values.sort(), others.sort())) this.#generated.add(path);
@@ -77,8 +77,8 @@ export class Mask {
     }
   }
 
-  #learnKeys(one: ByPath, other: ByPath): void {
-    for (const [path, keys] of one) {
+  #learnKeys(first: ByPath, other: ByPath): void {
+    for (const [path, keys] of first) {
       if (!other.has(path)) continue;
       const others = new Set(other.get(path));
       for (const key of keys)
@@ -91,17 +91,17 @@ export class Mask {
    * Returns JSON that is equal for outcomes that differ only in ignored parts and in the order of rows.
    * @param within inside a row of a table, such as in a JSON column, an array has an order
    */
-  apply(form: Json, path = '', within?: 'table' | 'row'): Json {
-    if (!isObject(form)) {
-      const isGenerated = form !== null && this.#generated.has(path);
-      return isGenerated && !this.#stableValues.has(`${path} ${stringifyForm(form)}`) ? ANY : form;
+  apply(json: Json, path = '', within?: 'table' | 'row'): Json {
+    if (!isObject(json)) {
+      const isGenerated = json !== null && this.#generated.has(path);
+      return isGenerated && !this.#stableValues.has(`${path} ${stringifyForm(json)}`) ? ANY : json;
     }
-    if (areRows(form)) {
-      const texts = form.map((row) => stringifyForm(this.apply(row, path, within && 'row')));
+    if (areRows(json)) {
+      const texts = json.map((row) => stringifyForm(this.apply(row, path, within && 'row')));
       return (within === 'row' ? texts : texts.sort()).map((text) => JSON.parse(text));
     }
-    const all = Object.entries<Json>(form).filter(([key]) => !this.#ignored.has(inside(path, key)));
-    const kept = all
+    const all = Object.entries<Json>(json).filter(([key]) => !this.#ignored.has(inside(path, key)));
+    const remaining = all
       .filter(
         ([key]) => !this.#withGeneratedKeys.has(path) || this.#stableKeys.has(`${path} ${key}`),
       )
@@ -109,20 +109,20 @@ export class Mask {
         ([key, part]) =>
           [key, this.apply(part, inside(path, key), key === '#set' ? 'table' : within)] as const,
       );
-    if (kept.length < all.length) kept.push([ANY, all.length - kept.length]);
-    return Array.isArray(form) ? kept.map(([, item]) => item) : Object.fromEntries(kept);
+    if (remaining.length < all.length) remaining.push([ANY, all.length - remaining.length]);
+    return Array.isArray(json) ? remaining.map(([, item]) => item) : Object.fromEntries(remaining);
   }
 }
 
 /** A part of an outcome that another one lacks or has with a different value. */
-export interface Difference {
+export interface DataDifference {
   readonly path: string;
   readonly actual: Json | undefined;
   readonly serial: Json | undefined;
 }
 
 /** Compares two masked outcomes. Of a table, only the rows that differ are kept. */
-export function differences(actual?: Json, serial?: Json, path = ''): readonly Difference[] {
+export function differences(actual?: Json, serial?: Json, path = ''): readonly DataDifference[] {
   if (areEqualForms(actual, serial)) return [];
   if (actual === undefined || serial === undefined) return [{ path, actual, serial }];
   if (areRows(actual) && areRows(serial))
@@ -133,21 +133,21 @@ export function differences(actual?: Json, serial?: Json, path = ''): readonly D
   );
 }
 
-const isRecord = (form: Json): form is Outcome => isObject(form) && !Array.isArray(form);
+const isRecord = (json: Json): json is FinalData => isObject(json) && !Array.isArray(json);
 
 function without(rows: readonly Json[], others: readonly Json[]): Json[] {
   const left = others.map(stringifyForm);
   return rows.filter((row) => {
-    const at = left.indexOf(stringifyForm(row));
-    if (at >= 0) left.splice(at, 1);
-    return at < 0;
+    const index = left.indexOf(stringifyForm(row));
+    if (index >= 0) left.splice(index, 1);
+    return index < 0;
   });
 }
 
-const MOST_SHOWN = 3;
+const MAX_SHOWN = 3;
 
 /** Of a single wide row, only the columns that differ are shown. */
-function byColumn(difference: Difference): readonly Difference[] {
+function byColumn(difference: DataDifference): readonly DataDifference[] {
   const [actual, serial] = [difference.actual, difference.serial].map((rows) =>
     Array.isArray(rows) && rows.length === 1 && Object.keys(rows[0]).length > 4
       ? rows[0]
@@ -156,12 +156,14 @@ function byColumn(difference: Difference): readonly Difference[] {
   return actual && serial ? differences(actual, serial, difference.path) : [difference];
 }
 
-export function differencesText(all: readonly Difference[]): string {
-  const shown = (form: Json | undefined) =>
-    form === undefined || areEqualForms(form, []) ? 'nothing' : formatAbbreviated(form, 120);
+export function differencesText(all: readonly DataDifference[]): string {
+  const format = (json: Json | undefined) =>
+    json === undefined || areEqualForms(json, []) ? 'nothing' : formatAbbreviated(json, 120);
   const texts = all
     .flatMap(byColumn)
-    .map(({ path, actual, serial }) => `${path} has ${shown(actual)} instead of ${shown(serial)}`);
-  const more = texts.length > MOST_SHOWN ? [`and ${texts.length - MOST_SHOWN} more`] : [];
-  return [...texts.slice(0, MOST_SHOWN), ...more].join('; ');
+    .map(
+      ({ path, actual, serial }) => `${path} has ${format(actual)} instead of ${format(serial)}`,
+    );
+  const more = texts.length > MAX_SHOWN ? [`and ${texts.length - MAX_SHOWN} more`] : [];
+  return [...texts.slice(0, MAX_SHOWN), ...more].join('; ');
 }

@@ -10,50 +10,50 @@ import { dataWithoutPasswords, withoutPasswords } from '../../servers/passwords.
 import { detailsOf } from '../../servers/views.ts';
 import type { Execution } from '../execution.ts';
 import { explain } from '../explanation/explain.ts';
-import type { Line } from '../step-log.ts';
-import { Moment } from './evaluation.ts';
-import type { Decision } from './judge.ts';
+import type { LoggedStep } from '../step-log.ts';
+import { ExecutionView } from './evaluation.ts';
+import type { PropertyDecision } from './judge.ts';
 
 /** The steps of an execution up to some point. */
 export interface Recording {
   readonly initial: StateForm;
-  readonly lines: readonly Line[];
+  readonly lines: readonly LoggedStep[];
   readonly schedule: readonly string[];
   readonly primaryKeys: Trace['primaryKeys'];
 }
 
 /** Notes the state after each step of one execution. */
-export class Recorder {
+export class StateRecorder {
   #initial: StateForm | undefined;
   #latest: StateForm | undefined;
   readonly #primaryKeys: Record<string, readonly string[]> = {};
 
   async note(execution: Execution): Promise<void> {
-    const { servers, stage } = execution;
+    const { servers, stage: environment } = execution;
     const views = await servers.view();
-    const state = new Moment(execution, views).form(undefined, this.#latest);
+    const state = new ExecutionView(execution, views).serialise(undefined, this.#latest);
     const unquoted = (name: string) => name.replaceAll('"', '');
     for (const [server, view] of Object.entries(views))
       for (const { id, primaryKey } of detailsOf(view).tables ?? [])
         if (primaryKey[0])
           this.#primaryKeys[`${server}.${unquoted(id)}`] = primaryKey.map(unquoted);
-    for (const { statement } of stage.mode.origins ? stage.log.lines : [])
+    for (const { statement } of environment.mode.origins ? environment.log.lines : [])
       if (statement?.source)
         statement.footprint ??= await servers.footprintOf(statement.server, statement.source);
     this.#latest = state;
     this.#initial ??= state;
-    const last = stage.log.lines.at(-1);
+    const last = environment.log.lines.at(-1);
     if (last !== undefined) last.state = state;
   }
 
   /** If no state was noted, the recording has only the steps. */
-  recordingOf({ stage, schedule, tasks }: Execution): Recording {
+  recordingOf({ stage: environment, schedule, tasks }: Execution): Recording {
     const running = tasks.map(({ name }) => [name, { at: 'running' }]);
     return {
       initial: this.#initial ?? Object.fromEntries(running),
-      lines: stage.log.lines.map((line) => ({ ...line })),
+      lines: environment.log.lines.map((line) => ({ ...line })),
       schedule: [...schedule],
-      primaryKeys: stage.hasServers ? this.#primaryKeys : undefined,
+      primaryKeys: environment.hasServers ? this.#primaryKeys : undefined,
     };
   }
 }
@@ -61,7 +61,7 @@ export class Recorder {
 /** The result of a decided property, with its trace. */
 export function resultOf(
   configuration: Configuration,
-  decision: Decision,
+  decision: PropertyDecision,
   { schedule, primaryKeys, ...recording }: Recording,
 ): PropertyResult {
   const { name, kind, stack } = decision;
@@ -70,9 +70,9 @@ export function resultOf(
   const explained =
     primaryKeys && dataWithoutPasswords(explain(path, lines, primaryKeys, decision));
   const reason = withoutPasswords(explained?.reason ?? decision.reason);
-  const steps = path.steps.map(({ transition, state }, at): TraceStep => {
-    const changed = changedSlots(path.steps[at - 1]?.state ?? path.initial, state);
-    return { transition, changed, sent: [], ...explained?.steps[at] };
+  const steps = path.steps.map(({ transition, state }, index): TraceStep => {
+    const changed = changedSlots(path.steps[index - 1]?.state ?? path.initial, state);
+    return { transition, changed, sent: [], ...explained?.steps[index] };
   });
   const { initial } = path;
   const trace = {
@@ -90,8 +90,8 @@ function pathOf({ initial, lines }: Pick<Recording, 'initial' | 'lines'>): Searc
   let state = initial;
   const steps = lines.map(({ lane, text, state: after = state }) => {
     state = after;
-    const who = lane === undefined ? { action: 'clock' } : { action: lane, member: lane };
-    return { transition: { kind: 'action', ...who, words: text } as const, state };
+    const actor = lane === undefined ? { action: 'clock' } : { action: lane, member: lane };
+    return { transition: { kind: 'action', ...actor, words: text } as const, state };
   });
   return { initial, steps };
 }

@@ -9,24 +9,24 @@ import { beginCall, endCall } from '../../../search/engine/limits/running-call.t
 import type { Execution } from '../execution.ts';
 import { Origins } from '../explanation/origins.ts';
 import type { NamedMove } from '../move.ts';
-import type { Session } from '../session.ts';
-import { Sharing } from '../sharing.ts';
-import type { Mode } from '../stage.ts';
+import type { CheckSession } from '../session.ts';
+import { ConnectionSharing } from '../sharing.ts';
+import type { ExecutionMode } from '../stage.ts';
 import { Divergence, type Guide, SavedGuide } from './guides.ts';
-import type { Decision, Judge } from './judge.ts';
-import { Recorder, type Recording } from './recording.ts';
+import type { PropertyDecision, PropertyEvaluator } from './judge.ts';
+import { type Recording, StateRecorder } from './recording.ts';
 
 /** The options of one execution. */
-export interface Purpose {
+export interface RunOptions {
   readonly guide: Guide;
-  readonly mode: Mode;
+  readonly mode: ExecutionMode;
   /** Whether the state after each step is noted, for a trace. */
   readonly isRecorded: boolean;
   /** Whether the servers and the stacks are examined too, to explain a violation. */
   readonly isExplained?: boolean;
   isOpen(property: string): boolean;
   /** Receives a decision about an open property, and returns whether the execution should end there. */
-  onDecision(decision: Decision, recording: Recording): boolean;
+  onDecision(decision: PropertyDecision, recording: Recording): boolean;
 }
 
 /** How often a schedule is repeated before its differences count: a cache of a driver may have been cold, or the server may have chosen. */
@@ -35,7 +35,7 @@ export const ATTEMPTS = 8;
 /** Runs executions, evaluates the properties in them, and keeps what the verdict must say about all of them. */
 export class Runner {
   readonly caveats = new Set<string>();
-  readonly sharing = new Sharing();
+  readonly sharing = new ConnectionSharing();
   /** The tasks that exceeded the bound on their steps, and how often that happened. */
   readonly cutOff = new Set<string>();
   cuts = 0;
@@ -46,32 +46,32 @@ export class Runner {
   /** Whether a task has made a request, and whether one has started a timer that fired. */
   hasRequests = false;
   hasTimers = false;
-  readonly #session: Session;
-  readonly #judge: Judge;
-  readonly #mostSteps: number;
+  readonly #session: CheckSession;
+  readonly #evaluator: PropertyEvaluator;
+  readonly #maxSteps: number;
 
-  constructor(session: Session, judge: Judge, mostSteps: number) {
+  constructor(session: CheckSession, evaluator: PropertyEvaluator, maxSteps: number) {
     this.#session = session;
-    this.#judge = judge;
-    this.#mostSteps = mostSteps;
+    this.#evaluator = evaluator;
+    this.#maxSteps = maxSteps;
   }
 
   /** Runs one execution, and returns its moves, or how it has left its prefix. */
-  async run(purpose: Purpose): Promise<readonly NamedMove[] | Divergence> {
-    const origins = purpose.isExplained && this.#session.hasServers ? new Origins() : undefined;
-    const mode = { ...purpose.mode, isTraced: purpose.isRecorded, sharing: this.sharing, origins };
+  async run(options: RunOptions): Promise<readonly NamedMove[] | Divergence> {
+    const origins = options.isExplained && this.#session.hasServers ? new Origins() : undefined;
+    const mode = { ...options.mode, isTraced: options.isRecorded, sharing: this.sharing, origins };
     let schedule: readonly string[] = [];
     const moves = await this.#session.execute(mode, async (execution) => {
       schedule = execution.schedule;
       try {
-        const drive = () => this.#drive(execution, purpose);
+        const drive = () => this.#drive(execution, options);
         return await (origins?.during(drive) ?? drive());
       } catch (error) {
         if (error instanceof Divergence) return error;
         throw error;
       } finally {
         for (const caveat of execution.caveats) this.caveats.add(caveat);
-        for (const one of execution.fakes.findings) this.findings.set(findingKey(one), one);
+        for (const item of execution.fakes.findings) this.findings.set(findingKey(item), item);
       }
     });
     await this.#session.servers.learnSessionChanges(() => this.#repeat(schedule));
@@ -83,7 +83,7 @@ export class Runner {
     const guide = new SavedGuide(schedule);
     const mode = { isLogged: false, isSilent: true, sharing: this.sharing };
     return this.#session.execute(mode, async (execution) => {
-      for (let left = schedule.length + this.#mostSteps; left > 0; left--) {
+      for (let left = schedule.length + this.#maxSteps; left > 0; left--) {
         const move = guide.choose(execution.moves(), execution);
         if (move === undefined) return;
         await takeMove(move, execution);
@@ -91,27 +91,28 @@ export class Runner {
     });
   }
 
-  async #drive(execution: Execution, purpose: Purpose): Promise<readonly NamedMove[]> {
-    const { guide, isOpen } = purpose;
-    const recorder = new Recorder();
+  async #drive(execution: Execution, options: RunOptions): Promise<readonly NamedMove[]> {
+    const { guide, isOpen } = options;
+    const recorder = new StateRecorder();
     const taken: NamedMove[] = [];
-    const stopsAt = (decisions: readonly Decision[]) =>
+    const stopsAt = (decisions: readonly PropertyDecision[]) =>
       decisions.some(
-        (one) => isOpen(one.name) && purpose.onDecision(one, recorder.recordingOf(execution)),
+        (item) => isOpen(item.name) && options.onDecision(item, recorder.recordingOf(execution)),
       );
     for (;;) {
-      if (purpose.isRecorded) await recorder.note(execution);
-      if (guide.isNew(execution) && stopsAt(await this.#judge.afterStep(execution, isOpen))) break;
+      if (options.isRecorded) await recorder.note(execution);
+      if (guide.isNew(execution) && stopsAt(await this.#evaluator.afterStep(execution, isOpen)))
+        break;
       const moves = execution.moves();
-      for (const one of execution.timerMoves.outrun()) this.outrun.set(findingKey(one), one);
+      for (const item of execution.timerMoves.outrun()) this.outrun.set(findingKey(item), item);
       const move = guide.choose(moves, execution);
       if (moves.length === 0)
-        stopsAt(await this.#judge.atEnd(execution, () => this.#session.release()));
+        stopsAt(await this.#evaluator.atEnd(execution, () => this.#session.release()));
       if (move === undefined || this.#isCutOff(move, execution)) break;
       taken.push(move);
       await this.#take(move, execution);
     }
-    if (execution.stage.refusal !== undefined) throw execution.stage.refusal;
+    if (execution.stage.rejection !== undefined) throw execution.stage.rejection;
     return taken;
   }
 
@@ -123,10 +124,10 @@ export class Runner {
 
   /** Steps of the clock count for all tasks that are still active. */
   #isCutOff({ actor }: NamedMove, { tasks, schedule }: Execution): boolean {
-    const isTooLong = schedule.length >= this.#mostSteps * (tasks.length + 1);
+    const isTooLong = schedule.length >= this.#maxSteps * (tasks.length + 1);
     const exceeding = isTooLong
       ? tasks.filter(({ isActive }) => isActive)
-      : tasks.filter((task) => task === actor?.task && task.steps >= this.#mostSteps);
+      : tasks.filter((task) => task === actor?.task && task.steps >= this.#maxSteps);
     if (exceeding.length === 0 && !isTooLong) return false;
     for (const { definition } of exceeding) this.cutOff.add(definition.original);
     this.cuts++;

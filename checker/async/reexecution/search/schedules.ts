@@ -8,12 +8,12 @@ export interface Choice {
   readonly previous: Choice | undefined;
   readonly key: string;
   /** The result of `signatureOf` where it was chosen. */
-  readonly situation: string;
+  readonly signature: string;
   readonly preemptions: number;
   /** Its preemptions and faults together. Cheaper schedules are tried first. */
   readonly cost: number;
   /** The signatures that the server's own choices have led to after it. */
-  sequels?: Set<string>;
+  serverChoices?: Set<string>;
   /** The key of the dormant deferral that delays its response, until that is woken. */
   dormant?: string | undefined;
 }
@@ -25,7 +25,7 @@ export function pathTo(last: Choice | undefined): readonly Choice[] {
 }
 
 /** Describes the last responses and the possible moves, one line each. A repetition of the same prefix must produce the same signature. */
-export const situationOf = ({ observed }: Execution, moves: readonly NamedMove[]): string =>
+export const signatureOf = ({ observed }: Execution, moves: readonly NamedMove[]): string =>
   [
     `the last step gave ${observed.join(', ') || 'no response'}`,
     ...moves.flatMap(({ key, shape, delays }) =>
@@ -66,7 +66,7 @@ export class Schedules {
   /** At a point that no execution has reached: returns the move that costs nothing, and queues all others. */
   branch(
     previous: Choice | undefined,
-    situation: string,
+    signature: string,
     execution: Execution,
     moves: readonly NamedMove[],
   ): Choice | undefined {
@@ -79,7 +79,7 @@ export class Schedules {
       const preemptions = (previous?.preemptions ?? 0) + Number(isPreemption);
       const cost = (previous?.cost ?? 0) + Number(!free.includes(move));
       const dormant = moves.find(({ delays }) => delays === move)?.key;
-      const choice = { previous, key: move.key, situation, preemptions, cost, dormant };
+      const choice = { previous, key: move.key, situation: signature, preemptions, cost, dormant };
       if (preemptions > this.#bound) this.pruned++;
       else if (move === free[0]) first = choice;
       else this.#queue(choice);
@@ -89,13 +89,13 @@ export class Schedules {
 
   /** Queues the dormant deferral of a choice, which counts as `weight` preemptions. */
   wake(choice: Choice, weight: number): void {
-    const { previous, situation, dormant: key } = choice;
+    const { previous, signature, dormant: key } = choice;
     if (key === undefined) return;
     choice.dormant = undefined;
     const preemptions = (previous?.preemptions ?? 0) + weight;
     const cost = (previous?.cost ?? 0) + weight;
     if (preemptions > this.#bound) this.pruned++;
-    else this.#queue({ previous, key, situation, preemptions, cost });
+    else this.#queue({ previous, key, signature, preemptions, cost });
   }
 
   #queue(choice: Choice): void {

@@ -12,10 +12,10 @@ import { startStopwatch } from '../../../search/engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions, Stop } from '../../../search/engine/result.ts';
 import { type TaskSettings } from '../../tasks/settings.ts';
 import type { NamedMove } from '../move.ts';
-import { OwnChoices } from '../own-choices.ts';
-import type { Session } from '../session.ts';
+import { UserRandomChoices } from '../own-choices.ts';
+import type { CheckSession } from '../session.ts';
 import { Divergence, PrefixGuide, SavedGuide } from './guides.ts';
-import { type Decision, Judge } from './judge.ts';
+import { type PropertyDecision, PropertyEvaluator } from './judge.ts';
 import { type Recording, resultOf } from './recording.ts';
 import { ATTEMPTS, notRepeatable, Runner } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
@@ -23,7 +23,7 @@ import { SerialOutcomes } from './serial.ts';
 
 /** A decision whose execution has not been repeated yet. */
 interface Found {
-  readonly decision: Decision;
+  readonly decision: PropertyDecision;
   readonly last: Choice | undefined;
   readonly recording: Recording;
 }
@@ -36,11 +36,11 @@ const ATTEMPTS_WITH_SERVER = 100;
 
 /** One search over the schedules of a program. */
 export class ScheduleSearch {
-  readonly judge: Judge;
+  readonly evaluator: PropertyEvaluator;
   readonly serial: SerialOutcomes | undefined;
   readonly runner: Runner;
   schedules: Schedules;
-  readonly choices: RandomChoices | OwnChoices;
+  readonly choices: RandomChoices | UserRandomChoices;
   /** The violations and the reached witnesses, each with its trace. */
   readonly decided = new Map<string, PropertyResult>();
   /** How often each budget was spent. */
@@ -55,7 +55,7 @@ export class ScheduleSearch {
   readonly #preemptions: number;
 
   constructor(
-    session: Session,
+    session: CheckSession,
     configuration: Configuration,
     settings: TaskSettings,
     options: SearchOptions,
@@ -63,11 +63,11 @@ export class ScheduleSearch {
     const { preemptions, maxSteps } = settings;
     const ignore = configuration.properties.find(({ serial }) => serial)?.serial?.ignore;
     this.serial = ignore && new SerialOutcomes(session, settings, ignore);
-    this.judge = new Judge(configuration.properties, this.serial);
-    this.runner = new Runner(session, this.judge, maxSteps);
+    this.evaluator = new PropertyEvaluator(configuration.properties, this.serial);
+    this.runner = new Runner(session, this.evaluator, maxSteps);
     this.schedules = new Schedules(preemptions);
     this.#preemptions = preemptions;
-    this.choices = session.hasServers ? new OwnChoices() : new RandomChoices();
+    this.choices = session.hasServers ? new UserRandomChoices() : new RandomChoices();
     this.#configuration = configuration;
     this.#options = options;
     this.#hasServers = session.hasServers;
@@ -91,15 +91,15 @@ export class ScheduleSearch {
     if (this.#hasServers) await this.#warmUp();
     await this.#collectSerialOutcomes(seconds);
     if (this.stopped !== undefined) return;
-    for (let shown = 0; this.schedules.size > 0 && !this.isOver; ) {
+    for (let reportedAt = 0; this.schedules.size > 0 && !this.isOver; ) {
       this.stopped = this.#limitAfter(seconds());
       if (this.stopped !== undefined) return;
       await this.#explore(this.schedules.take());
       if (!this.isOver && this.runner.sharing.update())
         this.schedules = new Schedules(this.#preemptions);
-      if (seconds() - shown < PROGRESS_INTERVAL) continue;
-      shown = seconds();
-      this.#showProgress(shown);
+      if (seconds() - reportedAt < PROGRESS_INTERVAL) continue;
+      reportedAt = seconds();
+      this.#showProgress(reportedAt);
     }
   }
 
@@ -161,14 +161,14 @@ export class ScheduleSearch {
           return decision.kind === 'invariant' && isWanted && !this.#options.keepGoing;
         },
       });
-      for (const one of found.values()) await this.#confirm(one, found);
+      for (const candidate of found.values()) await this.#confirm(candidate, found);
       if (moves instanceof Divergence) {
         if (attempt < ATTEMPTS) continue;
         if (moves.isByServer) return;
         throw notRepeatable(moves.message);
       }
       this.#count(moves);
-      if (!guide.hasStrayed) return;
+      if (!guide.hasLeftPrefix) return;
     }
   }
 
@@ -198,7 +198,7 @@ export class ScheduleSearch {
 
   readonly #isOpen = (name: string): boolean => !this.decided.has(name);
 
-  #decide(decision: Decision, recording: Recording): void {
+  #decide(decision: PropertyDecision, recording: Recording): void {
     this.decided.set(decision.name, resultOf(this.#configuration, decision, recording));
   }
 
@@ -232,7 +232,7 @@ export class ScheduleSearch {
   }
 }
 
-const notConfirmed = ({ name, kind, reason }: Decision): ModelError =>
+const notConfirmed = ({ name, kind, reason }: PropertyDecision): ModelError =>
   notRepeatable(
     `"${name}" was ${kind === 'reachable' ? 'reached' : 'violated'} (${reason}), but not in the repetition.`,
   );

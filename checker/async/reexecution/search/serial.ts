@@ -6,24 +6,24 @@ import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import type { Execution } from '../execution.ts';
 import { withKeyTraits } from '../forms.ts';
 import { isBeginning, ownerOf } from '../move.ts';
-import type { Session } from '../session.ts';
+import type { CheckSession } from '../session.ts';
 import { hangIn } from './endings.ts';
-import { type Evidence, Moment } from './evaluation.ts';
+import { ExecutionView, type PropertyEvidence } from './evaluation.ts';
 import { Divergence, type Guide, PrefixGuide, SavedGuide } from './guides.ts';
-import { differences, differencesText, Mask, type Outcome } from './outcomes.ts';
+import { differences, differencesText, type FinalData, Mask } from './outcomes.ts';
 import { ATTEMPTS, notRepeatable, takeMove } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
 
 /** The outcome after some of the tasks have run one after another. */
-interface Stop {
+interface SerialPrefix {
   readonly order: readonly string[];
-  readonly outcome: Outcome;
+  readonly outcome: FinalData;
 }
 
 interface SerialExecution {
   readonly schedule: readonly string[];
   /** One before each task, and one at the end. An earlier one matches an execution in which the remaining tasks fail without any effect. */
-  readonly stops: readonly Stop[];
+  readonly prefixes: readonly SerialPrefix[];
 }
 
 /** A server's timestamp without fractions, which only a repetition in a later second shows to be generated. */
@@ -34,7 +34,7 @@ const WHOLE_SECOND = /\dT\d\d:\d\d:\d\d["+-]/;
  * time and with advanced sequences. Whatever differs in the repetition is generated, which includes foreign keys and returned ids.
  */
 export class SerialOutcomes {
-  readonly #session: Session;
+  readonly #session: CheckSession;
   readonly #settings: TaskSettings;
   readonly #ignore: readonly string[];
   readonly #mask: Mask;
@@ -42,7 +42,7 @@ export class SerialOutcomes {
   readonly #allowed = new Map<string, { readonly order: readonly string[]; readonly form: Json }>();
   #fakes: readonly string[] = [];
 
-  constructor(session: Session, settings: TaskSettings, ignore: readonly string[]) {
+  constructor(session: CheckSession, settings: TaskSettings, ignore: readonly string[]) {
     const fault = LIVE_FAULTS.find((name) => name !== 'delay' && settings[name] > 0);
     if (fault !== undefined)
       throw new ModelError(
@@ -72,31 +72,33 @@ export class SerialOutcomes {
       if (mustStop()) return;
       executions.push(await this.#explore(schedules.take(), schedules));
     }
-    const hasSeconds = executions.some(({ stops }) => WHOLE_SECOND.test(JSON.stringify(stops)));
+    const hasSeconds = executions.some(({ prefixes }) =>
+      WHOLE_SECOND.test(JSON.stringify(prefixes)),
+    );
     const pause = hasSeconds && this.#session.hasServers ? 1001 : 2;
     await new Promise((resolve) => setTimeout(resolve, pause));
-    for (const { schedule, stops } of executions) {
+    for (const { schedule, prefixes } of executions) {
       if (mustStop()) return;
       const repeated = await this.#run(new SavedGuide(schedule), true);
-      for (const [at, { outcome }] of stops.entries())
-        this.#mask.learn(outcome, repeated.stops[at]?.outcome ?? outcome);
+      for (const [index, { outcome }] of prefixes.entries())
+        this.#mask.learn(outcome, repeated.prefixes[index]?.outcome ?? outcome);
     }
-    for (const { order, outcome } of executions.flatMap(({ stops }) => stops)) {
-      const form = this.#mask.apply(outcome);
-      const text = stringifyForm(form);
-      if (!this.#allowed.has(text)) this.#allowed.set(text, { order, form });
+    for (const { order, outcome } of executions.flatMap(({ prefixes }) => prefixes)) {
+      const json = this.#mask.apply(outcome);
+      const text = stringifyForm(json);
+      if (!this.#allowed.has(text)) this.#allowed.set(text, { order, form: json });
     }
   }
 
   /** Returns why the end of an execution is not serializable. */
-  evaluate(execution: Execution, moment: Moment): Evidence | undefined {
-    const actual = this.#mask.apply(outcomeOf(execution, moment));
+  evaluate(execution: Execution, view: ExecutionView): PropertyEvidence | undefined {
+    const actual = this.#mask.apply(outcomeOf(execution, view));
     if (this.#allowed.has(stringifyForm(actual))) return undefined;
-    const names = (form: Json) => Object.keys(Object(form)).sort().join();
-    const [nearest] = Array.from(this.#allowed.values(), ({ order, form }) => ({
+    const names = (json: Json) => Object.keys(Object(json)).sort().join();
+    const [nearest] = Array.from(this.#allowed.values(), ({ order, form: json }) => ({
       order,
-      all: differences(actual, form),
-      hasOtherTasks: Number(names(form) !== names(actual)),
+      all: differences(actual, json),
+      hasOtherTasks: Number(names(json) !== names(actual)),
     })).sort((a, b) => a.hasOtherTasks - b.hasOtherTasks || a.all.length - b.all.length);
     if (nearest === undefined) return undefined;
     const order = nearest.order.join(', then ') || 'running no task';
@@ -127,16 +129,16 @@ export class SerialOutcomes {
     const { schedule, tasks } = execution;
     this.#fakes = Object.keys(execution.fakes.byName);
     const order: string[] = [];
-    const stops: Stop[] = [];
+    const prefixes: SerialPrefix[] = [];
     while (schedule.length < this.#settings.maxSteps * (tasks.length + 1)) {
       const moves = execution.moves();
       const move = guide.choose(moves, execution);
       if (move === undefined && hangIn(execution) !== undefined) break;
       if (move === undefined || isBeginning(move)) {
-        const moment = await Moment.of(execution);
-        this.#rejectUnknown(Object.keys(moment.view));
-        stops.push({ order: [...order], outcome: outcomeOf(execution, moment) });
-        if (move === undefined) return { schedule, stops };
+        const view = await ExecutionView.of(execution);
+        this.#rejectUnknown(Object.keys(view.view));
+        prefixes.push({ order: [...order], outcome: outcomeOf(execution, view) });
+        if (move === undefined) return { schedule, prefixes };
         order.push(ownerOf(move));
       }
       await takeMove(move, execution);
@@ -158,17 +160,17 @@ export class SerialOutcomes {
 }
 
 /** A task that has failed is absent, like one that has not run. */
-function outcomeOf({ tasks }: Execution, moment: Moment): Outcome {
-  const world = Object.keys(moment.view).filter((name) => !tasks.some((one) => one.name === name));
+function outcomeOf({ tasks }: Execution, view: ExecutionView): FinalData {
+  const world = Object.keys(view.view).filter((name) => !tasks.some((task) => task.name === name));
   const results = tasks.flatMap(({ name, succeeded }) =>
     succeeded.map(([call]) => {
-      const status: Json = Object(moment.form([name])[name]);
+      const status: Json = Object(view.serialise([name])[name]);
       return call === '' ? [name, status] : [`${name}.${call}`, Object(status)[call]];
     }),
   );
-  const data = Object.entries(moment.form(world)).map(([name, form]) => [
+  const data = Object.entries(view.serialise(world)).map(([name, json]) => [
     name,
-    withKeyTraits(form, moment.view[name]),
+    withKeyTraits(json, view.view[name]),
   ]);
   return Object.fromEntries([...data, ...results]);
 }
