@@ -5,6 +5,7 @@
 
 import type { Servers } from '../servers/contract.ts';
 import { type LiveFault } from '../tasks/settings.ts';
+import type { ExecutionEnvironment } from './execution-environment.ts';
 import { FakeMoves } from './fake-moves.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import {
@@ -15,10 +16,9 @@ import {
   nameMoves,
   type TaskActor,
 } from './move.ts';
+import type { MoveContext } from './move-context.ts';
 import type { LiveProgram } from './program.ts';
-import type { MoveContext } from './scene.ts';
 import { ServerMoves } from './server-moves.ts';
-import type { ExecutionEnvironment } from './stage.ts';
 import type { LoggedStep } from './step-log.ts';
 import { Task } from './task.ts';
 import { taskMoves } from './task-moves.ts';

@@ -4,7 +4,6 @@
  */
 
 import { inCall } from '../tasks/step-text.ts';
-import { valueText } from './forms.ts';
 import type { FakeCall, LiveCallOutcome } from './live-fakes.ts';
 import {
   type Move,
@@ -13,7 +12,8 @@ import {
   type ResponseFault,
   responseFaultMoves,
 } from './move.ts';
-import type { MoveContext } from './scene.ts';
+import type { MoveContext } from './move-context.ts';
+import { valueText } from './serialise.ts';
 
 /** The moves in which calls of live fakes take effect and return. */
 export class FakeMoves {

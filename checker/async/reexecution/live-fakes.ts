@@ -17,11 +17,11 @@ import {
   violationText,
 } from '../tasks/endings.ts';
 import { truncateLine } from '../tasks/step-text.ts';
-import { valueText } from './forms.ts';
+import type { ExecutionEnvironment, Owner } from './execution-environment.ts';
 import { LiveClients } from './live-clients.ts';
 import type { TaskActor } from './move.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
-import type { ExecutionEnvironment, Owner } from './stage.ts';
+import { valueText } from './serialise.ts';
 import type { Clients, Task } from './task.ts';
 import { createWorld, isForOwnServer, type Replaced, responderTo } from './world.ts';
 

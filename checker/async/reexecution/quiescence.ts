@@ -2,7 +2,7 @@
 
 import { ModelError } from '../../language/errors.ts';
 import type { Servers } from '../servers/contract.ts';
-import { PendingOperations } from './real-work.ts';
+import { PendingOperations } from './pending-operations.ts';
 
 /** Milliseconds of waiting. They are counted rather than measured, so time in a debugger does not count. */
 const TIMEOUT = 3000;

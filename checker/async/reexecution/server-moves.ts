@@ -7,6 +7,7 @@ import { ModelError } from '../../language/errors.ts';
 import type { Response, ServerConnection, ServerRequest } from '../servers/contract.ts';
 import { abandonedRequestWarning } from '../servers/sessions/findings.ts';
 import { inCall, shortenStatement, truncateLine } from '../tasks/step-text.ts';
+import { findIssuingTask } from './issuing-task.ts';
 import {
   type Move,
   RESPONSE_FAULT_TEXTS,
@@ -15,8 +16,7 @@ import {
   responseFaultMoves,
   type TaskActor,
 } from './move.ts';
-import { findIssuingTask } from './recipient.ts';
-import type { MoveContext } from './scene.ts';
+import type { MoveContext } from './move-context.ts';
 import { type LoggedStep, WAITS } from './step-log.ts';
 import type { Task } from './task.ts';
 

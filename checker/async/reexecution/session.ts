@@ -21,10 +21,10 @@ import { openServers } from '../servers/server.ts';
 import { sockets } from '../servers/sockets.ts';
 import type { WaitLimit } from '../servers/waiting.ts';
 import { Execution } from './execution.ts';
+import { ExecutionEnvironment, type ExecutionMode, type Owner } from './execution-environment.ts';
 import { LiveFakes } from './live-fakes.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
 import { Quiescence } from './quiescence.ts';
-import { ExecutionEnvironment, type ExecutionMode, type Owner } from './stage.ts';
 import { Task } from './task.ts';
 import { createWorld, guardAgainstReuse } from './world.ts';
 

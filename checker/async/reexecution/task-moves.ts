@@ -1,7 +1,7 @@
 /** Lists the scheduling decisions (moves) that concern the life cycle of re-executed tasks. */
 
 import type { Move } from './move.ts';
-import type { MoveContext } from './scene.ts';
+import type { MoveContext } from './move-context.ts';
 import type { Task } from './task.ts';
 
 /** The moves in which tasks and requests begin, and in which tasks crash, restart or are delivered again. */

@@ -18,9 +18,9 @@ import {
   visibleResults,
 } from '../tasks/status.ts';
 import { truncateLine } from '../tasks/step-text.ts';
-import { dataOrName, valueText } from './forms.ts';
+import type { ExecutionEnvironment, Owner } from './execution-environment.ts';
 import type { LiveTaskCode } from './program.ts';
-import type { ExecutionEnvironment, Owner } from './stage.ts';
+import { dataOrName, valueText } from './serialise.ts';
 import { BEGINS } from './step-log.ts';
 
 /** How a task reaches the live fakes. */

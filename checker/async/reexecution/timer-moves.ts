@@ -8,7 +8,7 @@ import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 import { inCall } from '../tasks/step-text.ts';
 import { HOUR, outrunTimers, pauseText } from '../tasks/time.ts';
 import type { Move, TaskActor } from './move.ts';
-import type { MoveContext } from './scene.ts';
+import type { MoveContext } from './move-context.ts';
 import type { Task } from './task.ts';
 
 /** A pending timer of a task, or of the fakes. */

@@ -8,8 +8,8 @@ import { stringifyForm } from '../../language/values/canonical.ts';
 import { isOwnServer } from '../servers/own-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
 import { driverOf } from '../tasks/driver.ts';
-import { serialiseLiveValue } from './forms.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
+import { serialiseLiveValue } from './serialise.ts';
 
 /** The members of a world, by kind. */
 export interface SortedMembers {

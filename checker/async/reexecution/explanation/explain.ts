@@ -10,7 +10,7 @@ import {
   tableOf,
 } from '../../../output/render/statements/rows.ts';
 import type { SearchPath, Trace } from '../../../search/trace/trace.ts';
-import type { PropertyEvidence } from '../search/evaluation.ts';
+import type { PropertyEvidence } from '../search/execution-view.ts';
 import type { LoggedStep } from '../step-log.ts';
 import { chooseMarks } from './marks.ts';
 import { sourcesOf } from './origins.ts';

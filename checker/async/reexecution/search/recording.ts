@@ -11,8 +11,8 @@ import { detailsOf } from '../../servers/views.ts';
 import type { Execution } from '../execution.ts';
 import { explain } from '../explanation/explain.ts';
 import type { LoggedStep } from '../step-log.ts';
-import { ExecutionView } from './evaluation.ts';
-import type { PropertyDecision } from './judge.ts';
+import { ExecutionView } from './execution-view.ts';
+import type { PropertyDecision } from './property-evaluator.ts';
 
 /** The steps of an execution up to some point. */
 export interface Recording {

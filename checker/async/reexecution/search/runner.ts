@@ -6,14 +6,14 @@
 import { ModelError } from '../../../language/errors.ts';
 import { type Finding, findingKey } from '../../../language/findings/finding.ts';
 import { beginCall, endCall } from '../../../search/engine/limits/running-call.ts';
+import { ConnectionSharing } from '../connection-sharing.ts';
 import type { Execution } from '../execution.ts';
+import type { ExecutionMode } from '../execution-environment.ts';
 import { Origins } from '../explanation/origins.ts';
 import type { NamedMove } from '../move.ts';
 import type { CheckSession } from '../session.ts';
-import { ConnectionSharing } from '../sharing.ts';
-import type { ExecutionMode } from '../stage.ts';
 import { Divergence, type Guide, SavedGuide } from './guides.ts';
-import type { PropertyDecision, PropertyEvaluator } from './judge.ts';
+import type { PropertyDecision, PropertyEvaluator } from './property-evaluator.ts';
 import { type Recording, StateRecorder } from './recording.ts';
 
 /** The options of one execution. */

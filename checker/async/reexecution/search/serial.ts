@@ -4,13 +4,13 @@ import { ModelError } from '../../../language/errors.ts';
 import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
 import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import type { Execution } from '../execution.ts';
-import { withKeyTraits } from '../forms.ts';
 import { isBeginning, ownerOf } from '../move.ts';
+import { withKeyTraits } from '../serialise.ts';
 import type { CheckSession } from '../session.ts';
 import { hangIn } from './endings.ts';
-import { ExecutionView, type PropertyEvidence } from './evaluation.ts';
+import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
+import { differences, differencesText, type FinalData, Mask } from './final-data.ts';
 import { Divergence, type Guide, PrefixGuide, SavedGuide } from './guides.ts';
-import { differences, differencesText, type FinalData, Mask } from './outcomes.ts';
 import { ATTEMPTS, notRepeatable, takeMove } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
 

@@ -7,10 +7,10 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { builtIn } from '../runtime/shared.ts';
 import { type HostOptions, VirtualHost } from '../runtime/virtual-host.ts';
 import type { RequestOrigin } from '../servers/contract.ts';
-import { isCalledByUser } from './own-choices.ts';
+import type { ConnectionSharing } from './connection-sharing.ts';
 import type { Quiescence } from './quiescence.ts';
-import type { ConnectionSharing } from './sharing.ts';
 import { StepLog } from './step-log.ts';
+import { isCalledByUser } from './user-random-choices.ts';
 
 /** How one execution is run. */
 export interface ExecutionMode {

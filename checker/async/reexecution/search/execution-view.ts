@@ -15,8 +15,8 @@ import { runAs } from '../../runtime/live-context.ts';
 import { abbreviate } from '../../tasks/endings.ts';
 import { isStatus, messageOf } from '../../tasks/status.ts';
 import type { Execution } from '../execution.ts';
-import { serialiseLiveValue, serialiseServer } from '../forms.ts';
 import { nextTurn, pollUntil } from '../quiescence.ts';
+import { serialiseLiveValue, serialiseServer } from '../serialise.ts';
 
 /** Why a property is violated, or why a witness is reached. */
 export interface PropertyEvidence {

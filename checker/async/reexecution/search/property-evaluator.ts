@@ -13,7 +13,7 @@ import type { Property } from '../../../language/property/property.ts';
 import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
 import type { Execution } from '../execution.ts';
 import { Endings, hangIn, openTransactionIn } from './endings.ts';
-import { ExecutionView, type PropertyEvidence } from './evaluation.ts';
+import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
 
 /** A violation, or a witness that is reached. */
 export interface PropertyDecision extends PropertyEvidence {
