@@ -23,7 +23,7 @@ export const trees = <Question, Leaf>(
   return fc.oneof({ arbitrary: ends, weight: 1 }, { arbitrary: asked, weight: 3 });
 };
 
-/** The leaf of a tree for the given answers. */
+/** The leaf that a tree reaches when `evaluate` decides its conditions. */
 export function decide<Question, Leaf>(
   tree: Tree<Question, Leaf>,
   answer: (question: Question) => boolean,

@@ -12,7 +12,7 @@ import {
   system,
 } from '../../checker/index.ts';
 
-/** Several members that are alike, with few values each: many states agree in most of what the functions of the model read. */
+/** Several similar members, with few values each: many states agree in most of what the functions of the model read. */
 interface Members {
   readonly own: Map<ProcessId, number>;
   readonly shown: Map<ProcessId, number>;

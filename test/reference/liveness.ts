@@ -27,7 +27,7 @@ import { lowered } from './explorer.ts';
 type Status = 'holds' | 'violated' | 'undecided';
 
 /**
- * Decides the liveness properties of a configuration in the slow and obvious way; undefined if there are more than `most` states.
+ * Decides the liveness properties of a configuration in the slow and obvious way; undefined if there are more than `maxStates` states.
  *
  * @param round if not 0, rising numbers begin again at 0 when all of them have reached it. It must be greater than their differences
  * in one state. This makes the model finite, with equivalent runs, except for strong fairness of single messages.

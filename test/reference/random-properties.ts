@@ -165,7 +165,7 @@ export function leafOf<Leaf>(
   });
 }
 
-/** The answer to a question. Steps have no world. */
+/** Evaluates a condition. Steps have no world. */
 function isSo(
   what: 'paused' | 'byzantine' | 'alarm' | 'cut',
   id: ProcessId | undefined,

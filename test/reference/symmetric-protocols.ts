@@ -65,7 +65,7 @@ interface StepTable {
   readonly alarm: readonly (number | null)[];
 }
 
-/** The steps by mode (3) and by the answer to a question about names (2). */
+/** The steps by mode (3) and by the value of a condition on process ids (2). */
 type Cases = readonly (readonly StepTable[])[];
 
 const QUESTIONS = [
@@ -189,7 +189,7 @@ type Known = Context<Name, 'alarm'>;
 
 const isValue = (id: ProcessId): boolean => VALUES.includes(id);
 
-/** The answer to a question about names. */
+/** Evaluates a condition on process ids. */
 function isSo(
   question: RoleTable['question'],
   local: Local,

@@ -36,7 +36,7 @@ const unreachedBranch = ({ location, guard }: UnreachedBranch): Finding => ({
   subject: subjectOf(guard),
   location: guard.location,
   seen: `The branch at ${formatLocation(location)} never ran, because ${causeOf(guard)}.`,
-  why: 'A mistake in a guard removes behaviour from the model, and with it any bug in that behaviour.',
+  why: 'A wrong guard removes behaviour from the model, and with it any bug in that behaviour.',
   remedy: 'Correct the guard, add a scope that reaches the branch, or delete it.',
 });
 

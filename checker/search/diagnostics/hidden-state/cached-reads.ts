@@ -41,7 +41,7 @@ export function findCachedRead(
 function callAndRecordReads(
   fn: (...args: never[]) => unknown,
   args: readonly never[],
-): readonly [answer: unknown, reads: Reads] {
+): readonly [result: unknown, reads: Reads] {
   const reads = new Map<object, Set<string>>();
   const inputs = new Set(
     args.flatMap((argument) => [argument, ...Object.values(Object(argument))]).filter(isInput),
