@@ -2,20 +2,20 @@ import fc from 'fast-check';
 import { because, type Verdict } from '../../checker/language/property/because.ts';
 
 /** A tree of yes-or-no questions, with a decision at each leaf. */
-export type Tree<Question, Leaf> =
+export type Tree<Condition, Leaf> =
   | { readonly leaf: Leaf }
   | {
-      readonly ask: Question;
-      readonly yes: Tree<Question, Leaf>;
-      readonly no: Tree<Question, Leaf>;
+      readonly ask: Condition;
+      readonly yes: Tree<Condition, Leaf>;
+      readonly no: Tree<Condition, Leaf>;
     };
 
 /** Random trees with a depth of up to three questions. */
-export const trees = <Question, Leaf>(
-  questions: fc.Arbitrary<Question>,
+export const trees = <Condition, Leaf>(
+  questions: fc.Arbitrary<Condition>,
   leaves: fc.Arbitrary<Leaf>,
   depth = 3,
-): fc.Arbitrary<Tree<Question, Leaf>> => {
+): fc.Arbitrary<Tree<Condition, Leaf>> => {
   const ends = leaves.map((leaf) => ({ leaf }));
   if (depth === 0) return ends;
   const branch = trees(questions, leaves, depth - 1);
@@ -24,12 +24,12 @@ export const trees = <Question, Leaf>(
 };
 
 /** The leaf that a tree reaches when `evaluate` decides its conditions. */
-export function decide<Question, Leaf>(
-  tree: Tree<Question, Leaf>,
-  answer: (question: Question) => boolean,
+export function decide<Condition, Leaf>(
+  tree: Tree<Condition, Leaf>,
+  evaluate: (condition: Condition) => boolean,
 ): Leaf {
   if ('leaf' in tree) return tree.leaf;
-  return decide(answer(tree.ask) ? tree.yes : tree.no, answer);
+  return decide(evaluate(tree.ask) ? tree.yes : tree.no, evaluate);
 }
 
 /** Random verdicts of predicates. Most are `usual`, so that some violations and witnesses are far from the initial states. */

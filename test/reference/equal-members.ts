@@ -20,7 +20,7 @@ interface Members {
 }
 
 /** A value that is asked for or written; undefined stands for none. */
-const value = (most: number) => fc.option(fc.nat(most), { nil: undefined, freq: 2 });
+const value = (max: number) => fc.option(fc.nat(max), { nil: undefined, freq: 2 });
 
 const rule = fc.record({
   /** What must be so before a member takes the step. */

@@ -34,7 +34,7 @@ type Status = 'holds' | 'violated' | 'undecided';
  */
 export function statusesOf(
   configuration: Configuration,
-  most: number,
+  maxStates: number,
   round = 0,
   system: TransitionSystem = transitionSystemOf(configuration),
 ): readonly Status[] | undefined {
@@ -49,7 +49,7 @@ export function statusesOf(
         target: lowered(configuration, target, round),
       })),
   };
-  const graph = graphOf(round === 0 ? system : goingRound, configuration, most);
+  const graph = graphOf(round === 0 ? system : goingRound, configuration, maxStates);
   if (graph === undefined) return undefined;
   return properties.map((property) => {
     const verdicts = problemsOf(graph, configuration, property).map(decideSlowly);
@@ -62,11 +62,11 @@ export function statusesOf(
 export const expectedOf = (
   configuration: Configuration,
   property: Property<Subject>,
-  most: number,
+  maxStates: number,
   round: number,
   system: TransitionSystem,
 ): Status | undefined =>
-  statusesOf({ ...configuration, properties: [property] }, most, round, system)?.[0];
+  statusesOf({ ...configuration, properties: [property] }, maxStates, round, system)?.[0];
 
 /** The states of a model by their numbers, and the transitions that change a state. One that a bound prunes has no target. */
 interface Graph {
@@ -82,7 +82,7 @@ interface Graph {
 function graphOf(
   system: TransitionSystem,
   configuration: Configuration,
-  most: number,
+  maxStates: number,
 ): Graph | undefined {
   const numbers = new Map<string, number>();
   const states: ModelState[] = [];
@@ -96,7 +96,7 @@ function graphOf(
   const roots = [...new Set(system.initial.map(numberOf))];
   const steps: Graph['steps'][number][] = [];
   for (const [from, here] of states.entries()) {
-    if (states.length > most) return undefined;
+    if (states.length > maxStates) return undefined;
     for (const { transition, target } of system.successors(here)) {
       if (system.key(target) === system.key(here)) continue;
       const isCut = exceededBound(configuration, target, system.view(target)) !== undefined;

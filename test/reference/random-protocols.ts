@@ -161,7 +161,9 @@ const shapes = fc.constantFrom(...SHAPES);
 /** Two roles, often with the same local states. */
 const bothRoles = fc
   .tuple(shapes, shapes, fc.boolean())
-  .chain(([a, b, alike]) => fc.record({ a: roleTables(a), b: roleTables(alike ? a : b) }));
+  .chain(([a, b, isSameTable]) =>
+    fc.record({ a: roleTables(a), b: roleTables(isSameTable ? a : b) }),
+  );
 
 // Only roles with these fields get them.
 const DURABLE_HIGH = ['high'] as readonly string[] as Durable<Local>;

@@ -74,10 +74,10 @@ const changes: fc.Arbitrary<Change> = fc.oneof(
 );
 
 /** The result of an action in one case: a falsy value, one alternative, or several. */
-type Answer = false | null | undefined | Change | readonly Change[];
+type ActionResult = false | null | undefined | Change | readonly Change[];
 
-const answers: fc.Arbitrary<Answer> = fc.oneof(
-  { arbitrary: fc.constantFrom<Answer>(false, null, undefined, []), weight: 1 },
+const actionResults: fc.Arbitrary<ActionResult> = fc.oneof(
+  { arbitrary: fc.constantFrom<ActionResult>(false, null, undefined, []), weight: 1 },
   { arbitrary: changes, weight: 5 },
   { arbitrary: fc.array(changes, { maxLength: 3 }), weight: 2 },
 );
@@ -94,7 +94,7 @@ export interface SystemTable {
   readonly initial: readonly { readonly x: number; readonly red: number; readonly bag: number }[];
   readonly actions: readonly {
     readonly forEach: boolean;
-    readonly tree: Tree<Condition, Answer>;
+    readonly tree: Tree<Condition, ActionResult>;
   }[];
   readonly most: number | undefined;
   readonly properties: readonly PropertyTable[];
@@ -120,7 +120,7 @@ export const systemTables: fc.Arbitrary<SystemTable> = fc.record({
     minLength: 1,
     maxLength: 3,
   }),
-  actions: fc.array(fc.record({ forEach: fc.boolean(), tree: trees(conditions, answers) }), {
+  actions: fc.array(fc.record({ forEach: fc.boolean(), tree: trees(conditions, actionResults) }), {
     minLength: 3,
     maxLength: 6,
   }),
@@ -144,8 +144,8 @@ export function systemSpecOf(table: SystemTable): Spec {
       const actions = table.actions.map(({ forEach: isForEach, tree }, number) => [
         `act${number}`,
         isForEach
-          ? forEach(ids, (state: State, self) => answerOf(tree, state, ids, self))
-          : (state: State) => answerOf(tree, state, ids, ids[0]!),
+          ? forEach(ids, (state: State, self) => resultOf(tree, state, ids, self))
+          : (state: State) => resultOf(tree, state, ids, ids[0]!),
       ]);
       return behaviour<State>(initial, Object.fromEntries(actions));
     },
@@ -168,7 +168,7 @@ function propertyOf(
   ids: readonly ProcessId[],
 ): Property<SystemSubject<State>> {
   const verdict = (tree: Tree<Condition, Verdict>, state: State): Verdict =>
-    decide(tree, (question) => evaluateCondition(question, state, ids, ids[0]!));
+    decide(tree, (condition) => evaluateCondition(condition, state, ids, ids[0]!));
   const ofState = (state: State) => verdict(before, state);
   const ofStep = (one: State, other: State) => {
     const first = verdict(before, one);
@@ -193,48 +193,50 @@ const processOf = (number: number, ids: readonly ProcessId[], self: ProcessId): 
 
 /** Evaluates a condition, reading the state only as far as necessary. */
 export function evaluateCondition(
-  question: Condition,
+  condition: Condition,
   state: State,
   ids: readonly ProcessId[],
   self: ProcessId,
 ): boolean {
-  switch (question.about) {
+  switch (condition.about) {
     case 'x':
-      return state.x > question.value;
+      return state.x > condition.value;
     case 'left':
     case 'right':
-      return state.pair[question.about] > question.value;
+      return state.pair[condition.about] > condition.value;
     case 'bag':
-      return state.bag.has(question.value);
+      return state.bag.has(condition.value);
     case 'red all':
-      return state.red.every((item) => item === question.value);
+      return state.red.every((item) => item === condition.value);
     case 'blue none':
-      return !state.blue.includes(question.value);
+      return !state.blue.includes(condition.value);
     case 'key':
-      return state[question.family].get(processOf(question.process, ids, self)) === question.value;
+      return (
+        state[condition.family].get(processOf(condition.process, ids, self)) === condition.value
+      );
     case 'has':
-      return state[question.family].has(processOf(question.process, ids, self));
+      return state[condition.family].has(processOf(condition.process, ids, self));
     case 'update': {
-      const id = processOf(question.process, ids, self);
-      const updated = state[question.family].update(id, 0, (item) => item + question.value);
+      const id = processOf(condition.process, ids, self);
+      const updated = state[condition.family].update(id, 0, (item) => item + condition.value);
       return updated.get(id, 0) > 1 || updated.first(0) > 1;
     }
   }
 }
 
-function answerOf(
-  tree: Tree<Condition, Answer>,
+function resultOf(
+  tree: Tree<Condition, ActionResult>,
   state: State,
   ids: readonly ProcessId[],
   self: ProcessId,
 ): Changes<State> {
-  const answer = decide(tree, (question) => evaluateCondition(question, state, ids, self));
-  if (answer === false || answer === null || answer === undefined) return answer;
+  const result = decide(tree, (condition) => evaluateCondition(condition, state, ids, self));
+  if (result === false || result === null || result === undefined) return result;
   const changed = (change: Change) => changeOf(change, state, ids, self);
-  return isOne(answer) ? changed(answer) : answer.map(changed);
+  return isOne(result) ? changed(result) : result.map(changed);
 }
 
-const isOne = (answer: Change | readonly Change[]): answer is Change => 'set' in answer;
+const isOne = (result: Change | readonly Change[]): result is Change => 'set' in result;
 
 function changeOf(
   change: Change,

@@ -58,14 +58,14 @@ const rules: fc.Arbitrary<Rule> = fc.record({
   which: fc.constantFrom('epoch', 'seen'),
 });
 
-const answers = fc.array(fc.option(rules), { minLength: 3, maxLength: 3 });
+const handlerRules = fc.array(fc.option(rules), { minLength: 3, maxLength: 3 });
 
 export const risingTables: fc.Arbitrary<RisingTable> = fc.record({
   actions: fc.array(
     fc.tuple(rules, fc.nat(2)).map(([rule, at]) => ({ ...rule, at })),
     { minLength: 2, maxLength: 2 },
   ),
-  on: fc.record({ m: answers, w: answers }),
+  on: fc.record({ m: handlerRules, w: handlerRules }),
   spread: fc.integer({ min: 1, max: 2 }),
   inFlight: fc.integer({ min: 1, max: 2 }),
   faults: fc.record({ loss: fc.nat(1), crash: fc.nat(1), restart: fc.nat(1) }),

@@ -12,12 +12,12 @@ import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { isWitness, type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
-import { executionTo, type ModelExecution, type ReachedState } from '../trace/execution.ts';
+import { executionTo, type ModelExecution, type SearchTreeNode } from '../trace/execution.ts';
 
 /** The work of a transition is this plus the length of its target's canonical key, which predicts its time well. */
 export const WORK_OF_TRANSITION = 200;
 
-export interface AuditNode extends ReachedState {
+export interface AuditNode extends SearchTreeNode {
   /** The same state in the engine; undefined if the engine cannot represent it. */
   readonly searched: SearchedState | undefined;
   /** The other states that it leads to, once it has been expanded. */
@@ -63,7 +63,7 @@ export class AuditedGraph {
 
   /** Checks the properties along an execution that the engine has sampled. Its states are not stored, since the engine chose them. */
   follow({ start, steps }: ModelExecution): void {
-    let from: ReachedState = { state: start, view: this.#system.view(start) };
+    let from: SearchTreeNode = { state: start, view: this.#system.view(start) };
     this.#check('state', from, { state: from.view });
     for (const successor of steps) {
       checkDeadline();
@@ -121,7 +121,7 @@ export class AuditedGraph {
     return key;
   }
 
-  #reach(from: ReachedState, successor: Successor): ReachedState {
+  #reach(from: SearchTreeNode, successor: Successor): SearchTreeNode {
     const state = successor.target;
     return { state, view: this.#system.view(state), incoming: { from, successor } };
   }
@@ -129,7 +129,7 @@ export class AuditedGraph {
   /** @param position the index at which `counterparts` probably has the state */
   #add(
     key: string,
-    to: ReachedState,
+    to: SearchTreeNode,
     counterparts: Counterparts | undefined,
     position: number,
   ): AuditNode {
@@ -143,12 +143,12 @@ export class AuditedGraph {
     return node;
   }
 
-  #checkStep(to: ReachedState): void {
+  #checkStep(to: SearchTreeNode): void {
     const { from, successor } = to.incoming!;
     this.#check('step', to, { state: to.view, before: from.view, step: successor.step });
   }
 
-  #check(by: DecidedBy, reached: ReachedState, input: PredicateInput): void {
+  #check(by: DecidedBy, reached: SearchTreeNode, input: PredicateInput): void {
     for (const property of this.#unrefuted) {
       const { kind, name } = property;
       if (DECIDED_BY[kind] !== by) continue;
@@ -167,7 +167,7 @@ export class AuditedGraph {
 
   /** Calls `work` for the last state of an execution. An exception of the model there is a violation that the engine has missed. */
   catchFailure<Result>(
-    reached: ReachedState | ModelExecution,
+    reached: SearchTreeNode | ModelExecution,
     work: () => Result,
   ): Result | undefined {
     try {
@@ -182,7 +182,7 @@ export class AuditedGraph {
     }
   }
 
-  #disagree(reached: ReachedState, description: string): void {
+  #disagree(reached: SearchTreeNode, description: string): void {
     this.disagreement ??= { execution: executionTo(this.#system, reached), description };
   }
 }

@@ -10,7 +10,7 @@ import type { StateView } from '../semantics/state-view.ts';
 import type { Successor } from '../semantics/transition-system.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { type TraceConclusion, traceOfExecution } from '../trace/build-trace.ts';
-import { executionTo, type ReachedState } from '../trace/execution.ts';
+import { executionTo, type SearchTreeNode } from '../trace/execution.ts';
 import type { Trace } from '../trace/trace.ts';
 
 /** The reference semantics is slow. After this many transitions the search continues depth-first, and after twice as many it gives up. */
@@ -24,7 +24,7 @@ export interface Pruned {
 }
 
 /** A state, and for each process or pair whether the property is still pending there. */
-interface Node extends ReachedState {
+interface Node extends SearchTreeNode {
   readonly pending: readonly boolean[];
 }
 
@@ -39,7 +39,7 @@ export function findPrunedExecution(
   const system = transitionSystemOf(configuration);
   const seen = new Set<string>();
   const queue: Node[] = [];
-  const add = (reached: ReachedState, before?: Node) => {
+  const add = (reached: SearchTreeNode, before?: Node) => {
     const pending = pendingIn(property, reached.view, before?.pending);
     const key = `${pending} ${system.key(reached.state)}`;
     if (!seen.has(key)) queue.push({ ...reached, pending });

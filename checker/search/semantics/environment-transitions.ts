@@ -6,8 +6,8 @@ import { Rising } from '../../language/values/rising.ts';
 import { afterTicks, isRunning } from './fault-transitions.ts';
 import {
   isWithinBudget,
-  type ProcessContext,
   type Successors,
+  type TransitionContext,
   withProcess,
 } from './process-step.ts';
 import { deliverable } from './process-transitions.ts';
@@ -20,7 +20,7 @@ import type { Cut } from './transition.ts';
  * message is the fault `late`.
  */
 export function ticks(
-  contexts: readonly ProcessContext[],
+  contexts: readonly TransitionContext[],
   state: ProtocolState,
   environment: Environment,
 ): Successors {
@@ -59,7 +59,7 @@ export function ticks(
  * Drifting clocks tick one at a time. Two of them never differ by more than twice the drift, since each is within the drift of true time.
  */
 export function clockTicks(
-  contexts: readonly ProcessContext[],
+  contexts: readonly TransitionContext[],
   { drift }: Environment,
 ): Successors {
   if (drift === 0) return [];

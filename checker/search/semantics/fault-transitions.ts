@@ -16,8 +16,8 @@ import {
   contextOf,
   initialStepsOfProcess,
   NO_TIME,
-  type ProcessContext,
   type Successors,
+  type TransitionContext,
   takeStep,
   takeStepsOrStay,
   withProcess,
@@ -32,7 +32,7 @@ import {
 import type { Successor } from './transition-system.ts';
 
 /** The network loses a message. */
-export const losses = (context: ProcessContext): Successors =>
+export const losses = (context: TransitionContext): Successors =>
   distinctInFlight(context).map((taken) => {
     const inbox = context.processState.inbox.filter((envelope) => envelope !== taken);
     return {
@@ -43,7 +43,7 @@ export const losses = (context: ProcessContext): Successors =>
   });
 
 /** The network duplicates a message, unless its channel is full. In a FIFO channel, the duplicate directly follows the original. */
-export const duplications = (context: ProcessContext): Successors =>
+export const duplications = (context: TransitionContext): Successors =>
   distinctInFlight(context)
     .filter((taken) => !isFull(context.environment, context.processState.inbox, taken))
     .map((taken) => {
@@ -57,7 +57,7 @@ export const duplications = (context: ProcessContext): Successors =>
 const distinctInFlight = ({
   processState: { inbox },
   environment,
-}: ProcessContext): readonly Envelope[] =>
+}: TransitionContext): readonly Envelope[] =>
   environment.network === 'fifo'
     ? inbox.filter((envelope, position) => {
         const before = inbox.slice(0, position).findLast(({ from }) => from === envelope.from);
@@ -66,7 +66,7 @@ const distinctInFlight = ({
     : distinctMessages(inbox);
 
 /** A process crashes. Its durable fields survive, and the rest of its local state is reset to one of its initial states. */
-export function crash(context: ProcessContext): Successors {
+export function crash(context: TransitionContext): Successors {
   const { processState, process, protocol, index } = context;
   if (!isRunning(processState) || !isAmong(process.roleName, context.environment.crashing))
     return [];
@@ -89,7 +89,7 @@ export function crash(context: ProcessContext): Successors {
 
 /** The state without the messages from and to a process that are sent over connections. */
 const withoutConnections = (
-  { environment, process: { id } }: ProcessContext,
+  { environment, process: { id } }: TransitionContext,
   state: ProtocolState,
 ): ProtocolState => ({
   ...state,
@@ -104,7 +104,7 @@ const withoutConnections = (
 
 /** The fields that a variant loses in a crash although they are durable in the original model, with both values. */
 const lostDurableFields = (
-  { processState, process, protocol }: ProcessContext,
+  { processState, process, protocol }: TransitionContext,
   next: unknown,
 ): readonly OverriddenCall[] =>
   (protocol.forgets?.[process.roleName] ?? []).flatMap((rule) => {
@@ -115,7 +115,7 @@ const lostDurableFields = (
   });
 
 /** A crashed process is up again, and recovers. */
-export function restart(context: ProcessContext): Successors {
+export function restart(context: TransitionContext): Successors {
   const { processState, process, protocol, index } = context;
   if (processState.condition !== 'down') return [];
   const up = withoutConnections(context, withProcess(context, { condition: 'up' }));
@@ -126,7 +126,7 @@ export function restart(context: ProcessContext): Successors {
 }
 
 /** A process is paused: it neither acts nor receives, but its timers keep running. */
-export const pause = (context: ProcessContext): Successors =>
+export const pause = (context: TransitionContext): Successors =>
   context.processState.condition === 'up' &&
   isAmong(context.process.roleName, context.environment.pausing)
     ? [
@@ -138,7 +138,7 @@ export const pause = (context: ProcessContext): Successors =>
     : [];
 
 /** A paused process resumes. */
-export const resume = (context: ProcessContext): Successors =>
+export const resume = (context: TransitionContext): Successors =>
   context.processState.condition === 'paused'
     ? [
         {
@@ -149,7 +149,7 @@ export const resume = (context: ProcessContext): Successors =>
     : [];
 
 /** A clock jumps ahead, at most until all timers are due. */
-export function jumps(context: ProcessContext): Successors {
+export function jumps(context: TransitionContext): Successors {
   const { processState, process, environment } = context;
   if (!isRunning(processState) || !isAmong(process.roleName, environment.jumping)) return [];
   const maxJump = Math.min(environment.jumpBy, Math.max(0, ...Object.values(processState.timers)));
@@ -160,7 +160,7 @@ export function jumps(context: ProcessContext): Successors {
 }
 
 /** A clock gains or loses a tick, as long as it deviates by no more than `drift`. */
-export function drifts(context: ProcessContext): Successors {
+export function drifts(context: TransitionContext): Successors {
   const { processState, process, environment } = context;
   const isTimed = Object.keys(process.role.timers ?? {}).length > 0;
   if (!isRunning(processState) || !isTimed) return [];
@@ -182,7 +182,7 @@ export const afterTicks = (timers: RunningTimers, ticks: number): RunningTimers 
 const NO_CLOCK = { timers: {}, ahead: 0, clock: undefined };
 
 /** A process stops following the protocol, forever. */
-export function byzantine(context: ProcessContext): Successors {
+export function byzantine(context: TransitionContext): Successors {
   const { processState, process, protocol, index, environment } = context;
   if (processState.condition !== 'up' || process.role.alphabet === undefined) return [];
   if (!isAmong(process.roleName, environment.lying)) return [];
@@ -193,7 +193,7 @@ export function byzantine(context: ProcessContext): Successors {
 }
 
 /** Each Byzantine process may send this process any message of its alphabet that is not already in the inbox. */
-export function lies(context: ProcessContext): Successors {
+export function lies(context: TransitionContext): Successors {
   const { processState, protocol, process, state } = context;
   if (processState.condition === 'byzantine') return [];
   return protocol.processes.flatMap(({ id: from }, sender) => {
@@ -220,7 +220,7 @@ export function lies(context: ProcessContext): Successors {
 }
 
 /** Every message that a Byzantine process may send, once. */
-function alphabetOf({ protocol }: ProcessContext, sender: number): readonly Message[] {
+function alphabetOf({ protocol }: TransitionContext, sender: number): readonly Message[] {
   const alphabet =
     protocol.processes[sender]?.role.alphabet?.(contextOf(protocol, sender, NO_TIME)) ?? [];
   return uniqueBy(alphabet, canonicalKey);

@@ -25,7 +25,7 @@ import type { Successor } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 
 /** One process in one state of its protocol: the context from which the process's transitions are generated. */
-export interface ProcessContext {
+export interface TransitionContext {
   readonly protocol: ProtocolInstance;
   readonly environment: Environment;
   readonly state: ProtocolState;
@@ -83,7 +83,7 @@ export const initialStepCombinations = (
 
 /** The state with some fields of the process replaced. */
 export const withProcess = (
-  { state, index }: ProcessContext,
+  { state, index }: TransitionContext,
   changes: Partial<ProcessState>,
 ): ProtocolState => ({
   ...state,
@@ -103,7 +103,7 @@ export const isWithinBudget = (
  * @throws ModelError if the function returned anything but steps or nothing, or threw an exception
  */
 export const takeSteps = (
-  context: ProcessContext,
+  context: TransitionContext,
   transition: Transition,
   kind: StepKind,
   from: ProtocolState,
@@ -123,7 +123,7 @@ export const takeSteps = (
 
 /** Like `takeSteps`, but if the function returns no step, the transition still happens and leaves the process unchanged. */
 export function takeStepsOrStay(
-  context: ProcessContext,
+  context: TransitionContext,
   transition: Transition,
   kind: StepKind,
   from: ProtocolState,
@@ -135,7 +135,7 @@ export function takeStepsOrStay(
 
 /** Applies a step: sets the next local state, changes timers, sends messages and records the step in the history. */
 export function takeStep(
-  { protocol, environment, process, index, processState }: ProcessContext,
+  { protocol, environment, process, index, processState }: TransitionContext,
   kind: StepKind,
   from: ProtocolState,
   step: Step<unknown>,
@@ -218,7 +218,7 @@ const withStateValues = ({ next, sends, timers, choice }: Step<unknown>): Step<u
  * @throws ModelError if it returned anything but steps or nothing
  */
 export function stepsOf(
-  { protocol, process }: Pick<ProcessContext, 'protocol' | 'process'>,
+  { protocol, process }: Pick<TransitionContext, 'protocol' | 'process'>,
   returned: unknown,
 ): readonly Step<unknown>[] {
   return toAlternatives(returned).map((step) => {

@@ -5,8 +5,8 @@ import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import {
   contextOf,
-  type ProcessContext,
   type Successors,
+  type TransitionContext,
   takeSteps,
   takeStepsOrStay,
   withProcess,
@@ -16,7 +16,7 @@ import type { Transition } from './transition.ts';
 import type { Successor } from './transition-system.ts';
 
 /** Each action of a process that is up, for each step that it returns. */
-export const actions = (context: ProcessContext): Successors =>
+export const actions = (context: TransitionContext): Successors =>
   Object.entries(
     context.processState.condition === 'up' ? (context.process.role.actions ?? {}) : {},
   ).flatMap(([action, act]) => {
@@ -30,7 +30,7 @@ export const actions = (context: ProcessContext): Successors =>
   });
 
 /** Each due timer of a process that is up. It is stopped before its handler runs. */
-export const dueTimers = (context: ProcessContext): Successors =>
+export const dueTimers = (context: TransitionContext): Successors =>
   Object.entries(
     context.processState.condition === 'up' ? (context.process.role.timers ?? {}) : {},
   ).flatMap(([timer, handler]) => {
@@ -46,12 +46,12 @@ export const dueTimers = (context: ProcessContext): Successors =>
   });
 
 /** Each message that may be received next. A process that is down or Byzantine discards it. */
-export const deliveries = (context: ProcessContext): Successors =>
+export const deliveries = (context: TransitionContext): Successors =>
   context.processState.condition === 'paused'
     ? []
     : deliverable(context).flatMap((envelope) => delivery(context, envelope));
 
-function delivery(context: ProcessContext, taken: Envelope): Successors {
+function delivery(context: TransitionContext, taken: Envelope): Successors {
   const { processState, process, protocol, index } = context;
   const rest = withProcess(context, {
     inbox: processState.inbox.filter((envelope) => envelope !== taken),
@@ -72,7 +72,7 @@ function delivery(context: ProcessContext, taken: Envelope): Successors {
 
 /** Whether a delivery does more than remove the message. */
 const hasEffect = (
-  { processState, index }: ProcessContext,
+  { processState, index }: TransitionContext,
   { target, sent = [], step }: Successor<ProtocolState>,
 ) =>
   step !== undefined ||
@@ -84,7 +84,7 @@ export function deliverable({
   processState,
   environment,
   state,
-}: ProcessContext): readonly Envelope[] {
+}: TransitionContext): readonly Envelope[] {
   const open = processState.inbox.filter(({ from, to }) => !isLinkCut(state.partition, from, to));
   if (environment.network !== 'fifo') return distinctMessages(open);
   return open.filter((envelope) => open.find(({ from }) => from === envelope.from) === envelope);

@@ -26,9 +26,9 @@ import {
   afterTimerChanges,
   initialStepCombinations,
   isWithinBudget,
-  type ProcessContext,
   type Successors,
   sentBy,
+  type TransitionContext,
 } from './process-step.ts';
 import { actions, deliveries, dueTimers } from './process-transitions.ts';
 import {
@@ -109,7 +109,7 @@ const PROCESS_TRANSITIONS = {
   drift: drifts,
   byzantine,
   lie: lies,
-} satisfies Record<ProcessTransitionKind, (context: ProcessContext) => Successors>;
+} satisfies Record<ProcessTransitionKind, (context: TransitionContext) => Successors>;
 
 /** The transitions of each process in turn, followed by those that affect all processes. */
 function successorsOf(
@@ -118,7 +118,7 @@ function successorsOf(
   state: ProtocolState,
 ): Successors {
   const contexts = state.processes.map(
-    (processState, index): ProcessContext => ({
+    (processState, index): TransitionContext => ({
       protocol,
       environment,
       state,

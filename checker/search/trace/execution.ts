@@ -29,14 +29,14 @@ export interface DeadEnd {
 }
 
 /** A state, with the transition by which a search reached it. */
-export interface ReachedState {
+export interface SearchTreeNode {
   readonly state: ModelState;
   readonly view: StateView;
-  readonly incoming?: { readonly from: ReachedState; readonly successor: Successor };
+  readonly incoming?: { readonly from: SearchTreeNode; readonly successor: Successor };
 }
 
 /** The execution by which a search reached a state. */
-export function executionTo(system: TransitionSystem, end: ReachedState): ModelExecution {
+export function executionTo(system: TransitionSystem, end: SearchTreeNode): ModelExecution {
   const steps: Successor[] = [];
   let from = end;
   for (; from.incoming !== undefined; from = from.incoming.from)

@@ -9,13 +9,13 @@ import type { AbstractStep } from '../semantics/abstract-step.ts';
 import type { MessageForm, StateForm, Transition } from '../semantics/transition.ts';
 
 /** A message sent in a step. */
-export interface SentMessage {
+export interface OutgoingMessage {
   readonly to: string;
   readonly message: MessageForm;
 }
 
 /** A message that was in flight when a connection ended. */
-export interface LostMessage extends SentMessage {
+export interface LostMessage extends OutgoingMessage {
   readonly from: string;
   /** As in `TraceStep`. */
   readonly sentAt: number;
@@ -45,7 +45,7 @@ export interface TraceStep {
   readonly rewritten?: readonly string[];
   /** The field of a state-machine model that the action declares that it only reads, such as the fake that async code queries. */
   readonly reads?: string;
-  readonly sent: readonly SentMessage[];
+  readonly sent: readonly OutgoingMessage[];
   /** If the step takes a message from the network, the number of the step that sent it; 0 if it was in flight initially. */
   readonly sentAt?: number;
   /** The messages that a crash or restart takes from the network, since their connections end. */

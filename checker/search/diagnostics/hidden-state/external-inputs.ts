@@ -46,8 +46,9 @@ const REPLACEMENT = '\ufffd';
 
 /** @throws ModelError if a file that a model reads as UTF-8 is not valid UTF-8 */
 function validateEncoding(file: unknown, bytes: Uint8Array): void {
-  const flaw = describeEncodingError(bytes);
-  if (flaw !== undefined) throw new ModelError(`A model reads ${file} as UTF-8, but ${flaw}.`);
+  const problem = describeEncodingError(bytes);
+  if (problem !== undefined)
+    throw new ModelError(`A model reads ${file} as UTF-8, but ${problem}.`);
 }
 
 /** Makes the bytes of a file validate their encoding if the model converts them to a string later. */

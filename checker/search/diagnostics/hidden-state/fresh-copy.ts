@@ -23,10 +23,7 @@ import type { SearchPath } from '../../trace/trace.ts';
 import { findCachedRead } from './cached-reads.ts';
 
 /** Evaluates a model in a fresh copy of the program. All modules are loaded from scratch, so no earlier call can influence the results. */
-export type FreshCopy = (
-  selection: Selection,
-  question: EvaluationRequest,
-) => Iterable<FreshResults>;
+export type FreshCopy = (selection: Selection, label: EvaluationRequest) => Iterable<FreshResults>;
 
 interface EvaluationRequest {
   /** The state to evaluate, encoded by `dataOf`; undefined for the initial states and their successors. */
@@ -149,25 +146,22 @@ function compareResults(
       throw new ModelError(
         `${spec}: ${fresh.cachedRead}, so it caches its result outside the state.\n  state: ${original.state()}\n${HIDDEN_STATE_REMEDY}`,
       );
-    for (const question of new Set([
-      ...original.results.keys(),
-      ...(fresh?.results.keys() ?? []),
-    ])) {
-      const [stale, expected] = [original.results.get(question), fresh?.results.get(question)];
+    for (const label of new Set([...original.results.keys(), ...(fresh?.results.keys() ?? [])])) {
+      const [stale, expected] = [original.results.get(label), fresh?.results.get(label)];
       if (stale?.key !== expected?.key)
-        throw hiddenStateError(spec, question, original.state(), stale, expected);
+        throw hiddenStateError(spec, label, original.state(), stale, expected);
     }
   }
 }
 
 const hiddenStateError = (
   spec: string,
-  question: string,
+  label: string,
   state: string,
   afterwards: SampledResult | undefined,
   first: SampledResult | undefined,
 ): ModelError =>
   new ModelError(
-    `${spec}: ${question} depends on earlier calls of the model.\n` +
+    `${spec}: ${label} depends on earlier calls of the model.\n` +
       `  state: ${state}\n  result after the search: ${afterwards?.text() ?? 'none'}\n  result in a freshly loaded copy: ${first?.text() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`,
   );

@@ -13,10 +13,10 @@ import {
 import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
 import type { ModelState, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
-import { executionTo, type ModelExecution, type ReachedState } from '../../trace/execution.ts';
+import { executionTo, type ModelExecution, type SearchTreeNode } from '../../trace/execution.ts';
 import type { Stop } from '../result.ts';
 
-interface Node extends ReachedState {
+interface Node extends SearchTreeNode {
   readonly key: string;
 }
 
