@@ -101,7 +101,7 @@ export class WaitLimit {
 
   stop = (): void => clearInterval(this.#timer);
 
-  /** What the check is waiting for, if it has not taken a step lately. */
+  /** A description of the current wait, if the check has not taken a step lately. */
   get stuckOn(): string | undefined {
     return this.#stalledSeconds >= STALLED_WHEN_DUE ? this.#awaited : undefined;
   }

@@ -55,7 +55,7 @@ interface CallsDefinition<Locals, C extends Call, Answer, State> {
     readonly [Name in keyof Locals]?: ClientCalls<Locals[Name], NoInfer<C>, NoInfer<Answer>>;
   };
   /**
-   * What the states include: the history of all calls (the default), or only a monitor of their possible linearizations,
+   * Whether states store the history of all calls (the default), or only a monitor of their possible linearizations,
    * which gives fewer states. Both decide linearizability exactly.
    */
   readonly keep?: 'history' | 'monitor';

@@ -67,7 +67,7 @@ export class Goals {
     return new Map(changes.map((name) => [this.#fieldGoals.get(name)?.field ?? '', name]));
   }
 
-  #changes(role: string, by: string, { before, after }: NonNullable<TakenTransition['change']>) {
+  #changes(role: string, cause: string, { before, after }: NonNullable<TakenTransition['change']>) {
     const now = new Map(flattenFields(after));
     const goals = flattenFields(before).flatMap(([name, oldValue]) => {
       const newValue = now.get(name);
@@ -79,7 +79,7 @@ export class Goals {
       const values = this.#values.get(field) ?? new Set();
       this.#values.set(field, values.add(old).add(next));
       const goal = (isAboutTypes: boolean, from: string, to: string) => {
-        const goal = `${field} ${from === to ? `stays ${from}` : `${from} → ${to}`} by ${by}`;
+        const goal = `${field} ${from === to ? `stays ${from}` : `${from} → ${to}`} by ${cause}`;
         this.#fieldGoals.set(goal, { field, isAboutTypes });
         return goal;
       };
@@ -93,8 +93,8 @@ export class Goals {
     const projection = this.#projections[role];
     if (projection === undefined) return goals;
     // A role's projection is called only with that role's local states.
-    const [one, other] = [before, after].map((local) => this.#format(projection(local as never)));
-    return one === other ? goals : [...goals, `${role}: ${one} → ${other} by ${by}`];
+    const [from, to] = [before, after].map((local) => this.#format(projection(local as never)));
+    return from === to ? goals : [...goals, `${role}: ${from} → ${to} by ${cause}`];
   }
 
   #isData(field: string): boolean {

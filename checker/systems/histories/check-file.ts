@@ -36,10 +36,12 @@ function keyNotes({ calls }: FileHistory, { object }: HistoryModule): readonly s
     : [];
 }
 
-function nonClientNotes({ nonClientEntries: others }: FileHistory): readonly string[] {
-  const names = [...new Set(others.map(({ process }) => process))].join(', ');
-  return others.length > 0
-    ? [`Ignored ${counted(others.length, 'line')} from processes that are not clients: ${names}.`]
+function nonClientNotes({ nonClientEntries }: FileHistory): readonly string[] {
+  const names = [...new Set(nonClientEntries.map(({ process }) => process))].join(', ');
+  return nonClientEntries.length > 0
+    ? [
+        `Ignored ${counted(nonClientEntries.length, 'line')} from processes that are not clients: ${names}.`,
+      ]
     : [];
 }
 

@@ -52,7 +52,10 @@ export function drawContradiction(
     const left = x(call.from) - (call.from < start ? PADDING : 0);
     const width = x(completionTime(call)) + (completionTime(call) > end ? PADDING : 0) - left;
     const top = TOP + clients.indexOf(call.client) * LANE + 4;
-    const look = { ...callStyle(isCulprit ? 'misfit' : 'pending'), dashed: call.to === undefined };
+    const look = {
+      ...callStyle(isCulprit ? 'unlinearizable' : 'pending'),
+      dashed: call.to === undefined,
+    };
     const text = [paragraph(barLabel(call), isCulprit ? TITLE : CHANGE, Infinity)];
     return boxAt(`call_${index + 1}`, { left, top, width, height: LANE - 8 }, text, look);
   });

@@ -9,7 +9,10 @@ export interface TimedEntry extends HistoryEntry {
 
 export function withLogicalTimes(entries: readonly HistoryEntry[]): readonly TimedEntry[] {
   const isOnePerLine = new Set(entries.map(({ line }) => line)).size === entries.length;
-  return entries.map((entry, index) => ({ ...entry, at: isOnePerLine ? entry.line : index + 1 }));
+  return entries.map((entry, index) => ({
+    ...entry,
+    logicalTime: isOnePerLine ? entry.line : index + 1,
+  }));
 }
 
 export interface PairedEntries {

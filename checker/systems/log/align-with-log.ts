@@ -10,14 +10,14 @@ import { findMismatches } from '../../search/trace/mismatch.ts';
 export function alignWithLog(
   sent: Envelope,
   logged: Json,
-  project: (one: Envelope) => Json,
+  project: (envelope: Envelope) => Json,
 ): Envelope {
   const distance = (envelope: Envelope) => findMismatches(logged, project(envelope), '').length;
   const values: readonly unknown[] = [true, false, ...Object.values(Object(logged))];
   let nearest = sent;
   for (const [name, modelValue] of Object.entries(sent.message)) {
     if (name === 'kind' || typeof modelValue === 'object') continue;
-    for (const value of values.filter((one) => typeof one === typeof modelValue)) {
+    for (const value of values.filter((candidate) => typeof candidate === typeof modelValue)) {
       const adjusted = { ...sent, message: { ...nearest.message, [name]: value } };
       if (distance(adjusted) < distance(nearest)) nearest = adjusted;
     }

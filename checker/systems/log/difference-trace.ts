@@ -62,7 +62,7 @@ export function traceToDifference(
         transition: transitionOf(step, name(step.processIndex)),
         ...changesOf(step),
         sent: step.sent
-          .filter((one) => step === recentSteps.at(-1) || isReceived(one))
+          .filter((envelope) => step === recentSteps.at(-1) || isReceived(envelope))
           .map(({ to, message }) => ({ to: String(to), message: formOfMessage(message) })),
         ...(sentAt > 0 && { sentAt }),
       };

@@ -68,9 +68,9 @@ function splitJsonValues(lines: readonly string[], first: number): readonly RawE
     else if ((token === ']' || token === '}') && --depth === 0) end(index + 1);
   }
   end(source.length, !/[\n\]]$/.test(source));
-  return found.map((entry, at) =>
-    [found[at - 1]?.line, found[at + 1]?.line].includes(entry.line)
-      ? { ...entry, index: at + 1 }
+  return found.map((entry, position) =>
+    [found[position - 1]?.line, found[position + 1]?.line].includes(entry.line)
+      ? { ...entry, index: position + 1 }
       : entry,
   );
 }

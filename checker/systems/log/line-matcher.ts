@@ -102,9 +102,9 @@ export class LineMatcher {
           .namesOf(from.processIndex)
           .map((name) => () => this.#steps.act(from, name, line)),
         ...arriving.map(
-          ({ message, sentIn: by }) =>
+          ({ message, sentIn }) =>
             () =>
-              this.#steps.receive(from, message, by, line),
+              this.#steps.receive(from, message, sentIn, line),
         ),
         () => this.#steps.restart(from, line),
       ];
@@ -142,7 +142,7 @@ export class LineMatcher {
     if (receives !== undefined) {
       const all = this.#arriving.matching(this.#projection.keyOfFields(receives));
       const received = (from: CandidateState) =>
-        all.flatMap(({ message, sentIn: by }) => this.#steps.receive(from, message, by, line));
+        all.flatMap(({ message, sentIn }) => this.#steps.receive(from, message, sentIn, line));
       yield ['unsent', receives, (from) => next(from.flatMap(received))];
     }
     const getInput = input === undefined ? undefined : () => input;
@@ -199,7 +199,7 @@ export class LineMatcher {
     for (const state of all.values()) {
       if (!this.#isFullyLogged(state)) continue;
       for (const reached of hidden.flatMap((name) => this.#steps.act(state, name, line))) {
-        const next = { ...this.#candidate(reached), unshown: [] };
+        const next = { ...this.#candidate(reached), unmatched: [] };
         if (!all.has(keyOf(next))) all.set(keyOf(next), next);
       }
       if (all.size > MAX_CANDIDATES)

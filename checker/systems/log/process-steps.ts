@@ -104,11 +104,11 @@ export class ProcessSteps {
   starts(processIndex: number): readonly (ReachedState & { readonly sent: readonly Envelope[] })[] {
     const process = this.#protocol.processes[processIndex]!;
     return initialStepsOfProcess(this.#protocol, processIndex).map((start) => ({
-      at: processIndex,
+      processIndex,
       local: start.next,
       timers: afterTimerChanges(initialTimers(process.role.initialTimers), start.timers),
       steps: [],
-      taken: 0,
+      stepCount: 0,
       sent: sentBy(this.#protocol, process, start),
     }));
   }

@@ -56,7 +56,7 @@ export class ProcessTracker {
     this.arriving = new InFlightMessages(projection, mayDuplicate);
     this.#matcher = new LineMatcher(processIndex, steps, projection, this.arriving);
     this.#actions = steps.actionsOf(processIndex);
-    this.#candidates = steps.starts(processIndex).map((start) => ({ ...start, unshown: [] }));
+    this.#candidates = steps.starts(processIndex).map((start) => ({ ...start, unmatched: [] }));
   }
 
   /** The fields of its state that no line logs. */
@@ -115,10 +115,10 @@ export class ProcessTracker {
    */
   resumeFrom(event: LogEvent, states: Candidates, isBefore: boolean) {
     if (isBefore) {
-      const settled = states.map((state) => ({ ...state, unshown: [] }));
+      const settled = states.map((state) => ({ ...state, unmatched: [] }));
       return { ...this.accept({ process: event.process }, settled), replaced: [] };
     }
-    const replaced: (readonly [key: string, instead: Envelope | undefined])[] = [];
+    const replaced: (readonly [key: string, replacement: Envelope | undefined])[] = [];
     const [first, ...others] = states;
     let { unmatched } = first!;
     for (const logged of sentMessages(event.sends)) {
@@ -126,7 +126,7 @@ export class ProcessTracker {
       const [closest] = nearest(unmatched, this.#distanceTo(logged));
       if (closest === undefined || this.#projection.keyOf(closest) !== key)
         replaced.push([key, closest && this.#alignWithLog(closest, logged)]);
-      unmatched = unmatched.filter((one) => one !== closest);
+      unmatched = unmatched.filter((envelope) => envelope !== closest);
     }
     return { ...this.accept(event, [{ ...first!, unmatched }, ...others]), replaced };
   }
@@ -172,7 +172,7 @@ export class ProcessTracker {
       logged: this.#projection.toLogValue(logged),
       expected:
         part === 'before' || part === 'after'
-          ? from.map((one) => this.#projection.state(one))
+          ? from.map((state) => this.#projection.state(state))
           : nearby.flatMap(project),
       alreadyReceived:
         part === 'unsent'
@@ -203,7 +203,7 @@ function nearest<Item>(all: readonly Item[], distance: (item: Item) => number): 
 
 function sentByAny(candidates: Candidates): readonly SentMessage[] {
   const all = candidates.map(({ steps }) =>
-    steps.flatMap((by) => by.sent.map((message) => ({ message, by }))),
+    steps.flatMap((sentIn) => sentIn.sent.map((message) => ({ message, sentIn }))),
   );
   if (all.length === 1) return all.flat();
   // Equal messages from one candidate have different positions, so they all count.

@@ -118,14 +118,14 @@ export class TraceValidator {
     const starts = protocol.processes.map((_, processIndex) => steps.starts(processIndex));
     this.#isAmbiguous = starts.some(({ length }) => length > 1);
     this.#logs = protocol.processes.map(({ id }, processIndex) => ({
-      at: processIndex,
+      processIndex,
       id,
-      follower: new ProcessTracker(processIndex, steps, this.#projection, mayDuplicate),
+      tracker: new ProcessTracker(processIndex, steps, this.#projection, mayDuplicate),
       hasLines: false,
       first: undefined,
       last: undefined,
       mismatches: [],
-      isLost: false,
+      isStateUnknown: false,
     }));
     this.#byId = new Map(this.#logs.map((log) => [log.id, log]));
     this.#byName = new Map(
@@ -155,7 +155,7 @@ export class TraceValidator {
         `${this.#locationOf(number)}: ${unknownName('process', name, [...this.#byName.keys()])} If the log uses different names from the model, map them with names: { … }.`,
       );
     log.hasLines = true;
-    const line = { number, text, readings: events, next: undefined, isAgain: false };
+    const line = { number, text, events, next: undefined, isRetry: false };
     if (log.first === undefined) log.first = line;
     else log.last!.next = line;
     log.last = line;
@@ -172,10 +172,12 @@ export class TraceValidator {
       lines: this.#lines,
       skipped: this.#skipped,
       differences,
-      isUnclear: this.#isAmbiguous,
-      silent: [...this.#byName].flatMap(([name, { hasLines }]) => (hasLines ? [] : [name])),
-      neverShown: [...new Set(this.#logs.flatMap(({ tracker }) => tracker.unloggedFields))],
-      lost: this.#logs.reduce((sum, { tracker }) => sum + tracker.arriving.count, 0),
+      isAmbiguous: this.#isAmbiguous,
+      silentProcesses: [...this.#byName].flatMap(([name, { hasLines }]) =>
+        hasLines ? [] : [name],
+      ),
+      unloggedFields: [...new Set(this.#logs.flatMap(({ tracker }) => tracker.unloggedFields))],
+      neverReceived: this.#logs.reduce((sum, { tracker }) => sum + tracker.arriving.count, 0),
     };
     this.#continuePastDifferences();
     return {
@@ -230,19 +232,19 @@ export class TraceValidator {
   ): readonly LineMismatch[] {
     const mismatches: LineMismatch[] = [];
     for (const event of events) {
-      const compared = this.#withLocation(number, () => tracker.compare(event, number));
-      if ('part' in compared) {
-        mismatches.push(compared);
+      const outcome = this.#withLocation(number, () => tracker.compare(event, number));
+      if ('part' in outcome) {
+        mismatches.push(outcome);
         continue;
       }
-      const { steps, sent } = tracker.accept(event, compared);
+      const { steps, sent } = tracker.accept(event, outcome);
       if (isStep(event))
         this.#statistics.begin(
           processIndex,
           stepKindName(steps.at(-1)!),
           this.#mayBeConsequence(event),
         );
-      this.#isAmbiguous ||= compared.length > 1;
+      this.#isAmbiguous ||= outcome.length > 1;
       // Properties are evaluated only up to the first differences.
       if (!this.#isAmbiguous && !this.#isPastDifferences)
         for (const step of steps) this.#onStep(step);
@@ -346,5 +348,5 @@ export class TraceValidator {
 
 const furthestMatch = ({ events }: Line, mismatches: readonly LineMismatch[]) =>
   mismatches
-    .map((one, index) => [events[index]!, one] as const)
-    .reduce((one, other) => (other[1].matchedParts > one[1].matchedParts ? other : one));
+    .map((mismatch, index) => [events[index]!, mismatch] as const)
+    .reduce((best, next) => (next[1].matchedParts > best[1].matchedParts ? next : best));

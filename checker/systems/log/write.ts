@@ -45,7 +45,7 @@ function* randomExecution(
   const states: ReachedState[] = [...starts];
   const inFlight: Envelope[] = starts.flatMap(({ sent }) => sent);
   const actions = processes.flatMap(({ role }, processIndex) =>
-    Object.keys({ ...role.actions, ...role.timers }).map((name) => ({ at: processIndex, name })),
+    Object.keys({ ...role.actions, ...role.timers }).map((name) => ({ processIndex, name })),
   );
   const deliver = (): readonly ReachedState[] => {
     const position = random(inFlight.length);
@@ -58,10 +58,7 @@ function* randomExecution(
   /** The states after the first enabled action, starting at a random one. */
   const act = (): readonly ReachedState[] => {
     const first = random(actions.length);
-    for (const { at: processIndex, name } of [
-      ...actions.slice(first),
-      ...actions.slice(0, first),
-    ]) {
+    for (const { processIndex, name } of [...actions.slice(first), ...actions.slice(0, first)]) {
       const next = processSteps.act(states[processIndex]!, name, 0);
       if (next.length > 0) return next;
     }
@@ -98,7 +95,9 @@ export function logLinesForStep(
     ...(input !== undefined && { input }),
     ...(received && { receives: projection.message(received) }),
     ...(kind === 'restart' && { restarts: true }),
-    sends: logged.map((one) => projection.message(one)).filter((one) => one !== undefined),
+    sends: logged
+      .map((envelope) => projection.message(envelope))
+      .filter((fields) => fields !== undefined),
     after: projection.state({ processIndex, local: after }),
   });
   return Array.isArray(lines) ? lines : [lines];

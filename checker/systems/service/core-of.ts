@@ -121,7 +121,7 @@ export function coreOf<
   const protocol = withRealEnvironment(
     configure(withoutRanges(spec), { set }).model,
   ) as ProtocolInstance;
-  const at = findProcessIndex(protocol, role, self);
+  const processIndex = findProcessIndex(protocol, role, self);
   rejectUncheckedFaults(spec, role, never);
   warnOfNetworkAssumptions(spec, never);
 
@@ -147,9 +147,9 @@ export function coreOf<
     timers: steps.flatMap((step) => step.timers),
     lines: projection && log ? logLinesForStep(steps, projection, log, input) : [],
   });
-  const react = createEventHandler(protocol, at, processSteps, form, types);
+  const react = createEventHandler(protocol, processIndex, processSteps, form, types);
 
-  const start = processSteps.starts(at)[0]!;
+  const start = processSteps.starts(processIndex)[0]!;
   return {
     first: {
       next: start.local as Local,
@@ -158,7 +158,7 @@ export function coreOf<
       lines: [],
     },
     steps: (local, event, timers = {}) => {
-      const from = { at, local, timers, steps: [], taken: 0 };
+      const from = { processIndex, local, timers, steps: [], stepCount: 0 };
       const hasEffect = ({ local: next, steps }: ReachedState) =>
         next !== local || steps.some(({ sent, timers }) => sent.length + timers.length > 0);
       return react(from, event)

@@ -47,45 +47,48 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
     if (count === MAX_PER_SHAPE) return;
     countByShape.set(shape, count + 1);
     envelopes.push(envelope);
-    const at = processes.findIndex(({ id }) => id === to);
-    inboxes[at]!.push(envelope);
-    for (const state of states[at]!.values()) receive(state, envelope);
+    const processIndex = processes.findIndex(({ id }) => id === to);
+    inboxes[processIndex]!.push(envelope);
+    for (const state of states[processIndex]!.values()) receive(state, envelope);
   };
   const reach = (state: ReachedState) => {
-    const { processIndex: at, local } = state;
-    if (states[at]!.has(canonicalKey(local))) return;
-    states[at]!.set(canonicalKey(local), state);
-    const { actions, timers = {} } = processes[at]!.role;
+    const { processIndex, local } = state;
+    if (states[processIndex]!.has(canonicalKey(local))) return;
+    states[processIndex]!.set(canonicalKey(local), state);
+    const { actions, timers = {} } = processes[processIndex]!.role;
     const due = Object.fromEntries(Object.keys(timers).map((timer) => [timer, 0]));
     for (const name of Object.keys({ ...actions, ...timers }))
       pending.push(() => processSteps.act({ ...state, timers: due }, name, 0));
     pending.push(() => processSteps.restart(state, 0));
-    for (const envelope of inboxes[at]!) receive(state, envelope);
+    for (const envelope of inboxes[processIndex]!) receive(state, envelope);
   };
 
-  const starts = processes.flatMap((_, at) => processSteps.starts(at));
+  const starts = processes.flatMap((_, processIndex) => processSteps.starts(processIndex));
   starts.forEach(reach);
-  for (const one of [...alphabets(protocol), ...starts.flatMap(({ sent }) => sent)]) send(one);
+  for (const envelope of [...alphabets(protocol), ...starts.flatMap(({ sent }) => sent)])
+    send(envelope);
   for (let calls = 0; calls < MAX_CALLS && pending.length > 0; calls++) {
     const [next] = pending.splice(random(pending.length), 1);
-    for (const one of next ? stepsOrNone(next) : []) {
-      for (const { sent } of one.steps) sent.forEach(send);
-      reach({ ...one, steps: [] });
+    for (const reached of next ? stepsOrNone(next) : []) {
+      for (const { sent } of reached.steps) sent.forEach(send);
+      reach({ ...reached, steps: [] });
     }
   }
   return {
     messages: envelopes.map(({ message }) => message),
     sent: envelopes.filter(({ from }) => from.role === roleName).map(({ message }) => message),
-    states: processes.flatMap((one, at) =>
-      one.roleName === roleName ? [...states[at]!.values()].map(({ local }) => local) : [],
+    states: processes.flatMap((process, processIndex) =>
+      process.roleName === roleName
+        ? [...states[processIndex]!.values()].map(({ local }) => local)
+        : [],
     ),
   };
 }
 
-/** What Byzantine processes may send. */
+/** The messages that Byzantine processes may send. */
 const alphabets = (protocol: ProtocolInstance): readonly Envelope[] =>
-  protocol.processes.flatMap(({ id: from, role }, at) =>
-    (role.alphabet?.(contextOf(protocol, at, NO_TIME)) ?? []).flatMap((message) =>
+  protocol.processes.flatMap(({ id: from, role }, processIndex) =>
+    (role.alphabet?.(contextOf(protocol, processIndex, NO_TIME)) ?? []).flatMap((message) =>
       protocol.processes.map(({ id: to }) => ({ from, to, message })),
     ),
   );

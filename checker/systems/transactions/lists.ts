@@ -75,7 +75,7 @@ export function indexLists(history: readonly RecordedTransaction[]): readonly Li
         addAppend(history, list, append);
         appended.set(key, append);
       } else if (values !== undefined) {
-        const listRead = { by: transaction, at: operationIndex, values, own: ownAppend, isLast };
+        const listRead = { transaction, operationIndex, values, ownAppend, isLast };
         list.reads.push(listRead);
         read.set(key, listRead);
       }

@@ -36,6 +36,6 @@ export function randomTransactions(
     // Appends are sorted by key, because a database with locks would otherwise deadlock, which costs a second each time.
     const appends = operations.filter(({ kind }) => kind === 'append');
     appends.sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)));
-    return operations.map((one) => (one.kind === 'append' ? appends.shift()! : one));
+    return operations.map((next) => (next.kind === 'append' ? appends.shift()! : next));
   };
 }

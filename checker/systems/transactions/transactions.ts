@@ -113,8 +113,8 @@ export async function transactions(
   };
   const names = Array.from({ length: clients }, (_, index) => `client ${index + 1}`);
   // Waits for all clients, so that none outlives the test.
-  for (const one of await Promise.allSettled(names.map(recordAll)))
-    if (one.status === 'rejected') throw one.reason;
+  for (const result of await Promise.allSettled(names.map(recordAll)))
+    if (result.status === 'rejected') throw result.reason;
   if (!hasCommitted('append') && errors.length > 0) throw errors[0];
   // Only final reads show that an append was lost.
   const used = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));

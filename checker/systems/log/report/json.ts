@@ -11,11 +11,11 @@ export function logResultToJson(validated: ValidatedLog): object {
   const { configuration, result, monitor, source } = validated;
   const {
     lines,
-    matched: explained,
+    matched,
     skipped,
     notCompared,
     neverReceived,
-    isAmbiguous: isUnclear,
+    isAmbiguous,
     tallies,
     differenceGroups,
   } = result;
@@ -25,11 +25,11 @@ export function logResultToJson(validated: ValidatedLog): object {
     parameters: configuration.parameters,
     outcome: first ? 'differs' : isValidLog(validated) ? 'explained' : 'violated',
     lines,
-    explained,
+    explained: matched,
     skipped,
     notCompared,
     neverReceived,
-    isUnclear,
+    isUnclear: isAmbiguous,
     first: first && serializeDifference(validated, first),
     steps: tallies,
     differences: differenceGroups.map((group) => serializeGroup(validated, group)),

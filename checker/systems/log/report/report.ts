@@ -141,10 +141,10 @@ function formatProperties(
   });
 }
 
-const describeCheckedStates = ({
-  monitor: { checkedChanges: judged, changes },
-}: ValidatedLog): string =>
-  judged === changes ? 'every state' : `the first ${count(judged)} of ${count(changes)} states`;
+const describeCheckedStates = ({ monitor: { checkedChanges, changes } }: ValidatedLog): string =>
+  checkedChanges === changes
+    ? 'every state'
+    : `the first ${count(checkedChanges)} of ${count(changes)} states`;
 
 /** The witnesses, actions, messages, faults and state fields of the spec that never occur in the log. */
 export function notExercised({ configuration, monitor, result }: ValidatedLog): readonly string[] {

@@ -181,8 +181,8 @@ const isEqual = (a: object, b: object): boolean => a === b || toJsonbString(a) =
 
 /** Finds and removes the version that a subclass has replaced by a new object: one with the same id or, lacking that, the same columns. */
 function takeReplacedVersion(missing: Set<Version | undefined>, row: object): Version | undefined {
-  const idOf = (one: object) => toSqlComparable(columnOf(one, 'id')) ?? toJsonbString(one);
-  const version = [...missing].find((one) => one !== undefined && idOf(one.row) === idOf(row));
+  const idOf = (stored: object) => toSqlComparable(columnOf(stored, 'id')) ?? toJsonbString(stored);
+  const version = [...missing].find((old) => old !== undefined && idOf(old.row) === idOf(row));
   missing.delete(version);
   return version;
 }
