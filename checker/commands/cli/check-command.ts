@@ -54,9 +54,9 @@ import {
 export async function runCheck(
   request: CheckRequest,
   loaded: LoadedSpecs,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<ExitCode> {
-  const { io } = tools;
+  const { io } = context;
   const seconds = startStopwatch();
   const done: FinishedCheck[] = [];
   const errors: CheckError[] = [];
@@ -78,7 +78,7 @@ export async function runCheck(
   loadErrors.forEach(fail);
   for (const spec of specs) {
     try {
-      done.push(await checkAndReport(spec, request, saved, tools, seconds));
+      done.push(await checkAndReport(spec, request, saved, context, seconds));
     } catch (error) {
       fail(toCheckError(error, spec, request.variant));
     }
@@ -134,10 +134,10 @@ async function checkAndReport(
   spec: Spec,
   request: CheckRequest,
   saved: SavedTrace | undefined,
-  tools: CommandContext,
+  context: CommandContext,
   seconds: () => number,
 ): Promise<FinishedCheck> {
-  const { io } = tools;
+  const { io } = context;
   const { time, keep, format, details } = request;
   rejectStateOptions(spec, request);
   // A file with other content is rejected before the search.
@@ -147,19 +147,19 @@ async function checkAndReport(
   rejectOptionsForAnyNetwork(configurations, { '--for': time !== undefined });
   const secondsLeft = () => (time ?? 0) - seconds();
   const runSearch =
-    time === undefined ? tools.runSearch : withEarlyStop(tools.runSearch, time, secondsLeft);
+    time === undefined ? context.runSearch : withEarlyStop(context.runSearch, time, secondsLeft);
   const own = startStopwatch();
   const searched = await interruptible(io, (signal) =>
     searchScopes(
       configurations,
       { ...request, prefix: start?.prefix },
-      { ...tools, runSearch },
+      { ...context, runSearch },
       signal,
     ),
   );
   // Several scopes may be searched at once.
   const timed = { ...searched, result: { ...searched.result, seconds: own() } };
-  const checked = await finishCheck(spec, configurations, timed, request, tools);
+  const checked = await finishCheck(spec, configurations, timed, request, context);
   const scopes = time === undefined ? undefined : scopesToContinue(checked);
   const colours = createColours(io.out.isTerminal);
   // JSON is a single object, and a later violation would supersede any verdict but HOLDS.
@@ -170,7 +170,7 @@ async function checkAndReport(
     await saveTraces(checked, request, io);
   }
   if (scopes === undefined) return checked;
-  const all = await spendRemainingBudget(checked, scopes, request, tools, secondsLeft);
+  const all = await spendRemainingBudget(checked, scopes, request, context, secondsLeft);
   io.out.write(
     isHeldBack
       ? formatReport(all, format, colours, details)
@@ -215,10 +215,10 @@ async function spendRemainingBudget(
   checked: FinishedCheck,
   scopes: ScopeProgress,
   request: CheckRequest,
-  tools: CommandContext,
+  context: CommandContext,
   secondsLeft: () => number,
 ): Promise<FinishedCheck> {
-  const { io, runSearch, concurrency } = tools;
+  const { io, runSearch, concurrency } = context;
   const { spec, report } = checked;
   const { keep, variant, engine, symmetry } = request;
   const { strategy } = report.result;
@@ -247,7 +247,7 @@ async function spendRemainingBudget(
     io.err.write(`${escapeInvisibleInLines(progressFile.failure)}\n`);
   const { violated, errors } = widened;
   const violation =
-    violated && (await finishViolation(checked, violated, widened.seed, request, tools));
+    violated && (await finishViolation(checked, violated, widened.seed, request, context));
   const rest = errors.length > 0 ? EXIT.usage : isInterrupted ? EXIT.interrupted : checked.code;
   return { ...checked, widening: { ...widened, violation }, code: violation?.code ?? rest };
 }
@@ -258,7 +258,7 @@ async function finishViolation(
   result: CheckResult,
   seed: number,
   request: CheckRequest,
-  tools: CommandContext,
+  context: CommandContext,
 ): Promise<FinishedCheck> {
   const configuration = configure(spec, result);
   const { hasDeclaredSettings } = configuration;
@@ -268,6 +268,6 @@ async function finishViolation(
     [configuration],
     { ...report, ...found, hasDeclaredSettings, seed },
     { ...request, seed, show: undefined },
-    tools,
+    context,
   );
 }

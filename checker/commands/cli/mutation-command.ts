@@ -134,8 +134,8 @@ function exitCode(rows: readonly MutationRow[]): ExitCode {
 
 /**
  * Checks the original model of a spec, and then starts the searches of its mutants.
- * @throws ModelError if the unchanged model does not hold
- * @throws LimitReached if the search of the unchanged model is inconclusive
+ * @throws ModelError if the original model does not hold
+ * @throws LimitReached if the search of the original model is inconclusive
  */
 async function startMutants(
   spec: Spec,

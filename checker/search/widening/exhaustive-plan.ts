@@ -83,7 +83,7 @@ export function chooseNextSearch(
   const isWaiting = ({ parameters }: OpenSearch) => !running.has(parametersKey(parameters));
   const shareOf = (parts: number) => Math.min(seconds, (seconds * concurrency) / parts);
   for (const distance of new Set(
-    open.map((one) => one.distance).toSorted((one, other) => one - other),
+    open.map((search) => search.distance).toSorted((left, right) => left - right),
   )) {
     const all = open.filter((search) => search.distance === distance);
     // The running searches need their share of the time, too.

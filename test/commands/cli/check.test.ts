@@ -138,13 +138,13 @@ test('interrupted: 130, with a summary of what was covered', async () => {
   expect(out).toMatch(/[\d,]+ distinct states/);
 });
 
-test('a faulty model: 2, in one line that names it', async () => {
+test('an invalid model: 2, in one line that names it', async () => {
   const { code, out, err } = await checked('faulty');
   expect({ code, out }).toEqual({ code: 2, out: '' });
   expect(err).toMatch(/^faulty: .*instance of Date.*\n$/);
 });
 
-test('a spec that is faulty in itself: 2', async () => {
+test('an invalid spec: 2', async () => {
   const load = async () => {
     throw new ModelError('room: the property name "x" is used twice. Rename one of them.');
   };

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { folder, programOf, started } from './started.ts';
 
-test('a folder is refused if a variable or a file that the model reads has changed', {
+test('a folder is rejected if a variable or a file that the model reads has changed', {
   timeout: 120_000,
 }, async () => {
   const file = join(folder, 'allowed');

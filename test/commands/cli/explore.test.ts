@@ -46,7 +46,7 @@ test('it begins with a written counterexample', async () => {
   await expect(explored(`explore ${file}`, files)).rejects.toThrow('no longer matches the model');
 });
 
-test('the server refuses requests for another host name', async () => {
+test('the server rejects requests for another host name', async () => {
   const address = await serve(async (path) => (path === '/' ? 'a page' : undefined));
   const other = await serve(async () => 'another');
   expect(await (await fetch(address)).text()).toBe('a page');

@@ -35,7 +35,7 @@ const checked = (line: string) => run(`check ${line}`.split(' '), modules);
 const withoutTimes = (text = '') =>
   text.replaceAll(/\d+\.\d+(?= s\b)/g, '0.00').replaceAll(/(?<=time=")[\d.]+/g, '0');
 
-describe('--all reports what cannot be checked, and goes on: 2', () => {
+describe('--all reports what cannot be checked, and continues: 2', () => {
   test('as text', async () => {
     const { code, out } = await checked('--all');
     expect(code).toBe(2);
@@ -131,7 +131,7 @@ test.each(['--all', 'specs/all.ts'])(
   },
 );
 
-test('a file with a faulty spec: the others are checked, and each is one JSON object: 2', async () => {
+test('a file with an invalid spec: the others are checked, and each is one JSON object: 2', async () => {
   const files = new Map([['specs/all.ts', '']]);
   const line = 'check specs/all.ts --format json'.split(' ');
   const { code, out, err } = await run(line, modules, { files });
@@ -182,7 +182,7 @@ test('the list has the other specs: 2', async () => {
   expect(err).toContain('specs/broken.ts');
 });
 
-test('a variant of a faulty spec is still checked', async () => {
+test('a variant of an invalid spec is still checked', async () => {
   const { code, out } = await checked('clock --all');
   expect(code).toBe(2);
   expect(out).toMatch(/^✗ clock +not checked$/m);

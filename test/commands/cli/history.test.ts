@@ -22,7 +22,7 @@ const checked = (text: string, object: unknown = casRegister(null), options = ''
     },
   );
 
-test('a linearizable history: 0; another: 1, with a picture', async () => {
+test('a linearizable history: 0; another: 1, with a diagram', async () => {
   expect(await checked(wrote + read(3))).toMatchObject({
     code: 0,
     out: '  HOLDS  logs/one.log: linearizable, with 2 completed operations.\n',
@@ -43,7 +43,7 @@ test('a linearizable history: 0; another: 1, with a picture', async () => {
 test.each([
   ['JSON', (value: string) => `{"process":1,"type":"ok","f":"read","value":[${value}, 1.0]}`],
   ['EDN', (value: string) => `{:process 1 :type :ok :f :read :value [${value} 1.0]}`],
-])('numbers of 64 bits are told apart, in %s', async (_, answered) => {
+])('numbers of 64 bits are distinguished, in %s', async (_, answered) => {
   const begun = '{"process":1,"type":"invoke","f":"read"}';
   const history = (...answers: readonly string[]) =>
     answers.map((one) => `${begun}\n${answered(one)}\n`).join('');
@@ -72,7 +72,7 @@ test.each([
   expect(out).toContain(` ${answers} completed operation`);
 });
 
-test('the report says what else a file has, and whether the verdict may rest on a line that was cut', async () => {
+test('the report says what else a file has, and whether the verdict may rest on a truncated line', async () => {
   const nemesis = ':nemesis :info :start {:n1 #{:n2}}\n:nemesis :info :start nil\n';
   const report = async (text: string) =>
     (await checked(`${nemesis}1 :invoke :read nil\n${text}`)).out;

@@ -21,7 +21,7 @@ test('a log that is a run of the model: 0', async () => {
   expect(out).toContain('8 of 8 lines matched');
 });
 
-test('a log that differs: 1, with the file and the line, a picture and a page', async () => {
+test('a log that differs: 1, with the file and the line, a diagram and a page', async () => {
   const wrong = RUN.slice(4).with(1, { ...RUN[5]!, phase: 'inside' });
   const { code, out, files } = await compared(`\n${textOf(wrong)}`, ' --report log.html');
   expect(code).toBe(1);

@@ -127,7 +127,7 @@ test('all checks are test cases of one file; an expected violation passes', asyn
   expect(JSON.parse(files.get('a') ?? '').runs[0].results).toEqual([]);
 });
 
-describe('invalid options are refused in one line:', () => {
+describe('invalid options are rejected in one line:', () => {
   test.each([
     ['check room --output junti=a', 'There is no output format named "junti". Did you mean junit?'],
     ['check room --output junit', '--output junit is invalid: write --output junit=FILE.'],
@@ -154,7 +154,7 @@ describe('invalid options are refused in one line:', () => {
   });
 });
 
-test('there is no graph of a search that was refused', async () => {
+test('there is no graph of a search that was rejected', async () => {
   const { code, out, files } = await ran('check room --set stairs=1 --output graph=room.dot');
   expect(code).toBe(2);
   expect(out).toContain('not written  room.dot: nothing was searched');

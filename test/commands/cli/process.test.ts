@@ -102,7 +102,7 @@ test('writing to a frozen value throws, and functions and classes keep their nam
   expect(out).toContain('["one","--two"]');
 });
 
-test('a command that ends without an answer: 70', async () => {
+test('a command that ends without a result: 70', async () => {
   const { code, out } = await started(
     ['raft'],
     programOf(`

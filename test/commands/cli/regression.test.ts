@@ -49,7 +49,7 @@ describe('files of another version of Holds', () => {
     return { code, end: out.split('\n').slice(-3, -1), files };
   }
 
-  test('are accepted if only words differ, until they are updated: 0', async () => {
+  test('are accepted if only the wording differs, until they are updated: 0', async () => {
     const { code, end, files } = await checkedWith('unlocked', /false with/g, 'untrue with');
     expect({ code, end }).toEqual({
       code: 0,
@@ -69,7 +69,7 @@ describe('files of another version of Holds', () => {
     ['the end of a picture', 'unlocked.svg', '</svg>', ''],
     ['the number of states', 'results.json', '"states": 5', '"states": 6'],
     ['a variant', 'results.json', '"name": "unlocked"', '"name": "ajar"'],
-  ])('are refused if %s differs: 1', async (_, name, from, to) => {
+  ])('are rejected if %s differs: 1', async (_, name, from, to) => {
     expect((await checkedWith(name, from, to)).code).toBe(1);
   });
 
@@ -210,7 +210,7 @@ describe('the results of all specs', () => {
     expect(files).toEqual(whole);
   });
 
-  test('can be begun by checking a single spec', async () => {
+  test('can be created by checking a single spec', async () => {
     const other = { ...roomSpec, name: 'another room' };
     expect((await all('room --all --update', [other, roomSpec], table())).code).toBe(0);
   });
@@ -245,7 +245,7 @@ test('a variant that breaks something else, a spec that is violated: 1, and no f
   expect(out).toContain('0 of 2 checks as expected');
 });
 
-test('the picture of a violated property is kept until the spec holds', async () => {
+test('the diagram of a violated property is kept until the spec holds', async () => {
   const { files } = await all('mild', [mildSpec]);
   const picture = 'counterexamples/mild/nobody-has-left.svg';
   await all('--all --update', [mildSpec], files);

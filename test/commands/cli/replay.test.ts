@@ -31,7 +31,7 @@ test('a counterexample replays: 0', async () => {
   `);
 });
 
-test('a counterexample with other words replays, and is shown with the words of today: 0', async () => {
+test('a counterexample with other wording replays, and is shown with the current wording: 0', async () => {
   const { code, out } = await replayed('false with inside 2', 'quite wrong');
   expect({ code, out }).toEqual({ code: 0, out: (await replayed()).out });
 });

@@ -39,7 +39,7 @@ test.each([
   ['open=yes', 'open=true'],
   ['open=0', 'open=false'],
   ['mode=Counter', 'mode=counter'],
-])('%s is refused with the right form, %s', async (typed, right) => {
+])('%s is rejected with the right form, %s', async (typed, right) => {
   const { code, err } = await run(['check', 'shop', '--set', typed], [shopSpec]);
   expect(code).toBe(2);
   expect(err).toMatch(new RegExp(`^${typed} is invalid: .* Try ${right}.\n$`));

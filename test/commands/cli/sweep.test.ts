@@ -91,7 +91,7 @@ const voteSpec = spec(vote, {
   properties: [invariant('is small', ({ yes }) => yes < 5)],
 });
 
-describe('a sweep goes on over combinations that are impossible: 2', () => {
+describe('a sweep continues after combinations that are impossible: 2', () => {
   const line = 'check vote --sweep voters=1,2 --sweep quorum=1,2'.split(' ');
 
   test('as text', async () => {
@@ -137,7 +137,7 @@ describe('a sweep goes on over combinations that are impossible: 2', () => {
   });
 });
 
-describe('what a spec excludes by assume', () => {
+describe('settings that assume excludes', () => {
   const majoritySpec = spec(vote, {
     about: 'a vote by majority',
     properties: [invariant('is small', ({ yes }) => yes < 5)],
@@ -145,7 +145,7 @@ describe('what a spec excludes by assume', () => {
     variants: { half: { set: { voters: 2, quorum: 1 }, violates: 'is small' } },
   });
 
-  test('is refused in one line: 2', async () => {
+  test('is rejected in one line: 2', async () => {
     const { code, err } = await run('check vote --set voters=4'.split(' '), [majoritySpec]);
     expect(code).toBe(2);
     expect(err).toMatch(

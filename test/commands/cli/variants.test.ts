@@ -56,7 +56,7 @@ test('the correct form with the other settings of the variant is wrong, too', as
   expect(headline).toBe(`VIOLATED  rising, variant in large steps, always  ${TOO}`);
 });
 
-test('where the correct form is wrong, too, a variant says so, and that its rule played no part', async () => {
+test('if the original model fails too, the report of a variant notes that, and that its rule had no effect', async () => {
   const { out, headline } = await check('is never wrong', 1);
   expect(headline).toBe(`VIOLATED  rising, variant is never wrong  ${TOO}`);
   expect(out).toContain('the replaced rules returned the same values as the original ones.');

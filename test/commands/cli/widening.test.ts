@@ -51,7 +51,7 @@ const widened = (one: Spec, more = '', outside = {}) =>
 /** The report without times. */
 const untimed = (text: string) => text.replaceAll(/in [\d.]+ s/g, 'in … s');
 
-test('--for goes on after the scopes with larger bounds, and says how far', async () => {
+test('--for continues after the scopes with larger bounds, and reports how far', async () => {
   const { code, out } = await widened(stairsSpec(9));
   expect(code).toBe(0);
   expect(out).toContain('HOLDS  stairs');
@@ -69,7 +69,7 @@ test('--for goes on after the scopes with larger bounds, and says how far', asyn
   `);
 });
 
-test('a violation beyond the scopes is reported with the smallest settings, and the scope to add: 1', async () => {
+test('a violation with larger settings is reported with the smallest settings, and the scope to add: 1', async () => {
   const { code, out, files } = await widened(stairsSpec(3));
   expect(code).toBe(1);
   expect(out).toContain('VIOLATED  stairs');
@@ -243,7 +243,7 @@ function nights() {
   };
 }
 
-test('--keep goes on where the last run ended, and begins anew when the model has changed', async () => {
+test('--keep resumes where the last run ended, and starts from scratch when the model has changed', async () => {
   const night = nights();
   expect(await night(stairsSpec(9), 'one')).toEqual({
     ...{ code: 0, steps: [2, 3, 4, 5], isAnew: false },
@@ -273,7 +273,7 @@ test('a run that is interrupted and continued with --keep ends at the same front
   expect(frontier(await widened(stairsSpec(9), options, { files }))).toEqual(whole);
 });
 
-test('with --keep, what was violated is searched first the next time, until it holds', async () => {
+test('with --keep, a violated configuration is searched first the next time, until it holds', async () => {
   const night = nights();
   expect(await night(stairsSpec(4), 'one')).toMatchObject({ code: 1 });
   expect(await night(stairsSpec(4), 'one')).toMatchObject({ code: 1, steps: [2, 5, 2, 3, 4] });
@@ -302,7 +302,7 @@ test.each([
   ['--for 10s --sweep top=1,2', '--for cannot be combined with'],
   ['--for 10s --strategy dfs', '--for requires a breadth-first search'],
   ['--for 10s --all', '--for cannot be combined with --all'],
-])('%s is refused: 2', async (options, message) => {
+])('%s is rejected: 2', async (options, message) => {
   const { code, err } = await run(`check stairs ${options}`.split(' '), [stairsSpec(9)]);
   expect(code).toBe(2);
   expect(err).toContain(message);
@@ -310,7 +310,7 @@ test.each([
 
 const { protocol, role, step } = vocabulary<{ readonly kind: 'hello' }, 'node'>();
 
-test('more processes are tried, and a model that is not pure with them is refused: 2', async () => {
+test('more processes are tried, and a model that is not pure with them is rejected: 2', async () => {
   let calls = 0;
   const nodes = protocol({
     name: 'nodes',

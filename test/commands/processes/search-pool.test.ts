@@ -4,9 +4,9 @@ import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import { lostUpdateSpec } from '../../../specs/lost-update.ts';
 
-test('a search that goes on with a result comes before those that wait', async () => {
+test('a search that follows from a result comes before those that wait', async () => {
   const begun: (number | undefined)[] = [];
-  const machine = { script: '', most: 1, megabytes: 1024, onOutput: () => {} };
+  const machine = { script: '', maxSearches: 1, megabytes: 1024, onOutput: () => {} };
   const processors = new SearchPool(machine, (configuration, options) => {
     begun.push(options.seed);
     return checkConfiguration(configuration, options);

@@ -102,7 +102,7 @@ describe.skipIf(missingRedis)('a server that answers PING', { timeout: 120_000 }
     }
   });
 
-  test('may refuse later: workers wait between their attempts', async () => {
+  test('may reject commands later: workers wait between their attempts', async () => {
     const { bullmq, redis: connection, options } = await connect(redis.url, () => {});
     const queue = new bullmq.Queue(QUEUE, options);
     await queue.add(SEARCH_JOB, {});

@@ -65,7 +65,7 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
     await once(command, 'close');
   });
 
-  test('a search that has killed three workers is given up: 3', async () => {
+  test('a search that has killed three workers is abandoned: 3', async () => {
     await Promise.all([worker(redis.url), worker(redis.url)]);
     const { code, out } = await started(['test/commands/queue/deadly.ts', '--queue', redis.url]);
     expect(code).toBe(3);

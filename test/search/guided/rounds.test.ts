@@ -36,7 +36,7 @@ function resultOf({ round = 0, limits }: SearchOptions, ending: Ending): CheckRe
 /** Searches with rounds that end as listed, and otherwise at their state limit. Round 3 takes ten times as long as the others. */
 async function scripted(
   endings: Readonly<Record<number, Ending>>,
-  lanes: number,
+  concurrency: number,
   options: Partial<SearchOptions> = {},
 ) {
   const begun: SearchOptions[] = [];
@@ -49,22 +49,33 @@ async function scripted(
     running--;
     return resultOf(own, endings[own.round ?? 0] ?? 'states');
   };
-  const result = await searchInRounds(configuration, searching('guided', options), check, lanes);
+  const result = await searchInRounds(
+    configuration,
+    searching('guided', options),
+    check,
+    concurrency,
+  );
   return { result, begun, mostRunning };
 }
 
 const sizeOfFirst = (rounds: number) =>
   Array.from({ length: rounds }, (_, round) => roundAt(round).states).reduce((a, b) => a + b);
 
-test.each([1, 2, 16])('the earliest violation is reported with %i lanes', async (lanes) => {
-  const { result, begun, mostRunning } = await scripted({ 3: 'violated', 4: 'violated' }, lanes);
-  expect(result).toMatchObject({
-    ...{ outcome: 'violated', rounds: 4, states: sizeOfFirst(4), transitions: 40 },
-    properties: [{ status: 'violated', reason: 'round 3' }],
-  });
-  expect(mostRunning).toBe(lanes);
-  expect(begun.at(-1)?.signal?.reason).toBe(RESULT_NOT_NEEDED);
-});
+test.each([1, 2, 16])(
+  'the earliest violation is reported with %i rounds at a time',
+  async (concurrency) => {
+    const { result, begun, mostRunning } = await scripted(
+      { 3: 'violated', 4: 'violated' },
+      concurrency,
+    );
+    expect(result).toMatchObject({
+      ...{ outcome: 'violated', rounds: 4, states: sizeOfFirst(4), transitions: 40 },
+      properties: [{ status: 'violated', reason: 'round 3' }],
+    });
+    expect(mostRunning).toBe(concurrency);
+    expect(begun.at(-1)?.signal?.reason).toBe(RESULT_NOT_NEEDED);
+  },
+);
 
 test('a free lane does not wait for a long round, but starts none after a violation', async () => {
   const { result, begun } = await scripted({ 8: 'violated' }, 2);
@@ -72,12 +83,15 @@ test('a free lane does not wait for a long round, but starts none after a violat
   expect(begun).toHaveLength(9);
 });
 
-test.each([1, 16])('the state limit covers all rounds with %i lanes', async (lanes) => {
-  const states = sizeOfFirst(3) + 7;
-  const { result, begun } = await scripted({}, lanes, { limits: { states } });
-  expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'states', states, rounds: 4 });
-  expect(begun.at(-1)?.limits.states).toBe(7);
-});
+test.each([1, 16])(
+  'the state limit covers all rounds with %i rounds at a time',
+  async (concurrency) => {
+    const states = sizeOfFirst(3) + 7;
+    const { result, begun } = await scripted({}, concurrency, { limits: { states } });
+    expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'states', states, rounds: 4 });
+    expect(begun.at(-1)?.limits.states).toBe(7);
+  },
+);
 
 test('only a complete round proves a property, and its counts are not sums', async () => {
   const { result } = await scripted({ 2: 'complete' }, 1);

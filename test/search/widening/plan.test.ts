@@ -83,7 +83,7 @@ test('first every scope with one setting higher: larger systems, then the smalle
   `);
 });
 
-test('with the same results the order is the same, and searches that run are not begun again', () => {
+test('with the same results the order is the same, and running searches are not started again', () => {
   expect(searchedWithin(60)).toEqual(searchedWithin(60));
   const first = chooseNextSearch(start, 60, 2)!;
   const second = chooseNextSearch({ ...start, running: [first.parameters] }, 60, 2)!;
@@ -96,19 +96,19 @@ test('a run that is continued ends at the same frontier as one that was not inte
   expect(frontier(whole)).not.toEqual(frontier(start));
 });
 
-test('a larger system without room counts only with the bound that gives it room', () => {
+test('an overconstrained larger system counts only with the bound that it needs', () => {
   const [reaches] = searchedExtents(searchedWithin(100));
   expect(reaches?.[0]).toMatchObject({ setting: 'servers', own: 3, to: 5, with: { inFlight: 5 } });
 });
 
-test('a bound that cut nothing is not raised, and no search that a larger one covers is made', () => {
+test('a bound that pruned nothing is not raised, and no search that a larger one covers is made', () => {
   const { searched } = searchedWithin(1000);
   expect(searched.filter(({ parameters }) => Number(parameters['inFlight']) > 6)).toEqual([]);
   const covered = { servers: 3, term: 1, inFlight: 4, crash: 0 };
   expect(searched.map(inShort)).not.toContain(inShort({ parameters: covered }));
 });
 
-test('what was cut is tried again with more time, and the smallest of it is named', () => {
+test('unfinished searches are retried with more time, and the smallest is named', () => {
   const { searched } = searchedWithin(300);
   const tries = searched.filter(({ end }) => end === 'cut').map(inShort);
   expect(new Set(tries).size).toBeLessThan(tries.length);
@@ -116,7 +116,7 @@ test('what was cut is tried again with more time, and the smallest of it is name
   expect(unfinished?.end).toBe('cut');
 });
 
-test('what an earlier program violated goes first, once', () => {
+test('a search that found a violation in an earlier program goes first, once', () => {
   const violated: SearchSummary = {
     parameters: { servers: 5, term: 1, inFlight: 5, crash: 0 },
     ...{ end: 'violated', states: 9, seconds: 1, cuts: {} },
@@ -128,7 +128,7 @@ test('what an earlier program violated goes first, once', () => {
   expect(next?.parameters).not.toEqual(violated.parameters);
 });
 
-test('the option that looks beyond the scopes raises what there is', () => {
+test('the option for larger settings raises a setting that the spec has', () => {
   const { role, protocol } = vocabulary<never, 'till'>();
   const till = role<number>({ initial: () => 0 });
   const parameters = { tills: integer(1, { from: 1, to: 2 }) };

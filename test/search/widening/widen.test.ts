@@ -100,9 +100,9 @@ async function spend(budget: number, setup: Setup = {}) {
       read: (path) => files.get(path),
       write: (path, text) => void files.set(path, text),
     });
-  const lanes = { most: 1, served: () => 1 };
+  const concurrency = { max: 1, available: () => 1 };
   const context = { spec, variant, check, options: OPTIONS };
-  const widened = await widen(context, scopes, { concurrency: lanes, secondsLeft: left }, kept);
+  const widened = await widen(context, scopes, { concurrency, secondsLeft: left }, kept);
   return { ...widened, calls, rounds: calls.filter(({ strategy }) => strategy === 'guided') };
 }
 
@@ -125,7 +125,7 @@ test('long rounds leave about half of a short budget to exhaustive searches', as
   expect(secondsOf(rounds) / 40).toBeLessThan(0.6);
 });
 
-test('long slices go to generous configurations, first of the scope with faults, then of an unlike one', async () => {
+test('long slices go to enlarged configurations, first of the scope with faults, then of a dissimilar one', async () => {
   const { rounds } = await spend(600);
   const slices = rounds.map(inShort).filter((one, at, all) => one !== all[at - 1]);
   expect(slices.slice(0, 6)).toEqual([
