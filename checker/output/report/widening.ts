@@ -12,7 +12,7 @@ import {
   smallestUnfinished,
 } from '../../search/widening/extent.ts';
 import { changedParameters } from '../../search/widening/guided-targets.ts';
-import type { SearchSummary } from '../../search/widening/summaries.ts';
+import type { ExhaustiveSummary } from '../../search/widening/summaries.ts';
 import type { WideningResult } from '../../search/widening/widen.ts';
 import { checkCommand } from './check-command.ts';
 import type { Colours } from './colours.ts';
@@ -66,7 +66,7 @@ export function wideningNotes(spec: Spec, widened: WideningResult): readonly str
 function largerTitle(widened: WideningResult): string {
   const { exhaustive: situation, seconds, resumed, violated } = widened;
   const { searched } = situation;
-  const countOf = (end: SearchSummary['end']) =>
+  const countOf = (end: ExhaustiveSummary['end']) =>
     searched.filter((search) => search.end === end).length;
   const searches = searched.length - countOf('refused') - resumed.searches;
   const outcome = violated === undefined ? noViolationText(widened) : 'one violation';

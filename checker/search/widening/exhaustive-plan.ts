@@ -2,17 +2,22 @@
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { increment, type RaisableSetting } from './raisable.ts';
-import { isOverconstrained, parametersKey, type SearchSummary, SummaryIndex } from './summaries.ts';
+import {
+  type ExhaustiveSummary,
+  isOverconstrained,
+  parametersKey,
+  SummaryIndex,
+} from './summaries.ts';
 
 /** Everything on which the choice of the next exhaustive search depends. */
 export interface ExhaustiveSearches {
   readonly raisable: readonly RaisableSetting[];
   /** The results of the scopes, all complete. */
-  readonly scopes: readonly SearchSummary[];
+  readonly scopes: readonly ExhaustiveSummary[];
   /** The results of larger searches. */
-  readonly searched: readonly SearchSummary[];
+  readonly searched: readonly ExhaustiveSummary[];
   /** The results of an earlier version of the model, which serve only as estimates. */
-  readonly earlier: readonly SearchSummary[];
+  readonly earlier: readonly ExhaustiveSummary[];
   /** The parameters of the running searches. */
   readonly running: readonly ParameterValues[];
 }
@@ -27,7 +32,7 @@ export interface OpenSearch {
   /** The estimated number of states, for ordering searches. */
   readonly expected: number;
   /** Its summary, if a limit stopped it. */
-  readonly unfinished: SearchSummary | undefined;
+  readonly unfinished: ExhaustiveSummary | undefined;
 }
 
 /** The estimated factor by which one increment multiplies the states. */
@@ -130,14 +135,14 @@ export function openSearches(state: ExhaustiveSearches): readonly OpenSearch[] {
 }
 
 function openAbove(
-  scope: SearchSummary,
+  scope: ExhaustiveSummary,
   raisable: readonly RaisableSetting[],
   results: SummaryIndex,
 ): readonly OpenSearch[] {
   const first = { parameters: scope.parameters, distance: 0, isSize: false, expected: 0 };
-  const all: (Omit<OpenSearch, 'unfinished'> & { readonly result: SearchSummary | undefined })[] = [
-    { ...first, result: scope },
-  ];
+  const all: (Omit<OpenSearch, 'unfinished'> & {
+    readonly result: ExhaustiveSummary | undefined;
+  })[] = [{ ...first, result: scope }];
   const seen = new Set<string>();
   // The list grows while it is read.
   for (const { result: lower, distance } of all) {
@@ -166,7 +171,7 @@ function openAbove(
 
 /** The parameters that are one increment above a complete search. Bounds that pruned nothing are not raised. */
 const incrementsOf = (
-  { parameters: own, cuts }: SearchSummary,
+  { parameters: own, cuts }: ExhaustiveSummary,
   raisable: readonly RaisableSetting[],
 ): readonly Pick<OpenSearch, 'parameters' | 'isSize'>[] =>
   raisable.flatMap((setting) => {

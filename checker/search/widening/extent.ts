@@ -3,7 +3,7 @@
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
 import { type ExhaustiveSearches, openSearches } from './exhaustive-plan.ts';
 import { increment, type RaisableSetting, subsumes } from './raisable.ts';
-import { isOverconstrained, type SearchSummary, SummaryIndex } from './summaries.ts';
+import { type ExhaustiveSummary, isOverconstrained, SummaryIndex } from './summaries.ts';
 
 /** How far one setting was raised above a scope, with the others unchanged. The JSON report has these fields. */
 export interface SettingExtent {
@@ -30,7 +30,7 @@ export const searchedExtents = (
 };
 
 function extentOf(
-  scope: SearchSummary,
+  scope: ExhaustiveSummary,
   setting: RaisableSetting,
   results: SummaryIndex,
   { raisable, searched }: ExhaustiveSearches,
@@ -63,8 +63,8 @@ function extentOf(
 
 /** The bounds that are higher than in the scope. */
 const boundsAbove = (
-  scope: SearchSummary,
-  { parameters }: SearchSummary,
+  scope: ExhaustiveSummary,
+  { parameters }: ExhaustiveSummary,
   raisable: readonly RaisableSetting[],
 ): ParameterValues =>
   Object.fromEntries(
@@ -79,10 +79,10 @@ const boundsAbove = (
 /** The smallest complete search of a larger system whose bounds are high enough not to overconstrain it. */
 const findWithHigherBounds = (
   parameters: ParameterValues,
-  scope: SearchSummary,
-  searched: readonly SearchSummary[],
+  scope: ExhaustiveSummary,
+  searched: readonly ExhaustiveSummary[],
   raisable: readonly RaisableSetting[],
-): SearchSummary | undefined =>
+): ExhaustiveSummary | undefined =>
   searched
     .filter(
       (summary) =>
@@ -93,7 +93,7 @@ const findWithHigherBounds = (
     .toSorted((left, right) => left.states - right.states)[0];
 
 /** The smallest search that was cut short, which the user may want to run on its own. */
-export const smallestUnfinished = (state: ExhaustiveSearches): SearchSummary | undefined =>
+export const smallestUnfinished = (state: ExhaustiveSearches): ExhaustiveSummary | undefined =>
   openSearches(state)
     .toSorted((left, right) => left.expected - right.expected)
     .find(({ unfinished }) => unfinished !== undefined && unfinished.states > 0)?.unfinished;

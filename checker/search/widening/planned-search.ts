@@ -13,7 +13,7 @@ import { runAttributed } from '../engine/limits/running-call.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
-import type { SearchSummary } from './summaries.ts';
+import type { ExhaustiveSummary } from './summaries.ts';
 
 /** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant. */
 export interface SearchedModel extends Pick<Selection, 'variant' | 'removal'> {
@@ -41,7 +41,7 @@ export interface PlannedSearch extends SearchSettings {
 
 /** The outcome of a planned search. */
 export interface PlannedOutcome {
-  readonly searched: SearchSummary;
+  readonly searched: ExhaustiveSummary;
   /** Undefined if the settings were rejected, or the search ended without a result. */
   readonly result?: CheckResult;
   /** The reason why the model cannot be checked with these settings, although it can be built. */
@@ -105,7 +105,7 @@ export async function runPlannedSearch(
 }
 
 /** The parts of a result on which the choice of later searches depends. */
-export const summariseSearch = (result: CheckResult): SearchSummary => ({
+export const summariseSearch = (result: CheckResult): ExhaustiveSummary => ({
   scope: result.scope,
   parameters: result.parameters,
   end: endOf(result),
@@ -114,7 +114,7 @@ export const summariseSearch = (result: CheckResult): SearchSummary => ({
   cuts: Object.fromEntries(result.limits.map(({ name, cut }) => [name, cut])),
 });
 
-function endOf({ outcome, complete }: CheckResult): SearchSummary['end'] {
+function endOf({ outcome, complete }: CheckResult): ExhaustiveSummary['end'] {
   if (outcome === 'violated') return 'violated';
   return complete && outcome === 'holds' ? 'complete' : 'cut';
 }

@@ -5,7 +5,7 @@ import type { Selection } from '../../language/spec/selection.ts';
 import { isObject } from '../../language/validators.ts';
 import { inputDigests } from '../diagnostics/hidden-state/external-inputs.ts';
 import { type GuidedProgress, initialProgress } from './guided-plan.ts';
-import { parametersKey, type SearchSummary } from './summaries.ts';
+import { type ExhaustiveSummary, parametersKey } from './summaries.ts';
 
 const FORMAT = 'holds-searches/2';
 
@@ -16,9 +16,9 @@ const FIRST_FORMAT = 'holds-searches/1';
 type Owner = Pick<Selection, 'spec' | 'variant'>;
 
 interface Entries {
-  readonly searches: readonly (SearchSummary & Owner)[];
+  readonly searches: readonly (ExhaustiveSummary & Owner)[];
   /** The searches of an earlier version of the model. They predict how long searches take, and where to look first. */
-  readonly earlier: readonly (SearchSummary & Owner)[];
+  readonly earlier: readonly (ExhaustiveSummary & Owner)[];
   readonly guided: readonly (GuidedProgress & Owner)[];
 }
 
@@ -43,9 +43,9 @@ export class SavedSearches {
   /** The entries of other specs and variants. */
   readonly #others: Entries;
   /** The exhaustive searches of this program that found no violation. */
-  readonly searched: readonly SearchSummary[];
+  readonly searched: readonly ExhaustiveSummary[];
   /** The exhaustive searches of other programs, and those that found a violation. They are all repeated. */
-  readonly earlier: readonly SearchSummary[];
+  readonly earlier: readonly ExhaustiveSummary[];
   readonly guided: readonly GuidedProgress[];
   /** Whether the searches start from scratch, because another program wrote the file. */
   readonly isOutdated: boolean;
@@ -66,7 +66,7 @@ export class SavedSearches {
     const { searches, earlier, guided } = isSame ? content : asOutdated(content);
     const isOwn = (entry: Owner) => entry.spec === spec && entry.variant === variant;
     const isOther = (entry: Owner) => !isOwn(entry);
-    const isViolated = ({ end }: SearchSummary) => end === 'violated';
+    const isViolated = ({ end }: ExhaustiveSummary) => end === 'violated';
     this.isOutdated = !isSame && [...content.searches, ...content.guided].some(isOwn);
     this.#others = {
       searches: searches.filter(isOther),
@@ -81,9 +81,9 @@ export class SavedSearches {
   }
 
   /** Replaces the entries of this spec or variant. A failure is only recorded, so that the searches can continue. */
-  save(searched: readonly SearchSummary[], guided: readonly GuidedProgress[]): void {
+  save(searched: readonly ExhaustiveSummary[], guided: readonly GuidedProgress[]): void {
     const latest = new Map(searched.map((entry) => [parametersKey(entry.parameters), entry]));
-    const isOpen = ({ parameters }: SearchSummary) =>
+    const isOpen = ({ parameters }: ExhaustiveSummary) =>
       ['cut', undefined].includes(latest.get(parametersKey(parameters))?.end);
     const withOwner = <Entry>(all: Iterable<Entry>) =>
       Array.from(all, (entry) => ({ ...entry, ...this.#owner }));

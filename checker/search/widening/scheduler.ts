@@ -8,7 +8,7 @@ import { type CheckResult, RESULT_NOT_NEEDED } from '../engine/result.ts';
 import { chooseNextSearch, type ExhaustiveSearches, type NextSearch } from './exhaustive-plan.ts';
 import type { GuidedPlan } from './guided-plan.ts';
 import { type PlannedOutcome, runPlannedSearch, type SearchContext } from './planned-search.ts';
-import type { SearchSummary } from './summaries.ts';
+import type { ExhaustiveSummary } from './summaries.ts';
 
 /** The number of searches that can run at the same time. */
 export interface Concurrency {
@@ -26,7 +26,7 @@ export interface TimeBudget {
 
 /** The searches to choose from. The scheduler appends the results of exhaustive searches to `exhaustive.searched`. */
 interface Plans {
-  readonly exhaustive: ExhaustiveSearches & { readonly searched: SearchSummary[] };
+  readonly exhaustive: ExhaustiveSearches & { readonly searched: ExhaustiveSummary[] };
   readonly guided: GuidedPlan;
   /** Called after each search. */
   onResult(): void;

@@ -4,7 +4,7 @@ import type { ParameterValues } from '../../language/model/parameters.ts';
 import { type RaisableSetting, subsumes } from './raisable.ts';
 
 /** The summary of an exhaustive search. `--keep` files and the JSON report have these fields. */
-export interface SearchSummary {
+export interface ExhaustiveSummary {
   /** The name of the scope, for a search with declared settings. */
   readonly scope?: string | undefined;
   readonly parameters: ParameterValues;
@@ -21,19 +21,19 @@ export const parametersKey = (parameters: ParameterValues): string => JSON.strin
 
 /** The results of searches so far, by their parameters. */
 export class SummaryIndex {
-  readonly #byKey: ReadonlyMap<string, SearchSummary>;
-  readonly #complete: readonly SearchSummary[];
+  readonly #byKey: ReadonlyMap<string, ExhaustiveSummary>;
+  readonly #complete: readonly ExhaustiveSummary[];
   readonly #raisable: readonly RaisableSetting[];
 
   /** @param all if several have the same parameters, the last one counts */
-  constructor(all: readonly SearchSummary[], raisable: readonly RaisableSetting[]) {
+  constructor(all: readonly ExhaustiveSummary[], raisable: readonly RaisableSetting[]) {
     this.#byKey = new Map(all.map((summary) => [parametersKey(summary.parameters), summary]));
     this.#complete = [...this.#byKey.values()].filter(({ end }) => end === 'complete');
     this.#raisable = raisable;
   }
 
   /** The result for these parameters, or that of a complete search that includes all their executions. */
-  get(parameters: ParameterValues): SearchSummary | undefined {
+  get(parameters: ParameterValues): ExhaustiveSummary | undefined {
     const exact = this.#byKey.get(parametersKey(parameters));
     if (exact !== undefined && exact.end !== 'cut') return exact;
     const larger = this.#complete.find((summary) =>
@@ -48,8 +48,8 @@ export class SummaryIndex {
  * not fit into a network for three. Such a search is complete, but vacuous.
  */
 export const isOverconstrained = (
-  summary: SearchSummary,
-  scope: SearchSummary,
+  summary: ExhaustiveSummary,
+  scope: ExhaustiveSummary,
   raisable: readonly RaisableSetting[],
 ): boolean =>
   summary.states < scope.states &&
@@ -60,7 +60,7 @@ export const isOverconstrained = (
 /** Whether one of the complete searches has visited every state of a configuration. A bound that pruned nothing might as well be infinite. */
 export const isCovered = (
   parameters: ParameterValues,
-  searches: readonly SearchSummary[],
+  searches: readonly ExhaustiveSummary[],
   raisable: readonly RaisableSetting[],
 ): boolean =>
   searches.some(({ end, parameters: exact, cuts }) => {

@@ -11,7 +11,7 @@ import {
   largerSettingsOption,
   type RaisableSetting,
 } from '../../../checker/search/widening/raisable.ts';
-import type { SearchSummary } from '../../../checker/search/widening/summaries.ts';
+import type { ExhaustiveSummary } from '../../../checker/search/widening/summaries.ts';
 
 const raisable: readonly RaisableSetting[] = [
   { name: 'servers', kind: 'size', max: 5 },
@@ -20,7 +20,7 @@ const raisable: readonly RaisableSetting[] = [
 ];
 
 /** A protocol whose messages fit into the network only if there is room for one to each server. */
-function search({ parameters, seconds }: NextSearch): SearchSummary {
+function search({ parameters, seconds }: NextSearch): ExhaustiveSummary {
   const [servers = 0, term = 0, inFlight = 0] = ['servers', 'term', 'inFlight'].map((name) =>
     Number(parameters[name]),
   );
@@ -117,7 +117,7 @@ test('unfinished searches are retried with more time, and the smallest is named'
 });
 
 test('a search that found a violation in an earlier program goes first, once', () => {
-  const violated: SearchSummary = {
+  const violated: ExhaustiveSummary = {
     parameters: { servers: 5, term: 1, inFlight: 5, crash: 0 },
     ...{ end: 'violated', states: 9, seconds: 1, cuts: {} },
   };
