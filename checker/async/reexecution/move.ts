@@ -61,7 +61,7 @@ export function nameMoves(moves: readonly Move[], tasks: readonly string[]): rea
     (move.actor === undefined ? -1 : tasks.indexOf(move.actor.task.name)) +
     (isEnabling(move) ? 0 : tasks.length + 1);
   return moves
-    .toSorted(rank(one) - rank(other) => (a, b) => rank(a) - rank(b) => rank(one) - rank(other))
+    .toSorted((a, b) => rank(a) - rank(b))
     .map((move) => {
       const name = [ownerOf(move), move.variant].filter(Boolean).join(':');
       const count = (counts.get(name) ?? 0) + 1;

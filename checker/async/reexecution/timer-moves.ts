@@ -58,7 +58,8 @@ export class TimerMoves {
   /** Moves the servers' clock to the time that the code has reached, and returns whether it was behind. */
   async updateServers(): Promise<boolean> {
     const { servers, stage: environment } = this.#context;
-    const lag = Math.max(environment.time, this.#reached) - environment.start - servers.clock.elapsed;
+    const lag =
+      Math.max(environment.time, this.#reached) - environment.start - servers.clock.elapsed;
     if (!environment.hasServers || lag <= 0) return false;
     await servers.passTime(lag);
     return true;
@@ -129,10 +130,10 @@ export class TimerMoves {
   /** An actor that could continue stalls instead: for an hour, or with fakes alone also until a timer is due. */
   pauses(actor: TaskActor): readonly Move[] {
     const { stage: environment } = this.#context;
-    const waits = environment.hasServers ? [] : this.#pending().map(({ due }) => due - environment.time);
-    const shorter = waits
-      .filter((wait) => wait > 0 && wait < HOUR)
-      .sort(one - other => (a, b) => a - b => one - other);
+    const waits = environment.hasServers
+      ? []
+      : this.#pending().map(({ due }) => due - environment.time);
+    const shorter = waits.filter((wait) => wait > 0 && wait < HOUR).sort((a, b) => a - b);
     return [HOUR, ...new Set(shorter)].map((length) => {
       const text = `is paused for ${pauseText(length)}`;
       const take = async () => {
@@ -229,4 +230,4 @@ const timersIn = (host: VirtualHost, task?: Task): readonly Timer[] =>
 
 const timersOf = (task: Task): readonly Timer[] => timersIn(task.host, task);
 
-const byDue = one.due - other.due => (a: Timer, b: Timer): number => a.due - b.due => one.due - other.due;
+const byDue = (a: Timer, b: Timer): number => a.due - b.due;

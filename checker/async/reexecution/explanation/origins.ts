@@ -72,7 +72,7 @@ export function sourcesOf(lines: readonly LoggedStep[]): readonly (SourceLocatio
       shapes.set(location, (shapes.get(location) ?? new Set()).add(lines[index]?.statement?.shape));
   const count = (frame: SourceLocation) => shapes.get(formatLocation(frame))?.size ?? 0;
   return stacks.map((frames) => {
-    const [frame] = frames.toSorted(count(one) - count(other) => (a, b) => count(a) - count(b) => count(one) - count(other));
+    const [frame] = frames.toSorted((a, b) => count(a) - count(b));
     return frame && { file: frame.file, line: frame.line };
   });
 }

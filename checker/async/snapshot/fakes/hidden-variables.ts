@@ -83,7 +83,8 @@ export class HiddenVariables {
 
 const isPlain = (object: object): boolean => Object.getPrototypeOf(object) === Object.prototype;
 
-const areSame = Object.is(part, other[at])) => (a: readonly unknown[], b: readonly unknown[]): boolean => a.length === b.length && a.every((part, index) => Object.is(part, b[index])) => Object.is(part, other[at]));
+const areSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+  a.length === b.length && a.every((part, index) => Object.is(part, b[index]));
 
 /**
  * A value and everything in it.

@@ -12,7 +12,11 @@ import { type State, type TaskStep, withShared } from './state.ts';
 import { startedTask } from './task-state.ts';
 
 /** A process stalls before its next event, or between the effect of a request and its response. */
-export function pauseSteps(actor: Process, state: State, all: readonly Process[]): readonly TaskStep[] {
+export function pauseSteps(
+  actor: Process,
+  state: State,
+  all: readonly Process[],
+): readonly TaskStep[] {
   const live = actor.liveIn(state);
   if (live === undefined || live.ready.length === 0) return [];
   const delays = live.ready
@@ -34,7 +38,11 @@ export function pauseSteps(actor: Process, state: State, all: readonly Process[]
 const STALL: TaskStep = { words: () => '', changes: {} };
 
 /** Code that reads the clock before its first event has done so already in the initial state, so a pause must also move its start. */
-function lateStarts(actor: Process, live: LiveProcess, all: readonly Process[]): readonly TaskStep[] {
+function lateStarts(
+  actor: Process,
+  live: LiveProcess,
+  all: readonly Process[],
+): readonly TaskStep[] {
   const { state, progress, snapshot } = live;
   if (!snapshot.hasReadDate || progress.events.length > 0 || progress.delayed) return [];
   return pauseLengths(all, state, STALL).map((length) => {
@@ -56,7 +64,11 @@ const noticesDelay = (actor: Process, live: LiveProcess, { event }: ReadyEvent):
 const TIMESTAMP = /(?<!\d)\d{13}(?!\d)/g;
 
 /** A pause lasts an hour, or until a pending timer is due, or until just after a time that a fake has stored, such as the end of a lease. */
-function pauseLengths(all: readonly Process[], state: State, { changes }: TaskStep): readonly number[] {
+function pauseLengths(
+  all: readonly Process[],
+  state: State,
+  { changes }: TaskStep,
+): readonly number[] {
   const dues = all.flatMap((actor) =>
     Array.from(actor.replayedIn(state)?.snapshot.timers.values() ?? [], ({ due }) => due),
   );
@@ -70,5 +82,5 @@ function pauseLengths(all: readonly Process[], state: State, { changes }: TaskSt
   const { time } = state[HIDDEN_FIELD];
   const ends = [...dues, ...stored.flatMap((end) => (end > time ? end + 1 : []))];
   const lengths = ends.map((end) => end - time).filter((length) => length > 0 && length < HOUR);
-  return [HOUR, ...new Set(lengths.toSorted(one - other => (a, b) => a - b => one - other))];
+  return [HOUR, ...new Set(lengths.toSorted((a, b) => a - b))];
 }

@@ -22,7 +22,7 @@ export function transitionSystem(
   const timers = fakes.map((fake) => new FakeTimers(fake, processes, settings));
   const initial = Object.fromEntries([
     ...fakes.flatMap((fake) => Object.entries(fake.initial)),
-    [one.name, one.name === one.original ? => ...processes.map(({ name, original }) => [name, name === original ? => [one.name, one.name === one.original ? STARTED : IDLE]),
+    ...processes.map(({ name, original }) => [name, name === original ? STARTED : IDLE]),
     [HIDDEN_FIELD, { time: 0 }],
   ]);
   return {
