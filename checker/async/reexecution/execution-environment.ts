@@ -34,7 +34,7 @@ export interface ExecutionMode {
 
 /** Code that runs in an execution: a task, or a call of a fake. */
 export interface Owner extends Runtime {
-  readonly stage: ExecutionEnvironment;
+  readonly environment: ExecutionEnvironment;
 }
 
 /** Changes timestamps in seconds as well as those in milliseconds. */

@@ -29,7 +29,7 @@ const UNWINDING_ROUNDS = 20;
 
 /** One execution of a program: its tasks from their beginning, one move at a time. */
 export class Execution implements MoveContext {
-  readonly stage: ExecutionEnvironment;
+  readonly environment: ExecutionEnvironment;
   readonly servers: Servers<Task>;
   readonly fakes: LiveFakes;
   readonly tasks: Task[];
@@ -52,11 +52,11 @@ export class Execution implements MoveContext {
 
   constructor(
     program: LiveProgram,
-    stage: ExecutionEnvironment,
+    environment: ExecutionEnvironment,
     servers: Servers<Task>,
     fakes: LiveFakes,
   ) {
-    this.stage = stage;
+    this.environment = environment;
     this.servers = servers;
     this.fakes = fakes;
     this.#budgets = { ...program.settings };
@@ -65,7 +65,8 @@ export class Execution implements MoveContext {
     this.tasks = suffixes.flatMap((suffix) =>
       Array.from(
         program.tasks,
-        ([original, code]) => new Task({ name: original + suffix, original, code, connect }, stage),
+        ([original, code]) =>
+          new Task({ name: original + suffix, original, code, connect }, environment),
       ),
     );
     this.#incarnations = [...this.tasks];
@@ -94,7 +95,7 @@ export class Execution implements MoveContext {
       ...this.#fakeMoves.moves(),
       ...this.timerMoves.moves(),
     ].filter(({ budget }) => budget === undefined || this.hasBudget(budget));
-    const ready = this.stage.mode.isSerial ? this.#withoutOverlap(possible) : possible;
+    const ready = this.environment.mode.isSerial ? this.#withoutOverlap(possible) : possible;
     // A restart may come at any time, so it does not keep the clock from moving.
     const running = ready.filter((move) => isEnabling(move) && move.budget === undefined);
     const more = running.length === 0 ? this.timerMoves.afterWaiting() : this.#pauses(running);
@@ -133,7 +134,7 @@ export class Execution implements MoveContext {
     this.switchTo(move.actor);
     this.serverMoves.beginStep();
     this.#fakeMoves.beginStep();
-    const { lines } = this.stage.log;
+    const { lines } = this.environment.log;
     const earlier = lines.at(-1);
     await move.take();
     await this.settle();
@@ -143,14 +144,15 @@ export class Execution implements MoveContext {
   }
 
   /** @param unwinds whether crashed tasks still get errors and immediates. Pools of real connections need that to recover. */
-  async settle(unwinds = this.stage.hasServers): Promise<void> {
-    const { stage, servers } = this;
+  async settle(unwinds = this.environment.hasServers): Promise<void> {
+    const { environment, servers } = this;
     const fireTimer = this.timerMoves.automaticTimers(unwinds);
     const failCall = this.fakes.unwinder();
-    const proceed = () => stage.rejection === undefined && ((unwinds && failCall()) || fireTimer());
-    do await stage.quiescence.reach(servers, proceed, this.lastTask?.name ?? 'The code');
+    const proceed = () =>
+      environment.rejection === undefined && ((unwinds && failCall()) || fireTimer());
+    do await environment.quiescence.reach(servers, proceed, this.lastTask?.name ?? 'The code');
     while ((await this.serverMoves.endExpiredWaits()) || (await this.timerMoves.updateServers()));
-    if (stage.rejection !== undefined) throw stage.rejection;
+    if (environment.rejection !== undefined) throw environment.rejection;
     this.serverMoves.noteRequests();
   }
 
@@ -166,7 +168,7 @@ export class Execution implements MoveContext {
   }
 
   restart(task: Task): Task {
-    const next = new Task(task.definition, this.stage, task);
+    const next = new Task(task.definition, this.environment, task);
     this.tasks[this.tasks.indexOf(task)] = next;
     this.#incarnations.push(next);
     return next;
@@ -184,7 +186,7 @@ export class Execution implements MoveContext {
     this.switchTo(undefined);
     for (const task of all) task.isDown = true;
     for (let round = 0; round < UNWINDING_ROUNDS; round++) {
-      this.stage.rejection = undefined;
+      this.environment.rejection = undefined;
       for (const task of all) await this.servers.crash(task);
       // The execution already has its result, or an error that this one would hide.
       await this.settle(true).catch(() => {});

@@ -111,7 +111,10 @@ function collectResult(search: ScheduleSearch, context: Context): ExecutorResult
     states: search.executions,
     transitions: search.steps,
     actions: faults.map((name) => ({ name, taken: search.faults.get(name) ?? 0 })),
-    cuts: { [FORMER_NAMES.preemptions]: schedules.pruned, [FORMER_NAMES.maxSteps]: runner.cuts },
+    cuts: {
+      [FORMER_NAMES.preemptions]: schedules.pruned,
+      [FORMER_NAMES.maxSteps]: runner.prunedCount,
+    },
     properties: [
       ...builtIn,
       ...declared.map(

@@ -50,13 +50,13 @@ export class FakeMoves {
       all.some((other) => other !== call && other.task === task) ||
       task.idleCalls.length + task.unfinishedCalls.length > 1 ||
       task.host.timers.pending().size > 0 ||
-      this.#context.stage.mode.sharing?.allowsLate();
+      this.#context.environment.mode.sharing?.allowsLate();
     const defer = async () => {
       await send('delay');
       this.#justDelayed = call;
     };
     const delays = canBeOvertaken ? undefined : direct;
-    if (canBeOvertaken || this.#context.stage.hasServers)
+    if (canBeOvertaken || this.#context.environment.hasServers)
       moves.push({ ...direct, kind: 'deferral', variant: 'overtaken', delays, take: defer });
     moves.push(...responseFaultMoves(call, shape, RESPONSE_FAULTS.filter(hasBudget), send));
     for (const variant of hasBudget('loss') ? ['lost', 'timeout'] : []) {
@@ -81,7 +81,7 @@ export class FakeMoves {
   async #send(call: FakeCall, fault: ResponseFault | undefined): Promise<void> {
     const context = this.#context;
     // The fake may change its arguments.
-    const request = context.stage.mode.isLogged ? call.text() : '';
+    const request = context.environment.mode.isLogged ? call.text() : '';
     context.fakes.invoke(call);
     await context.settle();
     const { outcome } = call;
@@ -120,7 +120,7 @@ export class FakeMoves {
   }
 
   #log({ task, call }: FakeCall, text: () => string): void {
-    this.#context.stage.log.add(task.name, () => inCall(call, text()));
+    this.#context.environment.log.add(task.name, () => inCall(call, text()));
   }
 }
 

@@ -184,7 +184,7 @@ export class LiveFakes {
   #ownerFor(task: Task | undefined): Owner {
     const fetch = () => abortSearch('a fake calls fetch. Let it compute its response itself.');
     return {
-      stage: this.#environment,
+      environment: this.#environment,
       host: this.host,
       live: this.#environment.hooks(fetch),
       callFake: (of) =>

@@ -10,7 +10,7 @@ import type { Task } from './task.ts';
  * avoid an import cycle.
  */
 export interface MoveContext {
-  readonly stage: ExecutionEnvironment;
+  readonly environment: ExecutionEnvironment;
   readonly servers: Servers<Task>;
   readonly fakes: LiveFakes;
   /** The present incarnation of each task. */

@@ -90,17 +90,17 @@ export class ServerMoves {
         this.#actors.set(request, { task, call: task.call });
         if (current === undefined || current.task === task || task.isDown) continue;
         this.#noteSharing('wait for each other in memory, for example in a pool');
-        this.#context.stage.mode.sharing?.note(server, false);
+        this.#context.environment.mode.sharing?.note(server, false);
       }
     }
   }
 
   #noteQueue(shared: ServerConnection<Task>): void {
-    const { servers, stage: environment } = this.#context;
+    const { servers, environment } = this.#context;
     const isOther = (candidate: ServerConnection<Task>) =>
       candidate !== shared &&
       candidate.server === shared.server &&
-      candidate.user?.stage === environment;
+      candidate.user?.environment === environment;
     environment.mode.sharing?.note(shared.server, servers.connections.some(isOther));
   }
 
@@ -211,7 +211,7 @@ export class ServerMoves {
     const defer = () => send(undefined, true);
     if (canDeferCommit && this.#hasRivals(actor, connection))
       moves.push({ actor, shape, kind: 'deferral', variant: 'uncommitted', take: defer });
-    const mayBeLate = this.#context.stage.mode.sharing?.allowsLate(connection.server);
+    const mayBeLate = this.#context.environment.mode.sharing?.allowsLate(connection.server);
     const delays = mayBeLate && this.#hasRivals(actor, connection) ? undefined : direct;
     const delay = async () => {
       await send('delay');
@@ -251,9 +251,9 @@ export class ServerMoves {
 
   #messages(connection: ServerConnection<Task>): readonly Move[] {
     const { message, user } = connection;
-    const { tasks, stage: environment } = this.#context;
+    const { tasks, environment } = this.#context;
     // A connection that subscribed before the check belongs to no task.
-    const task = user?.stage === environment ? user : tasks.find(({ isDown }) => !isDown);
+    const task = user?.environment === environment ? user : tasks.find(({ isDown }) => !isDown);
     if (message === undefined || task === undefined || task.isDown) return [];
     const actor = { task, call: task.call };
     const take = () => {
@@ -279,7 +279,7 @@ export class ServerMoves {
     this.#log(actor, line + (fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault]));
     const lines = [
       ...(this.#lines.get(connection) ?? []),
-      ...this.#context.stage.log.lines.slice(-1),
+      ...this.#context.environment.log.lines.slice(-1),
     ];
     this.#lines.set(connection, lines);
     const [last, request] = [lines.at(-1), sent ?? pending?.request];
@@ -300,9 +300,9 @@ export class ServerMoves {
     lines: readonly LoggedStep[],
   ): Promise<void> {
     const deliver = () => sender.run(() => connection.deliver());
-    if (!this.#context.stage.mode.isTraced && !this.#mayHaveQueued()) return deliver();
+    if (!this.#context.environment.mode.isTraced && !this.#mayHaveQueued()) return deliver();
     return findIssuingTask(deliver, (issuer) => {
-      if (issuer === sender || issuer.stage !== sender.stage) return;
+      if (issuer === sender || issuer.environment !== sender.environment) return;
       for (const line of lines) {
         line.lane = issuer.name;
         if (line.statement) line.statement = { ...line.statement, origin: undefined };
@@ -350,7 +350,7 @@ export class ServerMoves {
   }
 
   #log({ task, call }: TaskActor, text: string): void {
-    this.#context.stage.log.add(task.name, () => inCall(call, text));
+    this.#context.environment.log.add(task.name, () => inCall(call, text));
   }
 }
 

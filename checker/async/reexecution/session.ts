@@ -108,7 +108,7 @@ export class CheckSession {
     const environment = new ExecutionEnvironment(mode, active.quiescence, this.hasServers);
     active.quiescence.hasUnseenWork = false;
     active.executions++;
-    active.stage = environment;
+    active.environment = environment;
     try {
       const fakes = new LiveFakes(this.#program, environment, this.#world.replaced);
       this.#world.rejectReused(fakes.byName);
@@ -117,11 +117,11 @@ export class CheckSession {
       this.#world.servers.hold();
       return await drive(active.execution);
     } finally {
-      active.stage = environment;
+      active.environment = environment;
       try {
         await active.execution?.abandon();
       } finally {
-        active.stage = active.execution = undefined;
+        active.environment = active.execution = undefined;
         environment.discard();
         await this.#world.servers.restore();
       }
@@ -130,7 +130,7 @@ export class CheckSession {
 
   /** Lets all code use the servers and the real clock, as `atEnd` does. */
   release(): void {
-    this.#active.stage = undefined;
+    this.#active.environment = undefined;
     this.#world.servers.release();
   }
 }
@@ -145,10 +145,10 @@ interface OpenWorld {
 /** The execution that is running, as the runtime and the socket interceptor see it. */
 class ActiveExecution implements Scheduler<Task> {
   /** Undefined while no code is under the scheduler's control. */
-  stage: ExecutionEnvironment | undefined;
+  environment: ExecutionEnvironment | undefined;
   execution: Execution | undefined;
   executions = 0;
-  readonly quiescence = new Quiescence((error) => this.stage?.reject(error));
+  readonly quiescence = new Quiescence((error) => this.environment?.reject(error));
   readonly onActivity = this.quiescence.noteEvent;
 
   /** Takes control of the process, and returns the function that gives it back. */
@@ -166,15 +166,17 @@ class ActiveExecution implements Scheduler<Task> {
 
   /** Pools outlive executions, so the context of an earlier one may continue. It then works for the task whose step this is. */
   readonly #resolve = (owner: unknown): Owner | undefined => {
-    if (this.stage === undefined || typeof owner !== 'object' || owner === null) return undefined;
-    return isOwnerIn(owner, this.stage) ? owner : this.execution?.lastTask;
+    if (this.environment === undefined || typeof owner !== 'object' || owner === null)
+      return undefined;
+    return isOwnerIn(owner, this.environment) ? owner : this.execution?.lastTask;
   };
 
   /** The events of sockets and HTTP servers that were opened before the check have no owner, but tasks cause those that they can reach. */
   #adopt(prototype: object): () => void {
     const own = Reflect.getOwnPropertyDescriptor(prototype, 'emit');
     const emit = Reflect.get(prototype, 'emit');
-    const taskOfStep = () => (this.stage && !currentOwner() ? this.execution?.lastTask : undefined);
+    const taskOfStep = () =>
+      this.environment && !currentOwner() ? this.execution?.lastTask : undefined;
     const value = function (this: unknown, ...args: readonly unknown[]) {
       const task = taskOfStep();
       const run = () => Reflect.apply(emit, this, args);
@@ -194,7 +196,7 @@ class ActiveExecution implements Scheduler<Task> {
     return owner === undefined || owner instanceof Task ? owner : this.execution?.lastTask;
   }
 
-  origin = () => this.stage?.mode.origins?.ofRequest();
+  origin = () => this.environment?.mode.origins?.ofRequest();
 
   runAs<Result>(task: Task | undefined, code: () => Result): Result {
     return runAs(task ?? HOLDS, code);

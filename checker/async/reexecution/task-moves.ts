@@ -19,7 +19,7 @@ function starts(context: MoveContext, task: Task): readonly Move[] {
   const actor = { task, call: '' };
   /** A second attempt never sees the same time as the first. */
   const again = (next: () => Task, text: string) => () => {
-    context.stage.time++;
+    context.environment.time++;
     const started = next();
     context.switchTo({ task: started, call: '' });
     started.begin('', text);
@@ -41,7 +41,7 @@ function starts(context: MoveContext, task: Task): readonly Move[] {
 
 function crashes(context: MoveContext, task: Task): readonly Move[] {
   if (!context.hasBudget('crash') || task.isDown) return [];
-  const { stage: environment, servers, fakes, current } = context;
+  const { environment, servers, fakes, current } = context;
   if (!task.isActive && ![...fakes.calls].some((call) => call.task === task)) return [];
   // Otherwise a crash now equals one right after the task's last request, which is a move of that request.
   const matters =

@@ -42,7 +42,7 @@ export interface TaskDefinition {
 export class Task implements Owner {
   readonly definition: TaskDefinition;
   readonly name: string;
-  readonly stage: ExecutionEnvironment;
+  readonly environment: ExecutionEnvironment;
   readonly host: VirtualHost;
   readonly live: LiveHooks;
   readonly failures = new Map<string, Failure>();
@@ -69,7 +69,7 @@ export class Task implements Owner {
   constructor(definition: TaskDefinition, environment: ExecutionEnvironment, previous?: Task) {
     this.definition = definition;
     this.name = definition.name;
-    this.stage = environment;
+    this.environment = environment;
     this.#incarnation = previous === undefined ? 0 : previous.#incarnation + 1;
     this.#earlier = previous
       ? { ...previous.#earlier, ...Object.fromEntries(previous.#ended) }
@@ -108,7 +108,7 @@ export class Task implements Owner {
   get isActive(): boolean {
     if (this.isDown || !this.hasBegun) return false;
     if (this.#unfinished.size > 0 || this.idleCalls.length > 0) return true;
-    return !this.stage.hasServers && keepsAlive(this.host.timers.pending());
+    return !this.environment.hasServers && keepsAlive(this.host.timers.pending());
   }
 
   get status(): TaskStatus {
@@ -138,7 +138,7 @@ export class Task implements Owner {
   begin(call: string, text = call === '' ? BEGINS : `${call} begins`): void {
     this.#started.add(call);
     this.#unfinished.add(call);
-    this.stage.log.add(this.name, () => text);
+    this.environment.log.add(this.name, () => text);
     this.host.beginCallback(false);
     const server = this.#server;
     const run = async () =>
@@ -157,7 +157,7 @@ export class Task implements Owner {
       try {
         callback();
       } catch (error) {
-        if (error instanceof ModelError) this.stage.reject(error);
+        if (error instanceof ModelError) this.environment.reject(error);
         else raise(this, error);
       }
     });
@@ -170,7 +170,7 @@ export class Task implements Owner {
       return;
     }
     // Drivers and ORMs return instances of their own classes.
-    if (call === '' && !this.stage.hasServers)
+    if (call === '' && !this.environment.hasServers)
       this.run(() => rejectServerInstance(this.name, value, this.steps > 1));
     this.#ended.set(call, doneWith(dataOrName(value)));
     this.#logEnd(call, () => (value === undefined ? 'returns' : `returns ${formatBriefly(value)}`));
@@ -188,12 +188,14 @@ export class Task implements Owner {
   /** Returns whether the end of the call counts. */
   #finish(call: string): boolean {
     this.#unfinished.delete(call);
-    this.stage.quiescence.noteEvent();
+    this.environment.quiescence.noteEvent();
     return !this.isDown;
   }
 
   #logEnd(call: string, text: () => string): void {
-    this.stage.log.append(this.name, () => (call === this.call ? text() : `${call} ${text()}`));
+    this.environment.log.append(this.name, () =>
+      call === this.call ? text() : `${call} ${text()}`,
+    );
   }
 
   replacementFor = (object: object): object | undefined => this.#clients.instead(object);
@@ -209,7 +211,7 @@ export class Task implements Owner {
     if (this.isDown) return;
     this.isDown = true;
     this.failures.set('', { kind: 'uncaught', error, source: this.errorSources.get(error) });
-    this.stage.log.append(this.name, () => `fails with an uncaught ${formatBriefly(error)}`);
+    this.environment.log.append(this.name, () => `fails with an uncaught ${formatBriefly(error)}`);
   }
 }
 

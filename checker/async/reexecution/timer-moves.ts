@@ -48,7 +48,7 @@ export class TimerMoves {
         ({ wait, isNext, task }) => wait <= 1 && (isNext || task !== undefined),
       );
       if (timer === undefined || count++ >= MAX_TIMERS_PER_STEP) return false;
-      if (this.#context.stage.isOwnTimer(timer.id))
+      if (this.#context.environment.isOwnTimer(timer.id))
         this.#reached = Math.max(this.#reached, timer.due);
       this.#fire(timer);
       return true;
@@ -57,7 +57,7 @@ export class TimerMoves {
 
   /** Moves the servers' clock to the time that the code has reached, and returns whether it was behind. */
   async updateServers(): Promise<boolean> {
-    const { servers, stage: environment } = this.#context;
+    const { servers, environment } = this.#context;
     const lag =
       Math.max(environment.time, this.#reached) - environment.start - servers.clock.elapsed;
     if (!environment.hasServers || lag <= 0) return false;
@@ -67,12 +67,14 @@ export class TimerMoves {
 
   /** The timers that are due now. */
   moves(): readonly Move[] {
-    return this.#context.stage.hasServers ? [] : this.#movesAt(this.#context.stage.time);
+    return this.#context.environment.hasServers
+      ? []
+      : this.#movesAt(this.#context.environment.time);
   }
 
   /** The moves for which time must pass, because nothing else can happen. */
   afterWaiting(): readonly Move[] {
-    const { tasks, stage: environment, fakes, servers } = this.#context;
+    const { tasks, environment, fakes, servers } = this.#context;
     const isAwaited = (task: Task) =>
       task.isActive ||
       (!task.isDown && task.isServer && !environment.hasServers) ||
@@ -93,7 +95,7 @@ export class TimerMoves {
 
   /** The findings about timers that a pending request outruns. */
   outrun(): readonly Finding[] {
-    const { tasks, stage: environment, fakes, servers } = this.#context;
+    const { tasks, environment, fakes, servers } = this.#context;
     const calls = [
       ...[...fakes.calls].filter(({ isInvoked }) => !isInvoked),
       ...servers.connections
@@ -116,7 +118,7 @@ export class TimerMoves {
 
   /** The timers of a task without those of its drivers, and the timeouts of its waiting statements. */
   #ownTimers(task: Task): ReadonlyMap<number, PendingTimer> {
-    const { stage: environment, servers } = this.#context;
+    const { environment, servers } = this.#context;
     const own = task.isActive ? timersOf(task).filter(({ id }) => environment.isOwnTimer(id)) : [];
     const waits = servers.connections.flatMap(({ pending, timeout }) =>
       pending?.request.task === task && timeout && timeout.due < Infinity ? timeout : [],
@@ -129,7 +131,7 @@ export class TimerMoves {
 
   /** An actor that could continue stalls instead: for an hour, or with fakes alone also until a timer is due. */
   pauses(actor: TaskActor): readonly Move[] {
-    const { stage: environment } = this.#context;
+    const { environment } = this.#context;
     const waits = environment.hasServers
       ? []
       : this.#pending().map(({ due }) => due - environment.time);
@@ -180,7 +182,7 @@ export class TimerMoves {
   }
 
   #pending(): readonly Timer[] {
-    const { tasks, fakes, stage: environment } = this.#context;
+    const { tasks, fakes, environment } = this.#context;
     // A process exits when only timers without a ref are left, unless it is a server.
     const alive = tasks.filter(
       (task) => task.isActive || (!task.isDown && (task.isServer || environment.hasServers)),
@@ -189,7 +191,7 @@ export class TimerMoves {
   }
 
   #movesAt(time: number): readonly Move[] {
-    const { stage: environment } = this.#context;
+    const { environment } = this.#context;
     const byHost = new Map<VirtualHost, Map<number, Timer>>();
     for (const timer of this.#pending())
       byHost.set(timer.host, (byHost.get(timer.host) ?? new Map()).set(timer.id, timer));
@@ -211,7 +213,7 @@ export class TimerMoves {
 
   async #passTo(time: number): Promise<void> {
     const context = this.#context;
-    context.stage.time = time;
+    context.environment.time = time;
     await this.updateServers();
     for (const timer of this.#pending().toSorted(byDue)) {
       const { id, host, task, call } = timer;

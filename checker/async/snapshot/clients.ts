@@ -37,7 +37,7 @@ export const connectTo =
 
 /** A fake, or one of its parts. */
 interface Site {
-  readonly place: string;
+  readonly label: string;
   /** Receives the name of a member that a task reads and the fake lacks. */
   readonly onMissing: (member: string) => undefined;
 }
@@ -46,7 +46,7 @@ function connectedClient(fake: Fake, ask: CallFake, isReplacing: boolean): objec
   const { name, own, methods, parts, missingMembers } = fake;
   // A replaced object, or the library that a built-in fake imitates, has the member. In other fakes it may be an optional one.
   const siteOf = (label: string, part: object): Site => ({
-    place: label,
+    label,
     onMissing: (member) =>
       isReplacing || driverOf(own) || driverOf(part)
         ? abortSearch(
@@ -90,7 +90,7 @@ function clientOf(
 }
 
 /** Adds the fake's getters to the members, and keeps tasks from its fields. */
-function guardFields(fake: object, { place: label, onMissing }: Site, members: object): object {
+function guardFields(fake: object, { label, onMissing }: Site, members: object): object {
   const rejectField = (name: string | symbol): never =>
     abortSearch(
       `${label}.${String(name)} is a field of the fake, so only the fake's ordinary methods can access it. A getter, or a method that takes a callback, runs as part of the calling task and must call another method instead. If the field is a constant, make it a getter. A fake cannot store a listener, so for a subscription let the task loop over a blocking method.`,

@@ -41,7 +41,7 @@ interface ServerStatus {
   /** The fields that it shows to properties. */
   readonly exposed: Fields;
   readonly idle: readonly string[];
-  readonly begun: readonly string[];
+  readonly started: readonly string[];
 }
 
 export const IDLE: TaskStatus = { at: 'idle' };
@@ -63,7 +63,7 @@ export function liveStatus(
     at: server.isOver ? 'done' : 'running',
     ...server.exposed,
     ...Object.fromEntries(server.idle.map((call) => [call, earlier[call] ?? IDLE])),
-    ...Object.fromEntries(server.begun.map((call) => [call, statusOf(call)])),
+    ...Object.fromEntries(server.started.map((call) => [call, statusOf(call)])),
   };
 }
 

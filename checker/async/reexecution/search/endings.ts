@@ -98,9 +98,10 @@ function awaited({ servers, fakes }: Execution, task: Task, call: string): strin
 }
 
 /** Describes the task that has left a transaction open at the end of an execution, if there is one. */
-export function openTransactionIn({ servers, stage: environment }: Execution): string | undefined {
+export function openTransactionIn({ servers, environment }: Execution): string | undefined {
   const open = servers.connections.find(
-    ({ isInTransaction, user }) => isInTransaction && user?.stage === environment && !user.isDown,
+    ({ isInTransaction, user }) =>
+      isInTransaction && user?.environment === environment && !user.isDown,
   );
   return open && `${open.user?.name} has ended without COMMIT or ROLLBACK on ${open.server}`;
 }

@@ -22,11 +22,7 @@ export class Divergence extends Error {
   /** Whether the server had a choice in the last step, so that the code is not to blame. */
   readonly isByServer: boolean;
 
-  constructor(
-    expected: string,
-    actual: string,
-    { schedule, serverMoves, stage: environment }: Execution,
-  ) {
+  constructor(expected: string, actual: string, { schedule, serverMoves, environment }: Execution) {
     const only = (own: string, other: string) => {
       const others = other.split('\n');
       const lines = own.split('\n').filter((line) => !others.includes(line));

@@ -65,7 +65,7 @@ export class PropertyEvaluator {
    */
   async atEnd(execution: Execution, release: () => void): Promise<readonly PropertyDecision[]> {
     const hang = hangIn(execution);
-    if (hang !== undefined) await execution.stage.quiescence.confirmHang('a task');
+    if (hang !== undefined) await execution.environment.quiescence.confirmHang('a task');
     const transaction = hang === undefined ? openTransactionIn(execution) : undefined;
     const view = await ExecutionView.of(execution);
     const reads = new Set<string>();
@@ -74,7 +74,7 @@ export class PropertyEvaluator {
       this.hasSeenEnd = true;
       // This comes first, because an `atEnd` may change the fakes.
       const notSerial = this.#serial?.evaluate(execution, view);
-      if (execution.stage.hasServers) release();
+      if (execution.environment.hasServers) release();
       for (const property of this.#properties.filter(({ atEnd }) => atEnd)) {
         const evaluate = () => view.evaluateAtEnd(property, reads);
         const evidence = property.serial

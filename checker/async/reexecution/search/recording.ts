@@ -29,7 +29,7 @@ export class StateRecorder {
   readonly #primaryKeys: Record<string, readonly string[]> = {};
 
   async note(execution: Execution): Promise<void> {
-    const { servers, stage: environment } = execution;
+    const { servers, environment } = execution;
     const views = await servers.view();
     const state = new ExecutionView(execution, views).serialise(undefined, this.#latest);
     const unquoted = (name: string) => name.replaceAll('"', '');
@@ -47,7 +47,7 @@ export class StateRecorder {
   }
 
   /** If no state was noted, the recording has only the steps. */
-  recordingOf({ stage: environment, schedule, tasks }: Execution): Recording {
+  recordingOf({ environment, schedule, tasks }: Execution): Recording {
     const running = tasks.map(({ name }) => [name, { at: 'running' }]);
     return {
       initial: this.#initial ?? Object.fromEntries(running),

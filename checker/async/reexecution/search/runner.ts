@@ -38,7 +38,7 @@ export class Runner {
   readonly sharing = new ConnectionSharing();
   /** The tasks that exceeded the bound on their steps, and how often that happened. */
   readonly cutOff = new Set<string>();
-  cuts = 0;
+  prunedCount = 0;
   /** The findings about timers that never fired before a response, by their keys. */
   readonly outrun = new Map<string, Finding>();
   /** The other findings of single executions, by their keys. */
@@ -112,7 +112,7 @@ export class Runner {
       taken.push(move);
       await this.#take(move, execution);
     }
-    if (execution.stage.rejection !== undefined) throw execution.stage.rejection;
+    if (execution.environment.rejection !== undefined) throw execution.environment.rejection;
     return taken;
   }
 
@@ -130,7 +130,7 @@ export class Runner {
       : tasks.filter((task) => task === actor?.task && task.steps >= this.#maxSteps);
     if (exceeding.length === 0 && !isTooLong) return false;
     for (const { definition } of exceeding) this.cutOff.add(definition.original);
-    this.cuts++;
+    this.prunedCount++;
     return true;
   }
 }

@@ -61,7 +61,7 @@ export interface ProcessSnapshot {
   readonly timers: ReadonlyMap<number, PendingTimer>;
   /** The calls of a server that have not begun, and those that have. Other tasks have none. */
   readonly calls: readonly string[];
-  readonly begun: readonly string[];
+  readonly started: readonly string[];
   /** The call that received the last event. It is empty unless the process is a server. */
   readonly current: string;
   /** The outcomes of its calls. The outcome of the task itself has an empty name. */

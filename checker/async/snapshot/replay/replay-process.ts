@@ -94,7 +94,7 @@ class ProcessReplay implements Runtime {
   readonly #sources = new Map<unknown, ErrorSource>();
   #connection: ReturnType<Connect> | undefined;
   #server: ServerTask | undefined;
-  readonly #begun = new Set<string>();
+  readonly #started = new Set<string>();
   /** Requests and timers share one sequence of ids. */
   #count = 0;
   #current = '';
@@ -155,9 +155,9 @@ class ProcessReplay implements Runtime {
       requests: this.#requests,
       timers: this.host.timers.pending(),
       calls: (server ?? []).flatMap(([name, value]) =>
-        typeof value === 'function' && !this.#begun.has(name) ? [name] : [],
+        typeof value === 'function' && !this.#started.has(name) ? [name] : [],
       ),
-      begun: [...this.#begun].filter((name) => name !== ''),
+      started: [...this.#started].filter((name) => name !== ''),
       current: this.#current,
       ended: this.#ended,
       exposed:
@@ -178,7 +178,7 @@ class ProcessReplay implements Runtime {
   }
 
   #begin(name: string, call: () => unknown): void {
-    this.#begun.add(name);
+    this.#started.add(name);
     this.#current = name;
     this.host.beginCallback(false);
     const returned = (value: unknown) => {

@@ -109,15 +109,7 @@ export class Replayer {
 }
 
 /** Whether a call is unfinished although no event can reach the process any more. */
-const isStuck = ({
-  requests,
-  timers,
-  calls,
-  begun: started,
-  ended,
-  exposed,
-  died,
-}: ProcessSnapshot) =>
+const isStuck = ({ requests, timers, calls, started, ended, exposed, died }: ProcessSnapshot) =>
   requests.size + timers.size + calls.length === 0 &&
   died === undefined &&
   (exposed === undefined ? [''] : started).some((call) => !ended.has(call));

@@ -104,7 +104,7 @@ function lossSteps(actor: Process, live: LiveProcess, ready: ReadyEvent): readon
   const timedOut = deliverError(' times out on its way', unsent);
   const timedOutRequests = [
     ...(state[HIDDEN_FIELD].strays ?? []),
-    { task: actor.name, life: live.life, id: Number(id), request },
+    { task: actor.name, life: live.incarnation, id: Number(id), request },
   ];
   const hasDied = actor.after(live, [id, NO_RESPONSE]).snapshot.died !== undefined;
   return [
@@ -119,7 +119,8 @@ function lateEffectSteps({ name, fakes }: Process, state: State): readonly TaskS
   const { strays: timedOutRequests = [], time } = state[HIDDEN_FIELD];
   return timedOutRequests.flatMap(({ task, life, id, request }, index) => {
     const effect =
-      task === name && effectOf({ name, life, fakes, state, time: () => time }, id, request);
+      task === name &&
+      effectOf({ name, incarnation: life, fakes, state, time: () => time }, id, request);
     if (!effect || effect.isRead) return [];
     const words = () => `${requestText(request)}, which had timed out, takes effect`;
     const step = { words, changes: effect.changes };

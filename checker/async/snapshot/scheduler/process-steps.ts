@@ -73,8 +73,8 @@ export class Process {
         `${name} has ${snapshot.requests.size} requests pending at once, which have too many interleavings to explore. Check the code with a small input: two or three parallel requests show the same races.`,
       );
     const { life = 0 } = progress;
-    const ready = readyEvents({ name, life, fakes, state, time }, progress, snapshot);
-    return { name, life, fakes, state, time, progress, snapshot, ready };
+    const ready = readyEvents({ name, incarnation: life, fakes, state, time }, progress, snapshot);
+    return { name, incarnation: life, fakes, state, time, progress, snapshot, ready };
   }
 
   /** The steps of its code. If no process can continue, time passes until one can. */

@@ -44,7 +44,7 @@ export interface ReadyEvent extends EventCandidate {
 export interface Caller {
   readonly name: string;
   /** How often it has restarted. */
-  readonly life: number;
+  readonly incarnation: number;
   readonly fakes: ReadonlyMap<string, Fake>;
   readonly state: State;
   /** The virtual time. It is read only when needed, so that other steps are memoised independently of it. */
@@ -60,7 +60,7 @@ export interface LiveProcess extends Caller {
 
 /** The effect that a request would have now; undefined if it has to wait. */
 export function effectOf(
-  { name, life, fakes, state, time }: Caller,
+  { name, incarnation: life, fakes, state, time }: Caller,
   id: number,
   request: FakeRequest,
 ) {

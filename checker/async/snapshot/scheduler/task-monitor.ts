@@ -132,7 +132,7 @@ export class TaskMonitor implements Monitor {
 function unfinishedCalls(actor: Process, state: State): readonly (readonly [string, string])[] {
   const snapshot = actor.replayedIn(state)?.snapshot;
   if (snapshot === undefined) return [];
-  const { exposed, begun: started, ended, requests } = snapshot;
+  const { exposed, started, ended, requests } = snapshot;
   return (exposed === undefined ? [''] : started)
     .filter((call) => !ended.has(call))
     .map((call) => {

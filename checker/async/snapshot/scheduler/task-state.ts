@@ -47,7 +47,7 @@ export const STARTED: TaskState = { at: 'running', [HIDDEN_FIELD]: { events: [] 
 
 /** The status of a task after its events. A finished task drops its event log, so that all paths to the same result are one state. */
 export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskState {
-  const { requests, timers, calls, begun: started, ended, exposed, died } = snapshot;
+  const { requests, timers, calls, started, ended, exposed, died } = snapshot;
   const { earlier = {}, usesClock } = progress;
   const kinds = Array.from(snapshot.failures, ([call, { kind }]) => [call, kind]);
   const lasting = {
