@@ -40,7 +40,7 @@ test.each([{ id: undefined }, { id: null }, { id: '1' }, {}])(
     }),
 );
 
-test('an updated row comes last in results, but keeps its place in rows', async () => {
+test('an updated row comes last in results, but keeps its position in rows', async () => {
   const table = jobs();
   await table.update({ where: { id: 1 }, data: { tries: { increment: 1 } } });
   expect([idsOf(await table.findMany()), idsOf(table.rows)]).toEqual([

@@ -49,7 +49,7 @@ test.each<[string, () => unknown, RegExp]>([
   ['posts to an open channel', async () => port1.postMessage(1), /message to another thread/],
   ['imports a module', async () => (await import('./lazy.ts')).name, /uses import\(\)/],
   ['awaits a promise from outside', async () => await pending, /created outside the task/],
-])('code that %s is rejected by name and place', async (_, run, message) => {
+])('code that %s is rejected with its name and location', async (_, run, message) => {
   const error = await endsOf(run).catch(String);
   expect(error).toMatch(message);
   expect(error).toMatch(/ at test\/.*real-operations.mocks.test.ts:\d+/);

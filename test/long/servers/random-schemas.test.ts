@@ -27,7 +27,7 @@ beforeAll(async () => {
 });
 afterAll(() => db.stop());
 
-test('most of the drawn schemas must be accepted, but not all', () => {
+test('the majority of the random schemas are accepted, but not all', () => {
   expect(drawn.filter(({ isRestorable }) => isRestorable)).toHaveLength(9);
 });
 

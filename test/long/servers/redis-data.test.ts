@@ -89,7 +89,7 @@ test('different bytes are different strings, and text stays as it is', async () 
   expect(Object.keys(cache)).toEqual(expect.arrayContaining(['é', '😀', '\ufffd81', 'é\ufffd81']));
 });
 
-test('keys that the server refuses to take back stay in a file', async () => {
+test('keys that the server cannot restore stay in a file', async () => {
   const before = digest();
   onTestFinished(() => void command('CONFIG SET maxmemory 0'));
   const message = await ByHand.run({ cache: redis(url) }, async () => {

@@ -75,13 +75,13 @@ test('the counters of writes notice an accepted check', async () => {
   for (const [index, count] of (await writes()).entries()) expect(count).not.toEqual(before[index]);
 });
 
-test('Holds refuses, without a write, a database without "test" in its name, whose reset is not called either', async () => {
+test('Holds rejects, without a write, a database without "test" in its name, whose reset is not called either', async () => {
   const reset = () => db.sql('shop_latest', 'DROP TABLE notes');
   const world = { db: postgres(db.urlOf('shop_latest'), { reset }) };
   expect(await refusalWithoutWrite(world)).toContain('the word "test"');
 });
 
-test('Holds refuses, without a write, a database with many rows', async () => {
+test('Holds rejects, without a write, a database with many rows', async () => {
   await db.seed('CREATE TABLE a AS SELECT generate_series(1, 6000); CREATE TABLE b AS TABLE a');
   for (const options of [{}, { reset: () => db.seed('') }])
     expect(await refusalWithoutWrite({ db: postgres(db.url, options) })).toContain(
@@ -89,7 +89,7 @@ test('Holds refuses, without a write, a database with many rows', async () => {
     );
 });
 
-test('Holds refuses, without a write, a database to which another program is connected', async () => {
+test('Holds rejects, without a write, a database to which another program is connected', async () => {
   const program = `new (require('pg').Client)(process.argv[1]).connect().then(() => console.log('in'))`;
   const other = spawn(process.execPath, ['-e', program, db.url]);
   onTestFinished(() => void other.kill());
@@ -99,27 +99,27 @@ test('Holds refuses, without a write, a database to which another program is con
   );
 });
 
-test('Holds refuses, without a write, a role without the rights to restore it', async () => {
+test('Holds rejects, without a write, a role without the rights to restore it', async () => {
   const world = { db: postgres(db.urlOf('app_test', 'weak')) };
   expect(await refusalWithoutWrite(world)).toContain('may not set session_replication_role');
   await db.sql('postgres', 'GRANT SET ON PARAMETER session_replication_role TO weak');
   expect(await refusalWithoutWrite(world)).toContain('does not own public.notes');
 });
 
-test('Holds refuses, without a write, a Redis database with keys, and the PostgreSQL beside it', async () => {
+test('Holds rejects, without a write, a Redis database with keys, and the PostgreSQL beside it', async () => {
   cache.command('SET', 'customer', 'precious');
   const world = { db: postgres(db.url), cache: redis(redisUrl) };
   expect(await refusalWithoutWrite(world)).toContain('empty or has the key holds:test');
 });
 
-test('Holds refuses, without a write, a Redis user without the rights to restore it', async () => {
+test('Holds rejects, without a write, a Redis user without the rights to restore it', async () => {
   cache.command('ACL', 'SETUSER', 'weak', 'on', '>hush', '~*', '+@all', '-flushdb');
   cache.command('SET', 'holds:test', '1');
   const world = { cache: redis(redisUrl.replace('//', '//weak:hush@')) };
   expect(await refusalWithoutWrite(world)).toContain('FLUSHDB command: NOPERM');
 });
 
-test('Holds refuses, without a write, a wrong password', async () => {
+test('Holds rejects, without a write, a wrong password', async () => {
   const world = { db: postgres(db.urlOf('app_test', 'postgres', 'hush')) };
   expect(await refusalWithoutWrite(world)).toContain('password authentication failed');
   const url = redisUrl.replace('//', '//holds:hush@');
@@ -127,7 +127,7 @@ test('Holds refuses, without a write, a wrong password', async () => {
 });
 
 test.each(['new', 'open'])(
-  'Holds refuses, without a write, a database outside the world, on a connection that is %s',
+  'Holds rejects, without a write, a database outside the world, on a connection that is %s',
   async (age) => {
     const [pool, client] = [poolOf(db.urlOf('shop_latest')), redisOf(redisUrl)];
     if (age === 'open') await Promise.all([pool.query('SELECT 1'), client.ping()]);
@@ -140,7 +140,7 @@ test.each(['new', 'open'])(
   },
 );
 
-test('Holds refuses, without a write, another database of a Redis server in the world', async () => {
+test('Holds rejects, without a write, another database of a Redis server in the world', async () => {
   const client = redisOf(`${redisUrl}/2`);
   const world = { cache: redis(`${redisUrl}/1`) };
   expect(await refusalWithoutWrite(world, () => client.multi().set('a', 1).exec())).toContain(
@@ -148,14 +148,14 @@ test('Holds refuses, without a write, another database of a Redis server in the 
   );
 });
 
-test('Holds refuses, without a write, a client that asks for TLS', async () => {
+test('Holds rejects, without a write, a client that asks for TLS', async () => {
   const pool = poolOf(db.url, { ssl: true });
   expect(await refusalWithoutWrite(unsaved(), () => pool.query('DELETE FROM notes'))).toContain(
     'TLS',
   );
 });
 
-test('Holds refuses, without a write, statements and commands that reach beyond the database', async () => {
+test('Holds rejects, without a write, statements and commands that reach beyond the database', async () => {
   const pool = poolOf(db.url);
   const alter = () => pool.query(`/* rotate */ ALTER ROLE weak PASSWORD 'hush'`);
   expect(await refusalWithoutWrite(unsaved(), alter)).toContain('ann sends ALTER ROLE,');

@@ -115,14 +115,14 @@ function specThat(keep: 'history' | 'monitor'): Spec {
 const KEPT = ['history', 'monitor'] as const;
 const FAULTS = { crash: 1, restart: 1 };
 
-describe.each(KEPT)('calls that are observed with a %s', (keep) => {
+describe.each(KEPT)('calls that are recorded with a %s', (keep) => {
   const spec = specThat(keep);
 
   test.each([
     ['one replica', {}],
     ['one replica, clients that crash', FAULTS],
     ['two replicas', { second: true }],
-  ])('mean what the reference explorer finds: %s', { timeout: 60_000 }, (_, settings) =>
+  ])('agree with the reference explorer: %s', { timeout: 60_000 }, (_, settings) =>
     expectAgreementOf(configure(spec, { set: settings })),
   );
 
@@ -167,7 +167,7 @@ test('a monitor cannot be used for sequential consistency', () => {
   expect(() => sequentiallyConsistent('it is', observed)).toThrow(/keep: 'history'/);
 });
 
-test.each(KEPT)('an object that answers undefined is refused, with a %s', async (keep) => {
+test.each(KEPT)('an object that returns undefined is rejected, with a %s', async (keep) => {
   const observed = calls(replicated, {
     object: register<number | undefined>(undefined) as SequentialObject<Call, number | 'ok'>,
     clients: {

@@ -47,7 +47,7 @@ const inPlace = (calls: readonly CallForm[]): readonly CallForm[] =>
     .filter(({ place }) => place !== undefined)
     .toSorted((one, other) => one.place! - other.place!);
 
-test('all answered calls except the last one have a place', LONG, () => {
+test('all completed calls except the last one are linearized', LONG, () => {
   fc.assert(
     fc.property(gone, ({ run, form: { calls } }) => {
       const misfits = calls.filter(isUnlinearizable);
@@ -61,7 +61,7 @@ test('all answered calls except the last one have a place', LONG, () => {
   );
 });
 
-test('in the order of their places the object gives the shown answers', LONG, () => {
+test('in the order of the linearization, the object returns the reported responses', LONG, () => {
   fc.assert(
     fc.property(gone, ({ run, form: { calls } }) => {
       let states = [run.object.initial];
@@ -86,7 +86,7 @@ test('in the order of their places the object gives the shown answers', LONG, ()
   );
 });
 
-test('without the call that has no place, the run is linearizable', LONG, () => {
+test('without the call that cannot be linearized, the execution is linearizable', LONG, () => {
   fc.assert(
     fc.property(gone, ({ run }) => {
       expect(canBeExplained(run, 'real-time')).toBe(false);
@@ -97,7 +97,7 @@ test('without the call that has no place, the run is linearizable', LONG, () => 
 });
 
 test(
-  'places are drawn in order, each within its bar, or below it if a crash cut the call off',
+  'linearization points are drawn in order, each within its bar, or below it if a crash interrupted the call',
   LONG,
   () => {
     fc.assert(

@@ -64,7 +64,7 @@ describe('the linearizer agrees with trying every permutation', () => {
     expect(Math.min(...verdicts.values())).toBeGreaterThan(sampleOf(2000) / 100);
   });
 
-  test('every linearizable run is sequentially consistent', () => {
+  test('every linearizable execution is sequentially consistent', () => {
     fc.assert(
       fc.property(runs, (run) => {
         fc.pre(isExplained(run, 'real-time'));
@@ -111,7 +111,7 @@ test('the monitor agrees with the linearizer after every event', LONGEST, () => 
   );
 });
 
-test('the monitor does not depend on the order of answers to concurrent calls', () => {
+test('the monitor does not depend on the order of responses to concurrent calls', () => {
   const begun: readonly CallEvent[] = [
     { client: a, ends: null, call: { kind: 'write', value: 'x' } },
     { client: b, ends: null, call: { kind: 'read' } },
@@ -137,7 +137,7 @@ describe('an example', () => {
     { client: b, ends: null, call: { kind: 'read' } },
     { client: b, ends: 'answered', answer: ' ' },
   ];
-  test('that is not linearizable gives the longest prefix of a linearization', () => {
+  test('that is not linearizable yields the longest prefix of a linearization', () => {
     const { isLinearizable, order } = judged(stale, 'real-time');
     expect(isLinearizable).toBe(false);
     expect(order.map(({ client, answer }) => `${client} ${String(answer)}`)).toEqual([
@@ -151,7 +151,7 @@ describe('an example', () => {
     expect(order.map(({ client }) => String(client))).toEqual(['client-2', 'client-1']);
   });
 
-  test('can be linearizable because of a call without an answer, also one that a crash cut off', () => {
+  test('can be linearizable because of a call without a response, even one that a crash interrupted', () => {
     const lostWrite = (end: readonly CallEvent[]): readonly CallEvent[] => [
       { client: a, ends: null, call: { kind: 'write', value: 'A' } },
       ...end,
@@ -227,14 +227,17 @@ test.each([
     ],
     /invokes a call while another is pending/,
   ],
-])('calls of a client that overlap or end without a beginning are refused', (events, message) => {
-  const [client] = twoClients;
-  const all = events.map((event) => ({ client, ...event }));
-  expect(() => historyOf({ clients: twoClients, events: all })).toThrow(message);
-  expect(() =>
-    all.reduce(
-      (ways, event) => linearizationsAfter(ways, event, someRegister),
-      initialLinearizations(twoClients, someRegister),
-    ),
-  ).toThrow(message);
-});
+])(
+  'calls of a client that overlap, or complete without an invocation, are rejected',
+  (events, message) => {
+    const [client] = twoClients;
+    const all = events.map((event) => ({ client, ...event }));
+    expect(() => historyOf({ clients: twoClients, events: all })).toThrow(message);
+    expect(() =>
+      all.reduce(
+        (ways, event) => linearizationsAfter(ways, event, someRegister),
+        initialLinearizations(twoClients, someRegister),
+      ),
+    ).toThrow(message);
+  },
+);

@@ -54,7 +54,7 @@ const checked = <State>(object: SomeObject<State>, keep?: 'history' | 'monitor')
 
 const zero: SomeObject<number> = { name: 'zero', initial: 0, apply: (state) => [state, 0] };
 
-test('an object that answers differently for equal inputs is reported', async () => {
+test('an object that responds differently to equal inputs is reported', async () => {
   expect((await checked(zero)).outcome).toBe('holds');
   let times = 0;
   const fickle: SomeObject<number> = {

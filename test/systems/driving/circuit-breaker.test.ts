@@ -42,7 +42,7 @@ function driverOf(fault?: Fault): Parameters<(typeof runs)[number]['drive']>[0] 
 
 const driven = (run: (typeof runs)[number], fault?: Fault) => run.drive(driverOf(fault));
 
-test.each(runs)('a circuit breaker without a mistake: $name', (run) => driven(run));
+test.each(runs)('a correct circuit breaker: $name', (run) => driven(run));
 
 /** The mistakes that runs show. One run after the other, since they share the clock. */
 async function foundBy(all: typeof runs, faults: readonly Fault[]): Promise<readonly Fault[]> {
@@ -52,7 +52,7 @@ async function foundBy(all: typeof runs, faults: readonly Fault[]): Promise<read
   return [...found];
 }
 
-test('the runs find the mistakes of circuit breakers', async () => {
+test('the covering executions find the bugs of circuit breakers', async () => {
   const hidden = 'counts failures that are over';
   expect(await foundBy(runs, FAULTS)).toEqual(FAULTS.filter((fault) => fault !== hidden));
   // It only shows after a failure, a success and another failure, without a second call at the same time.
@@ -64,7 +64,7 @@ test('the runs find the mistakes of circuit breakers', async () => {
   expect(await foundBy(closer, [hidden])).toEqual([hidden]);
 });
 
-test('a counterexample tells a circuit breaker with its mistake from one without', async () => {
+test('a counterexample distinguishes a circuit breaker with its bug from one without', async () => {
   const file = 'counterexamples/circuit-breaker/half-open-lets-all-through.json';
   const [run] = await runsToDrive(circuitBreaker, circuitBreakerSpec, { file });
   expect(await run!.follow(driverOf('lets all calls through while it is half open'))).toBe(

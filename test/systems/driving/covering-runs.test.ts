@@ -13,7 +13,7 @@ import { transactionCommitSpec } from '../../../specs/transaction-commit.ts';
 const covers = async (spec = lockServerSpec, options?: CoverOptions) =>
   (await generateCoveringRuns(spec, options)).map((run) => run.covers);
 
-test('a few runs do all that the model can do', async () => {
+test('a few executions cover the whole model', async () => {
   expect(await covers()).toMatchInlineSnapshot(`
     [
       [
@@ -48,7 +48,7 @@ test('a few runs do all that the model can do', async () => {
   `);
 });
 
-test('they are the same in every call', async () => {
+test('the executions are deterministic', async () => {
   const texts = async () =>
     (await generateCoveringRuns(circuitBreakerSpec)).map(({ run }) =>
       run.steps.map(({ transition }) => descriptionOf(transition)),
@@ -77,7 +77,7 @@ test('each change of a chosen part of the state is covered', async () => {
   `);
 });
 
-test('two changes of a process follow each other', async () => {
+test('pairs of consecutive changes of a process are covered', async () => {
   const options = { scope: 'the service crashes and restarts', pairs: true, set: { clients: 1 } };
   const all = (await covers(circuitBreakerSpec, options)).flat();
   expect(all.filter((goal) => /^breaker.*, then/.test(goal))).toMatchInlineSnapshot(`
@@ -95,7 +95,7 @@ test('two changes of a process follow each other', async () => {
   `);
 });
 
-test('a plain system has no roles to drive', async () => {
+test('a state-machine model has no roles to drive', async () => {
   await expect(
     runsToDrive(transactionCommit, transactionCommitSpec),
   ).rejects.toThrowErrorMatchingInlineSnapshot(

@@ -35,13 +35,13 @@ test('a fault that has no handler can be left out', async () => {
   );
 });
 
-test('a spec must be one of the model', async () => {
+test('the spec must belong to the model', async () => {
   await expect(runsToDrive(lockServer, circuitBreakerSpec)).rejects.toThrow(
     'circuit-breaker is a spec of circuit-breaker, not of lock-server.',
   );
 });
 
-test('what a handler returns travels with the messages of the step, and with their copies', async () => {
+test('the return value of a handler travels with the messages of the step, and with their duplicates', async () => {
   const runs = await runsToDrive(observedRemoveSet, observedRemoveSetSpec, {
     scope: 'each fault once',
     set: { crash: 0, restart: 0 },
@@ -73,6 +73,6 @@ test.each([
     'is a trace of circuit-breaker',
   ],
   [{ file: 'none.json', pairs: true }, 'Remove pairs from the options.'],
-])('a file must have a run of the spec: %j', async (options, said) => {
+])('a file must contain an execution of the spec: %j', async (options, said) => {
   await expect(runsToDrive(lockServer, lockServerSpec, options)).rejects.toThrow(said);
 });

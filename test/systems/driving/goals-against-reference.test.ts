@@ -62,7 +62,7 @@ const expectShortest = async (spec: Spec) => {
   );
 };
 
-test('the shortest runs to all goals are found', async () => {
+test('the shortest executions to all goals are found', async () => {
   await fc.assert(
     fc.asyncProperty(protocolTables, (table) => expectShortest(protocolSpecOf(table))),
     { numRuns: runs(80) },

@@ -38,7 +38,7 @@ describe('async-mutex', async () => {
     return drive(run, () => mutex.acquire());
   });
 
-  test('a semaphore of 2 is none', async () => {
+  test('a semaphore of 2 is not a lock server', async () => {
     const drives = runs.map((run) => {
       const semaphore = new Semaphore(2);
       return drive(run, async () => (await semaphore.acquire())[1]);

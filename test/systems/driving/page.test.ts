@@ -21,7 +21,7 @@ class Mutex {
   }
 }
 
-test('a difference shows the steps that lead to it', async () => {
+test('a divergence shows the steps that lead to it', async () => {
   const runs = await runsToDrive(lockServer, lockServerSpec);
   const messages: string[] = [];
   for (const run of runs) {

@@ -74,7 +74,7 @@ describe.skipIf(missingRedis)('a lock in a real Redis', () => {
     await expect(drives()).rejects.toThrow("expected null to be 'client-1/2'");
   });
 
-  test('a counterexample tells a lock with its mistake from one without', async () => {
+  test('a counterexample distinguishes a lock with its bug from one without', async () => {
     const file = 'counterexamples/redis-lock/deletes-without-comparing.json';
     const [run] = await runsToDrive(redisLock, redisLockSpec, { file });
     expect(await run!.follow(await driverOf(DELETE_ANY))).toBe(undefined);

@@ -13,7 +13,7 @@ const OF_SET = ['runs', 'observed-remove-set', '--scope', 'two elements', '--out
 const folder = mkdtempSync(join(tmpdir(), 'holds-runs-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test('runs replace those of an earlier call', async () => {
+test('the written executions replace those of an earlier call', async () => {
   const files = new Map([
     ['runs/run-99.json', ''],
     ['runs/notes.json', ''],
@@ -55,15 +55,11 @@ test('a folder that cannot be written is named', async () => {
 const program = readFileSync('test/examples/drive_set.py', 'utf8');
 const python = spawnSync('python3', ['-c', 'import sys; sys.exit(sys.version_info < (3, 10))']);
 
-test.skipIf(python.status !== 0)(
-  'a program in Python takes them, and notices a mistake',
-  async () => {
-    const { files } = await run(OF_SET, [observedRemoveSetSpec]);
-    for (const [path, text] of files) writeFileSync(join(folder, path.replace('runs/', '')), text);
-    const drive = (code: string) =>
-      spawnSync('python3', ['-c', code, folder], { encoding: 'utf8' });
-    expect(drive(program)).toMatchObject({ status: 0, stderr: '' });
-    const forgetful = drive(program.replace('self.gone |= old', 'pass'));
-    expect(forgetful.stderr).toMatch(/AssertionError: run-\d\d.json, step \d: replica-\d has/);
-  },
-);
+test.skipIf(python.status !== 0)('a Python program follows them, and detects a bug', async () => {
+  const { files } = await run(OF_SET, [observedRemoveSetSpec]);
+  for (const [path, text] of files) writeFileSync(join(folder, path.replace('runs/', '')), text);
+  const drive = (code: string) => spawnSync('python3', ['-c', code, folder], { encoding: 'utf8' });
+  expect(drive(program)).toMatchObject({ status: 0, stderr: '' });
+  const forgetful = drive(program.replace('self.gone |= old', 'pass'));
+  expect(forgetful.stderr).toMatch(/AssertionError: run-\d\d.json, step \d: replica-\d has/);
+});

@@ -21,7 +21,7 @@ const lines = (...calls: readonly (readonly [string, unknown, unknown, unknown])
 const OF_TWO = lines(['write', 'x', 1, 1], ['write', 'y', 2, 2], ['read', 'x', null, 1]);
 const STALE = lines(['write', 'x', 1, 1], ['write', 'x', 2, 2], ['read', 'x', null, 1]);
 
-test('a key in a line names an object of its own', () => {
+test('a key in a line names a separate object', () => {
   expect(checked(REGISTER, ...OF_TWO)).toBe(
     'holds: linearizable, with 3 completed operations.\n  The history has 2 keys, which were checked independently.',
   );
@@ -34,7 +34,7 @@ test('a key in a line names an object of its own', () => {
   expect(checked({ ...REGISTER, call }, ...OF_TWO)).toMatch(/^holds/);
 });
 
-test('the keys of a map are for the map', () => {
+test('the keys of a map are passed to the map', () => {
   const calls = lines(['put', 'x', 1, 1], ['put', 'y', 2, 2], ['get', 'x', null, 1]);
   expect(checked({ object: keyValueMap() }, ...calls)).toContain('has 2 keys');
   // This one has no `key`, and a call that reads all of its keys.
@@ -90,13 +90,13 @@ test('text before a line does not hide it', () => {
   expect(checked(REGISTER, ...prefixed)).toMatch(/^violated/);
 });
 
-test('a file with lines about the servers only has no answer that is wrong', () => {
+test('a file without client lines is trivially linearizable', () => {
   expect(checked(REGISTER, '{:process :nemesis, :type :info, :f :start}')).toMatch(
     /^holds: no operation/,
   );
 });
 
-test('a module reads its own entries from one JSON array, and may skip them with null', () => {
+test('a module reads custom entries from one JSON array, and may skip them with null', () => {
   const entries = [...STALE.map((text) => ({ call: JSON.parse(text) })), { call: null }];
   const module = { ...REGISTER, line: ({ call }: { call: unknown }) => call };
   expect(checked(module, JSON.stringify(entries.slice(2)))).toMatch(/^violated/);

@@ -25,7 +25,7 @@ const calls = (...all: readonly (readonly [string, object, number, number?, unkn
 const outcomeOf = (history: readonly RecordedCall[], one: unknown) =>
   checkHistory(history, some(one)).outcome;
 
-test('a contradiction is shown as text and picture, without the calls that do not matter', () => {
+test('a contradiction is shown as text and diagram, without the irrelevant calls', () => {
   const { outcome, text, contradiction, picture } = checkHistory(STALE, some(object));
   expect(outcome).toBe('violated');
   expect(text).toMatchInlineSnapshot(`
@@ -51,7 +51,7 @@ test('a call that changes nothing may be needed later: write 3 after write 4', (
   expect(outcomeOf(history, object)).toBe('holds');
 });
 
-test('a call without an answer may take effect much later, once, or never', () => {
+test('a call without a response may take effect much later, once, or never', () => {
   const write = ['a', { kind: 'write', value: 1 }, 0] as const;
   const reads = (...values: readonly number[]) =>
     values.map((value, at) => ['b', { kind: 'read' }, 2 * at + 1, 2 * at + 2, value] as const);
@@ -74,7 +74,7 @@ test('an object may ask for the client, also by a parameter with a default', () 
   }
 });
 
-test('calls with different keys are checked apart, and a wrong key is refused', () => {
+test('calls with different keys are checked separately, and a wrong key function is rejected', () => {
   const put = (key: string, value: number) => ({ kind: 'put', key, value });
   const history = calls(
     ['a', put('x', 1), 0, 1],
@@ -107,7 +107,7 @@ function recordedRegister(count: number): RecordedCall[] {
   return history;
 }
 
-test('one wrong answer in a long history is found, though there are more orders before it than states', () => {
+test('one wrong response in a long history is found, although the linearizations before it exceed the state limit', () => {
   const history = recordedRegister(20_000);
   const isRead = ({ call }: RecordedCall) => call.kind === 'read';
   const old = history.find((one, at) => at > 11_000 && isRead(one));
@@ -148,11 +148,11 @@ test('a search that reaches its limit decides nothing, and says what to do', () 
   `);
 });
 
-test('without an answer there is nothing to check', () => {
+test('without a response there is nothing to check', () => {
   expect(outcomeOf(calls(['a', { kind: 'read' }, 0]), object)).toBe('inconclusive');
 });
 
-test('calls that the object does not have are refused', () => {
+test('calls that the object does not have are rejected', () => {
   const history = calls(['a', { kind: 'cas' }, 0, 1, true]);
   expect(() => checkHistory(history, some(casRegister(0)))).toThrow(
     'object "compare-and-set register" failed: it has no operation named cas',
@@ -160,7 +160,7 @@ test('calls that the object does not have are refused', () => {
   expect(() => checkHistory(3 as never, object)).toThrow('checkHistory: history is 3');
 });
 
-test('an object that looks for a new object, which is never found, is refused', () => {
+test('an object that looks up a new object by identity is rejected', () => {
   const queue = {
     ...{ name: 'queue', initial: [] },
     apply: (jobs: readonly object[], { job }: { readonly job: string }) =>

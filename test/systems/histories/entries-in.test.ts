@@ -79,7 +79,7 @@ test.each([
   });
 });
 
-test('values are data: keywords and characters are texts, sets are sorted, ids of 64 bits are exact', () => {
+test('values are data: keywords and characters are strings, sets are sorted, 64-bit ids are exact', () => {
   const value = (edn: string) =>
     entries(`{:process 1 :type :ok :f :read :value ${edn}}\n`)[0]?.value;
   expect(value('[9007199254740993 -9007199254740993N 12N 1.5M +3 -1e3 2/3 0x1f]')).toEqual([
@@ -111,7 +111,7 @@ test('values are data: keywords and characters are texts, sets are sorted, ids o
   expect(line?.value).toBe('9007199254740993');
 });
 
-test('what is no client is marked, whatever it does', () => {
+test('a process that is not a client is marked, whatever it does', () => {
   const text = '{:process :nemesis, :type :info, :f nil, :value #{["n1" {"n1" :ERR}]}}\n';
   expect(entries(text)).toMatchObject([{ process: 'nemesis', isClient: false }]);
   expect(entries('a :nemesis :info :start {:n1 #{:n2}}\n')).toMatchObject([
@@ -133,10 +133,13 @@ test.each([
   ['{:process 1, :type :ok, :f :read, :value 1}', 2, undefined],
   ['{:process 1, :type :ok, :f :read, :val', 1, 2],
   ['{"process": 1, "type": "ok", "f": "re', 1, 2],
-])('the last line may have been cut: %s', (last, count, cut) => {
+])('the last line may be truncated: %s', (last, count, truncatedLine) => {
   const begun = last.startsWith('{') ? '{:process 1, :type :invoke, :f :read}\n' : BEGUN;
-  expect(read(begun + last)).toMatchObject({ entries: { length: count }, ...(cut && { cut }) });
-  expect('cut' in read(begun + last)).toBe(cut !== undefined);
+  expect(read(begun + last)).toMatchObject({
+    entries: { length: count },
+    ...(truncatedLine && { truncatedLine }),
+  });
+  expect('truncatedLine' in read(begun + last)).toBe(truncatedLine !== undefined);
 });
 
 test.each([
@@ -154,12 +157,12 @@ test.each([
     'it has a type, but is not an EDN map',
   ],
   ['1 :ok :read nil\n{"process": 1, "type": "ok"}\n', 2, 'it needs a process, a type'],
-])('a line that has a type and cannot be read is refused: %j', (text, line, reason) => {
+])('a line that has a type and cannot be read is rejected: %j', (text, line, reason) => {
   expect(() => read(text)).toThrow(`one.log:${line} cannot be read: `);
   expect(() => read(text)).toThrow(reason);
 });
 
-test('a value that is nested too deeply is refused', () => {
+test('a value that is nested too deeply is rejected', () => {
   const text = `1 :ok :read ${'['.repeat(1e5)}${']'.repeat(1e5)}\n`;
   expect(() => read(text)).toThrow('one.log:1 cannot be read: it is nested too deeply.');
 });
@@ -170,7 +173,7 @@ const CHARACTER = fc.oneof(
   fc.string({ unit: 'binary', minLength: 1, maxLength: 1 }),
 );
 
-test('texts with any characters are the same in EDN and in JSON', () => {
+test('strings with any characters are the same in EDN and in JSON', () => {
   fc.assert(
     fc.property(fc.array(fc.string({ unit: CHARACTER })), (values) => {
       const quoted = values.map((one) => JSON.stringify(one));

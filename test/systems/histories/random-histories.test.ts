@@ -22,7 +22,7 @@ const historyOf = ({ events }: Run): readonly RecordedCall[] =>
     return end?.ends === 'answered' ? { ...begun, to, answer: end.answer } : begun;
   });
 
-test('recorded calls have an order exactly if one of their permutations explains the answers', {
+test('a history is linearizable exactly if one of its permutations produces the responses', {
   timeout: 600_000,
 }, () => {
   const verdicts = { holds: 0, violated: 0, local: 0 };

@@ -29,18 +29,18 @@ test.each([
   ['push answers the length', queue(), { kind: 'enqueue', value: 7 }, 1],
   ['INCR answers the new number', counter(), { kind: 'add', amount: 1 }, 1],
   ['a lock answers true, or itself', lock(), { kind: 'acquire' }, new (class Lock {})()],
-])('a call without a value may be answered with anything: %s', async (_, object, call, answer) => {
+])('a call without a return value may have any response: %s', async (_, object, call, answer) => {
   expect(await checked(object, [call, answer])).toMatchObject({ outcome: 'holds' });
 });
 
-test('a lock that is not acquired is no lock', async () => {
+test('a failed acquire is rejected', async () => {
   for (const answer of [false, null, 0])
     await expect(checked(lock(), [{ kind: 'acquire' }, answer])).rejects.toThrow(
       'the client did not get the lock. Record the operation as tryAcquire',
     );
 });
 
-test('objects of users compare exactly', async () => {
+test('user-defined objects compare responses exactly', async () => {
   const own = { name: 'own', initial: 0, apply: (state: number) => [state + 1, 'ok'] };
   expect(await checked(own, [READ, 'ok'])).toMatchObject({ outcome: 'holds' });
   expect(await checked(own, [READ, 'OK'])).toMatchObject({ outcome: 'violated' });
@@ -50,7 +50,7 @@ test('objects of users compare exactly', async () => {
   });
 });
 
-test('undefined and null are the same answer', async () => {
+test('undefined and null are the same response', async () => {
   for (const nothing of [undefined, null]) {
     expect(await checked(register(undefined), [READ, nothing])).toMatchObject({ outcome: 'holds' });
     expect(
@@ -59,7 +59,7 @@ test('undefined and null are the same answer', async () => {
   }
 });
 
-test('dates and bytes are compared by what they contain', async () => {
+test('dates and bytes are compared by content', async () => {
   const date = (day: number) => new Date(Date.UTC(2026, 0, day));
   const object = register<unknown>(date(1));
   expect(
@@ -72,14 +72,14 @@ test('dates and bytes are compared by what they contain', async () => {
   expect(await checked(bytes, [READ, Buffer.from('b')])).toMatchObject({ outcome: 'violated' });
 });
 
-test('what cannot be compared is refused, with a remedy for tests', async () => {
+test('a value that cannot be compared is rejected, with a remedy', async () => {
   class Row {}
   await expect(checked(register<unknown>(0), [READ, { rows: [new Row()] }])).rejects.toThrow(
     'read returned an instance of Row, which cannot be compared. Record plain data:',
   );
 });
 
-test('a contradiction tells a text from a number', async () => {
+test('a contradiction points out a string in place of a number', async () => {
   const { text } = await checked(register<unknown>(0), [write('1'), undefined], [READ, 1]);
   expect(text).toMatchInlineSnapshot(`
     "not linearizable, because no ordering of the 2 operations produces this response:

@@ -5,7 +5,7 @@ import '../../../checker/commands/library/vitest.ts';
 
 const object = casRegister<number | null>(null);
 
-test('calls are recorded with their times and answers, as they were', async () => {
+test('calls are recorded with their times and a copy of their responses', async () => {
   const calls = recorder(object);
   let end = () => {};
   const slow = calls.call(
@@ -26,7 +26,7 @@ test('calls are recorded with their times and answers, as they were', async () =
   expect(calls.history).toBeLinearizable(object);
 });
 
-test('a call that throws may have taken effect, unless it was refused', async () => {
+test('a call that throws may have taken effect, unless isRefusal recognizes the error', async () => {
   const calls = recorder(object, { isRefusal: (error) => error === 'refused' });
   const write = (value: number, error: string) =>
     calls.call('ann', { kind: 'write', value }, () => Promise.reject(error));
@@ -46,7 +46,7 @@ test('a client makes one call at a time', async () => {
   await expect(Promise.all([call(), call()])).rejects.toThrow('ann starts an operation before');
 });
 
-test('nothing can be expected where nothing was answered', () => {
+test('an expectation fails if no call completed', () => {
   expect(() => expect([]).toBeLinearizable(object)).toThrow('no operation completed');
   expect(() => expect([]).not.toBeLinearizable(object)).toThrow('no operation completed');
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseExactJson } from '../../../checker/language/exact-json.ts';
 
-test('whole numbers that JavaScript would round become texts', () => {
+test('integers that JavaScript would round become strings', () => {
   expect(
     parseExactJson(
       '{"id": 9007199254740993, "ids": [-9007199254740993,9007199254740991], "at": 1e30}',
@@ -13,7 +13,7 @@ test('whole numbers that JavaScript would round become texts', () => {
 const isRounded = (value: unknown) =>
   Number.isInteger(value) && !Number.isSafeInteger(value) && !String(value).includes('e');
 
-test('all else is as JSON.parse reads it, also digits and quotes in texts', () => {
+test('everything else is parsed as by JSON.parse, including digits and quotes in strings', () => {
   fc.assert(
     fc.property(fc.json(), (text) => {
       expect(parseExactJson(text)).toEqual(
@@ -26,7 +26,7 @@ test('all else is as JSON.parse reads it, also digits and quotes in texts', () =
   expect(() => parseExactJson('{"a": 1')).toThrow(SyntaxError);
 });
 
-test('a text of 30 MB is read', () => {
+test('a string of 30 MB is read', () => {
   const text = '"'.repeat(1e6) + 'x'.repeat(28e6);
   expect(parseExactJson(JSON.stringify(text))).toBe(text);
 });

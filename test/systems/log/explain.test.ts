@@ -24,23 +24,28 @@ function report(lines: readonly unknown[]): string {
   return formatLogReport(compared, createColours(false), trace && traceToText(trace));
 }
 
-test('a run of the system is explained, whatever the order of its hosts', () => {
+test('a log of the system matches, in any order of its hosts', () => {
   const byHost = (hosts: string) =>
     [...hosts].flatMap((host) => RUN.filter((line) => line.host === host));
   for (const log of [RUN, ...['abs', 'sba', 'bsa'].map(byHost)])
-    expect(explained(log)).toMatchObject({ lines: 8, explained: 8, differences: [], lost: 0 });
+    expect(explained(log)).toMatchObject({
+      lines: 8,
+      matched: 8,
+      differences: [],
+      neverReceived: 0,
+    });
 });
 
 test.each<readonly [string, number, Partial<Line>, string]>([
   ['another state', 4, { queue: ['a', 'b'] }, 'after'],
   ['a step too early', 6, { event: 'ask LOCK' }, 'act'],
   ['a message that the model does not send', 4, { to: ['a'] }, 'sends'],
-  ['a message that no line shows', 3, { to: [] }, 'unshown'],
+  ['a message that no line shows', 3, { to: [] }, 'unmatched'],
   ['a message that nobody sent', 5, { from: 'a' }, 'unsent'],
 ])('%s is found at its line', (_, number, fields, part) => {
   const [first] = explained(changed(number, fields)).differences;
   // A message that is missing is noticed at the next step of its process.
-  expect([first?.line, first?.part]).toEqual([part === 'unshown' ? number + 1 : number, part]);
+  expect([first?.line, first?.part]).toEqual([part === 'unmatched' ? number + 1 : number, part]);
 });
 
 test('the report has the line, the fields that differ, and the steps that led there', () => {
@@ -84,7 +89,7 @@ test('the report names first the processes that have no lines, if their messages
   );
 });
 
-test('steps that are left out still change their process, and are counted', () => {
+test('omitted steps still change their process, and are counted', () => {
   // The server has not heard that client-2 got the lock.
   const wrong = changed(7, { queue: [] });
   const trace = differenceTrace(validateLog(lockServerLog, wrong));
@@ -96,19 +101,19 @@ test('steps that are left out still change their process, and are counted', () =
   expect(trace?.property.reason).toContain('1 step omitted from the trace.');
 });
 
-test('the report of a run names what never happened in it', () => {
+test('the report of a matching log lists what never happened in it', () => {
   expect(report(RUN.slice(0, 4))).toContain(
     'Not in this log\n  leave, receive release, receive granted, "all have been inside"',
   );
 });
 
-test('the report of a run names the fields of states that no line shows', () => {
+test('the report of a matching log lists the state fields that no line logs', () => {
   const misspelt = RUN.map(({ queue, ...line }) => ({ ...line, queu: queue }));
   expect(report(misspelt)).toContain('"all have been inside", field queue of server\n');
   expect(report(RUN)).not.toContain('field ');
 });
 
-test('a line without a process is refused', () => {
+test('a line without a process is rejected', () => {
   expect(() => explained([{ event: 'ask LOCK' }])).toThrow(
     "line 1: this line does not name a process. To skip it, return undefined from the mapping's `line` function.",
   );
@@ -121,14 +126,14 @@ test('the report names the field that a message lacks in the log', () => {
   );
 });
 
-test('a message that arrives twice is explained only if the network may duplicate', () => {
+test('a message that arrives twice matches only if the network may duplicate', () => {
   const twice = [...RUN.slice(0, 5), { ...RUN[4]! }];
   expect(report(twice)).toContain('has already been received');
   const set = { clients: 2, duplication: 1 };
   expect(validateLog({ ...lockServerLog, set }, twice).result.differences).toEqual([]);
 });
 
-test('a log may leave out who sends a message, and some actions', () => {
+test('a log may omit the sender of a message, and some actions', () => {
   const brief = {
     set: { clients: 2 },
     state: { server: (queue: unknown) => ({ queue }), client: (at: unknown) => ({ at }) },
@@ -144,29 +149,29 @@ test('a log may leave out who sends a message, and some actions', () => {
   const clients = ['client-1', 'client-2'];
   const asking = clients.map((process) => ({ process, act: 'ask', sends: acquire }));
   const waiting = clients.map((process) => ({ process, after: { at: 'waiting' } }));
-  const clear = { explained: 4, differences: [], isUnclear: false };
+  const clear = { matched: 4, differences: [], isAmbiguous: false };
   expect(explanationOf([...server, ...asking])).toMatchObject(clear);
   expect(explanationOf([...waiting, ...server], ['ask'])).toMatchObject(clear);
-  expect(explanationOf([{ process: 'client-1' }], ['ask'])).toMatchObject({ isUnclear: true });
+  expect(explanationOf([{ process: 'client-1' }], ['ask'])).toMatchObject({ isAmbiguous: true });
 });
 
-test('every log that the model writes is explained, in any order of the hosts', () => {
+test('every log that the model generates matches, in any order of the hosts', () => {
   fc.assert(
     fc.property(fc.nat(), fc.shuffledSubarray(['s', 'a', 'b'], { minLength: 3 }), (seed, hosts) => {
       const log = [...writeLog(lockServerLog, 100, seed)] as readonly Line[];
       expect(log.length).toBe(10);
       const sorted = hosts.flatMap((one) => log.filter(({ host }) => host === one));
-      expect(explained(sorted)).toMatchObject({ explained: 10, differences: [] });
+      expect(explained(sorted)).toMatchObject({ matched: 10, differences: [] });
     }),
     { numRuns: 50 },
   );
 });
 
-test("etcd's raft writes logs that its mapping explains", () => {
+test("etcd's raft generates logs that match its mapping", () => {
   for (const seed of [1, 2, 3]) {
     const log = [...writeLog(etcdRaftLog, 500, seed)];
-    const { matched: explained, differences } = validateLog(etcdRaftLog, log).result;
-    expect([explained, differences]).toEqual([log.length, []]);
+    const { matched, differences } = validateLog(etcdRaftLog, log).result;
+    expect([matched, differences]).toEqual([log.length, []]);
   }
 });
 
@@ -182,7 +187,7 @@ test('a node of etcd may ask first whether it would win an election', () => {
   });
   expect(asked.length).toBeGreaterThan(log.length);
   expect(validateLog(etcdRaftLog, asked).result).toMatchObject({
-    explained: asked.length,
+    matched: asked.length,
     differences: [],
   });
 });

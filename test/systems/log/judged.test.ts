@@ -63,7 +63,7 @@ test('a process is down between its crash and its restart', () => {
   ]);
 });
 
-test('long states are judged up to a fixed amount of work, and the report says how many', () => {
+test('large states are checked up to a fixed amount of work, and the report says how many', () => {
   /** A page that grows faster than any budget. */
   const pages = protocol({
     name: 'pages',

@@ -9,8 +9,8 @@ import { lockServerLog, RUN } from './lock-server-log.ts';
 /** What is explained of the text of a log, and what the report says of its lines. */
 function read(text: string, mapping: LogMapping = lockServerLog) {
   const lines = new LogLines(mapping, { 'a.log': text.split('\n') });
-  const { matched: explained, differences } = validateLog(mapping, lines, lines).result;
-  return { explained, differences: differences.length, notes: lines.notes };
+  const { matched, differences } = validateLog(mapping, lines, lines).result;
+  return { matched, differences: differences.length, notes: lines.notes };
 }
 
 const TEXTS = RUN.map((line) => JSON.stringify(line));
@@ -38,7 +38,7 @@ test.each<readonly [string, string, readonly string[]]>([
   ['as a pretty-printed list', JSON.stringify(RUN, null, 2), []],
   ['as pretty-printed objects', RUN.map((one) => JSON.stringify(one, null, 2)).join('\n'), []],
 ])('a log that is saved %s is the same log', (_, text, notes) => {
-  expect(read(text)).toEqual({ explained: 8, differences: 0, notes });
+  expect(read(text)).toEqual({ matched: 8, differences: 0, notes });
 });
 
 test.each([
@@ -51,7 +51,7 @@ test.each([
       .replace(/(?<!^|,\n\n)\{\n/g, '{')}]`,
     'a.log:7',
   ],
-])('the place of the third entry of an array %s', (_, text, place) => {
+])('the location of the third entry of an array %s', (_, text, place) => {
   const lines = new LogLines(lockServerLog, { 'a.log': text.split('\n') });
   const read = [...lines];
   const third = read.findIndex((one) => JSON.stringify(one) === TEXTS[2]);
@@ -76,7 +76,7 @@ test('lines that are arrays stay lines', () => {
 
 test('a truncated array is read up to its last whole entry', () => {
   expect(read(`[${TEXTS.join(',')}`.slice(0, -5))).toEqual({
-    explained: 7,
+    matched: 7,
     differences: 0,
     notes: [
       'a.log:1 (entry 8) is incomplete and was skipped. The complete line might change the verdict.',
@@ -84,15 +84,15 @@ test('a truncated array is read up to its last whole entry', () => {
   });
 });
 
-test('a last line that has no end is left out, and the report says so', () => {
+test('an incomplete last line is skipped, and the report says so', () => {
   expect(read(TEXTS.join('\n').slice(0, -5))).toEqual({
-    explained: 7,
+    matched: 7,
     differences: 0,
     notes: ['a.log:8 is incomplete and was skipped. The complete line might change the verdict.'],
   });
 });
 
-test('a last line that may have been cut counts, and the report says so', () => {
+test('a last line that may be truncated counts, and the report says so', () => {
   const mapping = logOf(lockServer, lockServerLog.spec, {
     set: { clients: 2 },
     names: { client: ['client-1', 'client-12'] },
@@ -101,7 +101,7 @@ test('a last line that may have been cut counts, and the report says so', () => 
     parse: (text) => ({ process: `client-${text}`, act: 'ask' }),
   });
   expect(read('12\n1', mapping)).toEqual({
-    explained: 2,
+    matched: 2,
     differences: 0,
     notes: [
       'a.log:2 is not terminated. If the file was truncated there, the verdict may be wrong.',
@@ -118,5 +118,5 @@ test('two ids of 64 bits are two processes', () => {
     message: () => undefined,
   });
   const text = ids.map((id) => `{"process": ${id}, "act": "ask", "after": {"phase": "waiting"}}\n`);
-  expect(read(text.join(''), mapping)).toEqual({ explained: 2, differences: 0, notes: [] });
+  expect(read(text.join(''), mapping)).toEqual({ matched: 2, differences: 0, notes: [] });
 });

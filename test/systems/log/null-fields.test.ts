@@ -37,7 +37,7 @@ const LOG = [
 ];
 
 test('a field of a line or of a message that is null is absent', () => {
-  expect(validateLog(asWritten, LOG).result).toMatchObject({ explained: 4, differences: [] });
+  expect(validateLog(asWritten, LOG).result).toMatchObject({ matched: 4, differences: [] });
 });
 
 test('a line that is mapped to null is skipped', () => {

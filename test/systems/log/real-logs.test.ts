@@ -30,12 +30,12 @@ const linesOf = (name: string): readonly Line[] =>
 describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real systems', () => {
   const explained = (log: readonly Line[]) => validateLog(etcdRaftLog, log).result;
 
-  test('the log of etcd is a run of its model, in any order of the nodes', () => {
+  test('the log of etcd is an execution of its model, in any order of the nodes', () => {
     const log = linesOf('etcd-raft.ndjson');
     const nodes = [...new Set(log.map(({ event }) => event.nid))].reverse();
     const byNode = nodes.flatMap((node) => log.filter(({ event }) => event.nid === node));
     for (const one of [log, byNode])
-      expect(explained(one)).toMatchObject({ explained: 4820, skipped: 68, differences: [] });
+      expect(explained(one)).toMatchObject({ matched: 4820, skipped: 68, differences: [] });
   });
 
   test.each<readonly [string, number, (event: Line['event']) => object]>([
@@ -49,7 +49,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
     expect(explained(wrong).differences[0]?.line).toBe(number);
   });
 
-  test('three mistakes of the model are three findings, in the order of their weight', () => {
+  test('three bugs in the model are three groups of differences, the most frequent first', () => {
     const wrong = sendingOthers(etcdRaftLog, (message) => {
       switch (message.kind) {
         case 'refusal':
@@ -81,8 +81,8 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
     `);
   });
 
-  test('the log of a termination detection is a run of its model', () => {
+  test('the log of a termination detection is an execution of its model', () => {
     const { result: explanation } = validateLog(terminationLog, linesOf('ewd998.ndjson'));
-    expect(explanation).toMatchObject({ explained: 654, skipped: 1, differences: [] });
+    expect(explanation).toMatchObject({ matched: 654, skipped: 1, differences: [] });
   });
 });

@@ -10,7 +10,7 @@ import { sendingOthers } from './wrong-model.ts';
 const report = (mapping: LogMapping, lines: readonly unknown[]) =>
   formatLogReport(validateLog(mapping, lines), createColours(false));
 
-test('mistakes of a model are findings, the most frequent first', () => {
+test('differences are grouped, the most frequent first', () => {
   const resume = (server: unknown, line: unknown) =>
     Object(server).set('commitIndex', Object(line).after.commitIndex);
   const wrong = sendingOthers({ ...raftLog, resume }, (message) => {
@@ -44,7 +44,7 @@ const BOTH: readonly Line[] = RUN.with(3, { ...RUN[3]!, to: ['a'], queue: ['b'] 
 const explained = (mapping: LogMapping, lines: readonly Line[]) =>
   validateLog(mapping, lines).result;
 
-test('after a difference a process goes on from a state that looks like the line', () => {
+test('after a difference, a process continues from a state that agrees with the line', () => {
   const { differences, tallies, notCompared: left } = explained(lockServerLog, BOTH);
   expect(differences[0]?.line).toBe(4);
   expect({ left, tallies }).toMatchInlineSnapshot(`
@@ -81,23 +81,26 @@ test('after a difference a process goes on from a state that looks like the line
   `);
 });
 
-test('where no step leads to what a line shows, the mapping says how a process goes on', () => {
+test("if no step leads to the state in a line, the mapping's resume function recovers it", () => {
   const strange = RUN.slice(0, 7)
     .with(3, { ...RUN[3]!, queue: ['a', 'b'] })
     .with(6, { ...RUN[6]!, to: ['b'], queue: ['b'] });
-  expect(explained(lockServerLog, strange)).toMatchObject({ explained: 5, left: 1 });
+  expect(explained(lockServerLog, strange)).toMatchObject({ matched: 5, notCompared: 1 });
   expect(report(lockServerLog, strange)).toContain('1 not compared. After a mismatch');
   const resume = (queue: unknown) => Object(queue).reverse();
-  expect(explained({ ...lockServerLog, resume }, strange)).toMatchObject({ explained: 6, left: 0 });
+  expect(explained({ ...lockServerLog, resume }, strange)).toMatchObject({
+    matched: 6,
+    notCompared: 0,
+  });
 });
 
-test('what cannot be compared after a difference does not change the verdict', () => {
+test('lines that cannot be compared after a difference do not change the verdict', () => {
   const [wrong, strange] = [
     { host: 'a', event: 'leave UNLOCK' },
     { host: 'a', event: 'aks LOCK' },
   ];
   expect(explained(lockServerLog, [wrong, strange])).toMatchObject({
     differences: [{ line: 1 }],
-    left: 1,
+    notCompared: 1,
   });
 });

@@ -20,7 +20,7 @@ test.each([
     lines.map((line) => JSON.parse(line)),
   );
   expect(lines.length).toBeGreaterThan(5);
-  expect(explanation).toMatchObject({ explained: lines.length, differences: [] });
+  expect(explanation).toMatchObject({ matched: lines.length, differences: [] });
   const restarts = lines.some((line) => line.includes('"restarts":true'));
   expect(restarts).toBe(!['read-repair', 'anti-entropy'].includes(name));
 });
@@ -69,11 +69,11 @@ test.each([
   ['an unknown id', { kind: 'done', order: { '#id': 'customer-9' } }, 'order'],
   ['an unknown sender', { kind: 'done', order }, 'mallory'],
   ['no message', null, 'order'],
-])('%s is refused by name', (_, message, from) => {
+])('%s is rejected by name', (_, message, from) => {
   expect(received(message, from)).toThrowErrorMatchingSnapshot();
 });
 
-test('a message may have other fields than in some runs of the model', () => {
+test('a message may have other fields than in the sample of the model', () => {
   const usual = received({ kind: 'done', order }, 'order')();
   expect(usual).toHaveLength(1);
   const more = { kind: 'done', order, amount: 3, constructor: [], note: null };
@@ -86,7 +86,7 @@ test('a message for another role has no effect', () => {
   expect(received({ kind: 'attempt', order }, 'order')()).toEqual([]);
 });
 
-test('faults that no scope has are refused', () => {
+test('faults that no scope allows are rejected', () => {
   expect(() =>
     coreOf(sagaOrchestration, sagaOrchestrationSpec, 'customer'),
   ).toThrowErrorMatchingInlineSnapshot(
@@ -106,7 +106,7 @@ test('parameters that bound a search do not bound a service', () => {
   expect(server.steps(server.first.next, { act: 'timeout' })[0]?.sent).toHaveLength(8);
 });
 
-test('a state of an older model is read, or refused with what is missing', () => {
+test('a state of an older model is read, or rejected with its missing fields', () => {
   const server = coreOf(raft, raftSpec, 'server', { records: [Entry] });
   const { commitIndex, ...older } = Object(server.write(server.first.next));
   expect(server.read(older)).toEqual(server.first.next);
@@ -122,7 +122,7 @@ test('a state of an older model is read, or refused with what is missing', () =>
   );
 });
 
-test('an action without its input is refused', () => {
+test('an action without its input is rejected', () => {
   const server = coreOf(raft, raftSpec, 'server', { set: { servers: 1 } });
   const [leader] = server.steps(server.first.next, { act: 'timeout' });
   expect(() =>

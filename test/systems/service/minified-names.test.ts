@@ -51,7 +51,7 @@ const UNNAMED = {
 
 const MADE_UP = /^the Record type with the fields paid was named ".{1,3}" by the minifier/;
 
-test.each(Object.entries(UNNAMED))('%s is refused in a minified build', async (_, types) => {
+test.each(Object.entries(UNNAMED))('%s is rejected in a minified build', async (_, types) => {
   // Immutable.js may also stay outside of the build.
   for (const external of [[], ['immutable']]) {
     const start = await built(types, { minify: true, external });
@@ -67,7 +67,7 @@ const FORMS = {
   Rolldown: 'extends $1{',
 };
 
-test.each(Object.entries(FORMS))('a class as %s writes it is refused', async (_, form) => {
+test.each(Object.entries(FORMS))('a class as %s writes it is rejected', async (_, form) => {
   await built(ACCOUNT, { minify: true });
   const text = readFileSync(resolve(folder, `${builds}.mjs`), 'utf8');
   const other = text.replace(/extends(\(0,[\w$]+\.Record\)\(\{paid:0\}\))\{/, form);
@@ -78,7 +78,7 @@ test.each(Object.entries(FORMS))('a class as %s writes it is refused', async (_,
   expect(() => start('shop')).toThrow(MADE_UP);
 });
 
-test('a Record without a class is refused if the minifier has named the function in Immutable.js', async () => {
+test('a Record without a class is rejected if the minifier has named the function in Immutable.js', async () => {
   const start = await built('const New = Record({ paid: 0 });', { minify: true });
   expect(() => start('shop')).toThrow(MADE_UP);
 });

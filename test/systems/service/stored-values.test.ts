@@ -71,7 +71,7 @@ test.each([
   ['a text for an array', { at: 'new', lines: 'none' }],
   ['no object', 'new'],
   ['too little', { lines: { '#array': [] } }],
-])('a stored state is refused with %s', (_, form) => {
+])('a stored state is rejected with %s', (_, form) => {
   const { read } = processWith<object>([{ at: 'new', lines: [Line({ text: 'a cup' })] }]);
   expect(() => read(form)).toThrowErrorMatchingSnapshot();
 });
@@ -122,7 +122,7 @@ test('a restart stops the timers that a crash stops, also if the caller names no
   ]);
 });
 
-test('what comes from outside may be a process, also in the log', () => {
+test('external input may be a process, also in the log', () => {
   const log = logOf(leases, specOf({}), {
     state: { node: (at) => ({ at }) },
     message: ({ kind }, { to }) => ({ kind, to }),
@@ -131,7 +131,7 @@ test('what comes from outside may be a process, also in the log', () => {
   const [taken] = node.steps('idle', { act: 'take', input: { '#id': 'node-3' } });
   expect(taken?.sent).toMatchObject([{ to: 'node-3' }]);
   const { result: explanation } = validateLog(log, stored(taken?.lines));
-  expect(explanation).toMatchObject({ explained: 1, differences: [] });
+  expect(explanation).toMatchObject({ matched: 1, differences: [] });
   expect(() =>
     node.steps('idle', { act: 'take', input: { '#id': 'node-9' } }),
   ).toThrowErrorMatchingInlineSnapshot(
@@ -152,7 +152,7 @@ test.each([
   expect(warn.mock.calls).toMatchSnapshot();
 });
 
-test('there is no warning if one scope has what others lack', () => {
+test('there is no warning if one scope allows the faults that others lack', () => {
   const scopes = { ordered: {}, unordered: { network: 'unordered' } };
   coreOf(leases, specOf({ network: 'fifo', scopes }), 'node');
   coreOf(leases, specOf({}), 'node');

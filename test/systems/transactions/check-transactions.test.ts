@@ -56,7 +56,7 @@ test('each anomaly has an example', () => {
   );
 });
 
-test('the report names the transactions, what each did not know, and which level allows it', () => {
+test('the report names the transactions, their dependencies, and the level that allows the anomaly', () => {
   expect(
     checkTransactions(transactionsOf('ax1', 'rx1 ay1', 'ry ax2', 'rx12')).text,
   ).toMatchInlineSnapshot(`
@@ -87,23 +87,23 @@ test('the report names the transactions, what each did not know, and which level
   );
 });
 
-test('a transaction without an answer counts if its appends were read', () => {
+test('a transaction without a response counts if its appends were read', () => {
   expect(checkTransactions(transactionsOf('ax1 ay1?', 'rx ry')).strongest).toBe(LEVELS.at(-1));
   expect(checkTransactions(transactionsOf('ax1 ay1?', 'rx1 ry1')).strongest).toBe(LEVELS.at(-1));
   expect(checkTransactions(transactionsOf('ax1 ay1?', 'rx1 ry')).anomaly).toBe('read skew');
 });
 
-test('without an answered read nothing is certain', () => {
+test('without a completed read, the result is inconclusive', () => {
   expect(checkTransactions(transactionsOf('ax1', 'rx?')).outcome).toBe('inconclusive');
 });
 
-test('a transaction that only a last read saw may have been committed after the others', () => {
+test('a transaction that only a final read saw may have committed after the others', () => {
   expect(checkTransactions(transactionsOf('ax1 ay1?', 'ry', 'rx.', 'ry1.')).strongest).toBe(
     LEVELS.at(-1),
   );
 });
 
-test('appends that nobody read have the order that explains the answers', () => {
+test('unread appends get the order that is consistent with the responses', () => {
   const unread = ['rz ay1', 'az1 ry', 'ry1 az3'];
   expect(checkTransactions(transactionsOf(...unread)).strongest).toBe('snapshot isolation');
   expect(checkTransactions(transactionsOf('rx az2 ay1', 'ry az3 ax1')).text).toMatchInlineSnapshot(`
@@ -119,7 +119,7 @@ test('appends that nobody read have the order that explains the answers', () => 
   `);
 });
 
-test('many appends that nobody read', () => {
+test('many unread appends', () => {
   // In each pair, the one that ended last appended to z first.
   const pairs = Array.from({ length: 30 }, (_, at) => [`p${at}`, `q${at}`] as const);
   const history = pairs.flatMap(([one, other], at): readonly RecordedTransaction[] => {
@@ -139,7 +139,7 @@ test('many appends that nobody read', () => {
   expect(checkTransactions(history, 'snapshot isolation').outcome).toBe('holds');
 });
 
-test('what cannot be checked is refused', () => {
+test('a history that cannot be checked is rejected', () => {
   expect(() => checkTransactions(transactionsOf('ax1', 'ax1', 'rx1'))).toThrow(
     '1 is appended to x twice, by client 1 and client 2.',
   );

@@ -39,7 +39,7 @@ test('a module with an isolation level checks transactions', async () => {
   expect(await checked(SKEW, 'snapshot isolation')).toMatchObject({ code: 0 });
 });
 
-test('a refused transaction, one without an answer, and lines about the servers', async () => {
+test('an aborted transaction, one without a response, and lines from the nemesis', async () => {
   const others =
     line(3, 'invoke', ['append', 'x', 2]) +
     line(3, 'fail', ['append', 'x', 2]) +
@@ -53,7 +53,7 @@ test('a refused transaction, one without an answer, and lines about the servers'
   expect((await checked(others + read(2))).out).toContain('Dirty read (G1a)');
 });
 
-test('a log may have only the ends of transactions, without f', async () => {
+test('a log may have only the completions of transactions, without f', async () => {
   const ends = [
     '{:process 1, :type :ok, :value [[:append :x 1]]}',
     '{:process 2, :type :ok, :value [[:r :x [1]] [:r :y [7]]]}',

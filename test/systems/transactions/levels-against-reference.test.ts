@@ -8,7 +8,7 @@ import { isAllowed } from './trial-of-orders.ts';
 
 const RUNS = runs(16_000);
 
-test('each level holds exactly if a trial of all orders finds one that it allows', {
+test('each level holds exactly if a brute-force search finds an order that it allows', {
   timeout: 600_000,
 }, () => {
   const counts: Record<string, number> = {};

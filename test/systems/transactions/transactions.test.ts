@@ -48,7 +48,7 @@ test('runs the same transactions for the same seed, in lists of their own', asyn
   expect(await transactions(run, { transactions: 20 })).toBeSerializable();
 });
 
-test('an error leaves it open whether the transaction took effect, unless it is a refusal', async () => {
+test('after an error a transaction may have taken effect, unless isRefusal recognizes the error', async () => {
   let calls = 0;
   const run = store(true);
   const failing = async (operations: readonly Operation[]) => {
@@ -63,7 +63,7 @@ test('an error leaves it open whether the transaction took effect, unless it is 
   expect(() => expect(refused).toBeSerializable()).toThrow('Dirty read (G1a)');
 });
 
-test('what is wrong with the function is said, and not taken for an anomaly', async () => {
+test('a faulty run function is reported as such, and not as an anomaly', async () => {
   await expect(transactions(async () => [])).rejects.toThrow(
     'transactions: run returned 0 results; it must return an array with one result for each of',
   );
@@ -79,7 +79,7 @@ test('what is wrong with the function is said, and not taken for an anomaly', as
   await expect(transactions(store(true), { clients: 0 })).rejects.toThrow('options.clients is 0');
 });
 
-test('a server that starts again finds transactions left', async () => {
+test('some transactions remain for a server that restarts', async () => {
   const run = store(true);
   let [calls, back] = [0, 0];
   const crashing = async (operations: readonly Operation[]) => {
@@ -96,7 +96,7 @@ test('a server that starts again finds transactions left', async () => {
   expect(history.filter(isUnanswered).length).toBeLessThan(60);
 });
 
-test('the last reads are repeated', async () => {
+test('the final reads are retried', async () => {
   const run = store(true);
   let failures = 0;
   const failing = async (operations: readonly Operation[], client: string) => {
