@@ -179,14 +179,14 @@ export abstract class TappedConnection<
     const { inFlight } = this;
     if (inFlight?.response === undefined) return;
     this.inFlight = undefined;
-    this.tell(inFlight.response, inFlight.request.task);
+    this.deliverToClient(inFlight.response, inFlight.request.task);
   }
 
   deliverMessage(task: Task): void {
     const message = this.messages.shift();
     // On one connection, the two keep their order, but the client may read them at once.
     if (message?.after && message.after === this.inFlight?.response) this.deliver();
-    if (message) this.tell(message, task);
+    if (message) this.deliverToClient(message, task);
   }
 
   async drop(task: Task): Promise<void> {
@@ -278,7 +278,7 @@ export abstract class TappedConnection<
   }
 
   /** Gives the client a response in the context of the task that asked, because clients with callbacks pass that context on. */
-  protected tell({ bytes }: WireResponse, task: Task | undefined): void {
+  protected deliverToClient({ bytes }: WireResponse, task: Task | undefined): void {
     if (task === undefined) this.channel.toClient(bytes);
     else this.tap.scheduler.runAs(task, () => this.channel.toClient(bytes));
   }
@@ -309,7 +309,7 @@ export abstract class TappedConnection<
     this.tap.crashed.set(task, errorsLeft - 1);
     this.queue.shift();
     await this.rollBack();
-    this.tell(this.errorFor(request, 'crash'), task);
+    this.deliverToClient(this.errorFor(request, 'crash'), task);
     return 'delivered';
   }
 
@@ -318,7 +318,7 @@ export abstract class TappedConnection<
     const outsideAccess = request.subject && this.outsideAccessOf(request);
     if (!outsideAccess) return false;
     this.tap.confinement.reject(`${request.subject} ${outsideAccess}`);
-    queueMicrotask(() => this.tell(this.errorFor(request, 'crash'), undefined));
+    queueMicrotask(() => this.deliverToClient(this.errorFor(request, 'crash'), undefined));
     if (!this.tap.isHolding) this.passThrough();
     return true;
   }

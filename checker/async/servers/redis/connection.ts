@@ -104,7 +104,7 @@ export class RedisConnection<Task extends TaskIdentity> extends TappedConnection
   override deliver(): void {
     const { request, response } = this.inFlight ?? {};
     if (response && request?.name.endsWith('UNSUBSCRIBE'))
-      for (const message of this.messages.splice(0)) this.tell(message, request.task);
+      for (const message of this.messages.splice(0)) this.deliverToClient(message, request.task);
     super.deliver();
   }
 
