@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { checkTransactions } from '../../../checker/systems/transactions/check-transactions.ts';
 import { LEVELS } from '../../../checker/systems/transactions/levels.ts';
 import { runs } from '../../reference/runs.ts';
+import { isAllowed } from './brute-force-isolation.ts';
 import { histories } from './random-histories.ts';
-import { isAllowed } from './trial-of-orders.ts';
 
 const RUNS = runs(16_000);
 
