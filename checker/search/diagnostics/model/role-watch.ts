@@ -19,6 +19,9 @@ const MODULE_STATE_HINT =
 const INSERTION_ORDER_HINT =
   'A mutable role keeps the order of insertion, unless it has unordered: true.';
 
+/** `outcome` is absent if the function threw an exception. */
+type PureCall = { readonly name: string; readonly fn: object; outcome?: unknown };
+
 /**
  * Observes the calls of roles' functions during a search. For mutable roles, it tests that cloning their objects preserves their behaviour.
  * For pure roles, it remembers the last call, so that an error can name the likely cause.
@@ -26,8 +29,9 @@ const INSERTION_ORDER_HINT =
 export function watchRoles(model: ModelInstance) {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
   const guards = new Map(mutable.map(([name]) => [name, new CopyGuard()]));
+  const causes = mutable.length > 0 ? MODULE_STATE_HINT : IMPURE_OR_BUG;
   /** The function of a pure role that ran last, and its result. */
-  let last: { name: string; fn: object; outcome?: unknown } | undefined;
+  let last: PureCall | undefined;
   return {
     call(name: string, role: string, fn: (...args: never[]) => unknown, args: never[]): unknown {
       activeCaller.guard = guards.get(role);
@@ -51,26 +55,28 @@ export function watchRoles(model: ModelInstance) {
       }),
     /** Adds the location and the remedy to an error that ended the search. */
     explain(error: unknown): unknown {
-      const withHint = (hint: string) =>
-        Object.assign(Object(error), { message: `${Object(error).message} ${hint}` });
+      if (!(error instanceof ModelError)) return error;
       if (error instanceof Asymmetry)
         return mutable.every(([, role]) => definitionOf(role)?.unordered)
           ? error
-          : withHint(INSERTION_ORDER_HINT);
-      if (!(error instanceof ModelError)) return error;
+          : withHint(error, INSERTION_ORDER_HINT);
       // A variable that a step has set back to its first value cannot be named.
-      if (mutable.length > 0)
-        error.message = error.message.replace(IMPURE_OR_BUG, MODULE_STATE_HINT);
-      if (last === undefined) return error;
-      const { name, fn, outcome } = last;
-      if (outcome instanceof Promise)
-        return asyncRejection(`${model.name}: "${name}"`, fn, outcome);
-      if (error instanceof Mutation && !('outcome' in last)) return withHint(USE_MUTABLE_ROLE);
-      return toAlternatives(outcome).some(
-        (step) => step instanceof Step && mutablePartOf([step.next, step.sends]),
-      )
-        ? withHint(USE_MUTABLE_ROLE + definedAt(fn))
-        : error;
+      error.message = error.message.replace(IMPURE_OR_BUG, causes);
+      return last === undefined ? error : explainPureCall(model, last, error);
     },
   };
 }
+
+function explainPureCall(model: ModelInstance, last: PureCall, error: ModelError): unknown {
+  const { name, fn, outcome } = last;
+  if (outcome instanceof Promise) return asyncRejection(`${model.name}: "${name}"`, fn, outcome);
+  if (error instanceof Mutation && !('outcome' in last)) return withHint(error, USE_MUTABLE_ROLE);
+  return toAlternatives(outcome).some(
+    (step) => step instanceof Step && mutablePartOf([step.next, step.sends]),
+  )
+    ? withHint(error, USE_MUTABLE_ROLE + definedAt(fn))
+    : error;
+}
+
+const withHint = (error: Error, hint: string): Error =>
+  Object.assign(error, { message: `${error.message} ${hint}` });
