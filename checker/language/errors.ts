@@ -95,15 +95,17 @@ export function callNamed<Result>(getName: () => string, run: () => Result): Res
 }
 
 /** The reason why a function returns different results for equal inputs. */
-export type Impurity = 'identity' | 'order' | 'memory';
+export type Impurity = 'identity' | 'order' | 'hidden state';
+
+export const IMPURE_CALL_REMEDY =
+  'A model must be pure: look for Math.random, Date.now, a mutated value, or a Record class created inside the function.';
 
 const REMEDIES: Readonly<Record<Impurity, string>> = {
   identity:
     'Equal values are not always the same object, so compare them with equals instead of ===. Immutable.js itself compares plain objects and arrays with ===, even in equals, includes and indexOf, so replace those with a Record or a List.',
   order:
     'Equal sets, maps and objects may iterate in different orders. Sort the items that you read from them, or use a List, an OrderedSet or an OrderedMap. In a mutable role, remove unordered.',
-  memory:
-    'A model must be pure: look for Math.random, Date.now, a mutated value, or a Record class created inside the function.',
+  'hidden state': IMPURE_CALL_REMEDY,
 };
 
 /** A model function is not pure. The code that catches the error puts the name of the function before the message. */

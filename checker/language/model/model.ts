@@ -1,7 +1,7 @@
 /** The type of a model as the user declares it, which `spec` takes and instantiates for each choice of parameters. */
 
 import { a, isObject, type Validator } from '../validators.ts';
-import { type Capabilities } from './capabilities.ts';
+import type { Capabilities } from './capabilities.ts';
 import type { ModelInstance } from './instance.ts';
 import type { ParameterDeclarations, ParameterValues } from './parameters.ts';
 import type { Rules } from './rules.ts';

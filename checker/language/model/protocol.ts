@@ -27,6 +27,7 @@ import { type ProtocolInstance, type ProtocolProcess, rejectSharedIds } from './
 import type { Model } from './model.ts';
 import { ConstantRegistry } from './mutable/constants.ts';
 import type { Data, MutableContext, MutableRole } from './mutable/definition.ts';
+import { hasIdentity } from './mutable/form.ts';
 import { pureRole } from './mutable/pure-role.ts';
 import type { ParameterDeclarations, ParameterValues, ValuesOf } from './parameters.ts';
 import { asyncRejection } from './rejections.ts';
@@ -214,9 +215,9 @@ function sendTo<M extends Message>(to: ProcessId, message: M, by: object = sendT
   return recordEffect({ to, message }, by);
 }
 
-const invalidReceiver = (receiver2: unknown): ModelError =>
+const invalidReceiver = (receiver: unknown): ModelError =>
   new ModelError(
-    `a message is addressed to ${receiver2 === undefined ? 'undefined' : describeValue(receiver2)}. Use send(id, message) for one process id, or sendAll(ids, message) for several.`,
+    `a message is addressed to ${receiver === undefined ? 'undefined' : describeValue(receiver)}. Use send(id, message) for one process id, or sendAll(ids, message) for several.`,
   );
 
 const INVALID_EFFECT =
@@ -256,7 +257,7 @@ const MUTABLE_ROLE = fields({
   view: optional(aFunction),
   unordered: optional(aBoolean),
   replay: optional(aBoolean),
-  constants: optional(a('an array', Array.isArray)),
+  constants: optional(listOf(a('a class, a function, an object or a symbol', hasIdentity))),
 });
 
 const POPULATION: Readonly<Record<keyof Population<unknown>, Validator>> = {

@@ -202,16 +202,18 @@ export class RuleRecorder {
     if (name === undefined) return;
     const callers = this.#results.get(name) ?? new Map<string, RecordedResults>();
     this.#results.set(name, callers);
-    const {
-      answers,
-      keys,
-      sameTypeArguments: alike,
-    } = callers.get(caller) ?? { answers: [], keys: [], sameTypeArguments: [] };
+    const { answers, keys, sameTypeArguments } = callers.get(caller) ?? {
+      answers: [],
+      keys: [],
+      sameTypeArguments: [],
+    };
     const hasRoom = answers.length < MAX_RESULTS;
     const key = hasRoom && typeof result === 'object' ? keyOfAnything(result) : result;
     const isNew = hasRoom && !keys.some((known) => is(known, key));
     const newArguments = input.flatMap((argument, index) =>
-      !alike.includes(index) && typeOf(argument) === typeOf(result) && !is(argument, result)
+      !sameTypeArguments.includes(index) &&
+      typeOf(argument) === typeOf(result) &&
+      !is(argument, result)
         ? [index]
         : [],
     );
@@ -219,7 +221,7 @@ export class RuleRecorder {
       callers.set(caller, {
         answers: isNew ? [...answers, formOfAnything(result, exactForm)] : answers,
         keys: isNew ? [...keys, key] : keys,
-        sameTypeArguments: [...alike, ...newArguments],
+        sameTypeArguments: [...sameTypeArguments, ...newArguments],
       });
   }
 
@@ -228,13 +230,10 @@ export class RuleRecorder {
       [...this.#names.values()].map((name) => [
         name,
         Object.fromEntries(
-          Array.from(
-            this.#results.get(name) ?? [],
-            ([caller, { answers, sameTypeArguments: alike }]) => [
-              caller,
-              { answers: uniqueForms(answers), alike },
-            ],
-          ),
+          Array.from(this.#results.get(name) ?? [], ([caller, { answers, sameTypeArguments }]) => [
+            caller,
+            { answers: uniqueForms(answers), sameTypeArguments },
+          ]),
         ),
       ]),
     );

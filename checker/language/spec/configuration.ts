@@ -92,15 +92,8 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   for (const [name, parameter] of Object.entries(spec.parameters))
     assigned[name] = parameter.default;
   const set = (settings: SpecSettings = {}) => {
-    for (const [name, value] of Object.entries(settings)) {
-      const parameter = ownMember(spec.parameters, name);
-      if (parameter === undefined)
-        throw unknownParameter(
-          { ...spec, parameters: withCurrentNames(spec, spec.parameters) },
-          name,
-        );
-      assigned[name] = parseParameter(settingName(spec, name), parameter, value);
-    }
+    for (const [name, value] of Object.entries(settings))
+      assigned[name] = parseSetting(spec, name, value);
   };
   if (scope !== undefined) set(lookUp(`scope of ${specName}`, scope, scopes));
   set(change?.set);
@@ -149,6 +142,13 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
     storyboard: spec.storyboard,
     properties,
   };
+}
+
+function parseSetting(spec: Spec, name: string, value: ParameterValue): ParameterValue {
+  const parameter = ownMember(spec.parameters, name);
+  if (parameter === undefined)
+    throw unknownParameter({ ...spec, parameters: withCurrentNames(spec, spec.parameters) }, name);
+  return parseParameter(settingName(spec, name), parameter, value);
 }
 
 /**

@@ -58,7 +58,7 @@ function replacementsFor(results: readonly RuleResults[]): readonly MutantRule[]
   const isBoolean = typeof answers[0] === 'boolean';
   const positions = isBoolean
     ? []
-    : uniqueForms(results.flatMap(({ sameTypeArguments: alike }) => alike));
+    : uniqueForms(results.flatMap(({ sameTypeArguments }) => sameTypeArguments));
   return [
     ...constants.map((answer) => ({ answer })),
     ...positions.map((argument) => ({ argument })),
@@ -67,11 +67,11 @@ function replacementsFor(results: readonly RuleResults[]): readonly MutantRule[]
 
 const differsFrom = (
   replacement: MutantRule,
-  { answers, sameTypeArguments: alike }: RuleResults,
+  { answers, sameTypeArguments }: RuleResults,
 ): boolean =>
   'answer' in replacement
     ? uniqueForms([replacement.answer, ...answers]).length > 1
-    : alike.includes(replacement.argument);
+    : sameTypeArguments.includes(replacement.argument);
 
 const describeReplacement = (replacement: MutantRule): string =>
   'answer' in replacement

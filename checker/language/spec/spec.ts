@@ -197,11 +197,8 @@ export function spec<
   const families = Object.entries<number>(definition.rising ?? {});
   const scopes: Readonly<Record<string, SpecSettings>> = definition.scopes ?? {};
   const variants = variantsOf(model.rules, definition.variants ?? {});
-  rejectDuplicates(
-    specName,
-    'property',
-    properties.map(({ name }) => name),
-  );
+  const propertyNames = properties.map(({ name }) => name);
+  rejectDuplicates(specName, 'property', propertyNames);
   const own = [
     ...Object.entries(model.parameters).map(
       ([name, declared]) => [name, withFault(name, parameterOf(declared), definition)] as const,
@@ -226,8 +223,8 @@ export function spec<
   ];
   validateDefaults(specName, parameters);
   validateNormalRun(specName, definition.normalRun, properties);
-  validateVariants(specName, variants, properties, model);
-  validateLabels(specName, labels, properties);
+  validateVariants(specName, variants, propertyNames, model);
+  validateLabels(specName, labels, propertyNames);
   validateAccept(specName, accept);
   return withStoredSettings({
     name: specName,
@@ -294,7 +291,7 @@ const boundsOf = <S extends Subject>(
 function validateVariants(
   spec: string,
   variants: Readonly<Record<string, Variant>>,
-  properties: readonly { readonly name: string }[],
+  names: readonly string[],
   model: Pick<Model<Subject, unknown>, 'capabilities'>,
 ): void {
   for (const [name, { violates, search: { strategy = 'bfs' } = {} }] of Object.entries(variants)) {
@@ -302,7 +299,6 @@ function validateVariants(
       throw new ModelError(
         `${spec}: variant ${name} declares the strategy ${strategy}, but code with real servers or live fakes is always searched with the fewest preemptions first. Remove the strategy.`,
       );
-    const names = properties.map((property) => property.name);
     if (!names.includes(violates))
       throw new ModelError(
         `${spec}: variant ${name} must violate "${violates}", which is not one of its properties.${suggestion(violates, names)}`,
@@ -310,12 +306,7 @@ function validateVariants(
   }
 }
 
-function validateLabels(
-  spec: string,
-  labels: Spec['labels'],
-  properties: readonly { readonly name: string }[],
-): void {
-  const names = properties.map(({ name }) => name);
+function validateLabels(spec: string, labels: Spec['labels'], names: readonly string[]): void {
   const unknown = Object.keys(labels).find((name) => !names.includes(name));
   if (unknown !== undefined)
     throw new ModelError(

@@ -118,7 +118,7 @@ const exactFormOf = (rising: Rising): Json => ({
     : [rising.family],
 });
 
-function formOfObject(value: object, place: Place): Json {
+function formOfObject(value: object, place: Position): Json {
   const { path, isExact, depth } = place;
   if (depth >= MAX_DEPTH) throw notData(path.slice(0, 40), 'circular or nested too deeply');
   if (value instanceof ProcessId) return { '#id': String(value) };

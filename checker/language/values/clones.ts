@@ -212,7 +212,7 @@ export function findImpurity<Result>(
   for (const cloner of clonersFor(call, cache)) {
     const another = withLookupCheck(() => run(cloner));
     if (!differs(another)) continue;
-    if (differs(run()) || differs(run())) return { another, impurity: 'memory' };
+    if (differs(run()) || differs(run())) return { another, impurity: 'hidden state' };
     const dependsOnIdentity =
       cloner.order === keepOrder ||
       [new Cloner(), new CloneCache(undefined, keepOrder)].map(run).some(differs);

@@ -78,7 +78,7 @@ function rejectJsonCopy(json: string): void {
 export function forbidCalls(ownerName: string, owner: object, names: readonly string[]): void {
   for (const name of names) {
     // A proxy preserves the function's own properties.
-    const guarded = new Proxy(Reflect.get(owner, name) as () => unknoriginal, {
+    const guarded = new Proxy(Reflect.get(owner, name) as () => unknown, {
       apply(original, self, args) {
         rejectCall(`${ownerName}.${name}`);
         return Reflect.apply(original, self, args);
@@ -195,11 +195,7 @@ function replaceBuiltIns(): () => void {
   };
 }
 
-type Method = (
-  this: Iterable<unknown>,
-  sought: unknoriginal,
-  ...others: readonly unknown[]
-) => unknown;
+type Method = (this: Iterable<unknown>, sought: unknown, ...others: readonly unknown[]) => unknown;
 
 /** The methods that look for an item, by the prototypes that have them. */
 const LOOKUP_METHODS: readonly (readonly [object, readonly string[]])[] = [
@@ -249,7 +245,7 @@ function checkLookups(name: string, original: Method): Method {
   };
 }
 
-const isNew = (sought: unknoriginal): sought is object =>
+const isNew = (sought: unknown): sought is object =>
   typeof sought === 'object' &&
   sought !== null &&
   !(sought instanceof ProcessId) &&
@@ -272,7 +268,7 @@ function hasEqual(items: Iterable<unknown>, sought: object): boolean {
 }
 
 /** The canonical key; undefined if the value is not data. */
-function keyOf(value: unknoriginal): string | undefined {
+function keyOf(value: unknown): string | undefined {
   try {
     return canonicalKey(value);
   } catch {

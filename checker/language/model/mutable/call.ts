@@ -1,3 +1,8 @@
+/**
+ * Runs one handler of a mutable role. The handler's context (`send`, `choose`, `when`, …) records its effects in the current call, from
+ * which `pure-role.ts` builds a step.
+ */
+
 import { describeValue, ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
 import { fixSources } from '../../sources/fix-sources.ts';
@@ -10,75 +15,82 @@ import type { Commands } from './definition.ts';
 import { reject } from './form.ts';
 import { processLists } from './plain-data.ts';
 
-/** Everything besides the object and the input that determines what a function of a mutable role does. */
-export interface Script {
+/** Everything besides the object and the input that determines what a handler does. */
+export interface CallSetup {
   readonly context: AnyContext;
   /** The index that each `choose` returns; 0 after the last one. */
   readonly picks: readonly number[];
-  /** Selects the random numbers. */
+  /** Selects the sequence of random numbers. */
   readonly draws: number;
   /** Undefined in a service, which has the real clock and real random numbers. */
   readonly sourcesFor: ((seed: string) => VirtualSources) | undefined;
   readonly freezeMessage: (message: object) => Message;
 }
 
-/** One call of a function of a mutable role, with its effects. */
-export interface HandlerCall extends Script {
-  readonly sends: Send[];
-  readonly timers: TimerChange[];
-  readonly chosen: unknown[];
-  /** The number of values of each `choose`. A 0 abandons the call. */
-  readonly widths: number[];
-  sources?: VirtualSources;
-  /** A rejection by the context stands even if the code catches it. */
-  failure?: unknown;
-}
+/** One call of a handler, with its effects so far. */
+export class HandlerCall {
+  readonly setup: CallSetup;
+  readonly sends: Send[] = [];
+  readonly timers: TimerChange[] = [];
+  readonly chosen: unknown[] = [];
+  /** The number of values that each `choose` was offered. */
+  readonly optionCounts: number[] = [];
+  sources: VirtualSources | undefined;
+  /** The first error, which stands even if the handler catches it. */
+  failure: unknown;
 
-export function callOf({ context, picks, draws, sourcesFor, freezeMessage }: Script): HandlerCall {
-  const [sends, timers, chosen, widths] = [[], [], [], []];
-  return { context, picks, draws, sourcesFor, freezeMessage, sends, timers, chosen, widths };
+  constructor(setup: CallSetup) {
+    this.setup = setup;
+  }
+
+  /** Whether `when` or `choose` has found that there is no step. */
+  get isAbandoned(): boolean {
+    return this.optionCounts.includes(0);
+  }
+
+  /** Makes this the current call, which the context, the clock and the random numbers serve. */
+  run<Result>(action: () => Result): Result {
+    const outer = running;
+    const { note, count } = createdEffects;
+    const { ofStep } = providers;
+    const { context, draws, sourcesFor } = this.setup;
+    running = this;
+    if (sourcesFor) fixSources(() => (this.sources ??= sourcesFor(`${context.self} ${draws}`)));
+    try {
+      return action();
+    } finally {
+      running = outer;
+      providers.ofStep = ofStep;
+      createdEffects.note = note;
+      createdEffects.count = count;
+    }
+  }
 }
-export const isAbandoned = ({ widths }: HandlerCall): boolean => widths.includes(0);
 
 let running: HandlerCall | undefined;
 const current = (): HandlerCall =>
   running ?? reject('the context was used outside a step of its role.');
 
-/** Lets the context, the clock and the random numbers serve a call. */
-export function during<Result>(call: HandlerCall, run: () => Result): Result {
-  const [outer, { note, count }, { ofStep }] = [running, createdEffects, providers];
-  const { context, draws, sourcesFor } = call;
-  running = call;
-  if (sourcesFor) fixSources(() => (call.sources ??= sourcesFor(`${context.self} ${draws}`)));
-  try {
-    return run();
-  } finally {
-    [running, providers.ofStep, createdEffects.note, createdEffects.count] = [
-      outer,
-      ofStep,
-      note,
-      count,
-    ];
-  }
-}
-
-/** Calls a function of the user. A returned step adds its effects. */
-export function invoke(handler: (...given: never[]) => unknown, ...given: unknown[]): unknown {
-  const [call, unsent] = [current(), new Set<unknown>()];
-  createdEffects.note = (one) => void (one instanceof Step || unsent.add(one));
+/** Calls a function of the user within the current call. If it returns a `step`, the effects of that are added. */
+export function invoke(handler: (...args: never[]) => unknown, ...args: unknown[]): unknown {
+  const call = current();
+  const unsent = new Set<unknown>();
+  createdEffects.note = (effect) => {
+    if (!(effect instanceof Step)) unsent.add(effect);
+  };
   const pendingWork = currentInspector()?.watchPendingWork();
   let result: unknown;
   try {
-    result = Reflect.apply(handler, undefined, given);
+    result = Reflect.apply(handler, undefined, args);
   } catch (error) {
-    if (!isAbandoned(call)) call.failure ??= error ?? String(error);
+    if (!call.isAbandoned) call.failure ??= error ?? String(error);
   }
-  const left = pendingWork?.();
+  const pending = pendingWork?.();
   if (result instanceof Promise) throw asyncRejection('the function', handler, result);
   if (call.failure !== undefined) throw call.failure;
-  if (left) reject(`leaves ${left} behind, but a step is atomic. ${USE_CONTEXT}`);
+  if (pending) reject(`leaves ${pending} behind, but a step is atomic. ${USE_CONTEXT}`);
   const { next, sends, timers } = result instanceof Step ? result : new Step(result, []);
-  for (const one of sends) if (unsent.delete(one)) COMMANDS.send(one.to, one.message);
+  for (const send of sends) if (unsent.delete(send)) COMMANDS.send(send.to, send.message);
   if (unsent.size > 0)
     reject(`calls the send of the vocabulary, which only creates a value. ${USE_CONTEXT}`);
   call.timers.push(...timers);
@@ -86,6 +98,8 @@ export function invoke(handler: (...given: never[]) => unknown, ...given: unknow
 }
 
 const USE_CONTEXT = 'Use send and start from the context, which is the last parameter.';
+const ABANDONED = new Error('the step was abandoned by when or choose');
+const MAX_CHOICES = 100;
 
 const COMMANDS: Commands<Message, string> = {
   send(to, message) {
@@ -93,40 +107,42 @@ const COMMANDS: Commands<Message, string> = {
     try {
       const id = to instanceof ProcessId ? to : ProcessId.known(to);
       if (!id) reject(`the receiver of a message is ${describeValue(to)}, which is not a process.`);
-      call.sends.push({ to: id, message: call.freezeMessage(message) });
+      call.sends.push({ to: id, message: call.setup.freezeMessage(message) });
     } catch (error) {
       if (error instanceof ModelError) call.failure ??= error;
       throw error;
     }
   },
   sendAll(to, message) {
-    for (const one of to) COMMANDS.send(one, message);
+    for (const receiver of to) COMMANDS.send(receiver, message);
   },
   start: (timer, ticks) => void current().timers.push({ timer, ticks }),
   stop: (timer) => void current().timers.push({ timer, ticks: null }),
-  choose(given) {
-    const [call, values] = [current(), [...given]];
-    if (call.widths.length > 100)
-      reject('calls choose over 100 times in one step. Bound the loop.');
-    if (!isAbandoned(call)) call.widths.push(values.length);
-    if (isAbandoned(call)) throw ABANDONED;
-    const value = values[call.picks[call.chosen.length] ?? 0]!;
+  choose(values) {
+    const call = current();
+    const options = [...values];
+    if (call.optionCounts.length > MAX_CHOICES)
+      reject(`calls choose over ${MAX_CHOICES} times in one step. Bound the loop.`);
+    if (!call.isAbandoned) call.optionCounts.push(options.length);
+    if (call.isAbandoned) throw ABANDONED;
+    const value = options[call.setup.picks[call.chosen.length] ?? 0]!;
     call.chosen.push(value);
     return value;
   },
-  when: (condition) => void (condition || COMMANDS.choose([])),
+  when(condition) {
+    if (!condition) COMMANDS.choose([]);
+  },
 };
 
-const ABANDONED = new Error('the step was abandoned by when or choose');
-
-const lists = new Map<string, readonly ProcessId[]>();
+const internedLists = new Map<string, readonly ProcessId[]>();
 
 /** The processes of a role, or without a role the peers. Equal lists are one object, so that a state or a closure may keep them. */
 export function processesOf(role: string | null): readonly ProcessId[] {
-  const ids = role === null ? current().context.peers : current().context.all(role);
+  const { context } = current().setup;
+  const ids = role === null ? context.peers : context.all(role);
   const key = `${role === null} ${role} ${ids.join()}`;
-  const list = lists.get(key) ?? Object.freeze([...ids]);
-  lists.set(key, list);
+  const list = internedLists.get(key) ?? Object.freeze([...ids]);
+  internedLists.set(key, list);
   processLists.set(list, role);
   return list;
 }
@@ -136,12 +152,12 @@ export const CONTEXT = Object.defineProperties(
   {
     ...COMMANDS,
     all: processesOf,
-    remaining: (timer: string) => current().context.remaining(timer),
-    isRunning: (timer: string) => current().context.isRunning(timer),
+    remaining: (timer: string) => current().setup.context.remaining(timer),
+    isRunning: (timer: string) => current().setup.context.isRunning(timer),
   },
   {
-    self: { get: () => running?.context.self, enumerable: true },
+    self: { get: () => running?.setup.context.self, enumerable: true },
     peers: { get: () => running && processesOf(null), enumerable: true },
-    now: { get: () => current().context.now },
+    now: { get: () => current().setup.context.now },
   },
 );

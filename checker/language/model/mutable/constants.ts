@@ -1,10 +1,16 @@
+/**
+ * Names the constants that the objects of a mutable role refer to: prototypes, symbols, and the functions and objects of modules. A stored
+ * state has their names instead of copies, so that they keep their identity.
+ */
+
 import { isImmutable } from 'immutable';
 import { currentInspector } from '../../inspector.ts';
 import { node } from '../../sources/node-globals.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
-import { isAtom, reject } from './form.ts';
+import { hasIdentity, isAtom, reject } from './form.ts';
 
-/** Prototypes, symbols, and the functions and objects of modules. A form names them instead of copying them, so they keep their identity. */
+const BUILT_INS = [Array, Map, Set, Date, Uint8Array, ...(node ? [node.Buffer] : [])];
+
 export class ConstantRegistry {
   readonly known = new WeakSet<object>();
   readonly #byKey = new Map<string, unknown>();
@@ -12,31 +18,21 @@ export class ConstantRegistry {
   readonly #definitions: object[] = [];
 
   /** Adds the definition of a role. A state may come from a copy of the program that has run more steps, and so has met more constants. */
-  add(definition: { readonly constants?: readonly unknown[] }): this {
+  add(definition: { readonly constants?: readonly (object | symbol)[] }): void {
     this.#definitions.push(definition);
-    for (const one of [
-      Array,
-      Map,
-      Set,
-      Date,
-      Uint8Array,
-      node?.Buffer,
-      ...(definition.constants ?? []),
-    ])
-      for (const part of [one, Object(one).prototype]) if (part) this.keyOf(part);
-    return this;
+    for (const constant of [...BUILT_INS, ...(definition.constants ?? [])]) {
+      this.keyOf(constant);
+      if (typeof constant === 'function' && constant.prototype) this.keyOf(constant.prototype);
+    }
   }
 
-  /** Finds the constants in two results of the same call: all other objects are new each time. Returns whether there were new ones. */
-  learn(one: object, other: object): boolean {
+  /** Finds the constants in two results of the same call. All other objects are new each time. */
+  learn(first: object, second: object): void {
     const inside = (part: object) =>
-      typeof part === 'function' || this.known.has(part) ? [] : partsOf(part);
-    const first = new Set(reachable([one], inside));
-    const common = [...reachable([other], inside)].filter(
-      (part) => typeof part !== 'symbol' && first.has(part) && !this.known.has(part),
-    );
-    for (const part of common) this.known.add(Object(part));
-    return common.length > 0;
+      typeof part === 'function' || this.known.has(part) ? [] : childrenOf(part);
+    const inFirst = new Set(reachable([first], inside));
+    for (const part of [...reachable([second], inside)])
+      if (typeof part !== 'symbol' && inFirst.has(part)) this.known.add(part);
   }
 
   /** The key is made from the name, so that it is the same in another copy of the program. */
@@ -50,24 +46,26 @@ export class ConstantRegistry {
     return key;
   }
 
+  /** A key that this copy of the program has not issued yet is looked up among everything that the roles can reach. */
   get(key: string): unknown {
     if (this.#byKey.has(key)) return this.#byKey.get(key);
-    for (const one of reachable(this.#definitions, usedBy))
-      if (nameOf(one) === key && this.keyOf(one) === key) return one;
+    for (const constant of reachable(this.#definitions, usedBy))
+      if (nameOf(constant) === key && this.keyOf(constant) === key) return constant;
     return reject(`the state refers to ${key}, which is unknown. Add it to the role's constants.`);
   }
 }
 
-function* reachable(roots: readonly object[], inside: (one: object) => readonly unknown[]) {
+/** A breadth-first traversal of an object graph. */
+function* reachable(roots: readonly object[], inside: (constant: object) => readonly unknown[]) {
   const found = new Set<object | symbol>(roots);
-  for (const one of found) {
-    yield one;
-    for (const part of typeof one === 'symbol' ? [] : inside(one))
-      if (part && !isAtom(part) && !isImmutable(part)) found.add(part);
+  for (const constant of found) {
+    yield constant;
+    for (const part of typeof constant === 'symbol' ? [] : inside(constant))
+      if (hasIdentity(part) && !isImmutable(part)) found.add(part);
   }
 }
 
-function partsOf(object: object): readonly unknown[] {
+function childrenOf(object: object): readonly unknown[] {
   const keys = ArrayBuffer.isView(object) ? [] : Reflect.ownKeys(object);
   const isCollection =
     (object instanceof Map || object instanceof Set) && !keys.includes('constructor');
@@ -75,12 +73,14 @@ function partsOf(object: object): readonly unknown[] {
   return [...members, ...keys.map((key) => Reflect.getOwnPropertyDescriptor(object, key)?.value)];
 }
 
-function usedBy(one: object): readonly unknown[] {
-  const variables = typeof one === 'function' ? currentInspector()?.hiddenVariablesOf(one) : [];
+/** The children of an object, its prototype, and the outer variables of a function. */
+function usedBy(constant: object): readonly unknown[] {
+  const variables =
+    typeof constant === 'function' ? currentInspector()?.hiddenVariablesOf(constant) : [];
   return [
-    ...partsOf(one),
+    ...childrenOf(constant),
     ...(variables ?? []).map(({ value }) => value),
-    Object.getPrototypeOf(one),
+    Object.getPrototypeOf(constant),
   ];
 }
 
@@ -88,5 +88,5 @@ function nameOf(constant: object | symbol): string {
   if (typeof constant === 'symbol') return String(constant);
   if (typeof constant === 'function') return `function ${constant.name}`;
   if (Object.hasOwn(constant, 'constructor')) return `class ${constant.constructor.name}`;
-  return `${constant.constructor?.name} ${canonicalKey(partsOf(constant).filter(isAtom))}`;
+  return `${constant.constructor?.name} ${canonicalKey(childrenOf(constant).filter(isAtom))}`;
 }

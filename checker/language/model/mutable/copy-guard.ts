@@ -1,3 +1,9 @@
+/**
+ * Tests that copying the objects of a mutable role loses no state, which would make the search miss violations. The calls of a search form
+ * a graph of local states, in which a call without a visible effect is a loop. Seeded random walks through it repeat the calls on one
+ * object that is never copied, so that state accumulates wherever it hides. Each result must equal the recorded one.
+ */
+
 import { thrownMessage } from '../../errors.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { callerLocation } from '../../findings/stack.ts';
@@ -6,32 +12,32 @@ import { exactForm } from '../../values/canonical.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { differences } from '../../values/differences.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
-import type { HandlerCall } from './call.ts';
-import { type FormFields, pathText, reject, USE_REPLAY } from './form.ts';
-import type { Input, Life } from './storage.ts';
+import type { CallSetup } from './call.ts';
+import { type FormFields, formatPath, reject, USE_REPLAY } from './form.ts';
+import type { HandlerInput, ObjectSlot } from './storage.ts';
 
-/** A call on a thawed object, with its result and a function that repeats it on a living one. */
+/** A call on a copy, with its result and a function that repeats it on the object in a slot. */
 interface Edge {
-  readonly call: HandlerCall;
+  readonly setup: CallSetup;
   readonly local: FormFields | undefined;
-  readonly input: Input | undefined;
+  readonly input: HandlerInput | undefined;
   /** Undefined if the call was abandoned or threw. */
   readonly next?: FormFields | undefined;
   readonly result: FormFields;
-  readonly relive: (life: Life) => FormFields;
+  readonly repeat: (slot: ObjectSlot) => FormFields;
 }
 
 const nameOf = ({ input }: Edge): string => input?.[1] ?? 'initial';
-const nodeOf = ({ call }: Edge, local: FormFields) => `${call.context.self} ${canonicalKey(local)}`;
+const nodeOf = ({ setup }: Edge, local: FormFields) =>
+  `${setup.context.self} ${canonicalKey(local)}`;
 
-/** The calls of each function that are recorded. The walks take this many steps, and one more for each recorded call. */
-const CALLS = 512;
+/** The number of calls that are recorded for each function. The walks take this many steps, and one more for each recorded call. */
+const MAX_CALLS = 512;
 
-/**
- * Tests that copying loses nothing: an object that was thawed must behave like one that has lived through the same inputs. The calls of a
- * search form a graph of local states, in which a call without a visible effect is a loop. Seeded random walks through it repeat the calls on
- * one object, so state that hides anywhere accumulates.
- */
+/** The remedy if the variable that holds the lost state is unknown. */
+export const LOST_STATE_REMEDY = `Look for it behind a function, in a WeakMap, or in an order that unordered ignores. ${USE_REPLAY}`;
+
+/** Watches one role during one search. It also collects the role's uses of the clock and of random numbers. */
 export class CopyGuard {
   readonly choices = new RandomChoices();
   readonly #edges = new Map<string, Map<string, Edge>>();
@@ -42,32 +48,37 @@ export class CopyGuard {
     this.#clock ??= callerLocation();
   }
 
-  note(edge: Edge): void {
-    const { call, local, input } = edge;
+  record(edge: Edge): void {
+    const { setup, local, input } = edge;
     const count = this.#counts.get(nameOf(edge)) ?? 0;
-    if (count === CALLS) return;
+    if (count === MAX_CALLS) return;
     const from = local ? nodeOf(edge, local) : '';
-    const known = this.#edges.get(from) ?? new Map<string, Edge>();
-    const key = canonicalKey([call.context.self, call.picks, input]);
-    if (!known.has(key)) this.#counts.set(nameOf(edge), count + 1);
-    this.#edges.set(from, known.set(key, known.get(key) ?? edge));
+    const edges = this.#edges.get(from) ?? new Map<string, Edge>();
+    const key = canonicalKey([setup.context.self, setup.picks, input]);
+    if (edges.has(key)) return;
+    this.#counts.set(nameOf(edge), count + 1);
+    this.#edges.set(from, edges.set(key, edge));
   }
 
-  /** @param run runs each repeated call @throws ModelError if a living object and its copy differ */
+  /** @param run runs each repeated call @throws ModelError if an object and its copy behave differently */
   check(role: string, run: (call: () => FormFields) => FormFields): void {
     const random = randomNumbers(1);
     const anyOf = (edges: readonly Edge[]) => edges[random(edges.length)];
     const from = (node: string) => [...(this.#edges.get(node)?.values() ?? [])];
     const all = [...this.#edges.keys()].flatMap(from);
-    for (let left = CALLS + all.length, count = 0; left > 0; left--, count++) {
-      const [life, names]: [Life, string[]] = [{}, []];
-      // Half of the walks begin with a thawed object, as after a crash, and so reach deep states.
-      let edge = anyOf(count % 2 === 0 ? from('') : all);
-      for (let length = 2 << ((count >> 1) % 8); edge && length >= 0; length--, left--) {
-        const { relive, result } = edge;
-        const lived = run(() => attempt(() => relive(life)));
+    for (let budget = MAX_CALLS + all.length, walk = 0; budget > 0; budget--, walk++) {
+      const slot: ObjectSlot = {};
+      const names: string[] = [];
+      // Every other walk begins with a thawed object, as after a crash, and so reaches deep states. The lengths cycle from 2 to 256.
+      let edge = anyOf(walk % 2 === 0 ? from('') : all);
+      for (let length = 2 << ((walk >> 1) % 8); edge && length >= 0; length--, budget--) {
+        const { repeat, result } = edge;
+        const repeated = run(() => attempt(() => repeat(slot)));
         names.push(nameOf(edge));
-        if (canonicalKey(lived) !== canonicalKey(result)) differ(role, names, result, lived, life);
+        if (canonicalKey(repeated) !== canonicalKey(result)) {
+          const [change] = differences(exactForm(result), exactForm(repeated));
+          rejectLostState(role, names, change ?? 'a hidden field differs', slot);
+        }
         // An abandoned call may have changed the object, so it can only come last.
         const later = edge.next ? from(nodeOf(edge, edge.next)) : [];
         edge = anyOf(later.filter(({ next }) => next || length === 1)) ?? anyOf(later);
@@ -81,7 +92,7 @@ export class CopyGuard {
     const why =
       'All readings were equal, so deadlines and the order of timestamps were not tested.';
     const clock = { code: 'clock-stands-still', subject, seen, why, remedy } as const;
-    const random = this.choices.findings().map((one) => ({ ...one, remedy }));
+    const random = this.choices.findings().map((finding) => ({ ...finding, remedy }));
     return this.#clock ? [...random, { ...clock, location: this.#clock() }] : random;
   }
 }
@@ -94,20 +105,28 @@ function attempt(run: () => FormFields): FormFields {
   }
 }
 
-function differ(
-  role: string,
-  calls: string[],
-  copied: FormFields,
-  lived: FormFields,
-  life: Life,
-): never {
-  const [change = 'a hidden field differs'] = differences(exactForm(copied), exactForm(lived));
-  const closures = [...(life.instance?.closures.values() ?? [])].slice(0, 5);
-  const suspects = closures.map((path) => `the function state${pathText(path)}, `).join('');
+function rejectLostState(role: string, calls: string[], change: string, slot: ObjectSlot): never {
+  const closures = [...(slot.instance?.closures.values() ?? [])].slice(0, 5);
+  const functions = closures.map((path) => `state${formatPath(path)}`).join(', ');
   return reject(
     `role ${role} has state that a copy of its object loses.\n` +
       `  calls: ${calls.length > 12 ? '…, ' : ''}${calls.slice(-12).join(', ')}\n` +
       `  with copies → with one object: ${change}\n` +
-      `Look for it in ${suspects}a WeakMap, a module, or an order that unordered ignores. ${USE_REPLAY}`,
+      (functions && `  functions in the object: ${functions}\n`) +
+      (sharedBytesRemedy(slot) ?? LOST_STATE_REMEDY),
   );
+}
+
+/** Names two byte arrays that overlap in memory, if the object has any. */
+function sharedBytesRemedy({ paths = new Map() }: ObjectSlot): string | undefined {
+  const arrays = [...paths.keys()].filter((part) => part instanceof Uint8Array);
+  const startsWithin = (a: Uint8Array, b: Uint8Array) =>
+    a.buffer === b.buffer && a.byteOffset >= b.byteOffset && a.byteOffset < b.byteOffset + b.length;
+  for (const outer of arrays) {
+    const inner = arrays.find((array) => array !== outer && startsWithin(array, outer));
+    if (inner === undefined) continue;
+    const names = [outer, inner].map((array) => `state${formatPath(paths.get(array)!)}`);
+    return `${names.join(' and ')} share a buffer, but their copies do not. Store an offset instead of a subarray, or give the role replay: true and a view.`;
+  }
+  return undefined;
 }

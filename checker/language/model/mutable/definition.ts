@@ -1,3 +1,5 @@
+/** The public types of `mutableRole`: its definition, the context of its handlers, and its objects as properties see them. */
+
 import type * as immutable from 'immutable';
 import type { ProcessId } from '../../values/process-id.ts';
 import type { Rising } from '../../values/rising.ts';
@@ -5,7 +7,7 @@ import type { Message } from '../effects.ts';
 import type { Context, Delivered, Durable, Role } from '../role.ts';
 import type { FormFields } from './form.ts';
 
-/** What the context of a mutable role adds. These functions act on the running step, so an object may keep them. */
+/** The functions that the context of a mutable role adds. They act on the running step, so an object may keep them. */
 export interface Commands<M extends Message, TimerName extends string> {
   /** Sends a copy of the message to a process, or to the process with this name. */
   send(to: ProcessId | string, message: M): void;
@@ -33,7 +35,7 @@ export interface MutableRole<Live, View, M extends Message, TimerName extends st
   readonly initial: (context: C) => Live;
   // The compiler checks this before it has inferred the type of the state.
   readonly durable?: NoInfer<object extends View ? Durable<FormFields> : Durable<View>>;
-  /** What properties, diagrams and `durable` see instead of the fields. It never merges states. */
+  /** Returns the data that properties, diagrams and `durable` see instead of the fields. It never merges states. */
   readonly view?: (live: Live) => View;
   /** Ignores the order of insertion of Maps, Sets and fields, on which the code must then not depend. Symmetry usually needs this. */
   readonly unordered?: boolean;
@@ -66,5 +68,5 @@ export type Data<V> = V extends Atom | { asImmutable: Method }
           ? Items<V>
           : { readonly [Name in keyof V as V[Name] extends Method ? never : Name]: Data<V[Name]> };
 
-type Items<List> = { readonly [At in keyof List]: Data<List[At]> };
+type Items<List> = { readonly [Index in keyof List]: Data<List[Index]> };
 type Keyed<Key, Collection, Entry> = [Key] extends [Atom] ? Collection : readonly Data<Entry>[];

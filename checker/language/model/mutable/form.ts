@@ -1,3 +1,8 @@
+/**
+ * The serialisation format for the objects of mutable roles. A *form* is immutable data from which an object graph can be rebuilt, with its
+ * classes, insertion orders and shared references. `freeze.ts` writes forms, and `thaw.ts` reads them.
+ */
+
 import { ModelError } from '../../errors.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { ProcessId } from '../../values/process-id.ts';
@@ -8,7 +13,7 @@ export type FormFields = Readonly<Record<string, unknown>>;
 /** The keys that lead from the root to a part. They are data, so that symmetry reduction renames the ids among them. */
 export type FormPath = readonly unknown[];
 
-/** The form of a live value is data from which it can be rebuilt. Arrays, plain objects, and Maps and Sets of atoms need no tag. */
+/** A form with a type tag in its field `~`. Arrays, plain objects, and Maps and Sets of atoms need none. */
 export type Tagged =
   | ObjectForm
   // An object that occurs earlier in the state, or a function that `initial` has created there.
@@ -33,22 +38,25 @@ export interface ObjectForm {
 /** The hidden field of a state or a message that holds the form of a field in an array, if that differs from what properties see. */
 export const formField = (name: string): string => `~ .${name}`;
 
-export const isAtom = (value: unknown): boolean =>
+/** Whether a value has an identity that its form must preserve. Every other value is an *atom*, which is its own form. */
+export const hasIdentity = (value: unknown): value is object | symbol =>
   typeof value === 'object'
-    ? value === null || value instanceof ProcessId || isRising(value)
-    : typeof value !== 'function' && typeof value !== 'symbol';
+    ? !(value === null || value instanceof ProcessId || isRising(value))
+    : typeof value === 'function' || typeof value === 'symbol';
 
-/** `.log[0]`. Different paths have different texts. */
-export const pathText = (path: FormPath): string =>
+export const isAtom = (value: unknown): boolean => !hasIdentity(value);
+
+/** Formats a path as `.log[0]`. Different paths give different strings. */
+export const formatPath = (path: FormPath): string =>
   path.map((key) => (isName(key) ? `.${key}` : `[${canonicalKey(key)}]`)).join('');
 
 const isName = (key: unknown): boolean => typeof key === 'string' && /^[\w$]+$/.test(key);
 
-/** An assignment is faster, but would call a setter of the class. */
-export function define(object: object, key: string | symbol, value: unknown): void {
-  const writable: Record<string | symbol, unknown> = Object(object);
+/** Sets an own field. An assignment is faster, but is only safe if it cannot call a setter of the class. */
+export function defineField(object: object, key: string | symbol, value: unknown): void {
   if (key in object) Object.defineProperty(object, key, { ...FIELD, value });
-  else writable[key] = value;
+  // Any extensible object accepts a new field.
+  else (object as Record<string | symbol, unknown>)[key] = value;
 }
 
 const FIELD = { writable: true, enumerable: true, configurable: true };

@@ -1,3 +1,8 @@
+/**
+ * Serialises the objects of a mutable role to immutable forms (see `form.ts`), which the search can store and compare. It rejects objects
+ * that cannot be copied.
+ */
+
 import * as immutable from 'immutable';
 import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
@@ -5,14 +10,22 @@ import { isHiddenField } from '../../values/shape.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { FormFields, FormPath, ObjectForm, Tagged } from './form.ts';
-import { define, formField, isAtom, pathText, reject, USE_REPLAY } from './form.ts';
+import {
+  defineField,
+  formatPath,
+  formField,
+  hasIdentity,
+  isAtom,
+  reject,
+  USE_REPLAY,
+} from './form.ts';
 import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-data.ts';
 
-/** Immutable.js orders more members by their hashes, so the purity test could not try other orders. */
-const MOST_UNORDERED = 8;
+/** Immutable.js orders larger collections by hash, so the purity test could not try other orders. */
+const MAX_UNORDERED = 8;
 
 /** The prototypes whose instances have nothing that reflection misses. */
-const transparent = new WeakSet<object>([Object.prototype]);
+const reflectable = new WeakSet<object>([Object.prototype]);
 
 /** Converts the live objects of one state, message or view to their forms. Only a state can refer to functions and objects of modules. */
 export class Freezer {
@@ -23,11 +36,13 @@ export class Freezer {
   readonly #root: 'state' | 'message' | 'view';
   readonly #constants: ConstantRegistry;
   readonly #isOrdered: boolean;
-  /** Whether the form of the present field of the root is also what properties see. */
-  #isShown = true;
+  /** Whether the form of the current top-level field is also the value that properties see. */
+  #isPlainData = true;
 
   constructor(root: 'state' | 'message' | 'view', constants: ConstantRegistry, isOrdered: boolean) {
-    [this.#root, this.#constants, this.#isOrdered] = [root, constants, isOrdered];
+    this.#root = root;
+    this.#constants = constants;
+    this.#isOrdered = isOrdered;
   }
 
   /**
@@ -52,50 +67,61 @@ export class Freezer {
   }
 
   #store(record: Record<string, unknown>, root: object, name: string): void {
-    this.#isShown = !isHiddenField(name);
+    this.#isPlainData = !isHiddenField(name);
     const form = this.#field(root, name, [name]);
-    if (this.#isShown) return void define(record, name, form);
+    if (this.#isPlainData) return void defineField(record, name, form);
     record[formField(name)] = [form];
     const value = toPlainData(Reflect.get(root, name), new Map([[root, undefined]]));
-    if (value !== undefined && !isHiddenField(name)) define(record, name, value);
+    if (value !== undefined && !isHiddenField(name)) defineField(record, name, value);
   }
 
   /** @throws ModelError with the path of a part that cannot be copied */
   formOf(value: unknown, path: FormPath): unknown {
-    if (isAtom(value)) return value;
-    const form = this.#referenceTo(value, path) ?? this.#copyOf(Object(value), path);
-    if (Object.hasOwn(form, '~') || immutable.isOrdered(form)) this.#isShown = false;
+    if (!hasIdentity(value)) return value;
+    const form =
+      typeof value === 'symbol'
+        ? this.#constant(value)
+        : (this.#referenceTo(value, path) ?? this.#copyOf(value, path));
+    if (Object.hasOwn(form, '~') || immutable.isOrdered(form)) this.#isPlainData = false;
     return form;
   }
 
-  #referenceTo(value: unknown, path: FormPath): Tagged | undefined {
-    const [object, isState, constants] = [Object(value), this.#root === 'state', this.#constants];
-    if (typeof value === 'symbol') return { '~': 'constant', key: constants.keyOf(value) };
-    if (immutable.isImmutable(object)) return { '~': 'immutable', value };
+  #constant(value: object | symbol): Tagged {
+    return { '~': 'constant', key: this.#constants.keyOf(value) };
+  }
+
+  /** The form of an object that is not copied here; undefined for all others. */
+  #referenceTo(object: object, path: FormPath): Tagged | undefined {
+    const isState = this.#root === 'state';
+    if (immutable.isImmutable(object)) return { '~': 'immutable', value: object };
     const role = processLists.get(object);
     if (role !== undefined) return isState ? { '~': 'processes', role } : undefined;
-    if (isState && constants.known.has(object))
-      return { '~': 'constant', key: constants.keyOf(object) };
-    const isFunction = typeof value === 'function';
-    const to = isFunction ? this.closureAt?.(object, path) : this.paths.get(object);
-    if (isFunction && !to) this.#reject(path, 'is a function that a step has created');
-    return to && { '~': isFunction ? 'closure' : 'link', path: to };
+    if (isState && this.#constants.known.has(object)) return this.#constant(object);
+    if (typeof object !== 'function') {
+      const target = this.paths.get(object);
+      return target && { '~': 'link', path: target };
+    }
+    const origin = this.closureAt?.(object, path);
+    if (!origin) this.#reject(path, 'is a function that a step has created');
+    return { '~': 'closure', path: origin };
   }
 
   #copyOf(object: object, path: FormPath): object {
     this.#visit(object, path);
-    const [prototype, keys] = [Object.getPrototypeOf(object), Reflect.ownKeys(object)];
+    const prototype = Object.getPrototypeOf(object);
+    const keys = Reflect.ownKeys(object);
     const isList = Array.isArray(object) && prototype === Array.prototype;
     if (isList && keys.length === object.length + 1 && keys.at(-1) === 'length')
-      return object.map((item, at) => this.formOf(item, [...path, at]));
+      return object.map((item, index) => this.formOf(item, [...path, index]));
     const isBare = keys.length === 0 && [Map.prototype, Set.prototype].includes(prototype);
     const isCollection = isBare && (object instanceof Map || object instanceof Set);
     if (isCollection && [...object.keys()].every(isAtom)) return this.#collection(object, path);
     const all = object instanceof Uint8Array ? [] : Object.getOwnPropertyNames(object);
     const names = Array.isArray(object) ? all.filter((name) => name !== 'length') : all;
-    const [header, fields] = [this.#headerOf(object, names, path), {}];
+    const header = this.#headerOf(object, names, path);
+    const fields = {};
     for (const name of names.toSorted())
-      define(fields, name, this.#field(object, name, [...path, name]));
+      defineField(fields, name, this.#field(object, name, [...path, name]));
     return header || names.some(isHiddenField) ? { '~': 'object', ...header, fields } : fields;
   }
 
@@ -105,7 +131,7 @@ export class Freezer {
   }
 
   #collection(all: Map<unknown, unknown> | Set<unknown>, path: FormPath): object {
-    const isOrdered = all.size > (this.#isOrdered ? 1 : MOST_UNORDERED);
+    const isOrdered = all.size > (this.#isOrdered ? 1 : MAX_UNORDERED);
     if (all.size === 0) return all instanceof Set ? immutable.Set() : immutable.Map();
     if (all instanceof Set) return isOrdered ? immutable.OrderedSet(all) : immutable.Set([...all]);
     // The first occurrence of a shared object must not depend on an order that is ignored.
@@ -130,8 +156,11 @@ export class Freezer {
     path: FormPath,
   ): Partial<ObjectForm> | undefined {
     const prototype: object | null = Object.getPrototypeOf(object);
-    const items = itemsOf(object)?.map((item, at) => this.formOf(item, [...path, 'items()', at]));
-    if (prototype && !transparent.has(prototype)) this.#examine(object, items !== undefined, path);
+    const items = itemsOf(object)?.map((item, index) =>
+      this.formOf(item, [...path, 'items()', index]),
+    );
+    if (prototype && !reflectable.has(prototype))
+      this.#rejectInternalState(object, items !== undefined, path);
     const symbols = Object.getOwnPropertySymbols(object).map((symbol) => {
       const key = this.#constants.keyOf(symbol);
       return [key, this.#field(object, symbol, [...path, key])];
@@ -140,24 +169,24 @@ export class Freezer {
     if (prototype !== Object.prototype)
       header.class = prototype && this.#constants.keyOf(prototype);
     if (items) header.items = items;
-    if (this.#isOrdered && order.some((name, at) => name < (order[at - 1] ?? '')))
+    if (this.#isOrdered && order.some((name, index) => name < (order[index - 1] ?? '')))
       header.order = order;
     if (symbols.length > 0) header.symbols = Object.fromEntries(symbols);
     return Object.keys(header).length > 0 ? header : undefined;
   }
 
   /** Looks for state that reflection does not reach, in one instance of each class. */
-  #examine(object: object, hasItems: boolean, path: FormPath): void {
+  #rejectInternalState(object: object, hasItems: boolean, path: FormPath): void {
     const isOrdinary = hasItems || Object.prototype.toString.call(object) === '[object Object]';
     const slots = currentInspector()?.hiddenSlotsOf(object);
     const hidden = isOrdinary ? slots?.find((slot) => slot.startsWith('#')) : 'internal state';
     if (hidden) this.#reject(path, `is an instance of ${object.constructor.name} with ${hidden}`);
-    if (slots) transparent.add(Object.getPrototypeOf(object));
+    if (slots) reflectable.add(Object.getPrototypeOf(object));
   }
 
-  #reject(path: FormPath, flaw: string): never {
+  #reject(path: FormPath, problem: string): never {
     const remedy = this.#root === 'state' ? USE_REPLAY : `A ${this.#root} must consist of data.`;
-    return reject(`${this.#root}${pathText(path)} ${flaw}, so it cannot be copied. ${remedy}`);
+    return reject(`${this.#root}${formatPath(path)} ${problem}, so it cannot be copied. ${remedy}`);
   }
 }
 

@@ -1,3 +1,5 @@
+/** Implements `mutableRole` by adapting it to an ordinary pure role, so that no engine needs to know about mutable objects. */
+
 import { thrownMessage } from '../../errors.ts';
 import { VirtualSources } from '../../sources/sources.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
@@ -6,23 +8,17 @@ import { markAsWrapper, unwrapFunction } from '../../values/wrappers.ts';
 import { Step } from '../effects.ts';
 import type { AnyContext, Role } from '../role.ts';
 import { bindCurrentRules } from '../rules.ts';
-import { callOf, during, type HandlerCall, type Script } from './call.ts';
+import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { CopyGuard } from './copy-guard.ts';
 import { type FormFields, formField, reject } from './form.ts';
 import { toPlainData } from './plain-data.ts';
-import {
-  type AnyMutableRole,
-  type HandlerTable,
-  type Input,
-  type Life,
-  Storage,
-} from './storage.ts';
+import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';
 
 /** The hidden field that counts the steps whose results depended on random numbers. It survives crashes, so that no id is drawn twice. */
 const DRAWS = '~ draws';
 
-/** Set while a function of a role runs: by a search, which tests the role, or by a service. */
+/** Describes the code that is calling a role's function: a search with its guard, or a service. */
 export const activeCaller: { guard?: CopyGuard | undefined; isService?: boolean } = {};
 
 const definitions = new WeakMap<object, AnyMutableRole>();
@@ -30,54 +26,62 @@ const definitions = new WeakMap<object, AnyMutableRole>();
 /** The definition of a mutable role; undefined for a pure one. */
 export const definitionOf = (role: Role<unknown>) => definitions.get(unwrapFunction(role.initial));
 
-/** Turns a mutable role into a pure one: each function restores the object, runs the user's function on it, and stores it again. */
-export function pureRole(role: AnyMutableRole, common: ConstantRegistry): Role<FormFields> {
+/** Each function of the result restores the object from the local state, runs the user's function on it, and stores it again. */
+export function pureRole(role: AnyMutableRole, shared: ConstantRegistry): Role<FormFields> {
   const { view, replay, unordered, constants, durable = [], ...plain } = role;
-  const { initial, recover, timers, ...others } = plain;
+  const { initial, recover, on = {}, actions = {}, timers, ...others } = plain;
   if (replay && !view) reject('mutableRole: replay needs a view, which is what properties read.');
   if (view && durable !== 'everything' && durable.length > 0 && !recover)
     reject('mutableRole: with a view, add recover(object, context, saved) for the durable fields.');
   definitions.set(initial, role);
-  const storage = new Storage(role, common);
-  const each = (table: HandlerTable) => {
-    const pure = (name: string) => (local: FormFields, first: object, second?: object) =>
-      stepsOf(storage, Object(second ?? first), local, [table, name, second && { ...first }]);
-    const all = Object.entries(role[table] ?? {}).filter(([, own]) => own);
-    return Object.fromEntries(
-      all.map(([name, own]) => [name, markAsWrapper(pure(name), Object(own))]),
-    );
-  };
-  const restart = (local: FormFields, context: AnyContext) => {
-    const saved = Object.entries(local).filter(([name]) => !/^~ \w/.test(name));
-    return stepsOf(storage, context, local, [
-      'recover',
-      'recover',
-      view && Object.fromEntries(saved),
-    ]);
-  };
+  const storage = new Storage(role, shared);
+  const handler = (name: string) => (local: FormFields, message: object, context: AnyContext) =>
+    stepsOf(storage, context, local, ['on', name, { ...message }]);
+  const action =
+    (table: 'actions' | 'timers') => (name: string) => (local: FormFields, context: AnyContext) =>
+      stepsOf(storage, context, local, [table, name, undefined]);
+  const restart = (local: FormFields, context: AnyContext) =>
+    stepsOf(storage, context, local, ['recover', 'recover', view && savedView(local)]);
   return {
     ...others,
     durable: durable === 'everything' ? durable : [...durable, ...durable.map(formField), DRAWS],
     initial: markAsWrapper((context) => stepsOf(storage, context), initial),
-    on: each('on'),
-    actions: each('actions'),
-    ...(timers && { timers: each('timers') }),
+    on: adaptAll(on, handler),
+    actions: adaptAll(actions, action('actions')),
+    ...(timers && { timers: adaptAll(timers, action('timers')) }),
     ...(recover && { recover: markAsWrapper(restart, recover) }),
   };
 }
 
+const adaptAll = <Pure extends object>(
+  functions: Readonly<Record<string, object | undefined>>,
+  adapt: (name: string) => Pure,
+): Record<string, Pure> =>
+  Object.fromEntries(
+    Object.entries(functions).flatMap(([name, original]) =>
+      original ? [[name, markAsWrapper(adapt(name), original)]] : [],
+    ),
+  );
+
+/** A local state without the hidden fields that belong to the object, such as `~ draws`. Those of the view begin with `~ .`. */
+const savedView = (local: FormFields): FormFields =>
+  Object.fromEntries(Object.entries(local).filter(([name]) => !/^~ \w/.test(name)));
+
 /** The steps of a function, one for each combination of its choices. Without a local state, the function is `initial`. */
-function stepsOf(storage: Storage, context: AnyContext, given?: FormFields, input?: Input) {
-  const [local, { guard, isService }] = [toStateValue(given), activeCaller];
+function stepsOf(storage: Storage, context: AnyContext, state?: FormFields, input?: HandlerInput) {
+  const local = toStateValue(state);
+  const { guard, isService } = activeCaller;
   const options = { time: () => guard?.noteClock() ?? 0, onChoice: guard?.choices.note };
   const sourcesFor = isService
     ? undefined
     : (seed: string) => new VirtualSources({ ...options, seed });
   const draws = Number(local?.[DRAWS] ?? 0);
+  const { freezeMessage } = storage;
   const steps: Step<FormFields>[] = [];
-  for (let picks: Script['picks'] | undefined = []; picks; ) {
-    const call = callOf({ context, picks, draws, sourcesFor, freezeMessage: storage.message });
-    const next = nextOf(storage, call, local, toStateValue(input));
+  let picks: readonly number[] | undefined = [];
+  while (picks) {
+    const call = new HandlerCall({ context, picks, draws, sourcesFor, freezeMessage });
+    const next = nextState(storage, call, local, toStateValue(input));
     const choice = toPlainData(call.chosen.length > 1 ? call.chosen : call.chosen[0]);
     if (next) steps.push(new Step(next, call.sends, call.timers, choice));
     picks = nextPicks(call);
@@ -85,50 +89,47 @@ function stepsOf(storage: Storage, context: AnyContext, given?: FormFields, inpu
   if (!local) return steps.length > 0 ? steps : reject('initial has abandoned every state.');
   const effective = steps.filter(
     ({ next, sends, timers }) =>
-      sends[0] || timers[0] || canonicalKey(next) !== canonicalKey(local),
+      sends.length > 0 || timers.length > 0 || canonicalKey(next) !== canonicalKey(local),
   );
   return input?.[0] === 'actions' || effective.length === 0 ? effective : steps;
 }
 
-/** The local state after a call. The guard is told how to repeat the call on a living object. */
-function nextOf(
-  storage: Storage,
-  call: HandlerCall,
-  local?: FormFields,
-  input?: Input,
-): FormFields | undefined {
-  const run = (one: HandlerCall) => during(one, () => storage.after(one, local, input));
-  let { draws } = call;
-  const relive = bindCurrentRules((life: Life) => {
-    const again = callOf(call);
-    const stored = during(again, () => storage.lived(life, again, local, input));
+/** Runs a call, records it for the guard, and returns the next local state; undefined if the call is abandoned. */
+function nextState(storage: Storage, call: HandlerCall, local?: FormFields, input?: HandlerInput) {
+  const { setup } = call;
+  let { draws } = setup;
+  const repeat = bindCurrentRules((slot: ObjectSlot) => {
+    const again = new HandlerCall(setup);
+    const stored = again.run(() => storage.callInPlace(slot, again, local, input));
     return resultOf(again, stored && { ...stored, [DRAWS]: draws });
   });
   const guard = storage.role.replay ? undefined : activeCaller.guard;
   try {
-    const stored = run(call);
-    // Numbers that leave no trace, such as the seed of a hash table, must not keep states from repeating.
-    const other = call.sources?.hasDrawn && callOf({ ...call, draws: call.draws + 1 });
-    const isRandom =
-      other && canonicalKey(resultOf(other, run(other))) !== canonicalKey(resultOf(call, stored));
-    if (isRandom) draws++;
+    const stored = call.run(() => storage.callOnCopy(call, local, input));
+    // Random numbers that leave no trace, such as the seed of a hash table, must not keep states from repeating.
+    if (call.sources?.hasDrawn) {
+      const reseeded = new HandlerCall({ ...setup, draws: draws + 1 });
+      const other = reseeded.run(() => storage.callOnCopy(reseeded, local, input));
+      if (canonicalKey(resultOf(reseeded, other)) !== canonicalKey(resultOf(call, stored))) draws++;
+    }
     const next = stored && toStateValue(Object.assign(stored, { [DRAWS]: draws }));
-    guard?.note({ call, local, input, next, result: resultOf(call, stored), relive });
+    guard?.record({ setup, local, input, next, result: resultOf(call, stored), repeat });
     return next;
   } catch (error) {
-    guard?.note({ call, local, input, result: { exception: thrownMessage(error) }, relive });
+    guard?.record({ setup, local, input, result: { exception: thrownMessage(error) }, repeat });
     throw error;
   }
 }
 
 /** The next combination of choices, as on an odometer; undefined after the last. */
-function nextPicks({ widths, picks }: HandlerCall): readonly number[] | undefined {
-  const all = widths.map((_, at) => picks[at] ?? 0);
-  const last = all.findLastIndex((pick, at) => pick + 1 < widths[at]!);
-  return last < 0 ? undefined : [...all.slice(0, last), all[last]! + 1];
+function nextPicks({ optionCounts, setup }: HandlerCall): readonly number[] | undefined {
+  const picks = optionCounts.map((_, index) => setup.picks[index] ?? 0);
+  const last = picks.findLastIndex((pick, index) => pick + 1 < optionCounts[index]!);
+  return last < 0 ? undefined : [...picks.slice(0, last), picks[last]! + 1];
 }
 
+/** Everything observable about a call. */
 const resultOf = (
-  { sends, timers, widths: choices }: HandlerCall,
-  stored: FormFields | undefined,
-): FormFields => (stored ? { state: stored, sends, timers, choices } : { choices });
+  { sends, timers, optionCounts: choices }: HandlerCall,
+  state: FormFields | undefined,
+): FormFields => (state ? { state, sends, timers, choices } : { choices });

@@ -1,189 +1,224 @@
+/** Stores the object of a mutable role's process in an immutable local state: as a frozen copy, or with `replay` as a list of its calls. */
+
 import { ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { toStateValue } from '../../values/state-value.ts';
 import type { Message } from '../effects.ts';
-import {
-  CONTEXT,
-  callOf,
-  during,
-  type HandlerCall,
-  invoke,
-  isAbandoned,
-  type Script,
-} from './call.ts';
+import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
 import { type FormFields, type FormPath, reject, USE_REPLAY } from './form.ts';
 import { Freezer } from './freeze.ts';
-import { byPath, formIn, type ObjectsByPath, Thawer } from './thaw.ts';
+import { byPath, formOfRecord, type ObjectsByPath, Thawer } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
 
 /** The function of a role that runs, with the message or the saved view that it receives. */
-export type Input = readonly [
-  table: HandlerTable | 'recover',
+export type HandlerInput = readonly [
+  table: 'on' | 'actions' | 'timers' | 'recover',
   name: string,
-  data?: FormFields | undefined,
+  data: FormFields | undefined,
 ];
-export type HandlerTable = 'on' | 'actions' | 'timers';
 
-/** The object of a process. The functions that `initial` has created are obtained by calling it again with the same choices. */
+/** The object of a process. Its closures are restored by calling `initial` again with the same choices. */
 interface Instance {
   readonly live: object;
   readonly closures: Map<object, FormPath>;
   readonly picks: readonly number[];
 }
 
-export type Life = { instance?: Instance };
+/** Holds one object across several calls. */
+export interface ObjectSlot {
+  instance?: Instance;
+  /** The path of each object in it after the last call. */
+  paths?: ReadonlyMap<object, FormPath>;
+}
 
-/** A call to replay. `idle` counts the actions in a row that have neither changed the view nor sent a message. */
-type Entry = Pick<Script, 'picks' | 'draws'> & { readonly input?: Input; readonly idle: number };
+/** A call to replay. */
+interface PastCall extends Pick<CallSetup, 'picks' | 'draws'> {
+  readonly input?: HandlerInput;
+  /** The number of actions in a row that have neither changed the view nor sent a message. */
+  readonly idle: number;
+}
 
-const MOST_IDLE = 10;
-const ENDLESS = `${MOST_IDLE} actions in a row have no visible effect. With replay, each call leads to a new state, so the search would never end. Disable the action with when(condition).`;
+const MAX_IDLE = 10;
+const ENDLESS = `${MAX_IDLE} actions in a row have no visible effect. With replay, each call leads to a new state, so the search would never end. Disable the action with when(condition).`;
 
-/** The hidden fields for the form of an object with a view, the choices of an `initial` that creates functions, and the calls to replay. */
-const [OBJECT, PICKS, CALLS] = ['~ object', '~ picks', '~ calls'];
+/** The hidden field for the form of an object that has a view. */
+const OBJECT = '~ object';
+/** The hidden field for the choices of an `initial` that creates closures. */
+const PICKS = '~ picks';
+/** The hidden field for the calls to replay. */
+const CALLS = '~ calls';
 
-/** Keeps the object of a process in its local state: as a frozen copy, or with `replay` as its calls. The methods run `during` a call. */
+/** Its methods must be called inside `HandlerCall.run`. A call without a local state is a call of `initial`. */
 export class Storage {
   readonly role: AnyMutableRole;
   /** The constants of messages and views, which all roles share. */
-  readonly #common: ConstantRegistry;
-  readonly #constants: ConstantRegistry;
+  readonly #shared: ConstantRegistry;
+  readonly #constants = new ConstantRegistry();
+  /** The processes and choices whose initial states have been searched for constants and closures. */
   readonly #examined = new Set<string>();
 
-  constructor(role: AnyMutableRole, common: ConstantRegistry) {
-    [this.role, this.#common] = [role, common.add(role)];
-    this.#constants = new ConstantRegistry().add(role).add({ constants: [CONTEXT] });
+  constructor(role: AnyMutableRole, shared: ConstantRegistry) {
+    this.role = role;
+    this.#shared = shared;
+    shared.add(role);
+    this.#constants.add(role);
+    this.#constants.add({ constants: [CONTEXT] });
   }
 
-  readonly message = (live: object): Message =>
-    Object(toStateValue(new Freezer('message', this.#common, !this.role.unordered).record(live)));
+  readonly freezeMessage = (live: object): Message => {
+    const fields = new Freezer('message', this.#shared, !this.role.unordered).record(live);
+    // It keeps the fields of the message, including `kind`.
+    return toStateValue(fields) as FormFields & Message;
+  };
 
-  /** The next local state; undefined if the call is abandoned. Without a local state, the function is `initial`. */
-  after(call: HandlerCall, local?: FormFields, input?: Input): FormFields | undefined {
-    if (this.role.replay) return this.#replayed(call, local, input);
-    if (!local || !input) return this.lived({}, call);
-    const { instance, paths } = this.#thawed(local, call);
+  /** Runs a call on a new copy of the object. Returns the next local state; undefined if the call is abandoned. */
+  callOnCopy(call: HandlerCall, local?: FormFields, input?: HandlerInput): FormFields | undefined {
+    if (this.role.replay) return this.#callAfterReplay(call, local, input);
+    if (!local || !input) return this.callInPlace({}, call);
+    const { instance, paths: before } = this.#thaw(local, call.setup);
     const received = this.#apply(instance.live, input);
-    if (isAbandoned(call)) return undefined;
+    if (call.isAbandoned) return undefined;
     try {
-      const { local: next, parts } = this.#frozen(instance);
-      if ([...parts.keys()].every((one) => paths.has(one) || received.has(one))) return next;
+      const { local: next, paths } = this.#freeze(instance);
+      if ([...paths.keys()].every((part) => before.has(part) || received.has(part))) return next;
     } catch (error) {
       // A new part that cannot be copied may turn out to be a constant.
       if (!(error instanceof ModelError)) throw error;
     }
-    const { live } = this.#thawed(local, call).instance;
-    during(callOf(call), () => this.#apply(live, input));
+    // The call has added objects. Those that a second call adds too belong to a module.
+    const { live } = this.#thaw(local, call.setup).instance;
+    new HandlerCall(call.setup).run(() => this.#apply(live, input));
     this.#constants.learn(instance.live, live);
-    return this.#frozen(instance).local;
+    return this.#freeze(instance).local;
   }
 
-  /** The same on one object that lives through several calls, and is thawed at most once. */
-  lived(life: Life, call: HandlerCall, local?: FormFields, input?: Input): FormFields | undefined {
+  /** Like `callOnCopy`, but on the object in a slot, which is thawed only if the slot is empty. */
+  callInPlace(slot: ObjectSlot, call: HandlerCall, local?: FormFields, input?: HandlerInput) {
     if (!local || !input) {
       const live = this.#create();
-      return isAbandoned(call) ? undefined : Object.assign(life, this.#born(call, live)).local;
+      if (call.isAbandoned) return undefined;
+      const initial = this.#adopt(call.setup, live);
+      slot.instance = initial.instance;
+      return initial.local;
     }
-    life.instance ??= this.#thawed(local, call).instance;
-    this.#apply(life.instance.live, input);
-    return isAbandoned(call) ? undefined : this.#frozen(life.instance).local;
+    slot.instance ??= this.#thaw(local, call.setup).instance;
+    this.#apply(slot.instance.live, input);
+    if (call.isAbandoned) return undefined;
+    const frozen = this.#freeze(slot.instance);
+    slot.paths = frozen.paths;
+    return frozen.local;
   }
 
-  #replayed(call: HandlerCall, local?: FormFields, input?: Input): FormFields | undefined {
-    if (!call.sourcesFor) reject('holds/core cannot use replay, which stores every input forever.');
-    const entries: readonly Entry[] = Object(local?.[CALLS] ?? []);
+  #callAfterReplay(call: HandlerCall, local?: FormFields, input?: HandlerInput) {
+    const { context: original, sourcesFor, picks, draws } = call.setup;
+    if (!sourcesFor) reject('holds/core cannot use replay, which stores every input forever.');
+    // Only this method writes the field.
+    const past = (local?.[CALLS] ?? []) as readonly PastCall[];
     const get = () => reject('with replay, a role cannot read its timers or its clock.');
-    const timeless = { ...call.context, remaining: get, isRunning: get };
+    const timeless = { ...original, remaining: get, isRunning: get };
     const context = Object.defineProperty(timeless, 'now', { get });
     let live = {};
-    const take = (one?: Input) => {
-      if (one) this.#apply(live, one);
+    const take = (next?: HandlerInput) => {
+      if (next) this.#apply(live, next);
       else live = this.#create();
     };
-    for (const one of entries) during(callOf({ ...call, ...one, context }), () => take(one.input));
+    for (const earlier of past)
+      new HandlerCall({ ...call.setup, ...earlier, context }).run(() => take(earlier.input));
     take(input);
-    if (isAbandoned(call)) return undefined;
-    const view = this.#viewOf(live);
-    const isIdle = !call.sends[0] && canonicalKey({ ...local, ...view }) === canonicalKey(local);
-    const idle = isIdle && input?.[0] === 'actions' ? (entries.at(-1)?.idle ?? 0) + 1 : 0;
-    if (idle > MOST_IDLE) reject(ENDLESS);
-    return {
-      ...view,
-      [CALLS]: [...entries, { picks: call.picks, draws: call.draws, input, idle }],
-    };
+    if (call.isAbandoned) return undefined;
+    const view = this.#freezeView(live);
+    const isIdle =
+      input?.[0] === 'actions' &&
+      call.sends.length === 0 &&
+      canonicalKey({ ...local, ...view }) === canonicalKey(local);
+    const idle = isIdle ? (past.at(-1)?.idle ?? 0) + 1 : 0;
+    if (idle > MAX_IDLE) reject(ENDLESS);
+    return { ...view, [CALLS]: [...past, { picks, draws, input, idle }] };
   }
 
-  readonly #create = (): object => Object(invoke(this.role.initial, CONTEXT));
+  readonly #create = (): object => toObject(invoke(this.role.initial, CONTEXT));
 
-  /** Runs a function on a live object. Returns the objects of its input. */
-  #apply(live: object, [table, name, data]: Input): ReadonlyMap<object, FormPath> {
-    const received = new Thawer(this.#common, !this.role.unordered).thaw(data && formIn(data));
+  /** Runs a handler on a live object. Returns the objects of its input. */
+  #apply(live: object, [table, name, data]: HandlerInput): ReadonlyMap<object, FormPath> {
+    const thawer = new Thawer(this.#shared, !this.role.unordered);
+    const received = thawer.thaw(data && formOfRecord(data));
     const [input] = received.keys();
-    const handler = Reflect.get(table === 'recover' ? this.role : Object(this.role[table]), name);
-    invoke(handler, live, ...(table === 'on' ? [input, CONTEXT] : [CONTEXT, input]));
+    const handler = Reflect.get(table === 'recover' ? this.role : this.role[table]!, name);
+    if (table === 'on') invoke(handler, live, input, CONTEXT);
+    else invoke(handler, live, CONTEXT, input);
     return received;
   }
 
-  #viewOf(live: object): FormFields {
+  #freezeView(live: object): FormFields {
     const { unordered, view, durable } = this.role;
-    return new Freezer('view', this.#common, !unordered).record(Object(view?.(live)), durable);
+    return new Freezer('view', this.#shared, !unordered).record(toObject(view?.(live)), durable);
   }
 
   /** @param isNew whether `initial` has just returned the object, so that it has created all functions in it */
-  #frozen({ live, closures, picks }: Instance, isNew = false) {
+  #freeze({ live, closures, picks }: Instance, isNew = false) {
     const freezer = new Freezer('state', this.#constants, !this.role.unordered);
-    freezer.closureAt = (one, path) =>
-      (isNew && !closures.has(one) ? closures.set(one, path) : closures).get(one);
+    freezer.closureAt = (closure, path) => {
+      if (isNew && !closures.has(closure)) closures.set(closure, path);
+      return closures.get(closure);
+    };
     const local = this.role.view
-      ? { [OBJECT]: freezer.formOf(live, []), ...this.#viewOf(live) }
+      ? { [OBJECT]: freezer.formOf(live, []), ...this.#freezeView(live) }
       : freezer.record(live, this.role.durable);
     if (closures.size > 0) Object.assign(local, { [PICKS]: picks });
-    return { local, parts: freezer.paths };
+    return { local, paths: freezer.paths };
   }
 
-  #born(call: HandlerCall, live = this.#create()) {
-    const key = `${call.context.self} ${call.picks}`;
-    const twin = this.#examined.has(key) ? undefined : during(callOf(call), this.#create);
-    if (twin === live) reject('initial must create a new object each time: () => new Server().');
-    if (twin) this.#constants.learn(live, twin);
-    const survey = (object: object) => {
-      const instance: Instance = { live: object, closures: new Map(), picks: call.picks };
-      const { local, parts } = this.#frozen(instance, true);
-      return { instance, local, parts: byPath([...parts, ...instance.closures]) };
+  /** Freezes a result of `initial`. The first time, it is compared with a second result, which shares only constants with it. */
+  #adopt(setup: CallSetup, live: object) {
+    const key = `${setup.context.self} ${setup.picks}`;
+    const second = this.#examined.has(key) ? undefined : new HandlerCall(setup).run(this.#create);
+    if (second === live) reject('initial must create a new object each time: () => new Server().');
+    if (second) this.#constants.learn(live, second);
+    const freezeInitial = (object: object) => {
+      const instance: Instance = { live: object, closures: new Map(), picks: setup.picks };
+      const { local, paths } = this.#freeze(instance, true);
+      return { instance, local, parts: byPath([...paths, ...instance.closures]) };
     };
-    const own = survey(live);
-    if (twin) rejectClosureState(own.parts, survey(twin).parts);
+    const first = freezeInitial(live);
+    if (second) rejectClosureState(first.parts, freezeInitial(second).parts);
     this.#examined.add(key);
-    return own;
+    return first;
   }
 
-  #thawed(local: FormFields, script: Script) {
+  #thaw(local: FormFields, setup: CallSetup) {
     const picks = local[PICKS];
-    const start = Array.isArray(picks) && callOf({ ...script, picks, draws: 0 });
-    const template = start ? during(start, () => this.#born(start)) : undefined;
+    const start = Array.isArray(picks) ? new HandlerCall({ ...setup, picks, draws: 0 }) : undefined;
+    const template = start?.run(() => this.#adopt(start.setup, this.#create()));
     const thawer = new Thawer(this.#constants, !this.role.unordered, template?.parts);
-    const paths = thawer.thaw(this.role.view ? local[OBJECT] : formIn(local));
+    const paths = thawer.thaw(this.role.view ? local[OBJECT] : formOfRecord(local));
     const [live = {}] = paths.keys();
     return { instance: { closures: new Map(), picks: [], ...template?.instance, live }, paths };
   }
 }
 
-/** Rejects a closure of an initial state that has variables of its own. A second initial state shares only constants with the first. */
-function rejectClosureState(parts: ObjectsByPath, twins: ObjectsByPath): void {
-  const variablesOf = (one: unknown) =>
-    (typeof one === 'function' && currentInspector()?.hiddenVariablesOf(one)) || [];
-  const all = new Map<unknown, readonly [path: string, twin: unknown]>();
-  for (const [path, one] of parts) all.set(one, [path, twins.get(path)]);
-  for (const [one, [path, twin]] of all)
-    for (const [at, { name, value, isAssigned }] of variablesOf(one).entries()) {
-      const other = variablesOf(twin)[at]?.value;
-      const isCopied = Object.is(value, other) || all.has(value);
+/** Without the compiler, `initial` or `view` may return a primitive. Boxing it lets the freezer reject it or find no fields. */
+const toObject = (value: unknown): object => Object(value);
+
+/**
+ * Rejects a closure in an initial state that has variables of its own. `CopyGuard` would find these only if they matter within a few
+ * hundred calls.
+ * @param second the parts of another result of `initial`, whose closures share only constants with these
+ */
+function rejectClosureState(parts: ObjectsByPath, second: ObjectsByPath): void {
+  const variablesOf = (part: unknown) =>
+    (typeof part === 'function' && currentInspector()?.hiddenVariablesOf(part)) || [];
+  const reached = new Map<unknown, readonly [path: string, counterpart: unknown]>();
+  for (const [path, part] of parts) reached.set(part, [path, second.get(path)]);
+  for (const [part, [path, counterpart]] of reached)
+    for (const [index, { name, value, isAssigned }] of variablesOf(part).entries()) {
+      const other = variablesOf(counterpart)[index]?.value;
+      const isCopied = Object.is(value, other) || reached.has(value);
       if (isAssigned || (!isCopied && typeof value !== 'function'))
         reject(`state${path} closes over ${name}, so it cannot be copied. ${USE_REPLAY}`);
-      if (!isCopied) all.set(value, [path, other]);
+      if (!isCopied) reached.set(value, [path, other]);
     }
 }

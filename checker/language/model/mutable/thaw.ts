@@ -1,29 +1,33 @@
+/** Deserialises the forms of a mutable role (see `form.ts`) to new objects, on which a handler can run. */
+
 import * as immutable from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';
 import { processesOf } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { FormFields, FormPath, ObjectForm, Tagged } from './form.ts';
-import { define, formField, isAtom, pathText, reject } from './form.ts';
+import { defineField, formatPath, formField, isAtom, reject } from './form.ts';
 
 const HIDDEN = formField('');
 
 /** The form of the object behind a result of `Freezer.record`. */
-export function formIn(record: FormFields): unknown {
+export function formOfRecord(record: FormFields): unknown {
   const fields = {};
   for (const name of Object.keys(record)) {
     const hidden = name.startsWith(HIDDEN) && record[name];
-    if (Array.isArray(hidden)) define(fields, name.slice(HIDDEN.length), hidden[0]);
+    if (Array.isArray(hidden)) defineField(fields, name.slice(HIDDEN.length), hidden[0]);
     else if (!isHiddenField(name) && !Object.hasOwn(fields, name))
-      define(fields, name, record[name]);
+      defineField(fields, name, record[name]);
   }
-  return { '~': 'object', ...Object(record['~']), fields };
+  // `Freezer.record` has put the header there, if there is one.
+  const header = record['~'] as Partial<ObjectForm> | undefined;
+  return { '~': 'object', ...header, fields };
 }
 
-/** Objects by the texts of their paths. */
+/** Objects by their formatted paths. */
 export type ObjectsByPath = ReadonlyMap<string, object>;
 
 export const byPath = (paths: Iterable<readonly [object, FormPath]>): ObjectsByPath =>
-  new Map(Array.from(paths, ([object, path]) => [pathText(path), object]));
+  new Map(Array.from(paths, ([object, path]) => [formatPath(path), object]));
 
 /** Builds new live objects from the form of one state or message. */
 export class Thawer {
@@ -38,37 +42,41 @@ export class Thawer {
   #hasLinks = false;
 
   constructor(constants: ConstantRegistry, isOrdered: boolean, template?: ObjectsByPath) {
-    [this.#constants, this.#isOrdered, this.#template] = [constants, isOrdered, template];
+    this.#constants = constants;
+    this.#isOrdered = isOrdered;
+    this.#template = template;
   }
 
   /** Returns the objects with their paths, the root first. */
   thaw(form: unknown): ReadonlyMap<object, FormPath> {
-    this.#liveOf(form, []);
+    this.#build(form, []);
     if (!this.#hasLinks || this.#targets) return this.#paths;
     this.#targets = byPath(this.#paths);
     return this.thaw(form);
   }
 
-  #liveOf(form: unknown, path: FormPath): unknown {
+  #build(form: unknown, path: FormPath): unknown {
     if (isAtom(form)) return form;
-    const child = (part: unknown, key: unknown) => this.#liveOf(part, [...path, key]);
-    if (Array.isArray(form)) return Object.assign(this.#empty([], path), form.map(child));
-    if (immutable.isSet(form)) return add(this.#empty(new Set(), path), form.toArray());
+    const child = (part: unknown, key: unknown) => this.#build(part, [...path, key]);
+    if (Array.isArray(form)) return Object.assign(this.#allocate([], path), form.map(child));
+    if (immutable.isSet(form)) return add(this.#allocate(new Set(), path), form.toArray());
     if (immutable.isMap(form)) {
-      const map = this.#empty(new Map(), path);
+      const map = this.#allocate(new Map(), path);
       form.forEach((item, key) => void add(map, [key, child(item, key)]));
       return map;
     }
     if (immutable.isImmutable(form)) return form;
-    const tagged: Tagged = '~' in Object(form) ? Object(form) : { '~': 'object', fields: form };
-    return tagged['~'] === 'object' ? this.#object(tagged, path) : this.#referredTo(tagged);
+    // Every other form is an object: either a tagged one, or the fields of a plain object.
+    const fields = form as FormFields;
+    const tagged: Tagged = '~' in fields ? (form as Tagged) : { '~': 'object', fields };
+    return tagged['~'] === 'object' ? this.#object(tagged, path) : this.#resolve(tagged);
   }
 
-  #referredTo(form: Exclude<Tagged, ObjectForm>): unknown {
+  #resolve(form: Exclude<Tagged, ObjectForm>): unknown {
     if (form['~'] === 'immutable') return form.value;
     if (form['~'] === 'constant') return this.#constants.get(form.key);
     if (form['~'] === 'processes') return processesOf(form.role);
-    const path = pathText(form.path);
+    const path = formatPath(form.path);
     if (form['~'] === 'closure') return this.#template?.get(path);
     this.#hasLinks = true;
     if (this.#targets?.has(path) === false) reject(`a crash erases state${path}, which is in use.`);
@@ -79,27 +87,28 @@ export class Thawer {
     { class: key, fields, items, order = [], symbols = {} }: ObjectForm,
     path: FormPath,
   ): object {
-    const created = key === undefined ? {} : create(key && Object(this.#constants.get(key)), items);
-    const object = this.#empty(created, path);
+    // A class is stored as the key of its prototype.
+    const prototype = typeof key === 'string' ? (this.#constants.get(key) as object) : null;
+    const created = key === undefined ? {} : create(prototype, items);
+    const object = this.#allocate(created, path);
     if (Array.isArray(object)) object.length = Number(items?.[0]);
-    add(object, items?.map((item, at) => this.#liveOf(item, [...path, 'items()', at])) ?? []);
+    add(object, items?.map((item, index) => this.#build(item, [...path, 'items()', index])) ?? []);
     const names = Object.keys(fields);
     for (const name of this.#isOrdered ? new Set([...order, ...names.sort()]) : names) {
       const form = fields[name];
-      define(object, name, isAtom(form) ? form : this.#liveOf(form, [...path, name]));
+      defineField(object, name, isAtom(form) ? form : this.#build(form, [...path, name]));
     }
-    for (const [name, form] of Object.entries(symbols))
-      define(
-        object,
-        Object(this.#constants.get(name)).valueOf(),
-        this.#liveOf(form, [...path, name]),
-      );
+    for (const [name, form] of Object.entries(symbols)) {
+      // These names are the keys of symbols.
+      const symbol = this.#constants.get(name) as symbol;
+      defineField(object, symbol, this.#build(form, [...path, name]));
+    }
     return object;
   }
 
   /** The object to fill: the new one, or an emptied one that something else refers to. */
-  #empty(created: object, path: FormPath): object {
-    const old = (this.#targets ?? this.#template)?.get(pathText(path));
+  #allocate(created: object, path: FormPath): object {
+    const old = (this.#targets ?? this.#template)?.get(formatPath(path));
     const object = old && overwrite(old, created) ? old : created;
     this.#paths.set(object, path);
     return object;
@@ -109,8 +118,11 @@ export class Thawer {
 /** Makes an object equal to a new one, if that is possible. */
 function overwrite(old: object, created: object): boolean {
   if (Object.getPrototypeOf(old) !== Object.getPrototypeOf(created)) return false;
-  if (old instanceof Uint8Array)
-    return old.length === Object(created).length && Object.assign(old, created) === old;
+  if (old instanceof Uint8Array) {
+    if (!(created instanceof Uint8Array) || old.length !== created.length) return false;
+    old.set(created);
+    return true;
+  }
   if (!Object.isExtensible(old)) return false;
   for (const key of Reflect.ownKeys(old)) Reflect.deleteProperty(old, key);
   if (Array.isArray(old)) old.length = 0;
@@ -120,6 +132,7 @@ function overwrite(old: object, created: object): boolean {
   return true;
 }
 
+/** An object of a class, with the contents of a Date or a byte array but without fields or members. */
 function create(prototype: object | null, items: readonly unknown[] | undefined): object {
   const like = Object.create(prototype);
   if (items === undefined) return like;
@@ -134,7 +147,7 @@ function create(prototype: object | null, items: readonly unknown[] | undefined)
 function add(all: object, items: readonly unknown[]): object {
   if (all instanceof Set) for (const item of items) Set.prototype.add.call(all, item);
   if (all instanceof Map)
-    for (let at = 0; at < items.length; at += 2)
-      Map.prototype.set.call(all, items[at], items[at + 1]);
+    for (let index = 0; index < items.length; index += 2)
+      Map.prototype.set.call(all, items[index], items[index + 1]);
   return all;
 }

@@ -29,6 +29,7 @@ type PureCall = { readonly name: string; readonly fn: object; outcome?: unknown 
 export function watchRoles(model: ModelInstance) {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
   const guards = new Map(mutable.map(([name]) => [name, new CopyGuard()]));
+  const isUnordered = mutable.every(([, role]) => definitionOf(role)?.unordered);
   const causes = mutable.length > 0 ? MODULE_STATE_HINT : IMPURE_OR_BUG;
   /** The function of a pure role that ran last, and its result. */
   let last: PureCall | undefined;
@@ -56,10 +57,7 @@ export function watchRoles(model: ModelInstance) {
     /** Adds the location and the remedy to an error that ended the search. */
     explain(error: unknown): unknown {
       if (!(error instanceof ModelError)) return error;
-      if (error instanceof Asymmetry)
-        return mutable.every(([, role]) => definitionOf(role)?.unordered)
-          ? error
-          : withHint(error, INSERTION_ORDER_HINT);
+      if (error instanceof Asymmetry) return isUnordered ? error : withHint(INSERTION_ORDER_HINT);
       // A variable that a step has set back to its first value cannot be named.
       error.message = error.message.replace(IMPURE_OR_BUG, causes);
       return last === undefined ? error : explainPureCall(model, last, error);

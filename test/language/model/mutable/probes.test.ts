@@ -297,7 +297,7 @@ describe('state behind a bound function', () => {
 
 describe('state outside the object', () => {
   const side = new WeakMap<object, number>();
-  probe('in a WeakMap', LOST, {
+  probe('in a WeakMap', /^(?!.*replay).*copy of its object loses.*changes side.*a field/s, {
     initial: () => ({ bad: false }),
     actions: {
       inc(s) {
@@ -349,6 +349,36 @@ describe('state outside the object', () => {
         if (s.queue.length === 0) s.add();
       },
     },
+  });
+});
+
+describe('state in a module', () => {
+  const stopping = (flags: { isStopped: boolean }, resumes: boolean) => ({
+    initial: () => ({ hasStopped: false, bad: false }),
+    actions: {
+      work(s: { bad: boolean }) {
+        s.bad = flags.isStopped;
+      },
+      stop(s: { hasStopped: boolean }) {
+        flags.isStopped = !(resumes && s.hasStopped);
+        s.hasStopped = true;
+      },
+    },
+  });
+  probe(
+    'is named',
+    /^rejected(?!.*bug in Holds).*changes flags, outside its state/s,
+    stopping({ isStopped: false }, false),
+  );
+});
+
+describe('byte arrays', () => {
+  probe('that share a buffer', /loses.*state\.all and state\.head share a buffer.*replay: true/s, {
+    initial() {
+      const all = new Uint8Array(2);
+      return { all, head: all.subarray(0, 1) };
+    },
+    actions: { write: (s) => s.all.fill(1) },
   });
 });
 
