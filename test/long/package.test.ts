@@ -171,6 +171,12 @@ test('with Yarn 4, which makes no node_modules, commands begin with yarn', {
 const project = join(folder, 'packed');
 const installed = join(project, 'node_modules/holds');
 
+test('the help of a worker names the command of the package', () => {
+  expect(done(project, 'npx holds worker --help')).toContain(
+    'Usage: npx holds worker --queue <url>',
+  );
+});
+
 test('a counterexample is drawn, replayed and put into a page', { timeout: 120_000 }, () => {
   const violated = ran(
     'npx holds check lock-server --variant duplication --report a.html',

@@ -1,6 +1,8 @@
 #!/usr/bin/env node
 // The executable `holds`. It generates a small program that imports the user's specs and runs the command, and starts that under a
 // supervisor. `check NAME` finds the spec in the folder specs/, and `check FILE.ts` takes those of one file.
+
+// This comes first, because an old Node.js may fail in the other imports.
 import '../../loading/node-version.mjs';
 import { createHash } from 'node:crypto';
 import {

@@ -106,8 +106,7 @@ export async function runRegression(
       ? formatJsonFile(jsonRegression(done, planned, shared, obsolete))
       : regressionSummary(done, planned, shared, to) + obsoleteText(obsolete, isRemoved);
   io.out.write(report(request.format, colours));
-  const lines = () =>
-    done.map((checkRow) => regressionLines(checkRow, width, createColours(false))).join('');
+  const lines = () => done.map((row) => regressionLines(row, width, createColours(false))).join('');
   await writeOutputs(
     request,
     {
@@ -115,23 +114,18 @@ export async function runRegression(
       traces: [],
       configurations: [],
       results: results.map(({ report }) => report.result),
-      suites: () => [
-        ...done.map((checkRow) =>
-          isCheckError(checkRow)
-            ? suiteOfError(checkRow)
-            : suiteOfRegression(
-                checkRow,
-                locatorFor(specNamed(chosen, checkRow.report.result.spec), io.files),
-              ),
-        ),
-        suiteOfFiles(shared),
-      ],
+      suites: () => [...done.map((row) => suiteOfRow(row, chosen, io.files)), suiteOfFiles(shared)],
     },
     io,
   );
   if (isInterrupted) return EXIT.interrupted;
   return exitCodeWithErrors(done.filter(isCheckError), exitCode(results, shared));
 }
+
+const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
+  isCheckError(row)
+    ? suiteOfError(row)
+    : suiteOfRegression(row, locatorFor(specNamed(specs, row.report.result.spec), files));
 
 /** The result of a variant shows nothing if the spec itself, which was checked before, fails the same property. */
 function compareWithSpec(row: RegressionRow, done: readonly RegressionRow[]): RegressionRow {

@@ -22,6 +22,7 @@ export interface SearchJob {
   readonly run: string;
   /** The digest of the program, whose script is in Redis. */
   readonly program: string;
+  /** The search to run. */
   readonly question: SearchRequest;
 }
 

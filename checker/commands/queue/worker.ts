@@ -32,7 +32,7 @@ Run the searches that check --queue distributes through Redis, until interrupted
 Options:
   --queue <url>    the Redis server (redis://HOST)
   --searches <n>   number of searches to run in parallel (default: one per core, if memory allows)
-  --disk <folder>  the path on this machine of the folder given to check --disk
+  --disk <folder>  the path on this machine of the folder passed to check --disk
   -h, --help       show this help`;
 
 async function runWorker(args: readonly string[]): Promise<void> {

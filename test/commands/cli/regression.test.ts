@@ -167,17 +167,14 @@ describe('the results of all specs', () => {
   });
 
   test('are accepted in a table of several scopes that another version has worded', async () => {
-    const scoped = {
-      ...roomSpec,
-      scopes: { three: { guests: 3 }, four: { guests: 4 } },
-    };
-    const { files } = await all('--all --update', [{ ...scoped, variants: {} }], table());
-    const earlier = files
-      .get('docs/specs.md')
-      ?.replace('| room |', '| [room](#room) |')
+    const scopes = { three: { guests: 3 }, four: { guests: 4 } };
+    const scoped = { ...roomSpec, scopes, variants: {} };
+    const { files } = await all('--all --update', [scoped], table());
+    const earlier = (files.get('docs/specs.md') ?? '')
+      .replace('| room |', '| [room](#room) |')
       .replace(MARKS[1], '\n### room\n\nScopes: three; four.\n$&');
-    files.set('docs/specs.md', earlier ?? '');
-    const { code, out } = await all('--all', [{ ...scoped, variants: {} }], files);
+    files.set('docs/specs.md', earlier);
+    const { code, out } = await all('--all', [scoped], files);
     expect({ code, out }).toEqual({ code: 0, out: expect.stringContaining('is still valid') });
   });
 
