@@ -147,7 +147,7 @@ describe.each(words)('$word', ({ word, exported, accepted }) => {
           wrong,
         })),
   );
-  test.each(cases)('refuses $name as argument $at', ({ at, wrong }) => {
+  test.each(cases)('rejects $name as argument $at', ({ at, wrong }) => {
     expect(() => apply(accepted.with(at, wrong))).toThrow(ModelError);
   });
 });

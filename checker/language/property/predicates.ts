@@ -73,7 +73,7 @@ export function everyPair<One, Other>(
 
 /**
  * Whether a condition is true of at most one process, or of one element of any Map, List or array:
- * `invariant("one client is inside", ({ client }) => noTwo(client, (at) => at === "inside"))`.
+ * `invariant("one client is inside", ({ client }) => noTwo(client, (phase) => phase === "inside"))`.
  */
 export function noTwo<Key, Value>(
   all: { entries(): Iterable<readonly [Key, Value]> },

@@ -211,7 +211,7 @@ export const predicatesOf = ({
 type RoleOf<S extends Subject> = keyof S['locals'] & string;
 
 /**
- * A predicate over each process of a role: `each('client', (at, { self, world }) => …)`. In an invariant it must hold
+ * A predicate over each process of a role: `each('client', (local, { self, world }) => …)`. In an invariant it must hold
  * for every process; in `reachable` it is the same as `some`. A liveness property is checked for each process separately.
  */
 export const each = <S extends Subject, R extends RoleOf<S>>(
@@ -228,7 +228,7 @@ const witnessForms = new WeakMap<object, { readonly over: 'each' }>();
 
 /**
  * A predicate that is true if it holds for at least one process of a role:
- * `reachable('a client gets the lock', some('client', (at) => at === 'inside'))`. It can stand wherever a function of the state can.
+ * `reachable('a client gets the lock', some('client', (phase) => phase === 'inside'))`. It can stand wherever a function of the state can.
  */
 export const some = <S extends Subject, R extends RoleOf<S>>(
   role: R,

@@ -118,21 +118,21 @@ const exactFormOf = (rising: Rising): Json => ({
     : [rising.family],
 });
 
-function formOfObject(value: object, place: Position): Json {
-  const { path, isExact, depth } = place;
+function formOfObject(value: object, position: Position): Json {
+  const { path, isExact, depth } = position;
   if (depth >= MAX_DEPTH) throw notData(path.slice(0, 40), 'circular or nested too deeply');
   if (value instanceof ProcessId) return { '#id': String(value) };
   if (isRising(value)) return isExact ? exactFormOf(value) : value.toJSON();
   const problem = problemOf(value);
   if (problem !== undefined) throw invalidValue(path, problem);
-  if (Array.isArray(value)) return { '#array': formsOf(value, place) };
+  if (Array.isArray(value)) return { '#array': formsOf(value, position) };
   if (Record.isRecord(value))
     return {
       '#record': isExact ? recordTypeOf(value).key : Record.getDescriptiveName(value),
-      ...formOfFields(value.toObject(), place),
+      ...formOfFields(value.toObject(), position),
     };
-  if (isImmutable(value)) return formOfCollection(value, place);
-  if (isLiteral(value)) return formOfFields(value, place);
+  if (isImmutable(value)) return formOfCollection(value, position);
+  if (isLiteral(value)) return formOfFields(value, position);
   throw new NotImmutable(notData(path, `an instance of ${value.constructor.name}`).message);
 }
 

@@ -50,7 +50,7 @@ describe('the count of a role', () => {
     expect(() => processes('clerk', count)).toThrow(ModelError);
   });
 
-  test('is refused with the role and the remedy', () => {
+  test('is rejected with the role and the remedy', () => {
     expect(() => withRoles({ clerk: Number('3 clerks') })).toThrowErrorMatchingInlineSnapshot(
       `[ModelError: offices: the model cannot be built with these parameters: role clerk cannot have NaN processes. The count must be an integer from 0 to 1000.]`,
     );
@@ -90,7 +90,7 @@ describe('an id cannot be in two symmetric families', () => {
     expect(() => withRoles({ clerk: 2 }, [processes('form', 2)])).not.toThrow();
   });
 
-  test('of a plain system', () => {
+  test('of a state-machine model', () => {
     expect(() =>
       withSymmetric(processes('vote', 3), processes('vote', 2)),
     ).toThrowErrorMatchingInlineSnapshot(
@@ -100,7 +100,7 @@ describe('an id cannot be in two symmetric families', () => {
   });
 });
 
-describe('what a compiler would refuse, in a model in JavaScript', () => {
+describe('errors that a compiler would find, in a model in JavaScript', () => {
   const { step } = vocabulary<{ readonly kind: 'none' }, string>();
   const checked = (role: object, population: object = {}) => {
     const model = protocol<Record<string, unknown>>({
@@ -143,7 +143,7 @@ describe('what a compiler would refuse, in a model in JavaScript', () => {
   });
 });
 
-test('what is no alternative alone is none in an array, and effects may be nested', async () => {
+test('falsy alternatives are ignored in an array too, and effects may be nested', async () => {
   type Message = { readonly kind: 'go' };
   const { role, protocol, step, send, sendAll } = vocabulary<Message, 'one' | 'other'>();
   const other = role<number>({ initial: () => 0 });

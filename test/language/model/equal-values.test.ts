@@ -74,7 +74,7 @@ const auditing = (isAlarming: (logs: Logs) => boolean): Spec =>
     { about: 'no false alarm', properties: [invariant('no alarm', ({ alarm }) => !alarm)] },
   );
 
-describe('a function that compares values by identity is refused by both engines', () => {
+describe('a function that compares values by identity is rejected by both engines', () => {
   test('the logs of two replicas', async () => {
     expect(await answersOf(auditing((logs) => logs.first() !== logs.last()))).toEqual([
       IDENTITY,
@@ -210,7 +210,7 @@ describe.each(['handler', 'action'] as const)('in a %s', (where) => {
   const isPossible = (name: string) => where === 'handler' || !/lease from|plain/.test(name);
 
   test.each(Object.entries(BY_ACCIDENT).filter(([name]) => isPossible(name)))(
-    '%s is refused',
+    '%s is rejected',
     async (_, [answer, remedy]) => {
       expect(await answersOf(leasing(answer, where))).toEqual([remedy, remedy]);
     },
@@ -369,7 +369,7 @@ describe('a state may be copied in every way', () => {
 test.each<[string, <State>(state: State) => State]>([
   ['structuredClone', (state) => structuredClone(state)],
   ['JSON', (state) => JSON.parse(JSON.stringify(state))],
-])('a copy of process ids by %s is refused, since it would equal no id', async (by, copyOf) => {
+])('a copy of process ids by %s is rejected, since it would equal no id', async (by, copyOf) => {
   interface Lease {
     readonly owner: ProcessId | null;
     readonly isRenewed: boolean;

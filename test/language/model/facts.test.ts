@@ -70,13 +70,13 @@ test.each([
     { node: () => ({ led: 1, lead: 1 }) },
     'There is no fact kind named "lead". Did you mean led?',
   ],
-])('%s that does not exist is refused', async (_, by, message) => {
+])('%s that does not exist is rejected', async (_, by, message) => {
   const leaders = remember(nodes, { facts: { led: Set<unknown>() }, by });
   const misspelt = spec(leaders, { about: 'misspelt', properties: [] });
   await expect(checkConfiguration(configure(misspelt), searching('bfs'))).rejects.toThrow(message);
 });
 
-test('`onePer` prints the two facts, or says what its author makes of them', () => {
+test('`onePer` prints the two facts, or a custom explanation', () => {
   const facts = [
     { term: 1, leader: 'a' },
     { term: 1, leader: 'b' },

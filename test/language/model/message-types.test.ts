@@ -40,7 +40,7 @@ test('a field that the message does not have is a type error', () => {
   });
 });
 
-test('a step with a choice keeps the type of a state that is a word', () => {
+test('a step with a choice keeps the type of a state that is a string', () => {
   role<'open' | 'shut'>({
     initial: () => 'open',
     actions: {

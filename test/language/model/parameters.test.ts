@@ -37,13 +37,13 @@ test('a whole number is read just if it is in the range', () => {
   );
 });
 
-test('words and switches are read as text or as what they are', () => {
+test('choices and switches are read from strings or from values', () => {
   expect(parseParameter('network', order, 'fifo')).toBe('fifo');
   expect(parseParameter('broken', flag, 'false')).toBe(false);
   expect(parseParameter('broken', flag, true)).toBe(true);
 });
 
-describe('what is refused, and how', () => {
+describe('invalid values are rejected', () => {
   const refusal = (name: string, parameter: Parameter, given: ParameterValue) => {
     try {
       return `read as ${parseParameter(name, parameter, given)}`;
@@ -61,7 +61,7 @@ describe('what is refused, and how', () => {
     );
   });
 
-  test('what is no whole number', () => {
+  test('a value that is not an integer', () => {
     expect(refusal('servers', servers, 'zero')).toMatchInlineSnapshot(
       `"servers=zero is invalid: servers must be an integer from 1 to 5. Try servers=3."`,
     );
@@ -72,13 +72,13 @@ describe('what is refused, and how', () => {
       expect(refusal('servers', servers, text)).toContain('is invalid');
   });
 
-  test('an unknown word', () => {
+  test('an unknown choice', () => {
     expect(refusal('network', order, 'fifi')).toMatchInlineSnapshot(
       `"network=fifi is invalid: network must be one of unordered, fifo. Try network=fifo."`,
     );
   });
 
-  test('what is neither true nor false', () => {
+  test('a value that is neither true nor false', () => {
     expect(refusal('broken', flag, 'ture')).toMatchInlineSnapshot(
       `"broken=ture is invalid: broken must be true or false. Try broken=true."`,
     );

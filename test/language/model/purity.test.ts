@@ -207,7 +207,7 @@ describe('a handler that uses the clock or random numbers is named', () => {
   });
 });
 
-describe('a handler that answers differently for equal inputs is named', () => {
+describe('a handler that returns different results for equal inputs is named', () => {
   const place = /notes.*"note".*reader.*returned different results for the same input/;
 
   test('by a counter that it keeps', async () => {
@@ -259,7 +259,7 @@ describe('a handler that answers differently for equal inputs is named', () => {
     ).toMatch(place);
   });
 
-  test('the error shows the input, both answers and the usual causes', async () => {
+  test('the error shows the input, both results and the usual causes', async () => {
     let calls = 0;
     const receive: Handler = (state) => {
       calls += 1;
@@ -327,7 +327,7 @@ describe('a reason that counts as true is reported', () => {
     expect(await complainedOf(holds)).toMatch(refused);
   });
 
-  test('whatever it is said of', async () => {
+  test('wherever it is called', async () => {
     const never = (..._: readonly unknown[]) => [1].every(() => because('never'));
     const reader = notes({
       act: (state) => state.items.length > 0 && step({ ...state, items: [] }),
@@ -347,7 +347,7 @@ describe('a reason that counts as true is reported', () => {
     }
   });
 
-  test('a returned reason is the answer, and is shown', async () => {
+  test('a returned reason is the result, and is shown', async () => {
     const holds = ({ a, b }: State) => a === b || because(`${a} is no ${b}`);
     expect(await complainedOf(holds)).toBe('nothing');
     const configuration = configure(
@@ -442,7 +442,7 @@ describe('a history that fails or is impure is named', () => {
   });
 });
 
-describe('an action of a plain system is named', () => {
+describe('an action of a state-machine model is named', () => {
   interface Counting {
     readonly at: number;
     readonly list: readonly number[];
@@ -476,7 +476,7 @@ describe('an action of a plain system is named', () => {
     expect(said).toMatch(/counting.*"count".*mutates its input/);
   });
 
-  test('if it uses random numbers, or answers differently', async () => {
+  test('if it uses random numbers, or returns different results', async () => {
     let calls = 0;
     const fickle = () => {
       calls += 1;

@@ -33,7 +33,7 @@ test('`noTwo` names the processes of a protocol', async () => {
   expect(await reasonsOf(one)).toEqual(['it is true of client-1 and client-2']);
 });
 
-test('`noTwo` reads the Maps, Lists and arrays of a plain system', async () => {
+test('`noTwo` reads the Maps, Lists and arrays of a state-machine model', async () => {
   const threads = processes('thread', 3);
   const locks = system({
     name: 'locks',

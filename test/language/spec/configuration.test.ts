@@ -103,7 +103,7 @@ describe('a configuration takes', () => {
     ]);
   });
 
-  test('then the settings of a variant, then the given settings', () => {
+  test('then the settings of a variant, then the explicit settings', () => {
     const { parameters, bounds, environment, violates } = configure(clocksSpec, {
       variant: 'stuck',
       set: {
@@ -140,7 +140,7 @@ test.each<Partial<Selection>>([
 
 const OPTIONS = searching('bfs');
 
-describe('an unknown name is refused with the most similar known one', () => {
+describe('an unknown name is rejected with the most similar known one', () => {
   const refusal = (variant: string | undefined, settings = {}) => {
     try {
       configure(clocksSpec, { variant, set: settings });
@@ -195,7 +195,7 @@ describe('an unknown name is refused with the most similar known one', () => {
   });
 });
 
-describe('a spec is refused', () => {
+describe('a spec is rejected', () => {
   const bound = (definition: Partial<Parameters<typeof spec<never, never, string>>[1]>): Spec =>
     spec<never, never, string>(clocks as never, { about: '', properties: [], ...definition });
 
@@ -263,7 +263,7 @@ describe('a spec is refused', () => {
   });
 });
 
-test('parameters of a plain system can have the names of faults, since it has none', async () => {
+test('parameters of a state-machine model can have the names of faults, since it has none', async () => {
   const parameters = {
     loss: integer(2, { from: 0, to: 3 }),
     pause: true,
@@ -298,7 +298,7 @@ test('properties may be made in a separate array, with the types of the model', 
   expect(made.properties.map(({ name }) => name)).toEqual(['≤ 2', '≤ 3']);
 });
 
-test('a misspelt parameter is refused, since it would be undefined; other parameters may be optional', () => {
+test('a misspelt parameter is rejected, since it would be undefined; other parameters may be optional', () => {
   const counting = (name: string) =>
     system({
       name: 'counting',

@@ -4,7 +4,7 @@ import { formatSetting, headingSettings } from '../../../checker/language/spec/h
 const shown = (parameters: Record<string, number | boolean | string>) =>
   headingSettings(parameters).map(formatSetting);
 
-test('numbers, words and switches that are on are shown', () => {
+test('numbers, choices and switches that are on are shown', () => {
   expect(shown({ servers: 0, network: 'fifo', broken: false, synchronous: true })).toEqual([
     'servers 0',
     'network fifo',

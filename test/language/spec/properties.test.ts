@@ -26,7 +26,7 @@ const statuses = async (one: Spec, settings: Readonly<Record<string, number>> = 
     ({ status }) => status,
   );
 
-test('properties read the parameters of a plain system', async () => {
+test('properties read the parameters of a state-machine model', async () => {
   const counted = spec(up, {
     about: '',
     properties: ({ most, mood }) => [
@@ -67,7 +67,7 @@ test('the names of properties may not depend on parameters', () => {
   );
 });
 
-test('a function that returns no properties is refused', () => {
+test('a function that returns no properties is rejected', () => {
   const one: unknown = { about: '', properties: () => [false] };
   expect(() => Reflect.apply(spec, undefined, [up, one])).toThrowErrorMatchingInlineSnapshot(
     `[ModelError: up: properties[0] is false; it must be created with invariant, reachable, eventually, … or an array of those.]`,

@@ -8,7 +8,7 @@ test.each([
     { equalMessages: 'merge' },
     'There is no option for equalMessages named "merge". Did you mean merged?',
   ],
-])('%o, which the compiler refuses, is refused at run time as well', (stray, said) => {
+])('%o, which the compiler rejects, is rejected at run time as well', (stray, said) => {
   expect(() =>
     validateSpecFields('clocks', { kind: 'protocol', parameters: {} }, stray as never),
   ).toThrow(`clocks: ${said}`);

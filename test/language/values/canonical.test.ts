@@ -72,7 +72,7 @@ describe('equal values have equal keys, and different ones different keys', () =
     );
   });
 
-  test('values of different types that look alike', () => {
+  test('values of different types that look the same', () => {
     const alike = [
       [1],
       List([1]),
@@ -192,7 +192,7 @@ class Counter {
 const circular: { self?: unknown } = {};
 circular.self = { again: [circular] };
 
-describe('non-data is refused, with its place', () => {
+describe('non-data is rejected, with its path', () => {
   const keyOfBad = (bad: unknown) => () => canonicalKey({ log: List([{ entry: bad }]) });
 
   test.each([
@@ -242,7 +242,7 @@ describe('non-data is refused, with its place', () => {
   });
 });
 
-test('the key of a value is the text of its canonical form, also if the keys of its parts are cached', () => {
+test('the key of a value is the JSON of its canonical form, also if the keys of its parts are cached', () => {
   fc.assert(
     fc.property(fc.oneof(collections, plain), fc.oneof(collections, plain), (one, other) => {
       const pair = Pair({ left: one, right: other });

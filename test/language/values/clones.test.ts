@@ -13,7 +13,7 @@ const Pair = Record<{ left: Set<number>; right: List<Map<string, number>> }>({
 /** A value as states hold it. */
 const frozen = <Value>(value: Value): Value => toStateValue(value);
 
-test('a twin is equal, and unordered parts are reordered', () => {
+test('a clone is equal, and unordered parts are reordered', () => {
   const { copyOf } = new CloneCache();
   const value = frozen(Pair({ left: Set([1, 2, 3]), right: List([Map({ a: 1, b: 2 })]) }));
   const copy = copyOf(value);
@@ -40,7 +40,7 @@ test.each([new Cloner(), new CloneCache()])('no copy is the original', ({ copyOf
     expect(copyOf(value)).not.toBe(value);
 });
 
-test('equal parts are one object in all twins', () => {
+test('equal parts are one object in all clones', () => {
   const part = { a: 1, b: Set([1, 2]) };
   const value = frozen(List([part, part, { ...part }]));
   const { copyOf } = new CloneCache();
@@ -56,7 +56,7 @@ test('equal parts are one object in all twins', () => {
   ]);
 });
 
-test('a constant takes the place of an equal part, but not where its order would be that of a twin', () => {
+test('a constant replaces an equal part, but not where its order would be that of a clone', () => {
   const [first, second] = [{ at: 'idle' }, { at: 'idle' }];
   const value = frozen({ mode: { at: 'idle' }, names: Set(['a', 'b']) });
   const twins = new CloneCache(new globalThis.Map([[canonicalKey(first), [first, second]]]));
@@ -167,7 +167,7 @@ const USES: Readonly<
       .get(at),
 };
 
-test.each(Object.entries(USES))('%s: refused exactly if any order changes it', (_, useOf) => {
+test.each(Object.entries(USES))('%s: rejected exactly if any order changes it', (_, useOf) => {
   let dependent = 0;
   fc.assert(
     fc.property(
@@ -187,7 +187,7 @@ test.each(Object.entries(USES))('%s: refused exactly if any order changes it', (
   expect(dependent).toBeGreaterThan(10);
 });
 
-test('of the sums of tenths that depend on the order, most are refused', () => {
+test('of the sums of tenths that depend on the order, most are rejected', () => {
   const subsets = Array.from({ length: 1 << 9 }, (_, bits) =>
     Array.from({ length: 9 }, (_, at) => (at + 1) / 10).filter((_, at) => (bits >> at) & 1),
   );

@@ -54,7 +54,7 @@ test('equal items count once, and collections made in another order give the sam
   expect(allOrders([two, one, two])).toEqual(allOrders([one, two]));
 });
 
-test('longer lists are refused', () => {
+test('longer lists are rejected', () => {
   const items = Array.from({ length: 20 }, (_, item) => item);
   expect(() => allSubsets(items)).toThrowErrorMatchingInlineSnapshot(
     `[ModelError: allSubsets: there are 1048576 subsets of 20 items, but at most 10000 can be listed. Pass fewer items, or let actions choose them one at a time.]`,

@@ -6,7 +6,7 @@ import {
   formatJsonFile,
 } from '../../../checker/language/values/escape.ts';
 
-test('what cannot be seen becomes an escape, and other texts stay as they are', () => {
+test('invisible characters are escaped, and other strings are unchanged', () => {
   expect(escapeInvisible('a\u001b[31m\n\u202eb\ud800\u{1ffff}\u200b')).toBe(
     'a\\u001b[31m\\n\\u202eb\\ud800\\ud83f\\udfff\\u200b',
   );

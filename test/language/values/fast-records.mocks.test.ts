@@ -78,7 +78,7 @@ test('records are equal, and have the same hashes, as with the methods of Immuta
   expect(equal).toBeGreaterThan(50);
 });
 
-test('a record gives a default for a field without a value, and what the caller says for any other name', () => {
+test('a record gives a default for a field without a value, and the fallback for any other name', () => {
   const record = immutable.Record<{ a: number; b: number | undefined }>({ a: 1, b: undefined })({
     b: 2,
   });

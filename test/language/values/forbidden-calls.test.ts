@@ -4,7 +4,7 @@ import {
   withCallsForbidden,
 } from '../../../checker/language/values/forbidden-calls.ts';
 
-test('the clock is refused until the last of several searches has ended', () => {
+test('the clock is rejected until the last of several searches has ended', () => {
   const ask = () => withCallsForbidden('a function', () => Date.now());
   const clock = Date;
   const [first, second] = [guardBuiltIns(), guardBuiltIns()];

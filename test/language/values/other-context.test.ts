@@ -20,7 +20,7 @@ test('literals of another context are the same data, and become literals of this
   expect(value).toStrictEqual(OWN);
 });
 
-test('they are answers of a real system', async () => {
+test('they are responses of a real system', async () => {
   const object = register<unknown>(null);
   const calls = recorder(object);
   await calls.call('ann', { kind: 'write', value: OWN }, () => undefined);
@@ -30,7 +30,7 @@ test('they are answers of a real system', async () => {
   expect(checkHistory(calls.history, object).outcome).toBe('violated');
 });
 
-test('other objects of another context are refused, as those of this one', () => {
+test('other objects of another context are rejected, as those of this one', () => {
   const others = ['new Map()', 'new (class Row {})()', 'new (class Rows extends Array {})()'];
   for (const text of others) expect(() => canonicalKey(runInNewContext(text))).toThrow(ModelError);
 });

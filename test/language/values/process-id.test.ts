@@ -24,7 +24,7 @@ test('`as` gives the id with the same number in another role', () => {
 });
 
 describe('an id is written as its name', () => {
-  test('in text', () => expect(`${first} and ${second}`).toBe('server-1 and server-2'));
+  test('in a string', () => expect(`${first} and ${second}`).toBe('server-1 and server-2'));
   test('in JSON', () => expect(JSON.stringify({ to: first })).toBe('{"to":"server-1"}'));
 });
 
@@ -58,7 +58,7 @@ describe('an id has no order and no number', () => {
     ['unary plus', () => +asNumber(first)],
     ['addition', () => asNumber(first) + 1],
     ['Math.max', () => Math.max(asNumber(first), 0)],
-  ])('%s is refused', (_, use) => {
+  ])('%s is rejected', (_, use) => {
     expect(use).toThrow(TypeError);
     expect(use).toThrow(/server-\d was used as a number or compared with < or >/);
   });

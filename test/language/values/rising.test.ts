@@ -18,7 +18,7 @@ describe('a rising number', () => {
     expect(rising('ballot', { from: 1 }).first).not.toBe(first);
   });
 
-  test('is the same object also beyond those that are kept for ever', () => {
+  test('is the same object also beyond the permanently interned numbers', () => {
     const late = Term.at(2_000_000);
     expect(Term.at(1_999_999).next).toBe(late);
     expect([late > second, late < late.next]).toEqual([true, true]);

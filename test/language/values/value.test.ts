@@ -30,7 +30,7 @@ test('a value is immutable', () => {
   expect(() => Object.assign(vote, { term: 2 })).toThrow(TypeError);
 });
 
-test('objects with contents but without fields are refused, since all would be equal', () => {
+test('objects with contents but without fields are rejected, since all would be equal', () => {
   for (const one of [new globalThis.Set(['a']), new Date(0), []])
     expect(() => value(one)).toThrow(`value: ${one.constructor.name} has no fields to compare`);
   expect(is(value({}), value({}))).toBe(true);

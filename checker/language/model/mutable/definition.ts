@@ -53,7 +53,7 @@ export interface MutableRole<Live, View, M extends Message, TimerName extends st
 }
 
 type Atom = string | number | bigint | boolean | null | undefined | ProcessId | Rising;
-type Method = (...given: never[]) => unknown;
+type Method = (...args: never[]) => unknown;
 
 /** An object as properties and diagrams see it: its fields, with Immutable.js collections and without methods. */
 export type Data<V> = V extends Atom | { asImmutable: Method }

@@ -307,7 +307,7 @@ describe('state outside the object', () => {
     },
   });
   const marked = new WeakSet<object>();
-  probe('that only one of two ways to a state sets', LOST, {
+  probe('that only one of two paths to a state sets', LOST, {
     initial: () => ({ phase: 0, bad: false }),
     actions: {
       plain(s, { when }) {
