@@ -118,7 +118,7 @@ export function bindCurrentRules<Argument, Result>(
 export interface OverriddenCall {
   readonly rule: string;
   readonly input: readonly unknown[];
-  readonly answer: unknown;
+  readonly result: unknown;
   /** The result of the replacement. */
   readonly replacement: unknown;
 }
@@ -149,8 +149,7 @@ function recordIfOverridden(
   if (overriddenCalls === undefined) return;
   try {
     const result = callUnreplaced(original, input);
-    if (!is(result, replacement))
-      overriddenCalls.push({ rule, input, answer: result, replacement });
+    if (!is(result, replacement)) overriddenCalls.push({ rule, input, result, replacement });
   } catch {
     // A variant reaches states for which the original rule was not written.
   }
@@ -159,7 +158,7 @@ function recordIfOverridden(
 /** The results that a rule has returned to one model function. */
 export interface RuleResults {
   /** The exact forms of the first few distinct results. */
-  readonly answers: readonly Json[];
+  readonly results: readonly Json[];
   /** The indices of the arguments that have the type of the result, but did not always equal it. */
   readonly sameTypeArguments: readonly number[];
 }
@@ -202,8 +201,12 @@ export class RuleRecorder {
     if (name === undefined) return;
     const callers = this.#results.get(name) ?? new Map<string, RecordedResults>();
     this.#results.set(name, callers);
-    const { answers, keys, sameTypeArguments } = callers.get(caller) ?? {
-      answers: [],
+    const {
+      results: answers,
+      keys,
+      sameTypeArguments,
+    } = callers.get(caller) ?? {
+      results: [],
       keys: [],
       sameTypeArguments: [],
     };
@@ -219,7 +222,7 @@ export class RuleRecorder {
     );
     if (isNew || newArguments.length > 0)
       callers.set(caller, {
-        answers: isNew ? [...answers, formOfAnything(result, exactForm)] : answers,
+        results: isNew ? [...answers, formOfAnything(result, exactForm)] : answers,
         keys: isNew ? [...keys, key] : keys,
         sameTypeArguments: [...sameTypeArguments, ...newArguments],
       });
@@ -230,10 +233,13 @@ export class RuleRecorder {
       [...this.#names.values()].map((name) => [
         name,
         Object.fromEntries(
-          Array.from(this.#results.get(name) ?? [], ([caller, { answers, sameTypeArguments }]) => [
-            caller,
-            { answers: uniqueForms(answers), sameTypeArguments },
-          ]),
+          Array.from(
+            this.#results.get(name) ?? [],
+            ([caller, { results: answers, sameTypeArguments }]) => [
+              caller,
+              { answers: uniqueForms(answers), sameTypeArguments },
+            ],
+          ),
         ),
       ]),
     );

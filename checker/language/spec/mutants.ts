@@ -33,7 +33,7 @@ export function mutantsOf(
   const rules = Object.entries(coverage).flatMap(([name, callers]) => {
     const all = Object.entries(callers);
     const sites = all.length > 1 ? [undefined, ...Object.keys(callers)] : [undefined];
-    return replacementsFor(all.map(([, results]) => results)).flatMap((replacement) =>
+    return replacementsFor(all.map(([, byCaller]) => byCaller)).flatMap((replacement) =>
       sites.map((within) => {
         const relevant = all.filter(([caller]) => caller === (within ?? caller));
         return {
@@ -41,7 +41,7 @@ export function mutantsOf(
           within,
           by: describeReplacement(replacement),
           removal: { rule: name, within, replacement },
-          changes: relevant.some(([, results]) => differsFrom(replacement, results)),
+          changes: relevant.some(([, byCaller]) => differsFrom(replacement, byCaller)),
         };
       }),
     );
@@ -50,15 +50,15 @@ export function mutantsOf(
 }
 
 /** The replacements for a rule: true and false for a boolean; otherwise its observed results, and its arguments of the same type. */
-function replacementsFor(results: readonly RuleResults[]): readonly MutantRule[] {
-  const answers = uniqueForms(results.flatMap((result) => result.answers));
+function replacementsFor(byCaller: readonly RuleResults[]): readonly MutantRule[] {
+  const answers = uniqueForms(byCaller.flatMap((result) => result.results));
   const constants = answers.some((form) => typeof form === 'boolean')
     ? [true, false]
     : answers.filter(isPrimitive).slice(0, 2);
   const isBoolean = typeof answers[0] === 'boolean';
   const positions = isBoolean
     ? []
-    : uniqueForms(results.flatMap(({ sameTypeArguments }) => sameTypeArguments));
+    : uniqueForms(byCaller.flatMap(({ sameTypeArguments }) => sameTypeArguments));
   return [
     ...constants.map((answer) => ({ answer })),
     ...positions.map((argument) => ({ argument })),
@@ -67,7 +67,7 @@ function replacementsFor(results: readonly RuleResults[]): readonly MutantRule[]
 
 const differsFrom = (
   replacement: MutantRule,
-  { answers, sameTypeArguments }: RuleResults,
+  { results: answers, sameTypeArguments }: RuleResults,
 ): boolean =>
   'answer' in replacement
     ? uniqueForms([replacement.answer, ...answers]).length > 1

@@ -116,7 +116,7 @@ const ruleResultCounts = ({
 }: CheckResult): readonly { readonly name: string; readonly results: number }[] =>
   Object.entries(rules).map(([name, callers]) => ({
     name,
-    results: uniqueForms(Object.values(callers).flatMap(({ answers }) => answers)).length,
+    results: uniqueForms(Object.values(callers).flatMap(({ results: answers }) => answers)).length,
   }));
 
 /** How often each action and fault was taken. */

@@ -301,7 +301,7 @@ function findSendingStep(
 
 /** The overruled decisions without repetitions. Short arguments of a rule are added to its name. */
 function overruledForms(all: NonNullable<Successor['overruled']>): readonly OverruledForm[] {
-  const forms = all.map(({ rule, input, answer, replacement }) => {
+  const forms = all.map(({ rule, input, result: answer, replacement }) => {
     const argumentForms = input.map((argument) => formOfAnything(argument));
     const isShort =
       argumentForms.length > 0 &&

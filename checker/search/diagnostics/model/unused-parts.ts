@@ -64,7 +64,7 @@ function constantRules(
 ): readonly Finding[] {
   const calls = mergeRuleCoverage(results.map((result) => result.rules ?? {}));
   return Object.entries(calls).flatMap(([name, callers]): readonly Finding[] => {
-    const values = uniqueForms(Object.values(callers).flatMap(({ answers }) => answers));
+    const values = uniqueForms(Object.values(callers).flatMap(({ results: answers }) => answers));
     if (values.length > 1 || replacedRules.includes(name)) return [];
     const rule = rules[name];
     const isCalled = values.length > 0;

@@ -58,7 +58,7 @@ test('splitting changes neither liveness nor the recorded results of rules', LON
       const split = await searched(spec, { engine: 'plain' });
       const returned = ({ rules = {} }: CheckResult) =>
         Object.entries(rules['isAbove'] ?? {})
-          .map(([caller, { answers }]) => `${caller} ${answers.toSorted()}`)
+          .map(([caller, { results: answers }]) => `${caller} ${answers.toSorted()}`)
           .sort();
       expect(verdictsOf(split)).toEqual(verdictsOf(whole));
       expect(returned(split)).toEqual(returned(whole));

@@ -109,5 +109,5 @@ test('a rule records only its results for real members', async () => {
     spec(model, { about: '', properties: [reachable('late', ({ isLate }) => isLate)] }),
   );
   const result = await checkConfiguration(configuration, searching('bfs', { engine: 'plain' }));
-  expect(result.rules?.['isLarge']?.['look']?.answers).toEqual([false]);
+  expect(result.rules?.['isLarge']?.['look']?.results).toEqual([false]);
 });

@@ -81,7 +81,7 @@ test.each(Object.entries(CASES))('splitting changes nothing if %s', async (_, [s
       configuration,
       searching('bfs', { engine, keepGoing: true }),
     );
-    const answers = result.rules?.['grown']?.['put']?.answers.map((one) => JSON.stringify(one));
+    const answers = result.rules?.['grown']?.['put']?.results.map((one) => JSON.stringify(one));
     const { outcome, states, transitions, properties } = result;
     return {
       outcome,
