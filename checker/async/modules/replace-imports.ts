@@ -6,6 +6,36 @@
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { currentRuntime } from '../runtime/runtime.ts';
+import { isPart, membersOf, methodsOf } from '../tasks/values/members.ts';
+
+/** For each imported object, the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a part. */
+export type ReplacedImports = ReadonlyMap<object, readonly string[]>;
+
+/** Redirects the imported objects, and their parts, to fakes. @throws ModelError if there is no fake of that name */
+export function replaceImports(
+  fakes: Readonly<Record<string, object>>,
+  replaces: Readonly<Record<string, object | undefined>> = {},
+): ReplacedImports {
+  const replaced = new Map<object, readonly string[]>();
+  const replace = (object: object, fake: object, path: readonly string[]) => {
+    replaceObject(object, path.join('.'), [...methodsOf(fake).keys()]);
+    replaced.set(object, path);
+  };
+  for (const [name, object] of Object.entries(replaces)) {
+    if (object === undefined) continue;
+    const fake = fakes[name];
+    if (fake === undefined)
+      throw new ModelError(
+        `replaces: world has no fake named ${name}. Use the same name in replaces and in world. A real server needs no replacement.`,
+      );
+    for (const [field, part] of Object.entries(fake)) {
+      const own: unknown = Reflect.get(object, field);
+      if (isObject(own) && isObject(part) && isPart(part)) replace(own, part, [name, field]);
+    }
+    replace(object, fake, [name]);
+  }
+  return replaced;
+}
 
 /** The methods and getters that this module has installed. */
 const replacements = new WeakSet<object>();
@@ -17,10 +47,8 @@ const replacements = new WeakSet<object>();
  * @param methods the methods of the fake
  * @throws ModelError if the object cannot be changed
  */
-export function replaceObject(object: object, label: string, methods: readonly string[]): void {
-  // The code still needs the other globals.
-  const isChanged = (name: string) => object !== globalThis || methods.includes(name);
-  for (const [name, descriptor] of membersOf(object, methods, isChanged)) {
+function replaceObject(object: object, label: string, methods: readonly string[]): void {
+  for (const [name, descriptor] of membersToReplace(object, methods)) {
     const own: unknown = descriptor.get ?? descriptor.value;
     if (replacements.has(Object(own))) continue;
     const isField = descriptor.get !== undefined || isObject(own);
@@ -38,19 +66,14 @@ export function replaceObject(object: object, label: string, methods: readonly s
 }
 
 /** The own and inherited members of an object, and the methods that only its fake has. */
-function membersOf(
-  object: object,
-  methods: readonly string[],
-  isChanged: (name: string) => boolean,
-): ReadonlyMap<string, PropertyDescriptor> {
+function membersToReplace(object: object, methods: readonly string[]) {
   const members = new Map<string, PropertyDescriptor>();
   const add = (name: string, { get, set }: PropertyDescriptor) => {
-    if (name === 'constructor' || members.has(name) || !isChanged(name)) return;
+    // The code still needs the other globals.
+    if (members.has(name) || (object === globalThis && !methods.includes(name))) return;
     members.set(name, get ? { get, ...(set && { set }) } : { value: Reflect.get(object, name) });
   };
-  for (let at = object; at !== Object.prototype && at !== null; at = Object.getPrototypeOf(at))
-    for (const [name, descriptor] of Object.entries(Object.getOwnPropertyDescriptors(at)))
-      add(name, descriptor);
+  for (const [name, descriptor] of membersOf(object)) add(name, descriptor);
   for (const name of methods) add(name, {});
   return members;
 }

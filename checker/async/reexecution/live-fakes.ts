@@ -6,6 +6,7 @@
 import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { onCrash } from '../caller.ts';
+import { type ReplacedImports } from '../modules/replace-imports.ts';
 import { runAs } from '../runtime/live-context.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
@@ -17,13 +18,14 @@ import {
   violationText,
 } from '../tasks/endings.ts';
 import { truncateLine } from '../tasks/step-text.ts';
+import { memberAt } from '../tasks/values/members.ts';
 import type { ExecutionEnvironment, Owner } from './execution-environment.ts';
 import { LiveClients } from './live-clients.ts';
 import type { TaskActor } from './move.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
 import { valueText } from './serialise.ts';
 import type { Clients, Task } from './task.ts';
-import { createWorld, isForOwnServer, type Replaced, responderTo } from './world.ts';
+import { createWorld, isForOwnServer, responderTo } from './world.ts';
 
 export type LiveCallOutcome = { readonly value: unknown } | { readonly error: unknown };
 
@@ -54,9 +56,9 @@ export class LiveFakes {
   /** Warnings about uses of the fakes that may hide a bug. */
   readonly findings: Finding[] = [];
   readonly #environment: ExecutionEnvironment;
-  readonly #replaced: Replaced;
+  readonly #replaced: ReplacedImports;
 
-  constructor(program: LiveProgram, environment: ExecutionEnvironment, replaced: Replaced) {
+  constructor(program: LiveProgram, environment: ExecutionEnvironment, replaced: ReplacedImports) {
     this.#environment = environment;
     this.#replaced = replaced;
     this.host = environment.newHost('world', () => '');
@@ -86,11 +88,10 @@ export class LiveFakes {
     const byName = Object.fromEntries(
       Object.entries(this.byName).map(([name, fake]) => [name, clients.of(fake, name)]),
     );
-    const at = (path: readonly string[] | undefined) =>
-      path?.reduce((outer: object, name): object => Reflect.get(outer, name), byName);
+
     return {
       byName,
-      instead: (object) => at(this.#replaced.get(object)),
+      instead: (object) => this.#replacementIn(byName, object),
       fetch: (request, send) =>
         send && isForOwnServer(request.url, this.byName)
           ? Promise.resolve(Object(send(request)))
@@ -180,6 +181,11 @@ export class LiveFakes {
     return abortSearch(`${target}.fetch returned ${valueText(response)}. Return a Response.`);
   }
 
+  #replacementIn(fakes: object, imported: object): object | undefined {
+    const path = this.#replaced.get(imported);
+    return path && memberAt(fakes, path);
+  }
+
   /** The runtime of a fake's code. It calls other fakes directly. */
   #ownerFor(task: Task | undefined): Owner {
     const fetch = () => abortSearch('a fake calls fetch. Let it compute its response itself.');
@@ -189,10 +195,7 @@ export class LiveFakes {
       live: this.#environment.hooks(fetch),
       callFake: (of) =>
         abortSearch(`a fake calls ${of} through a replaced module. Call that fake directly.`),
-      replacementFor: (object) =>
-        this.#replaced
-          .get(object)
-          ?.reduce((outer: object, name): object => Reflect.get(outer, name), this.byName),
+      replacementFor: (object) => this.#replacementIn(this.byName, object),
       caller: () => task?.name ?? '',
       uncaught: this.#failed,
     };

@@ -128,9 +128,9 @@ export class Task implements Owner {
     const started = [...this.#started].filter((call) => call !== '');
     return {
       isOver: !this.isActive,
-      shown: Object.fromEntries(fields),
+      exposed: Object.fromEntries(fields),
       idle: this.idleCalls,
-      begun: started,
+      started,
     };
   }
 

@@ -3,35 +3,32 @@
  * hides the fake's fields.
  */
 
+import { type ReplacedImports } from '../modules/replace-imports.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 import { PROBED } from '../tasks/client-findings.ts';
 import { driverOf, type SendRequest } from '../tasks/driver.ts';
+import { memberAt } from '../tasks/values/members.ts';
 import type { Fake } from './fakes/fake.ts';
 import { withGenerators } from './fakes/generators.ts';
 import type { CallFake, Connect } from './replay/replay-process.ts';
 
-/** An object that modules import, and the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a part. */
-export type Replaced = readonly [object: object, path: readonly string[]];
-
 /** Gives a process a client for each fake, both as an argument and in place of the objects that it imports. */
 export const connectTo =
-  (fakes: ReadonlyMap<string, Fake>, replaced: readonly Replaced[]): Connect =>
+  (fakes: ReadonlyMap<string, Fake>, replaced: ReplacedImports): Connect =>
   (ask) => {
     const clients = Object.fromEntries(
       Array.from(fakes, ([name, fake]) => {
-        const isReplacing = replaced.some(([, [of]]) => of === name);
+        const isReplacing = [...replaced.values()].some(([of]) => of === name);
         return [name, connectedClient(fake, withGenerators(fake, ask), isReplacing)];
       }),
     );
-    const holder = (path: readonly string[]) =>
-      path.reduce((outer: object, name): object => Reflect.get(outer, name), clients);
-    const classesOf = (of: string) => fakes.get(of)?.classes;
+
     return {
       clients,
-      classesOf,
+      classesOf: (of) => fakes.get(of)?.classes,
       fakeOf: (of) => fakes.get(of)?.own,
       sharesResult: (of, method) => fakes.get(of)?.sharesResult(method) === true,
-      instead: new Map(replaced.map(([object, path]) => [object, holder(path)])),
+      instead: new Map(Array.from(replaced, ([object, path]) => [object, memberAt(clients, path)])),
     };
   };
 

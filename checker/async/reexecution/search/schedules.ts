@@ -79,7 +79,7 @@ export class Schedules {
       const preemptions = (previous?.preemptions ?? 0) + Number(isPreemption);
       const cost = (previous?.cost ?? 0) + Number(!free.includes(move));
       const dormant = moves.find(({ delays }) => delays === move)?.key;
-      const choice = { previous, key: move.key, situation: signature, preemptions, cost, dormant };
+      const choice = { previous, key: move.key, signature, preemptions, cost, dormant };
       if (preemptions > this.#bound) this.pruned++;
       else if (move === free[0]) first = choice;
       else this.#queue(choice);

@@ -7,6 +7,7 @@ import { abortSearch, runInRuntime } from '../../runtime/runtime.ts';
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';
 import type { Captured } from '../../tasks/values/capture.ts';
 import type { FakeData } from '../../tasks/values/fake-data.ts';
+import { memberAt } from '../../tasks/values/members.ts';
 import { restore } from '../../tasks/values/snapshot.ts';
 import type { CallOutcome } from '../replay/event-log.ts';
 import { type CallInputs, FakeRuntime } from './fake-runtime.ts';
@@ -135,9 +136,7 @@ class FakeExecution {
   #call(method: string, args: readonly unknown[]): unknown {
     const path = method.split('.');
     const name = method === ON_CRASH ? onCrash : path.at(-1)!;
-    const self = path
-      .slice(0, -1)
-      .reduce((outer, part): object => Reflect.get(outer, part), this.#fake);
+    const self = memberAt(this.#fake, path.slice(0, -1));
     const values = args.map((item) => restore(item, this.#data.classes));
     const body = Reflect.get(self, name);
     this.#returnsPromise = false;

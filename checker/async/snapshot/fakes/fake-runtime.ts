@@ -81,7 +81,7 @@ export class FakeRuntime implements Runtime {
 
   /** Starts a call or the callback of a timer. */
   begin(inputs: CallInputs, label: string, age?: number): void {
-    Object.assign(this.host, { circumstances: inputs, label, age });
+    Object.assign(this.host, { inputs, label, age });
     Object.assign(this.host, { slept: 0, hasReadDate: false, draw: undefined });
     this.host.beginCallback(true);
   }

@@ -60,11 +60,11 @@ export interface LiveProcess extends Caller {
 
 /** The effect that a request would have now; undefined if it has to wait. */
 export function effectOf(
-  { name, incarnation: life, fakes, state, time }: Caller,
+  { name, incarnation, fakes, state, time }: Caller,
   id: number,
   request: FakeRequest,
 ) {
-  const context = { caller: name, id: `${life} ${id}`, now: () => START + time() };
+  const context = { caller: name, id: `${incarnation} ${id}`, now: () => START + time() };
   return fakes.get(request.of)?.after(state, request, context);
 }
 

@@ -32,8 +32,8 @@ export function responseText(outcome: CallOutcome, isRead: boolean): string {
 
 /** Describes what the code did after an event, apart from its requests: `returns 'booked'`, `throws Error('taken')`, `size 0 → 1`. */
 export function progressText(
-  now: Pick<ProcessSnapshot, 'ended' | 'shown' | 'died' | 'current'>,
-  before: Pick<ProcessSnapshot, 'ended' | 'shown'> | undefined,
+  now: Pick<ProcessSnapshot, 'ended' | 'exposed' | 'died' | 'current'>,
+  before: Pick<ProcessSnapshot, 'ended' | 'exposed'> | undefined,
 ): readonly string[] {
   const ended = [...now.ended].filter(([call]) => !before?.ended.has(call));
   const { exposed = {}, died } = now;

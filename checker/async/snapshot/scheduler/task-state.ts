@@ -67,7 +67,7 @@ export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskSt
   // A server outlives its requests, so even its timers without a ref still fire.
   const isGone = isOver && (exposed === undefined || timers.size === 0);
   const hidden = isGone ? finished : { [HIDDEN_FIELD]: { ...progress, ...lasting } };
-  const server = exposed && { isOver, shown: exposed, idle: calls, begun: started };
+  const server = exposed && { isOver, exposed, idle: calls, started };
   return { ...liveStatus(earlier, endedCalls(snapshot), server), ...hidden };
 }
 
