@@ -6,7 +6,7 @@ import type {
   ValuesOf,
 } from '../language/model/parameters.ts';
 import type { Server } from './servers/server.ts';
-import { type TaskFault } from './tasks/settings.ts';
+import type { TaskFault } from './tasks/settings.ts';
 import type { TaskStatusOf } from './tasks/status.ts';
 import type { PropertyData } from './tasks/values/snapshot.ts';
 

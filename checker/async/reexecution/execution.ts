@@ -4,7 +4,7 @@
  */
 
 import type { Servers } from '../servers/contract.ts';
-import { type LiveFault } from '../tasks/settings.ts';
+import type { LiveFault } from '../tasks/settings.ts';
 import type { ExecutionEnvironment } from './execution-environment.ts';
 import { FakeMoves } from './fake-moves.ts';
 import type { LiveFakes } from './live-fakes.ts';

@@ -18,7 +18,7 @@ import { WaitLimit } from '../servers/waiting.ts';
 import { taskCutOff } from '../tasks/endings.ts';
 import { LIVE_FAULTS } from '../tasks/settings.ts';
 import { exploredByPause } from '../tasks/time.ts';
-import { type LiveProgram } from './program.ts';
+import type { LiveProgram } from './program.ts';
 import { ScheduleSearch } from './search/search.ts';
 import { type CheckSession, withSession } from './session.ts';
 

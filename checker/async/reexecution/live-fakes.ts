@@ -6,7 +6,7 @@
 import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { onCrash } from '../caller.ts';
-import { type ReplacedImports } from '../modules/replace-imports.ts';
+import type { ReplacedImports } from '../modules/replace-imports.ts';
 import { runAs } from '../runtime/live-context.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';

@@ -2,7 +2,7 @@
 
 import { ModelError } from '../../language/errors.ts';
 import { FORMER_NAMES } from '../../language/former-names.ts';
-import { type Capabilities } from '../../language/model/capabilities.ts';
+import type { Capabilities } from '../../language/model/capabilities.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
 import type { BuiltInBound } from '../../language/model/model.ts';
 import type { Executor } from '../../search/executor.ts';

@@ -1,5 +1,5 @@
 import type { Servers } from '../servers/contract.ts';
-import { type LiveFault } from '../tasks/settings.ts';
+import type { LiveFault } from '../tasks/settings.ts';
 import type { ExecutionEnvironment } from './execution-environment.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import type { TaskActor } from './move.ts';

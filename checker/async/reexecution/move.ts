@@ -3,7 +3,7 @@
  * the names of moves.
  */
 
-import { type LiveFault } from '../tasks/settings.ts';
+import type { LiveFault } from '../tasks/settings.ts';
 import { callName } from '../tasks/status.ts';
 import type { Task } from './task.ts';
 

@@ -3,7 +3,7 @@
  * hides the fake's fields.
  */
 
-import { type ReplacedImports } from '../modules/replace-imports.ts';
+import type { ReplacedImports } from '../modules/replace-imports.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 import { PROBED } from '../tasks/client-findings.ts';
 import { driverOf, type SendRequest } from '../tasks/driver.ts';

@@ -4,7 +4,7 @@ import type { Finding } from '../../language/findings/finding.ts';
 import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
 import { userFrames } from '../../language/findings/stack.ts';
 import { BUG_CLASSES, isDeliberate } from './deliberate-errors.ts';
-import { type TaskSettings } from './settings.ts';
+import type { TaskSettings } from './settings.ts';
 import { truncateLine } from './step-text.ts';
 
 /**

@@ -10,7 +10,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isInterrupted, noteProgress } from '../../../search/engine/limits/running-call.ts';
 import { startStopwatch } from '../../../search/engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions, Stop } from '../../../search/engine/result.ts';
-import { type TaskSettings } from '../../tasks/settings.ts';
+import type { TaskSettings } from '../../tasks/settings.ts';
 import type { NamedMove } from '../move.ts';
 import type { CheckSession } from '../session.ts';
 import { UserRandomChoices } from '../user-random-choices.ts';

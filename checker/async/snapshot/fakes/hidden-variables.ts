@@ -3,7 +3,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import { currentInspector, type HiddenVariable } from '../../../language/inspector.ts';
 import { KINDS, keysOf, kindOf } from '../../tasks/values/built-in-objects.ts';
-import { type FakeData } from '../../tasks/values/fake-data.ts';
+import type { FakeData } from '../../tasks/values/fake-data.ts';
 import { methodsOf } from '../../tasks/values/members.ts';
 
 /** The maximum number of objects that are watched behind one variable. */

@@ -1,7 +1,7 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { START } from '../../runtime/virtual-host.ts';
-import { type TaskSettings } from '../../tasks/settings.ts';
+import type { TaskSettings } from '../../tasks/settings.ts';
 import { LATENCY } from '../../tasks/time.ts';
 import type { Fake } from '../fakes/fake.ts';
 import { nextEventTime } from './clock.ts';

@@ -1,7 +1,7 @@
 /** The transitions in which the snapshot executor injects faults into tasks: crashes, restarts, duplicates, lost requests and pauses. */
 
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
-import { type TaskFault } from '../../tasks/settings.ts';
+import type { TaskFault } from '../../tasks/settings.ts';
 import { snapshotOf } from '../../tasks/values/snapshot.ts';
 import type { CallOutcome } from '../replay/event-log.ts';
 import { nextEventTime } from './clock.ts';

@@ -4,7 +4,7 @@
  */
 
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
-import { type TaskBound, type TaskFault } from '../../tasks/settings.ts';
+import type { TaskBound, TaskFault } from '../../tasks/settings.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { FakeRequest } from '../replay/event-log.ts';
 

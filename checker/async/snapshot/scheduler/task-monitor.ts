@@ -12,7 +12,7 @@ import {
   violationText,
 } from '../../tasks/endings.ts';
 import { noticesWaiting, reactionTo } from '../../tasks/property-reactions.ts';
-import { type TaskSettings } from '../../tasks/settings.ts';
+import type { TaskSettings } from '../../tasks/settings.ts';
 import { callName, isStatus, pathOf, type TaskStatus } from '../../tasks/status.ts';
 import { TaskOutcomes } from '../../tasks/task-outcomes.ts';
 import { exploredByPause } from '../../tasks/time.ts';

@@ -8,7 +8,7 @@ import type { Fake } from '../fakes/fake.ts';
 import { FakeTimers } from './fake-timers.ts';
 import { faultSteps } from './faults.ts';
 import type { Process } from './process-steps.ts';
-import { type State, type TaskStep } from './state.ts';
+import type { State, TaskStep } from './state.ts';
 import { TaskMonitor } from './task-monitor.ts';
 import { STARTED } from './task-state.ts';
 

@@ -3,7 +3,7 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { taskCutOff } from '../../tasks/endings.ts';
-import { type TaskSettings } from '../../tasks/settings.ts';
+import type { TaskSettings } from '../../tasks/settings.ts';
 import { outrunTimers } from '../../tasks/time.ts';
 import { dependsOnDelay } from './clock-dependence.ts';
 import { forfeitedBy } from './preemption.ts';
