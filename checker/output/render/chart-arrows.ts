@@ -17,7 +17,7 @@ const SELF_LOOP_WIDTH = 10;
 const MARK_OFFSET = 15;
 
 /** The range of heights above the first row where initial messages start; each lane has its own height. */
-const INITIAL_OFFSETS = [14, 2] as const;
+const INITIAL_OFFSETS = [8, 1] as const;
 
 export function drawArrows(
   rows: readonly ChartRow[],

@@ -92,7 +92,7 @@ export function traceToDiagram(trace: Trace): Diagram {
 }
 
 /** A table of so few steps would only repeat the chart. */
-const FEW_STEPS = 4;
+const FEW_STEPS = 3;
 
 /** Above this width, the title and verdict grow with the chart, so that they stay readable when the whole diagram is scaled to fit. */
 const UNSCALED_WIDTH = 900;

@@ -6,7 +6,7 @@ import { List } from 'immutable';
 import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { formatForm } from '../../language/values/format.ts';
-import { isHiddenField } from '../../language/values/shape.ts';
+import { HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { localChanges } from './local-changes.ts';
@@ -69,6 +69,7 @@ export const lanesOf = (trace: Trace): readonly string[] =>
 
 /** The steps of a trace, each with its changes and its messages. */
 export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
+  const { reads = [] } = trace.property;
   const members = membersOf(trace);
   const lifetimes = messageLifetimes(trace);
   const abstracts = abstractDisplaySteps(trace);
@@ -88,12 +89,12 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
     const received = takenIn.get(number);
     const effects =
       transition.kind === 'action'
-        ? describeSystemStep(step, before, members)
+        ? describeSystemStep(step, before, members, reads)
         : {
             transition: withChoice(step),
             lane: laneOf(transition),
             shared: [],
-            changes: [...choiceOf(step), ...changesOf(before, changed, transition)],
+            changes: [...choiceOf(step), ...changesOf(before, changed, transition, reads)],
           };
     return {
       number,
@@ -216,12 +217,13 @@ function changesOf(
   before: StateForm,
   changed: StateForm,
   transition: Transition,
+  reads: readonly string[],
 ): readonly string[] {
   const lane = laneOf(transition);
   const processes = new Map<string, readonly string[]>();
   for (const [slot, after] of Object.entries(changed)) {
     if (NOT_LOCAL.has(slot)) continue;
-    for (const line of changesOfProcess(before[slot], after, transition))
+    for (const line of changesOfProcess(before[slot], after, transition, reads))
       processes.set(line, [...(processes.get(line) ?? []), slot]);
   }
   return [...processes].map(([line, names]) =>
@@ -236,9 +238,11 @@ function changesOfProcess(
   before: Json | undefined,
   after: Json,
   transition: Transition,
+  reads: readonly string[],
 ): readonly string[] {
   const [old, now] = [decodeProcess(before), decodeProcess(after)];
-  const local = (transition.kind === 'crash' ? differences : localChanges)(old.local, now.local);
+  const [from, to] = [withSymbolFields(old.local), withSymbolFields(now.local)];
+  const local = transition.kind === 'crash' ? differences(from, to) : localChanges(from, to, reads);
   // A mutable role may change what its view omits, and such a step must not be omitted as having no effect.
   if (
     transition.kind === 'deliver' &&
@@ -248,6 +252,12 @@ function changesOfProcess(
     return ['changes state that is not shown', ...timerChanges(old, now, transition)];
   return [...local, ...timerChanges(old, now, transition)];
 }
+
+/** A mutable role's fields with symbol keys are saved under the hidden field. This lists them beside the others. */
+const withSymbolFields = (local: Json): Json =>
+  isObject(local) && isObject(local[HIDDEN_FIELD])
+    ? { ...local, ...Object(local[HIDDEN_FIELD]['symbols']) }
+    : local;
 
 function hasSameHiddenFields(a: Json | undefined, b: Json | undefined): boolean {
   const hiddenIn = (form: Json | undefined): Json =>

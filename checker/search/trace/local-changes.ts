@@ -4,14 +4,20 @@ import { isObject, type Shape, shapeOf } from '../../language/values/shape.ts';
 
 /**
  * Describes the changes of a local state for a trace, one per line. If a string field changes, the process is taken to enter another phase,
- * and fields that are merely cleared are left out, such as the votes of a new leader.
+ * and fields that are merely cleared are left out, such as the votes of a new leader, unless the property reads them.
+ * @param reads the paths that the property reads, such as `server.votes`
  */
-export function localChanges(before: Json, after: Json): readonly string[] {
+export function localChanges(
+  before: Json,
+  after: Json,
+  reads: readonly string[] = [],
+): readonly string[] {
   if (!isObject(before) || !isObject(after)) return differences(before, after);
   const changed = Object.keys(after).filter(
     (name) => stringifyForm(before[name] ?? null) !== stringifyForm(after[name] ?? null),
   );
-  const isCleared = (name: string) => isEmpty(shapeOf(after[name] ?? null));
+  const isCleared = (name: string) =>
+    isEmpty(shapeOf(after[name] ?? null)) && !reads.some((path) => path.split('.').includes(name));
   const isPhaseField = (name: string) =>
     typeof before[name] === 'string' && typeof after[name] === 'string';
   if (!changed.some(isPhaseField)) return differences(before, after);

@@ -23,6 +23,7 @@ export function describeSystemStep(
   { transition, changed, rewritten = [] }: TraceStep,
   before: StateForm,
   members: ActingMembers,
+  reads: readonly string[],
 ): SystemStep {
   const after = { ...before, ...changed };
   const unchangedWrites = rewritten.map(
@@ -37,7 +38,7 @@ export function describeSystemStep(
       shared: [],
     };
   const changesOf = (name: string) =>
-    localChanges(ownFields(before, name, members), ownFields(after, name, members));
+    localChanges(ownFields(before, name, members), ownFields(after, name, members), reads);
   const others = members.names.filter((name) => name !== lane);
   const hasDescription = transition.kind === 'action' && transition.words !== undefined;
   return {

@@ -1,8 +1,10 @@
+import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Box, Point, Polyline } from '../../../checker/output/render/diagram.ts';
 import { drawSequenceDiagram } from '../../../checker/output/render/sequence-diagram.ts';
 import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
+import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { displayStepsOf } from '../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { traceToDot } from './trace-to-dot.ts';
@@ -22,10 +24,10 @@ describe('the drawing of', () => {
     ['a violation', 'lock-server', exclusion],
     ['every fault', 'every-fault', everyFault],
     ['everything that the environment does', 'every-environment', everyEnvironment],
-    ['a plain system', 'counters', prepared],
+    ['a state-machine model', 'counters', prepared],
     ['threads that share memory', 'counting', lostCount],
-    ['a call that fits no order', 'stale-read', staleRead],
-    ['one among many that fit', 'many-calls', manyCalls],
+    ['a call that cannot be linearized', 'stale-read', staleRead],
+    ['one such call among many', 'many-calls', manyCalls],
   ])('%s', async (_, name, trace) => {
     await expect(traceToDot(trace)).toMatchFileSnapshot(`golden/${name}.dot`);
   });
@@ -54,6 +56,21 @@ test('a message that a cycle receives in its next round has an arrow to the end 
   expect(traceToDot(trace)).toContain('acquire → server: arrives in the');
   const onward = traceToDiagram(trace).lines.find(({ name }) => name === 'message_3_on_1');
   expect(onward).toMatchObject({ arrow: true });
+});
+
+const committedDiagram = (name: string) =>
+  traceToDiagram(traceFromJson(readFileSync(`counterexamples/${name}.json`, 'utf8')));
+
+test('a message that is in flight from the start passes below the headers of the lanes', () => {
+  const { boxes, lines } = committedDiagram('two-phase-commit/decides-alone');
+  const { centre, height } = boxes.find(({ name }) => name === 'lane_1')!;
+  const [start] = lines.find(({ name }) => name === 'message_0_4')!.points;
+  expect(start!.y).toBeGreaterThan(centre.y + height / 2 + 2);
+});
+
+test('four steps that do not fit on the first screen get a storyboard', () => {
+  const { boxes } = committedDiagram('etcd-raft/wrong-majority');
+  expect(boxes.find(({ name }) => name === 'verdict')?.centre.y).toBeLessThan(550);
 });
 
 const traces: fc.Arbitrary<Trace> = fc

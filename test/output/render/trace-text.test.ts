@@ -1,9 +1,39 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import type { Json } from '../../../checker/language/values/canonical.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { WIDTH, wrapLines } from '../../../checker/output/report/layout.ts';
 import { everyEnvironment, everyFault, prepared } from './traces.ts';
+
+/** The text of a trace whose only step changes the state of one process. */
+const textOfChange = (before: Json, after: Json, reads: readonly string[] = []): string =>
+  traceToText({
+    ...everyFault,
+    property: { ...everyFault.property, reads },
+    processes: ['node'],
+    initial: { node: before },
+    steps: [
+      {
+        transition: { kind: 'act', process: 'node', action: 'load' },
+        changed: { node: after },
+        sent: [],
+      },
+    ],
+  });
+
+test('a field that is cleared with a change of phase is shown only if the property reads it', () => {
+  const before = { mode: 'empty', keys: [1], votes: [2] };
+  const after = { mode: 'following', keys: [], votes: [] };
+  expect(textOfChange(before, after, ['node.keys'])).toContain(
+    'load: mode empty → following, keys [1] → []\n',
+  );
+});
+
+test('a change of a field with a symbol key is shown', () => {
+  const state = (count: number) => ({ '~': { symbols: { 'Symbol(count)': count } }, full: false });
+  expect(textOfChange(state(0), state(1))).toContain('load: Symbol(count) 0 → 1\n');
+});
 
 test('a trace of a protocol', () => {
   expect(traceToText(everyFault)).toMatchInlineSnapshot(`
