@@ -111,7 +111,7 @@ const lostDurableFields = (
     const [original, replacement] = [fieldOf(processState.local, rule), fieldOf(next, rule)];
     return canonicalKey(original) === canonicalKey(replacement)
       ? []
-      : [{ rule, input: [], answer: original, replacement }];
+      : [{ rule, input: [], result: original, replacement }];
   });
 
 /** A crashed process is up again, and recovers. */
