@@ -57,7 +57,8 @@ export function watchRoles(model: ModelInstance) {
     /** Adds the location and the remedy to an error that ended the search. */
     explain(error: unknown): unknown {
       if (!(error instanceof ModelError)) return error;
-      if (error instanceof Asymmetry) return isUnordered ? error : withHint(INSERTION_ORDER_HINT);
+      if (error instanceof Asymmetry)
+        return isUnordered ? error : withHint(error, INSERTION_ORDER_HINT);
       // A variable that a step has set back to its first value cannot be named.
       error.message = error.message.replace(IMPURE_OR_BUG, causes);
       return last === undefined ? error : explainPureCall(model, last, error);
