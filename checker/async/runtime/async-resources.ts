@@ -50,8 +50,8 @@ function catchInTick(tick: object): void {
 }
 
 /**
- * Runs code, and reports each real operation that it starts. Such an operation would never finish during a replay, so the code would seem to
- * wait forever.
+ * Runs code, and reports each real operation that it starts. Such an operation would never finish during a replay, so the code would seem
+ * to wait forever.
  */
 export function runWatchingResources<Result>(
   runtime: unknown,

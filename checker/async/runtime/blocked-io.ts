@@ -101,7 +101,8 @@ const IMPORT_FIRST =
 
 /** Covers the operations for which Node.js announces no async resource. */
 function watchOtherThreads(): void {
-  // Test runners load modules through these channels, and would break if a message were dropped. They save `process.send`, which calls `_send`.
+  // Test runners load modules through these channels, and would break if a message were dropped. They save `process.send`, which calls
+  // `_send`.
   const channels = [
     [MessagePort.prototype, 'postMessage'],
     [process, '_send'],

@@ -147,7 +147,9 @@ export class VirtualTimers {
     return undefined;
   }
 
-  /** Immediates keep their order, and so do timers with the same delay. Other timers that are due at the same time may fire in any order. */
+  /**
+   * Immediates keep their order, and so do timers with the same delay. Other timers that are due at the same time may fire in any order.
+   */
   #next(): ReadonlySet<Entry> {
     const immediate = this.#firstImmediate();
     const heads = new Map<number, Entry>();

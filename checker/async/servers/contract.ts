@@ -114,7 +114,10 @@ export interface ServerConnection<Task extends TaskIdentity = TaskIdentity> {
   deliver(): void;
   /** Gives the client `message`, in the async context of this task. */
   deliverMessage(task: Task): void;
-  /** Resets the connection, and unless it is then abandoned, waits until the server has released its locks. Unsent requests and a pending response are lost. */
+  /**
+   * Resets the connection, and unless it is then abandoned, waits until the server has released its locks. Unsent requests and a pending
+   * response are lost.
+   */
   drop(task: Task): Promise<void>;
   /** Ends the server's side of a connection that has closed. */
   abort(): Promise<void>;
@@ -130,7 +133,10 @@ export interface ServerConnection<Task extends TaskIdentity = TaskIdentity> {
 export interface Servers<Task extends TaskIdentity = TaskIdentity> {
   /** The open and the abandoned connections of the code to these servers, oldest first. */
   readonly connections: readonly ServerConnection<Task>[];
-  /** Whether `advance` has missed a request, a connection is closing, or bytes are travelling between two sockets of this process, as to its own HTTP server. */
+  /**
+   * Whether `advance` has missed a request, a connection is closing, or bytes are travelling between two sockets of this process, as to its
+   * own HTTP server.
+   */
   readonly isBusy: boolean;
   /** The error for the first forbidden action of the code in this execution, such as using TLS or a server outside the world. */
   readonly rejection: ModelError | undefined;
@@ -152,8 +158,8 @@ export interface Servers<Task extends TaskIdentity = TaskIdentity> {
    */
   confine<Result>(name: string, code: () => Promise<Result>): Promise<Result>;
   /**
-   * Does everything that involves no scheduling choice: handshakes, `SET`, the second half of a prepared statement, errors for crashed tasks. It waits until each
-   * request in a server has its response or is blocked there, and until all notifications have arrived.
+   * Does everything that involves no scheduling choice: handshakes, `SET`, the second half of a prepared statement, errors for crashed
+   * tasks. It waits until each request in a server has its response or is blocked there, and until all notifications have arrived.
    * @returns whether a client received something. If so, let the code run and call it again.
    * @throws ModelError `rejection`, once
    */
@@ -161,8 +167,8 @@ export interface Servers<Task extends TaskIdentity = TaskIdentity> {
   /** The connections that wait for each other in a cycle. PostgreSQL could choose any of them as the victim. */
   deadlocked(): readonly ServerConnection<Task>[];
   /**
-   * Rolls back the task's transactions and resets its sessions. None of its requests reaches a server any more: the next 20 fail, so that its
-   * code unwinds and returns connections to their pool, and later ones stay in `queue`. Calling this again allows 20 more.
+   * Rolls back the task's transactions and resets its sessions. None of its requests reaches a server any more: the next 20 fail, so that
+   * its code unwinds and returns connections to their pool, and later ones stay in `queue`. Calling this again allows 20 more.
    */
   crash(task: Task): Promise<void>;
   /** Moves `clock` forward, which lets keys expire and waiting statements time out. */

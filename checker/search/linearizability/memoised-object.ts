@@ -20,9 +20,8 @@ const ALWAYS_TESTED = 1000;
 const SAMPLE_INTERVAL = 64;
 
 /**
- * A sequential specification with interned states, operations and responses, and a memoised `apply`, so that the linearizability search
- * works on integers. Memoisation needs a pure function, so `apply` is repeated on clones of its arguments, at first always and later in a
- * sample.
+ * Wraps a sequential specification so that the linearizability search works on integers: interns its states, operations and responses, and
+ * memoises `apply`. That needs a pure function, so `apply` is repeated on clones of its arguments, at first always and later in a sample.
  */
 export class MemoisedObject {
   /** The id of the initial state. */

@@ -13,8 +13,8 @@ interface ProcessLocal {
 }
 
 /**
- * Projects the states and messages of a model to their form in the log, through the user's mapping, so that trace validation can compare
- * the two.
+ * Projects the states and messages of a model to their form in a real system's log, through the user's mapping, so that trace validation
+ * can compare the two.
  */
 export class Projection {
   readonly unlogged: readonly string[];

@@ -9,7 +9,10 @@ const SASL_CONTINUE = 11;
 
 export const SUPPORTED_METHODS: readonly number[] = [CLEARTEXT, MD5, SASL, SASL_CONTINUE];
 
-/** SASLprep (RFC 4013). PostgreSQL uses a password as it is if it has a prohibited character, or one that Unicode 3.2 lacks, such as an emoji. */
+/**
+ * SASLprep (RFC 4013). PostgreSQL uses a password as it is if it has a prohibited character, or one that Unicode 3.2 lacks, such as an
+ * emoji.
+ */
 function saslPrep(password: string): string {
   const mapped = password
     .replace(/[\p{Zs}\u200b]/gu, ' ')

@@ -133,8 +133,8 @@ async function tryRestoration(
 }
 
 /**
- * One statement that restores every relation that it can, and does nothing if it is sent again. Its locks make it wait for the statements that a
- * dead process has left running.
+ * One statement that restores every relation that it can, and does nothing if it is sent again. Its locks make it wait for the statements
+ * that a dead process has left running.
  */
 function emergencyRestoreScript(parts: readonly SavedRelation[]): string {
   const locks = parts.flatMap(({ id, empty }) =>

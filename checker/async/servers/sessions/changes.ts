@@ -1,7 +1,8 @@
 /**
- * Decides which changes to a database session end with their execution. A task that sends `LISTEN` or `SET` sends it again in the next execution,
- * so the change must be undone. A pool that sets up each new connection, or a client that remembers its subscriptions, does not, so the
- * change must stay. The two are indistinguishable until a schedule is repeated, which the executor does whenever there is a new change.
+ * Decides which changes to a database session end with their execution. A task that sends `LISTEN` or `SET` sends it again in the next
+ * execution, so the change must be undone. A pool that sets up each new connection, or a client that remembers its subscriptions, does not,
+ * so the change must stay. The two are indistinguishable until a schedule is repeated, which the executor does whenever there is a new
+ * change.
  */
 export class SessionChanges {
   /** Whether a change has been seen, and left in effect, for the first time. The executor resets this flag. */

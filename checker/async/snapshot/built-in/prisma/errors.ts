@@ -29,8 +29,9 @@ class PrismaClientValidationError extends PrismaError {
 }
 
 /**
- * Makes `error instanceof Prisma.PrismaClientKnownRequestError` true for the errors of the fakes. Holds cannot import that class, of which a
- * project may even have several copies. But each copy inherits `instanceof` from `Error`, and has a string tag that survives minification.
+ * Makes `error instanceof Prisma.PrismaClientKnownRequestError` true for the errors of the fakes. Holds cannot import that class, of which
+ * a project may even have several copies. But each copy inherits `instanceof` from `Error`, and has a string tag that survives
+ * minification.
  */
 export function imitatePrismaErrors(): void {
   shared('holds.prismaErrors', () => {

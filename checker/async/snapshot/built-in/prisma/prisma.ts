@@ -29,8 +29,8 @@ const aTable = a('created with new FakeTable(…)', (value) => value instanceof 
 
 export class FakePrisma<Tables> {
   /**
-   * Runs a callback whose writes take effect together or not at all. As in PostgreSQL, a write locks its row until the transaction ends, and
-   * an error of the database aborts the transaction.
+   * Runs a callback whose writes take effect together or not at all. As in PostgreSQL, a write locks its row until the transaction ends,
+   * and an error of the database aborts the transaction.
    */
   async $transaction<Result>(
     _work: (tx: Tables) => Promise<Result>,

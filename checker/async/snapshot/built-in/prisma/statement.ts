@@ -35,8 +35,8 @@ export const isBuiltIn = (table: object, method: string): boolean =>
   );
 
 /**
- * The effect of one call on one table while transactions are open. The table is filled with the rows that the caller sees, the method runs, and
- * the difference becomes the writes of the transaction. So a method of a subclass needs to know nothing of transactions.
+ * The effect of one call on one table while transactions are open. The table is filled with the rows that the caller sees, the method runs,
+ * and the difference becomes the writes of the transaction. So a method of a subclass needs to know nothing of transactions.
  */
 export class Statement implements Observer {
   /** The last row that has violated a unique constraint. */
