@@ -177,10 +177,13 @@ function stepEvent(
 }
 
 /** The calls of an execution, client by client. */
-export function callsOf(observation: Observation, past: ProcessTrace): readonly TimedCall[] {
+export function extractCalls(
+  observation: Observation,
+  execution: ProcessTrace,
+): readonly TimedCall[] {
   const { clients } = observation;
-  const starts = clientsIn(observation, past);
-  const events = past.steps
+  const starts = initialClients(observation, execution);
+  const events = execution.steps
     .filter(({ role }) => Object.hasOwn(clients, role))
     .map((step) => [step.number, stepEvent(clients, step)] as const);
   return collectCalls(
@@ -193,7 +196,7 @@ export function callsOf(observation: Observation, past: ProcessTrace): readonly 
 }
 
 /** The clients of an execution, with their initial states. */
-export const clientsIn = (
+export const initialClients = (
   { clients }: Observation,
   { start }: ProcessTrace,
 ): ReturnType<ProcessTrace['start']> => Object.keys(clients).flatMap(start);

@@ -5,7 +5,7 @@ import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import { aString, createdWith, validateArguments } from '../../language/validators.ts';
 import type { CallHistory } from './call-history.ts';
-import { callsOf, clientsIn, type ProtocolWithCalls } from './calls.ts';
+import { extractCalls, initialClients, type ProtocolWithCalls } from './calls.ts';
 import { explainNonLinearizable, serializeCalls } from './explanation.ts';
 import { Linearizer, type Order } from './linearizer.ts';
 import type { PossibleLinearizations } from './possible-linearizations.ts';
@@ -65,11 +65,11 @@ function consistencyInvariant<Locals>(
       checksItself: true,
       // The world of a protocol with calls includes their history.
       holds: (_, world) => holds((world as { readonly history: unknown }).history),
-      explain: (past) => {
-        const clients = clientsIn(observation, past).map(([client]) => client);
-        return explainNonLinearizable(callsOf(observation, past), clients, object, order);
+      explain: (execution) => {
+        const clients = initialClients(observation, execution).map(([client]) => client);
+        return explainNonLinearizable(extractCalls(observation, execution), clients, object, order);
       },
-      calls: (past) => serializeCalls(callsOf(observation, past), object, order),
+      calls: (execution) => serializeCalls(extractCalls(observation, execution), object, order),
     },
   };
 }

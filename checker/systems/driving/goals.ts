@@ -62,7 +62,7 @@ export class Goals {
   }
 
   /** The goals that are changes of local state, by the field that changes. */
-  changesIn(names: readonly string[]): ReadonlyMap<string, string> {
+  fieldChanges(names: readonly string[]): ReadonlyMap<string, string> {
     const changes = names.filter((name) => name.includes(' → ') && this.isGoal(name));
     return new Map(changes.map((name) => [this.#fieldGoals.get(name)?.field ?? '', name]));
   }

@@ -108,7 +108,7 @@ export function goalsOfStep(
   const reached = goals.of(summarizeStep(protocol, step, before.system.view(lastStateOf(before))));
   const pairs: string[] = [];
   const next = { ...last };
-  for (const [field, change] of goals.changesIn(reached)) {
+  for (const [field, change] of goals.fieldChanges(reached)) {
     const processField = `${step.step?.self} ${field}`;
     const before = last[processField];
     if (before !== undefined) pairs.push(`${before}, then ${change.replace(/^\S+ /, '')}`);

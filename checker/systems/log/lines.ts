@@ -50,7 +50,7 @@ export class LogLines implements Iterable<unknown> {
   }
 
   /** The file and the line in it, for the number of an entry. */
-  placeOf(number: number): string {
+  locationOf(number: number): string {
     const {
       file = '',
       before = 0,
@@ -65,24 +65,24 @@ export class LogLines implements Iterable<unknown> {
       const line = this.#parse(text);
       if (isLast && !/[\])}"]\s*$/.test(text))
         this.#truncationNotes.push(
-          `${this.placeOf(number)} is not terminated. If the file was truncated there, the verdict may be wrong.`,
+          `${this.locationOf(number)} is not terminated. If the file was truncated there, the verdict may be wrong.`,
         );
       return line;
     } catch (error) {
       if (error instanceof ModelError) throw error;
       if (this.#parse === parseJsonLine && !/[{}]/.test(text)) {
         // The brackets of an array are not worth a note.
-        if (!/^\s*[[\]]\s*$/.test(text)) this.#nonJsonLines.push(this.placeOf(number));
+        if (!/^\s*[[\]]\s*$/.test(text)) this.#nonJsonLines.push(this.locationOf(number));
         return undefined;
       }
       if (isLast) {
         this.#truncationNotes.push(
-          `${this.placeOf(number)} is incomplete and was skipped. The complete line might change the verdict.`,
+          `${this.locationOf(number)} is incomplete and was skipped. The complete line might change the verdict.`,
         );
         return undefined;
       }
       throw new UsageError(
-        `${this.placeOf(number)} cannot be read: ${thrownMessage(error)}. If the lines are not JSON, give logOf a parser: parse: (text) => ….`,
+        `${this.locationOf(number)} cannot be read: ${thrownMessage(error)}. If the lines are not JSON, give logOf a parser: parse: (text) => ….`,
       );
     }
   }

@@ -55,7 +55,7 @@ test.each([
   const lines = new LogLines(lockServerLog, { 'a.log': text.split('\n') });
   const read = [...lines];
   const third = read.findIndex((one) => JSON.stringify(one) === TEXTS[2]);
-  expect(lines.placeOf(third + 1)).toBe(place);
+  expect(lines.locationOf(third + 1)).toBe(place);
 });
 
 test('a broken entry of an array is named, and hides no later entry', () => {

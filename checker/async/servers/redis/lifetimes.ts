@@ -91,7 +91,7 @@ interface Lifetime {
   readonly field: Buffer | undefined;
 }
 
-const commandOn = ({ key, field }: Lifetime, name: string, ...amount: number[]): Command =>
+const lifetimeCommand = ({ key, field }: Lifetime, name: string, ...amount: number[]): Command =>
   field === undefined
     ? [name, key, ...amount.map(String)]
     : [`H${name}`, key, ...amount.map(String), 'FIELDS', '1', field];
@@ -111,14 +111,14 @@ export class Lifetimes {
     return this.#change((lifetime) =>
       lifetime.date >= EPOCH
         ? undefined
-        : commandOn(lifetime, 'PEXPIREAT', this.#now + lifetime.remaining),
+        : lifetimeCommand(lifetime, 'PEXPIREAT', this.#now + lifetime.remaining),
     );
   }
 
   /** Turns virtual lifetimes into real ones, for a script that cannot be translated. */
   thaw(): Promise<boolean> {
     return this.#change((lifetime) =>
-      commandOn(lifetime, 'PEXPIRE', Math.ceil(lifetime.date - this.#now)),
+      lifetimeCommand(lifetime, 'PEXPIRE', Math.ceil(lifetime.date - this.#now)),
     );
   }
 
@@ -133,7 +133,7 @@ export class Lifetimes {
     await this.freeze();
     for (const lifetime of await this.#list()) {
       if (lifetime.date > this.#now) return;
-      await this.#client.call(commandOn(lifetime, 'PEXPIRE', Number(isAnnounced)));
+      await this.#client.call(lifetimeCommand(lifetime, 'PEXPIRE', Number(isAnnounced)));
       const exists = lifetime.field
         ? ['HEXISTS', lifetime.key, lifetime.field]
         : ['EXISTS', lifetime.key];

@@ -32,9 +32,9 @@ export function formatStatistics(
     ...section(
       'Matched steps',
       alignColumns(
-        tallies.map(({ name, steps, explained }) => [
+        tallies.map(({ name, steps, explained: matched }) => [
           name,
-          explained < steps ? `${count(explained)} of ${count(steps)}` : count(steps),
+          matched < steps ? `${count(matched)} of ${count(steps)}` : count(steps),
         ]),
       ),
       paint,
