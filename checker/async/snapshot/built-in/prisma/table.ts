@@ -30,10 +30,10 @@ export class FakeTable<Row extends object> {
   /** The last id that was generated for a row. */
   lastId = 0;
 
-  constructor(given: Partial<Pick<FakeTable<Row>, 'rows' | 'unique' | 'defaults'>> = {}) {
-    validateArguments('FakeTable', { given: OPTIONS }, { given });
+  constructor(options: Partial<Pick<FakeTable<Row>, 'rows' | 'unique' | 'defaults'>> = {}) {
+    validateArguments('FakeTable', { options: OPTIONS }, { options });
     imitatePrismaErrors();
-    Object.assign(this, given);
+    Object.assign(this, options);
     this.lastId = this.rows.reduce(
       (last, row) => Math.max(last, Number(columnOf(row, 'id')) || 0),
       0,
