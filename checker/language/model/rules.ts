@@ -201,16 +201,12 @@ export class RuleRecorder {
     if (name === undefined) return;
     const callers = this.#results.get(name) ?? new Map<string, RecordedResults>();
     this.#results.set(name, callers);
-    const {
-      results: answers,
-      keys,
-      sameTypeArguments,
-    } = callers.get(caller) ?? {
+    const { results, keys, sameTypeArguments } = callers.get(caller) ?? {
       results: [],
       keys: [],
       sameTypeArguments: [],
     };
-    const hasRoom = answers.length < MAX_RESULTS;
+    const hasRoom = results.length < MAX_RESULTS;
     const key = hasRoom && typeof result === 'object' ? keyOfAnything(result) : result;
     const isNew = hasRoom && !keys.some((known) => is(known, key));
     const newArguments = input.flatMap((argument, index) =>
@@ -222,7 +218,7 @@ export class RuleRecorder {
     );
     if (isNew || newArguments.length > 0)
       callers.set(caller, {
-        results: isNew ? [...answers, formOfAnything(result, exactForm)] : answers,
+        results: isNew ? [...results, formOfAnything(result, exactForm)] : results,
         keys: isNew ? [...keys, key] : keys,
         sameTypeArguments: [...sameTypeArguments, ...newArguments],
       });
@@ -233,13 +229,10 @@ export class RuleRecorder {
       [...this.#names.values()].map((name) => [
         name,
         Object.fromEntries(
-          Array.from(
-            this.#results.get(name) ?? [],
-            ([caller, { results: answers, sameTypeArguments }]) => [
-              caller,
-              { answers: uniqueForms(answers), sameTypeArguments },
-            ],
-          ),
+          Array.from(this.#results.get(name) ?? [], ([caller, { results, sameTypeArguments }]) => [
+            caller,
+            { results: uniqueForms(results), sameTypeArguments },
+          ]),
         ),
       ]),
     );

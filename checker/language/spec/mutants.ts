@@ -51,11 +51,11 @@ export function mutantsOf(
 
 /** The replacements for a rule: true and false for a boolean; otherwise its observed results, and its arguments of the same type. */
 function replacementsFor(byCaller: readonly RuleResults[]): readonly MutantRule[] {
-  const answers = uniqueForms(byCaller.flatMap((result) => result.results));
-  const constants = answers.some((form) => typeof form === 'boolean')
+  const results = uniqueForms(byCaller.flatMap((result) => result.results));
+  const constants = results.some((form) => typeof form === 'boolean')
     ? [true, false]
-    : answers.filter(isPrimitive).slice(0, 2);
-  const isBoolean = typeof answers[0] === 'boolean';
+    : results.filter(isPrimitive).slice(0, 2);
+  const isBoolean = typeof results[0] === 'boolean';
   const positions = isBoolean
     ? []
     : uniqueForms(byCaller.flatMap(({ sameTypeArguments }) => sameTypeArguments));
@@ -67,10 +67,10 @@ function replacementsFor(byCaller: readonly RuleResults[]): readonly MutantRule[
 
 const differsFrom = (
   replacement: MutantRule,
-  { results: answers, sameTypeArguments }: RuleResults,
+  { results, sameTypeArguments }: RuleResults,
 ): boolean =>
   'answer' in replacement
-    ? uniqueForms([replacement.answer, ...answers]).length > 1
+    ? uniqueForms([replacement.answer, ...results]).length > 1
     : sameTypeArguments.includes(replacement.argument);
 
 const describeReplacement = (replacement: MutantRule): string =>

@@ -14,8 +14,10 @@ import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { WalkReplayer } from '../../../../checker/output/explorer/replayed-walk.ts';
 import { traceOfWalk } from '../../../../checker/output/explorer/trace-of-walk.ts';
 import { walkOfTrace } from '../../../../checker/output/explorer/walk-of-trace.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { coreOf } from '../../../../checker/systems/service/core-of.ts';
 import { run } from '../../../commands/cli/fake-io.ts';
+import { searching } from '../../../reference/agreement.ts';
 import { mutableRaft, pureRaft } from './examples/raft-spec.ts';
 import { syncCursor } from './examples/sync-cursor.ts';
 import { checked, verdictOn } from './probe.ts';
@@ -342,6 +344,52 @@ test('a trace keeps a step that changes only what the view omits', async () => {
     }),
   );
   expect(counterexample?.text).toContain('changes state that is not shown');
+});
+
+describe('a variable that two roles share is rejected without blaming Holds', () => {
+  function sharing() {
+    const { mutableRole, protocol } = vocabulary<never, 'worker' | 'admin'>();
+    let isStopped = false;
+    const worker = mutableRole({
+      initial: () => ({ job: 'waiting' }),
+      actions: {
+        work(w, { when }) {
+          when(w.job === 'waiting');
+          w.job = isStopped ? 'dropped' : 'done';
+        },
+      },
+    });
+    const admin = mutableRole({
+      initial: () => ({ hasStopped: false }),
+      actions: {
+        stop(a) {
+          isStopped = a.hasStopped = true;
+        },
+      },
+    });
+    const roles = () => ({ worker: { count: 1, role: worker }, admin: { count: 1, role: admin } });
+    return spec(protocol({ name: 'sharing', roles }), {
+      about: 'a shared flag',
+      properties: [
+        invariant(
+          'none is dropped',
+          each('worker', ({ job }) => job !== 'dropped'),
+        ),
+      ],
+    });
+  }
+
+  test('by its name', async () => {
+    await expect(check(sharing())).rejects.toThrow(
+      /^(?!.*Holds).*changes isStopped, outside its state/s,
+    );
+  });
+
+  test('with a hint, if no changed variable is known', async () => {
+    await expect(checkConfiguration(configure(sharing()), searching('bfs'))).rejects.toThrow(
+      /^(?!.*Holds).*Look for a module variable or a static field/s,
+    );
+  });
 });
 
 test('types are inferred', () => {

@@ -352,26 +352,6 @@ describe('state outside the object', () => {
   });
 });
 
-describe('state in a module', () => {
-  const stopping = (flags: { isStopped: boolean }, resumes: boolean) => ({
-    initial: () => ({ hasStopped: false, bad: false }),
-    actions: {
-      work(s: { bad: boolean }) {
-        s.bad = flags.isStopped;
-      },
-      stop(s: { hasStopped: boolean }) {
-        flags.isStopped = !(resumes && s.hasStopped);
-        s.hasStopped = true;
-      },
-    },
-  });
-  probe(
-    'is named',
-    /^rejected(?!.*bug in Holds).*changes flags, outside its state/s,
-    stopping({ isStopped: false }, false),
-  );
-});
-
 describe('byte arrays', () => {
   probe('that share a buffer', /loses.*state\.all and state\.head share a buffer.*replay: true/s, {
     initial() {
