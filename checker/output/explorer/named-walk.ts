@@ -11,8 +11,8 @@ import { emptyWalk, stepTo, type Walk } from './walk.ts';
 
 export interface NamedWalk {
   readonly walk: Walk;
-  /** The first entry is the initial state. `among` transitions had the step's name, and it was the one at index `rank`. */
-  readonly steps: readonly { name: string; state: string; rank: number; among: number }[];
+  /** The first entry is the initial state. Several transitions may share a name: the step was the one at index `rank`, out of `total`. */
+  readonly steps: readonly { name: string; state: string; rank: number; total: number }[];
 }
 
 export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undefined {
@@ -25,7 +25,7 @@ export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undef
     const all = previous
       ? successorsNamed(previous, name).map(([, next]) => next)
       : replayed.starts;
-    return { name, state: stringifyForm(form), rank: all.indexOf(position), among: all.length };
+    return { name, state: stringifyForm(form), rank: all.indexOf(position), total: all.length };
   });
   return { walk, steps };
 }
@@ -36,10 +36,10 @@ export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk)
   if (typeof model === 'string') return undefined;
   const indices: number[] = [];
   let position: Position | undefined;
-  for (const { name, state, rank, among } of steps) {
+  for (const { name, state, rank, total } of steps) {
     const all = position ? successorsNamed(position, name) : [...model.starts.entries()];
     const same = all.find(([, { form }]) => stringifyForm(form) === state);
-    const found = same ?? (all.length === among ? all[rank] : undefined);
+    const found = same ?? (all.length === total ? all[rank] : undefined);
     if (found === undefined) break;
     indices.push(found[0]);
     position = found[1];

@@ -29,5 +29,5 @@ export interface Status {
   readonly error: string | undefined;
 }
 
-/** The result of a search for the property that a walk `shows`: a walk that decides it, or why there is none. */
+/** The server's response to a search for a property: a counterexample or witness, or why there is none. */
 export type FindResponse = { readonly found: Walk } | { readonly none: string };

@@ -32,7 +32,7 @@ export interface Box {
   readonly style?: BoxStyle | undefined;
 }
 
-/** The height of a box around a text; 0 without text. */
+/** The height of a box with this text; 0 without text. */
 export const outerHeight = (text: readonly Paragraph[]): number =>
   text.length === 0 ? 0 : heightOf(text) + 2 * INSET;
 

@@ -12,7 +12,7 @@ export const LOOP_GAP = 24;
 /** Space below the last step. */
 const BELOW = 30;
 
-/** The width that a text beside the cycle may have where the lanes are narrower. */
+/** The width that the cycle's labels may take even if the lanes are narrower. */
 const TEXT_WIDTH = 280;
 
 /** The distance between the diagram and the arrow that leads back to the start of the cycle. */

@@ -144,7 +144,7 @@ export const unitOf = ({ reexecution, isCovering }: Omit<Size, 'states'>): strin
 /** The size of a search: `12 states`, or `12 executions`. */
 export const sizeText = (result: Size): string => counted(result.states, unitOf(result));
 
-/** Sentences on how far a search of schedules came before it was cut short; none for a search of states. */
+/** Sentences on the interleavings that an unfinished search of async code did complete; none for a search of states. */
 export function progressNotes({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] {
   if (reexecution === undefined) return [];
   const { awaited, completedCost } = reexecution;
@@ -158,7 +158,7 @@ function completedText(cost: number): string {
   return `Every interleaving with up to ${counted(cost, 'preemption or fault', 'preemptions or faults')} was run.`;
 }
 
-/** Sentences on what a pass does not cover. */
+/** Sentences on the behaviour that a pass does not cover. */
 export const caveatsOf = ({ reexecution }: Size): readonly string[] => reexecution?.caveats ?? [];
 
 /** Whether a search is of async code, which alone has built-in bounds. */

@@ -179,7 +179,7 @@ function faultAdvice(result: CheckResult): readonly string[] {
   ];
 }
 
-/** A sentence on what remains within the model's own bounds, if they pruned anything. */
+/** A sentence on the executions that lie within the model's built-in bounds, if these pruned anything. */
 function modelBoundsText(result: CheckResult): string {
   const descriptions = describePruningBounds(result);
   return descriptions.length === 0 ? '' : ` The search covered ${joinNames(descriptions)}.`;
@@ -312,7 +312,7 @@ function undecidedTexts({ result }: CheckReport): readonly string[] {
   );
 }
 
-/** What to try after reading an execution that a bound prunes. */
+/** Advice for a liveness property that is undecided because a bound prunes an execution. */
 function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   if (pruned === undefined) return [];
   const { trace, bound, isShortest } = pruned;

@@ -194,7 +194,7 @@ function StartHint({ position, canFind, find }: PaneProps): JSX.Element {
   );
 }
 
-/** Asks the server to search for the property that a walk shows. */
+/** Asks the server to search for a counterexample or witness of the property `walk.shows`. */
 async function requestTrace(walk: Walk): Promise<FindResponse> {
   try {
     const response = await fetch(`find?${walkToText(walk)}`);

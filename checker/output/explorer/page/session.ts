@@ -10,7 +10,7 @@ import type { NamedWalk } from '../named-walk.ts';
 interface Session {
   watches: readonly string[];
   folded: Record<string, boolean>;
-  /** The scale of the chart; `legible` fits it as far as its texts can still be read. */
+  /** The scale of the chart; `legible` fits it as far as its labels can still be read. */
   zoom: number | 'fit' | 'legible';
   trace?: (NamedWalk & { address: string }) | undefined;
 }

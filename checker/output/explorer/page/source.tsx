@@ -31,7 +31,7 @@ export function LastStep({
   );
 }
 
-/** The name that `sourcesOf` gives to the function that a transition runs. */
+/** The name that `locateHandlers` gives to the function that a transition runs. */
 function handlerOf(step: Transition, role = ''): string {
   if ('action' in step) return step.kind === 'act' ? `${role} act ${step.action}` : step.action;
   if (step.kind === 'timer') return `${role} timer ${step.timer}`;

@@ -25,7 +25,7 @@ export interface Suite {
   readonly verdict: string;
   readonly seconds: number;
   readonly states: number;
-  /** What `states` counts, in the singular. The default is `state`. */
+  /** The unit of `states`, in the singular. The default is `state`. */
   readonly unit?: string;
   readonly cases: readonly TestCase[];
   readonly warnings?: readonly Diagnostic[];
