@@ -29,7 +29,7 @@ export interface NextStep {
 }
 
 /** The result of evaluating a property in a state, and on the step that led to it. */
-export interface Evaluation {
+export interface PropertyStatus {
   readonly name: string;
   readonly kind: Property<Subject>['kind'];
   /** For a liveness property, `true here` or `false here` says only whether its predicate holds in this state. */
@@ -46,7 +46,7 @@ export class Position {
   readonly #next = new Map<number, Position>();
   #form: StateForm | undefined;
   #choices: readonly NextStep[] | string | undefined;
-  #evaluations: readonly Evaluation[] | undefined;
+  #evaluations: readonly PropertyStatus[] | undefined;
 
   constructor(configuration: Configuration, run: ModelExecution, previous?: Position) {
     this.configuration = configuration;
@@ -84,12 +84,12 @@ export class Position {
     return next;
   }
 
-  get evaluations(): readonly Evaluation[] {
+  get evaluations(): readonly PropertyStatus[] {
     this.#evaluations ??= this.#evaluateAll();
     return this.#evaluations;
   }
 
-  #evaluateAll(): readonly Evaluation[] {
+  #evaluateAll(): readonly PropertyStatus[] {
     const { choices } = this;
     const all = this.configuration.properties
       // A temporal formula cannot be evaluated in a single state.
@@ -103,7 +103,7 @@ export class Position {
       : all;
   }
 
-  #evaluate(property: Property<Subject>): Evaluation {
+  #evaluate(property: Property<Subject>): PropertyStatus {
     const { name, kind, predicate } = property;
     const reason = resultOrMessage(() => {
       if (kind === 'deadlock-free' && !this.#isDeadlock) return undefined;

@@ -39,7 +39,7 @@ export class WalkReplayer {
       const start = starts[walk.start] ?? starts[0];
       return start === undefined
         ? `${spec.name} has no initial state.`
-        : { spec, starts, ...follow(start, walk.choices) };
+        : { spec, starts, ...applyChoices(start, walk.choices) };
     } catch (error) {
       if (error instanceof ModelError || error instanceof UsageError) return error.message;
       throw error;
@@ -59,7 +59,7 @@ export class WalkReplayer {
   }
 }
 
-function follow(
+function applyChoices(
   start: Position,
   choices: readonly number[],
 ): Pick<ReplayedWalk, 'path' | 'problem'> {

@@ -17,7 +17,7 @@ export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' |
   return traceOfExecution(
     configuration,
     execution,
-    livenessFinding(end, shows, loop) ?? findingAt(end, shows),
+    livenessConclusion(end, shows, loop) ?? conclusionAt(end, shows),
   );
 }
 
@@ -35,7 +35,7 @@ export function traceToSave({ spec: { file }, path }: ReplayedWalk, walk: Walk):
 }
 
 /** The liveness property that the execution violates if its last steps repeat forever; undefined if there is none. */
-function livenessFinding(
+function livenessConclusion(
   { configuration, execution }: Position,
   shows: string | undefined,
   loop: number | undefined,
@@ -51,7 +51,7 @@ function livenessFinding(
  * The property that the trace names. If none is decided, it is one about refinement or linearizability, whose details the diagram then
  * draws.
  */
-function findingAt(
+function conclusionAt(
   { configuration, evaluations }: Position,
   shows: string | undefined,
 ): TraceConclusion {

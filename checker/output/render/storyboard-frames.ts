@@ -50,7 +50,7 @@ export function drawStoryboard(
   width: number,
   maxScale: number,
 ): Drawing {
-  const frames = withoutIdle(trace.frames ?? []);
+  const frames = dropEmptyRows(trace.frames ?? []);
   const names = Math.max(0, ...frames.flatMap(({ shows }) => Object.keys(shows)).map(nameWidth));
   const parts = Math.max(0, ...frames.flatMap(({ shows }) => Object.values(shows)).map(partsWidth));
   const minWidth = Math.max(MIN_FRAME_WIDTH, names + parts + 2 * PADDING);
@@ -88,7 +88,7 @@ export function drawStoryboard(
 }
 
 /** The frames without the processes that are empty in all of them. */
-function withoutIdle(frames: readonly StoryboardFrame[]): readonly StoryboardFrame[] {
+function dropEmptyRows(frames: readonly StoryboardFrame[]): readonly StoryboardFrame[] {
   const isShown = (process: string) => frames.some(({ shows }) => shows[process]?.length !== 0);
   return frames.map((frame) => ({
     ...frame,

@@ -41,7 +41,7 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
   const mayPrune = unitOf(result) === 'execution' && !result.complete;
   const relevant = limits.filter(({ words, cut }) => words === undefined || cut > 0 || mayPrune);
   const bounds = [...new Set(relevant.map(({ name }) => name))].map((name) => {
-    const values = limits.flatMap((search) => (search.name === name ? search.limit : []));
+    const values = limits.flatMap((bound) => (bound.name === name ? bound.limit : []));
     return `${name} ≤ ${formatValues([...new Set(values)])}`;
   });
   return [

@@ -2,10 +2,10 @@ import type { JSX } from 'preact';
 import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { reasonSummary } from '../../../search/trace/phrases.ts';
-import type { Evaluation } from '../position.ts';
+import type { PropertyStatus } from '../position.ts';
 import type { PaneProps } from './pane-props.ts';
 
-const SIGNS: Readonly<Record<Evaluation['result'], string>> = {
+const SIGNS: Readonly<Record<PropertyStatus['result'], string>> = {
   holds: '✓',
   violated: '✗',
   reached: '★',
@@ -19,7 +19,7 @@ const SIGNS: Readonly<Record<Evaluation['result'], string>> = {
  */
 export function Properties({ position, canFind, find }: PaneProps): JSX.Element {
   const { evaluations, configuration } = position;
-  const list = (heading: string, group: readonly Evaluation[]) =>
+  const list = (heading: string, group: readonly PropertyStatus[]) =>
     group.length > 0 && (
       <>
         <h2>{heading}</h2>
