@@ -35,7 +35,7 @@ const nodeOf = ({ setup }: Edge, local: FormFields) =>
 const MAX_CALLS = 512;
 
 /** The remedy if the variable that holds the lost state is unknown. */
-export const LOST_STATE_REMEDY = `Look for it behind a function, in a WeakMap, or in an order that unordered ignores. ${USE_REPLAY}`;
+export const LOST_STATE_REMEDY = `Look for it behind a function, or in a WeakMap, a module variable or an order that unordered ignores. ${USE_REPLAY}`;
 
 /** Watches one role during one search. It also collects the role's uses of the clock and of random numbers. */
 export class CopyGuard {

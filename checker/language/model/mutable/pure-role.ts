@@ -1,5 +1,6 @@
 /** Implements `mutableRole` by adapting it to an ordinary pure role, so that no engine needs to know about mutable objects. */
 
+import { filterEntries } from '../../collections.ts';
 import { thrownMessage } from '../../errors.ts';
 import { VirtualSources } from '../../sources/sources.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
@@ -65,7 +66,7 @@ const adaptAll = <Pure extends object>(
 
 /** A local state without the hidden fields that belong to the object, such as `~ draws`. Those of the view begin with `~ .`. */
 const savedView = (local: FormFields): FormFields =>
-  Object.fromEntries(Object.entries(local).filter(([name]) => !/^~ \w/.test(name)));
+  filterEntries(local, ([name]) => !/^~ \w/.test(name));
 
 /** The steps of a function, one for each combination of its choices. Without a local state, the function is `initial`. */
 function stepsOf(storage: Storage, context: AnyContext, state?: FormFields, input?: HandlerInput) {

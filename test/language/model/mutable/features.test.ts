@@ -5,7 +5,9 @@ import {
   each,
   eventually,
   invariant,
+  reachable,
   rulebook,
+  some,
   spec,
   vocabulary,
   weak,
@@ -371,9 +373,9 @@ describe('a variable that two roles share is rejected without blaming Holds', ()
     return spec(protocol({ name: 'sharing', roles }), {
       about: 'a shared flag',
       properties: [
-        invariant(
-          'none is dropped',
-          each('worker', ({ job }) => job !== 'dropped'),
+        reachable(
+          'it is done',
+          some('worker', ({ job }) => job === 'done'),
         ),
       ],
     });

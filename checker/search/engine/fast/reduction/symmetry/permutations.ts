@@ -98,8 +98,8 @@ export class Permutations {
   internAll(): readonly number[] {
     const orders = this.members.ranges.reduce<readonly (readonly number[])[]>(
       (done, { start, end }) => {
-        const range = Array.from({ length: end - start }, (_, at) => start + at);
-        return done.flatMap((order) => orderingsOf(range).map((more) => [...order, ...more]));
+        const indices = range(start, end);
+        return done.flatMap((order) => orderingsOf(indices).map((more) => [...order, ...more]));
       },
       [[]],
     );
