@@ -1,4 +1,4 @@
-/** Builds the self-contained HTML pages of `explore` and `--format html`. */
+/** Builds the self-contained HTML pages of `explore` and `--report`. */
 
 import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PageData } from './page-data.ts';

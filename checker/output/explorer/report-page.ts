@@ -1,4 +1,4 @@
-/** Builds the report of `--format html`: the explorer, preloaded with the counterexamples and witnesses of a check. */
+/** Builds the HTML file of `--report`: the explorer, preloaded with the counterexamples and witnesses of a check. */
 
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
