@@ -154,19 +154,19 @@ export async function finishCheck(
     found.length === 0 && request.engine !== 'reference'
       ? await explainUndecided(searched, configurations, io)
       : undefined;
-  const report = {
+  const report: CheckReport = {
     ...searched,
     pruned,
     failsAnyway: await interruptible(io, (signal) =>
       failsAnyway(spec, searched, request, context, signal),
     ),
     // With --for, the larger and the guided searches follow anyway.
-    deeper:
+    guidedOptions:
       request.time === undefined && supports(spec.model, 'strategies')
         ? guidedSearchAdvice(searched.result, request)
         : undefined,
     isBudgeted: request.time !== undefined && searched.limits.seconds === request.time,
-    beyond:
+    wideningOption:
       request.time === undefined
         ? largerSettingsOption(
             spec,

@@ -75,7 +75,7 @@ async function spend(budget: number, setup: Setup = {}) {
   const { secondsOfRound = 5 } = setup;
   const calls: Call[] = [];
   const left = () => calls.reduce((rest, { seconds }) => rest - seconds, budget);
-  const check: SearchRunner = async (configuration, options) => {
+  const runSearch: SearchRunner = async (configuration, options) => {
     const { strategy, limits } = options;
     const seconds = Math.min(
       limits.seconds ?? Infinity,
@@ -84,7 +84,10 @@ async function spend(budget: number, setup: Setup = {}) {
     const call = { ...options, parameters: configuration.parameters, seconds };
     calls.push(call);
     return resultOf(configuration, {
-      ...{ strategy, seconds, outcome: 'inconclusive', complete: false },
+      strategy,
+      seconds,
+      outcome: 'inconclusive',
+      complete: false,
       stopped: strategy === 'guided' ? 'states' : 'time',
       ...setup.outcome?.(call),
     });
@@ -101,7 +104,7 @@ async function spend(budget: number, setup: Setup = {}) {
       write: (path, text) => void files.set(path, text),
     });
   const concurrency = { max: 1, available: () => 1 };
-  const context = { spec, variant, check, options: OPTIONS };
+  const context = { spec, variant, runSearch, options: OPTIONS };
   const widened = await widen(context, scopes, { concurrency, secondsLeft: left }, kept);
   return { ...widened, calls, rounds: calls.filter(({ strategy }) => strategy === 'guided') };
 }
