@@ -3,6 +3,7 @@
  * fakes, or re-execution.
  */
 
+import { mapValues } from '../language/collections.ts';
 import { ModelError } from '../language/errors.ts';
 import { bothNames, FORMER_NAMES } from '../language/former-names.ts';
 import { NO_HANG, NO_OPEN_TRANSACTION } from '../language/model/monitor.ts';
@@ -232,9 +233,7 @@ const BOUNDS = {
 
 const FAULTS_AND_BOUNDS = { ...PARAMETERS, ...BOUNDS };
 
-const DEFAULTS = Object.fromEntries(
-  Object.entries(BOUNDS).map(([name, { limit }]) => [name, limit]),
-);
+const DEFAULTS = mapValues(BOUNDS, ({ limit }) => limit);
 
 const MEMBERS = recordOf(
   a('an object with methods', (value) => typeof value === 'object' && value !== null),

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../language/collections.ts';
 import { currentRuntime } from '../runtime/runtime.ts';
 import { shared } from '../runtime/shared.ts';
 
@@ -12,9 +13,7 @@ const { names, values } = shared('holds.processGlobals', () => ({
 
 function ownValues(): Map<PropertyKey, unknown> {
   const owner = currentRuntime()?.host ?? globalThis;
-  const own = values.get(owner) ?? new Map();
-  values.set(owner, own);
-  return own;
+  return getOrCreate(values, owner, () => new Map());
 }
 
 /** The accessor is on the real global object, so that the bare name of the variable works, too. */

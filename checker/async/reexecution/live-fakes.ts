@@ -3,6 +3,7 @@
  * scheduler runs them.
  */
 
+import { mapValues } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { onCrash } from '../caller.ts';
@@ -85,9 +86,7 @@ export class LiveFakes {
       (callback) => (task.isDown ? undefined : runAs(task, callback)),
       (member) => this.findings.push(missingMember(member)),
     );
-    const byName = Object.fromEntries(
-      Object.entries(this.byName).map(([name, fake]) => [name, clients.of(fake, name)]),
-    );
+    const byName = mapValues(this.byName, (fake, name) => clients.of(fake, name));
 
     return {
       byName,

@@ -2,6 +2,7 @@
 
 import { ModelError } from '../../language/errors.ts';
 import type { Servers } from '../servers/contract.ts';
+import { sleep } from '../servers/waiting.ts';
 import { PendingOperations } from './pending-operations.ts';
 
 /** Milliseconds of waiting. They are counted rather than measured, so time in a debugger does not count. */
@@ -13,9 +14,6 @@ const SPINS = 30;
 
 /** After a turn of the event loop, all ticks and promise callbacks have run. */
 export const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
-
-const sleep = (milliseconds: number): Promise<void> =>
-  new Promise((resolve) => setTimeout(resolve, milliseconds));
 
 /** Polls a condition in real time, and returns whether it became true. */
 export async function pollUntil(isTrue: () => boolean, timeout = TIMEOUT): Promise<boolean> {

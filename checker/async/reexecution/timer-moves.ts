@@ -1,5 +1,6 @@
 /** Lists the scheduling decisions (moves) that concern virtual time in re-executed code. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { runAs } from '../runtime/live-context.ts';
 import { raise } from '../runtime/process-events.ts';
@@ -194,7 +195,7 @@ export class TimerMoves {
     const { environment } = this.#context;
     const byHost = new Map<VirtualHost, Map<number, Timer>>();
     for (const timer of this.#pending())
-      byHost.set(timer.host, (byHost.get(timer.host) ?? new Map()).set(timer.id, timer));
+      getOrCreate(byHost, timer.host, () => new Map()).set(timer.id, timer);
     const ready = [...byHost.values()].flatMap((timers) => readyTimers(timers, () => time));
     return ready.map(([, timer]) => {
       const { task, call, wait, host } = timer;

@@ -2,6 +2,7 @@
 
 import { isCollection } from 'immutable';
 import type { PropertyTest } from '../../language/model/monitor.ts';
+import { isPlain } from '../../language/values/canonical-key.ts';
 
 /** The path of a task's status in a state: `['worker']` or `['server', 'ann']`. */
 export type TaskPath = readonly string[];
@@ -143,11 +144,7 @@ const onUse = (collection: object, note: () => void): object =>
     },
   });
 
-const isPlainData = (value: unknown): value is object =>
-  Array.isArray(value) ||
-  (typeof value === 'object' &&
-    value !== null &&
-    Object.getPrototypeOf(value) === Object.prototype);
+const isPlainData = (value: unknown): value is object => Array.isArray(value) || isPlain(value);
 
 /** A view of an object whose fields pass through a function. A proxy of the object itself could not replace frozen fields. */
 const overlay = (source: object, read: (key: string, value: unknown) => unknown): object =>

@@ -1,5 +1,6 @@
 /** Recognises a task that acts as a server: it returns an object whose functions are concurrent requests that share its memory. */
 
+import { isPlain } from '../../language/values/canonical-key.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 
 /** The object that a task returns to become a server: its functions are the requests, and properties can read its other fields. */
@@ -11,10 +12,7 @@ const hasFunctions = (object: object): boolean =>
   );
 
 export const isServerTask = (value: unknown): value is ServerTask =>
-  typeof value === 'object' &&
-  value !== null &&
-  Object.getPrototypeOf(value) === Object.prototype &&
-  hasFunctions(value);
+  isPlain(value) && hasFunctions(value);
 
 /**
  * Rejects an instance of a class that cannot be meant as a result, because it has no data or the task has done nothing else. Its methods

@@ -1,5 +1,6 @@
 /** Builds the status of a task, such as `{ at: 'done', result }`, which properties read in each state. */
 
+import { fromKeys } from '../../language/collections.ts';
 import type { Fields, PropertyData } from './values/property-data.ts';
 
 /** The status of a task, as properties see it. An `idle` task may begin later, a task that is `down` has crashed, and `error` is a message. */
@@ -62,8 +63,8 @@ export function liveStatus(
   return {
     at: server.isOver ? 'done' : 'running',
     ...server.exposed,
-    ...Object.fromEntries(server.idle.map((call) => [call, earlier[call] ?? IDLE])),
-    ...Object.fromEntries(server.started.map((call) => [call, statusOf(call)])),
+    ...fromKeys(server.idle, (call) => earlier[call] ?? IDLE),
+    ...fromKeys(server.started, (call) => statusOf(call)),
   };
 }
 

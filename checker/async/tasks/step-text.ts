@@ -1,12 +1,10 @@
 /** Shortens values and SQL statements for the one-line descriptions of steps in a trace. */
 
+import { truncate } from '../../language/values/abbreviate.ts';
+
 /** Puts a statement or a value on one line of limited length. */
-export function truncateLine(text: string, maxLength: number): string {
-  const line = text.trim().replaceAll(/\s+/g, ' ');
-  return line.length > maxLength
-    ? `${line.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`
-    : line;
-}
+export const truncateLine = (text: string, maxLength: number): string =>
+  truncate(text.trim().replaceAll(/\s+/g, ' '), maxLength);
 
 /** Prefixes the description of a step with the server request to which it belongs. */
 export const inCall = (call: string, text: string): string =>

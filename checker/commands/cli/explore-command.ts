@@ -1,4 +1,5 @@
 import { hashOf } from '../../async/tasks/values/snapshot.ts';
+import { filterEntries } from '../../language/collections.ts';
 import { UsageError } from '../../language/errors.ts';
 import { requireFeature } from '../../language/model/capabilities.ts';
 import { configure } from '../../language/spec/configuration.ts';
@@ -95,9 +96,7 @@ function savedWalk(
   const spec = specNamed(specs, trace.spec);
   const variant = trace.variant ?? undefined;
   const declared = configure(spec, { variant }).parameters;
-  const set = Object.fromEntries(
-    Object.entries(trace.parameters).filter(([name, value]) => declared[name] !== value),
-  );
+  const set = filterEntries(trace.parameters, ([name, value]) => declared[name] !== value);
   const configuration = configure(spec, { variant, set });
   // A replay migrates a trace of an earlier format.
   const replayed = isLegacyAsyncTrace(trace, configuration) && replayTrace(trace, configuration);

@@ -1,3 +1,4 @@
+import { fromKeys } from '../../language/collections.ts';
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { textPage } from '../../output/explorer/html.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
@@ -48,7 +49,7 @@ export async function runLog(
   }
   const lines = new LogLines(
     mapping,
-    Object.fromEntries(files.map((file) => [file, io.files.lines(file)])),
+    fromKeys(files, (file) => io.files.lines(file)),
   );
   const comparison = validateLog(mapping, lines, lines);
   const trace = differenceTrace(comparison);

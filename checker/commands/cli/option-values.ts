@@ -1,5 +1,6 @@
 /** Parsers for the values of command-line options. Each throws a `UsageError` that suggests the correct form. */
 
+import { sumOf } from '../../language/collections.ts';
 import { UsageError } from '../../language/errors.ts';
 import { parseInteger } from '../../language/model/parameters.ts';
 import { suggestion, unknownName } from '../../language/suggestions.ts';
@@ -135,7 +136,7 @@ export function parseSweep(
         `--sweep ${text} is invalid: write --sweep ${name}=1..3 or --sweep ${name}=1,2,5, with no spaces.`,
       );
     const { [name]: _, ...others } = all;
-    const own = ranges.reduce((sum, { size }) => sum + size, 0);
+    const own = sumOf(ranges, ({ size }) => size);
     const combinations = Object.values(others).reduce((total, { length }) => total * length, own);
     if (combinations > MAX_COMBINATIONS)
       throw new UsageError(

@@ -1,6 +1,7 @@
 /** Implements `remember`, a history variable that consists of growing sets of facts. */
 
 import { isRecord, Set } from 'immutable';
+import { mapValues } from '../collections.ts';
 import { ModelError } from '../errors.ts';
 import { unknownName } from '../suggestions.ts';
 import { a, aFunction, fields, optional, recordOf, validateArguments } from '../validators.ts';
@@ -69,7 +70,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
           throw new ModelError(unknownName('fact kind', kind, Object.keys(facts)));
         return toFacts(result).map((fact) => ({
           kind,
-          fact: isPlainObject(fact) ? value(fact) : fact,
+          fact: isPlain(fact) ? value(fact) : fact,
         }));
       });
       return established.length === 0 ? undefined : established;
@@ -86,11 +87,8 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
       note: Object.fromEntries(notes),
       record: (history, established) =>
         // The kinds are those of `facts`.
-        Object.fromEntries(
-          Object.entries(history).map(([kind, known]) => [
-            kind,
-            known.union(established.flatMap((entry) => (entry.kind === kind ? [entry.fact] : []))),
-          ]),
+        mapValues(history, (known, kind) =>
+          known.union(established.flatMap((entry) => (entry.kind === kind ? [entry.fact] : []))),
         ) as F,
       isMonotonic: true,
     },
@@ -112,6 +110,3 @@ function toFacts(result: unknown): readonly unknown[] {
   // `isSingle` has tested for an iterator.
   return isSingle ? [result] : [...(result as Iterable<unknown>)];
 }
-
-const isPlainObject = (fact: unknown): fact is object =>
-  typeof fact === 'object' && fact !== null && isPlain(fact);

@@ -1,6 +1,7 @@
 /** Implements `observe`, which adds a history (ghost) variable to a protocol. */
 
 import { Map } from 'immutable';
+import { fromKeys } from '../collections.ts';
 import { ModelError } from '../errors.ts';
 import {
   aFunction,
@@ -110,13 +111,10 @@ const groupByRole = (
   { roles, processes }: ProtocolInstance,
   locals: readonly unknown[],
 ): Start<Record<string, unknown>> =>
-  Object.fromEntries(
-    Object.keys(roles).map((role) => [
-      role,
-      Map(
-        processes.flatMap(({ id, roleName }, index): [ProcessId, unknown][] =>
-          roleName === role ? [[id, locals[index]]] : [],
-        ),
+  fromKeys(Object.keys(roles), (role) =>
+    Map(
+      processes.flatMap(({ id, roleName }, index): [ProcessId, unknown][] =>
+        roleName === role ? [[id, locals[index]]] : [],
       ),
-    ]),
+    ),
   );

@@ -4,6 +4,7 @@
  */
 
 import { is, mergeDeep } from 'immutable';
+import { fromKeys, getOrCreate, mapValues } from '../collections.ts';
 import { aFunctionThatReturns, recordOf, validateArguments } from '../validators.ts';
 import { exactForm, formOfAnything, type Json, stringifyForm } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
@@ -49,9 +50,7 @@ export const rulebook = <R extends Rules>(rules: R): R => {
     { rules },
   );
   // Each replaceable rule has the type of the original.
-  return Object.fromEntries(
-    Object.entries(rules).map(([name, rule]) => [name, makeReplaceable(name, rule)]),
-  ) as unknown as R;
+  return mapValues(rules, (rule, name) => makeReplaceable(name, rule)) as unknown as R;
 };
 
 /** The rules of a definition; none, if it names none. */
@@ -199,8 +198,7 @@ export class RuleRecorder {
   note(caller: string, rule: Rule, result: unknown, input: readonly unknown[]): void {
     const name = this.#names.get(rule);
     if (name === undefined) return;
-    const callers = this.#results.get(name) ?? new Map<string, RecordedResults>();
-    this.#results.set(name, callers);
+    const callers = getOrCreate(this.#results, name, () => new Map<string, RecordedResults>());
     const { results, keys, sameTypeArguments } = callers.get(caller) ?? {
       results: [],
       keys: [],
@@ -225,16 +223,13 @@ export class RuleRecorder {
   }
 
   get byRule(): RuleCoverage {
-    return Object.fromEntries(
-      [...this.#names.values()].map((name) => [
-        name,
-        Object.fromEntries(
-          Array.from(this.#results.get(name) ?? [], ([caller, { results, sameTypeArguments }]) => [
-            caller,
-            { results: uniqueForms(results), sameTypeArguments },
-          ]),
-        ),
-      ]),
+    return fromKeys([...this.#names.values()], (name) =>
+      Object.fromEntries(
+        Array.from(this.#results.get(name) ?? [], ([caller, { results, sameTypeArguments }]) => [
+          caller,
+          { results: uniqueForms(results), sameTypeArguments },
+        ]),
+      ),
     );
   }
 }

@@ -4,8 +4,10 @@
  */
 
 import { isImmutable, isRecord, Seq } from 'immutable';
+import { filterEntries } from '../collections.ts';
 import { ModelError } from '../errors.ts';
 import { isHiddenField } from '../values/shape.ts';
+import type { AnyFunction } from '../values/wrappers.ts';
 import type { LostFields, ModelInstance, SystemAction } from './instance.ts';
 import { idsOfRole } from './lookup.ts';
 import { formField } from './mutable/form.ts';
@@ -27,9 +29,7 @@ export function withoutActions(instance: ModelInstance, names: readonly string[]
   const actions = instance.actions.filter(({ name }) => isIncluded(name));
   return mapRoles({ ...instance, actions }, (role) => ({
     ...role,
-    actions: Object.fromEntries(
-      Object.entries(role.actions ?? {}).filter(([name]) => isIncluded(name)),
-    ),
+    actions: filterEntries(role.actions ?? {}, ([name]) => isIncluded(name)),
   }));
 }
 
@@ -102,7 +102,7 @@ function mapRoles(
 }
 
 /** Wraps a model function. @param name such as `server vote`, or just `vote` for an action of a state-machine model */
-export type Wrap = <F extends (...args: never[]) => unknown>(
+export type Wrap = <F extends AnyFunction>(
   name: string,
   run: F,
   isHandler?: boolean,
@@ -128,7 +128,7 @@ export function wrapModelFunctions(instance: ModelInstance, wrap: Wrap): ModelIn
 }
 
 function wrapRole(role: Role<unknown>, name: string, wrap: Wrap): Role<unknown> {
-  const all = <F extends (...args: never[]) => unknown>(
+  const all = <F extends AnyFunction>(
     functions: Readonly<Record<string, F | undefined>>,
     areHandlers = false,
   ): Readonly<Record<string, F>> =>

@@ -1,16 +1,18 @@
 /** Wraps the user's functions in a property, so that the checker can watch or check their calls. */
 
+import { getOrCreate } from '../collections.ts';
 import type { Subject } from '../model/subject.ts';
+import type { AnyFunction } from '../values/wrappers.ts';
 import type { Formula } from './formula.ts';
 import type { Predicate, Property } from './property.ts';
 
-type Wrap = <Run extends (...args: never[]) => unknown>(run: Run) => Run;
+type Wrap = <Run extends AnyFunction>(run: Run) => Run;
 
 /** A predicate with its function wrapped, unless that is the checker's. A formula stays as it is. */
 export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
   if (predicate.over === 'run' || ('checksItself' in predicate && predicate.checksItself))
     return predicate;
-  const withHolds = <P extends { readonly holds: (...args: never[]) => unknown }>(original: P) => ({
+  const withHolds = <P extends { readonly holds: AnyFunction }>(original: P) => ({
     ...original,
     holds: wrap(original.holds),
   });
@@ -24,11 +26,10 @@ export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
 function wrapFormula(formula: Formula, wrap: Wrap, known = new Map<object, object>()): Formula {
   if ('predicate' in formula) {
     const { predicate } = formula;
-    const wrapped = known.get(predicate) ?? {
+    const wrapped = getOrCreate(known, predicate, () => ({
       ...predicate,
-      holds: wrap<(...args: never[]) => unknown>(predicate.holds),
-    };
-    known.set(predicate, wrapped);
+      holds: wrap<AnyFunction>(predicate.holds),
+    }));
     // It has the type of `predicate`.
     return { ...formula, predicate: wrapped } as Formula;
   }

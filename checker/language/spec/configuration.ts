@@ -1,5 +1,6 @@
 /** Combines a spec with a variant, a scope and `--set` values into a configuration, which is the input of one search. */
 
+import { mapValues, ownValue } from '../collections.ts';
 import { ModelError, thrownMessage, UsageError } from '../errors.ts';
 import { settingName, withCurrentNames, withFormerNames } from '../former-names.ts';
 import { type Capabilities, supports } from '../model/capabilities.ts';
@@ -174,13 +175,10 @@ export const configureScopes = (
 /** Removes the upper limits of the model's integer parameters, which apply to searches but not to a real system. */
 export const withoutRanges = (spec: Spec): Spec => ({
   ...spec,
-  parameters: Object.fromEntries(
-    Object.entries(spec.parameters).map(([name, parameter]) => [
-      name,
-      parameter.type === 'integer' && Object.hasOwn(spec.model.parameters, name)
-        ? { ...parameter, to: Number.MAX_SAFE_INTEGER }
-        : parameter,
-    ]),
+  parameters: mapValues(spec.parameters, (parameter, name) =>
+    parameter.type === 'integer' && Object.hasOwn(spec.model.parameters, name)
+      ? { ...parameter, to: Number.MAX_SAFE_INTEGER }
+      : parameter,
   ),
 });
 
@@ -293,7 +291,7 @@ function lookUp<T>(what: string, name: string, members: Readonly<Record<string, 
 
 /** Looks up a member, and ignores inherited ones such as `toString`. */
 const ownMember = <T>(members: Readonly<Record<string, T>>, name: string): T | undefined =>
-  Object.hasOwn(members, name) ? members[name] : undefined;
+  ownValue(members, name);
 
 function unknownParameter({ name: spec, model, parameters }: Spec, name: string): UsageError {
   if (Object.hasOwn(model.rules, name))

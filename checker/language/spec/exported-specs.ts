@@ -1,3 +1,4 @@
+import { isObject } from '../validators.ts';
 import type { Spec } from './spec.ts';
 
 /**
@@ -19,8 +20,7 @@ export function exportedSpecs(modules: Readonly<Record<string, object>>): readon
 
 /** Whether a value was made by `spec`. */
 export const isSpec = (value: unknown): value is Spec =>
-  typeof value === 'object' &&
-  value !== null &&
+  isObject(value) &&
   ['name', 'about', 'model', 'properties', 'parameters', 'variants'].every(
     (field) => field in value,
   );

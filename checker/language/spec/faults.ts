@@ -1,5 +1,7 @@
 /** The kinds of fault and network that a protocol can be checked under. */
 
+import { fromKeys } from '../collections.ts';
+
 /**
  * The order in which messages are delivered. 'unordered': any message in flight can be next. 'fifo': messages from one
  * process to another arrive in the order in which they were sent.
@@ -58,10 +60,9 @@ export const reportedFaultCounts = (
   counts: FaultBudget,
   budget: FaultBudget,
 ): Partial<FaultBudget> =>
-  Object.fromEntries(
-    FAULTS.filter(
-      (fault) => budget[fault] > 0 || COMMON_FAULTS.some((common) => common === fault),
-    ).map((fault) => [fault, counts[fault]]),
+  fromKeys(
+    FAULTS.filter((fault) => budget[fault] > 0 || COMMON_FAULTS.some((common) => common === fault)),
+    (fault) => counts[fault],
   );
 
 /**

@@ -3,6 +3,7 @@
  * kind.
  */
 
+import { mapValues } from '../collections.ts';
 import type { LostFields } from '../model/instance.ts';
 import type { ParameterValue } from '../model/parameters.ts';
 import type { Rule, RuleReplacements, Rules } from '../model/rules.ts';
@@ -97,12 +98,8 @@ export function variantsOf(
 
 /** Converts replacements to functions. A constant becomes a function that always returns it. */
 export const replacementsOf = (declared: object): Readonly<Record<string, Rule>> =>
-  Object.fromEntries(
-    Object.entries(declared).map(([name, replacement]: [string, unknown]) => [
-      name,
-      // By its type, a function is another form of the rule.
-      typeof replacement === 'function' ? (replacement as Rule) : () => replacement,
-    ]),
+  mapValues(Object(declared), (replacement) =>
+    typeof replacement === 'function' ? (replacement as Rule) : () => replacement,
   );
 
 /** Whether a variant changes functions of the model, not only parameters and faults. */

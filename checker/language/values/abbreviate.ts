@@ -1,5 +1,6 @@
 /** Formats large values within a width, for diagrams and other places with little space. */
 
+import { sumOf } from '../collections.ts';
 import type { Json } from './canonical.ts';
 import { formatForm } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
@@ -21,7 +22,7 @@ export function formatAbbreviated(form: Json, width: number): string {
   const shape = shapeOf(form);
   switch (shape.is) {
     case 'atom':
-      return `${whole.slice(0, maxWidth - 1).replace(/[\uD800-\uDBFF]$/, '')}…`;
+      return truncate(whole, maxWidth);
     case 'list':
       return `[${summarise(shape.items, 'entries, the last', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}]`;
     case 'set':
@@ -59,10 +60,14 @@ function abbreviateFields(fields: JsonObject, width: number): string {
     text: formatForm(form),
   }));
   const isLong = ({ text }: { readonly text: string }) => text.length > MIN_WIDTH;
-  const used = all.reduce(
-    (sum, field) => sum + field.name.length + 3 + (isLong(field) ? 0 : field.text.length),
-    0,
+  const used = sumOf(
+    all,
+    (field) => field.name.length + 3 + (isLong(field) ? 0 : field.text.length),
   );
   const share = (width - used) / all.filter(isLong).length;
   return all.map(({ name, form }) => `${name} ${formatAbbreviated(form, share)}`).join(', ');
 }
+
+/** Shortens a string to at most this length, with an ellipsis, and without splitting a surrogate pair. */
+export const truncate = (text: string, maxLength: number): string =>
+  text.length <= maxLength ? text : `${text.slice(0, maxLength - 1).replace(/\p{Cs}$/u, '')}…`;

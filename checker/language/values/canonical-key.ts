@@ -60,8 +60,8 @@ export const fieldInKey = (name: string): string => `${JSON.stringify(name)}:`;
  * Whether a value is an object literal. Most parts of states and messages are, so testing this first avoids the
  * slower tests for each kind of Immutable.js collection.
  */
-export const isPlain = (value: object): value is Readonly<globalThis.Record<string, unknown>> =>
-  Object.getPrototypeOf(value) === Object.prototype;
+export const isPlain = (value: unknown): value is Readonly<globalThis.Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
 /** The key of a value; undefined for rare values and non-data, which `exactForm` handles or rejects. */
 function keyOf(value: unknown, depth: number): string | undefined {

@@ -56,14 +56,16 @@ export const allOrders = <Item>(items: Items<Item>): readonly List<Item>[] => {
   const all = distinct(items);
   const count = all.reduce((product, _, before) => product * (before + 1), 1);
   rejectTooMany('allOrders', `permutations of ${all.length} items`, count);
-  const permutationsOf = (remaining: readonly Item[]): readonly (readonly Item[])[] =>
-    remaining.length === 0
-      ? [[]]
-      : remaining.flatMap((first, index) =>
-          permutationsOf(remaining.toSpliced(index, 1)).map((rest) => [first, ...rest]),
-        );
   return permutationsOf(all).map((permutation) => List(permutation));
 };
+
+/** All orderings of the items, starting with the given one. */
+export const permutationsOf = <Item>(items: readonly Item[]): readonly (readonly Item[])[] =>
+  items.length === 0
+    ? [[]]
+    : items.flatMap((first, index) =>
+        permutationsOf(items.toSpliced(index, 1)).map((rest) => [first, ...rest]),
+      );
 
 /** Removes duplicates, and sorts the items so that their order does not depend on how the collection was built. */
 const distinct = <Item>(items: Items<Item>): readonly Item[] =>

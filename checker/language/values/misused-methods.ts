@@ -5,7 +5,7 @@
 
 import { Map, Seq } from 'immutable';
 import { describeValue } from '../errors.ts';
-import { isObject, lacksReturn } from '../validators.ts';
+import { lacksReturn } from '../validators.ts';
 import { isPlain } from './canonical-key.ts';
 import { ProcessId } from './process-id.ts';
 
@@ -30,7 +30,7 @@ export function describeMisuse(
     const kind = Map.isMap(receiver) ? 'a Map whose keys are' : 'a collection of';
     return `"${first}" from ${kind} process ids, not names. Pass an id, or use some((one) => …).`;
   }
-  if (LOOKS_UP_KEY.test(method) && isObject(first) && (Array.isArray(first) || isPlain(first)))
+  if (LOOKS_UP_KEY.test(method) && (Array.isArray(first) || isPlain(first)))
     return `${describeValue(first)} from a ${receiver.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
   if (USES_CALLBACK.test(method) && typeof first === 'function' && lacksReturn(String(first)))
     return `the results of a callback that returns nothing. Write ${method}((one) => { return …; }), or remove the braces.`;

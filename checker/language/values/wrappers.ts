@@ -1,5 +1,7 @@
 /** Links the checker's wrapper functions to the user's functions, so that diagnostics can inspect and locate the original. */
 
+export type AnyFunction = (...args: never[]) => unknown;
+
 const originals = new WeakMap<object, object>();
 
 /** Records that `wrapper` calls `original`, and returns the wrapper. */

@@ -1,5 +1,6 @@
 /** Groups the messages of a step by content, so that the explorer describes a broadcast in one line. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import type { MessageForm } from '../../search/semantics/transition.ts';
 import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
@@ -16,8 +17,7 @@ export function groupMessages(
   const byText = new Map<string, { readonly message: MessageForm; readonly to: string[] }>();
   for (const { message, to } of sends) {
     const text = stringifyForm(message);
-    const multicast = byText.get(text) ?? { message, to: [] };
-    byText.set(text, multicast);
+    const multicast = getOrCreate(byText, text, () => ({ message, to: [] }));
     multicast.to.push(to);
   }
   return [...byText.values()];

@@ -1,5 +1,6 @@
 /** Replays a walk (the transitions that the explorer's user has chosen) in its model, to get the states that the page shows. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
@@ -48,14 +49,12 @@ export class WalkReplayer {
 
   #startsOf(spec: Spec, walk: Walk): readonly Position[] {
     const key = JSON.stringify(selectionOf(walk));
-    const cached = this.#starts.get(key);
-    if (cached !== undefined) return cached;
-    const configuration = configure(spec, walk);
-    const starts = initialExecutions(configuration).map(
-      (execution) => new Position(configuration, execution),
-    );
-    this.#starts.set(key, starts);
-    return starts;
+    return getOrCreate(this.#starts, key, () => {
+      const configuration = configure(spec, walk);
+      return initialExecutions(configuration).map(
+        (execution) => new Position(configuration, execution),
+      );
+    });
   }
 }
 

@@ -1,5 +1,6 @@
 /** Collects the source locations of a model's handlers, so that the explorer can link each step to the code that it ran. */
 
+import { fromKeys } from '../../language/collections.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { choicesOf, parameterOf } from '../../language/model/parameters.ts';
 import { configure } from '../../language/spec/configuration.ts';
@@ -24,7 +25,7 @@ export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerS
     }
   }
   const files = new Set(Object.values(handlers).flatMap((location) => location?.file ?? []));
-  return { handlers, files: Object.fromEntries([...files].map((file) => [file, read(file)])) };
+  return { handlers, files: fromKeys([...files], (file) => read(file)) };
 }
 
 type Handler = readonly [name: string, handler: object | undefined];

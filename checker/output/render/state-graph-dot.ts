@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { varyingFields } from '../../language/values/differences.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
@@ -6,6 +7,7 @@ import { isList } from '../../language/values/shape.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../search/trace/message-lifetimes.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';
+import { clip } from '../report/layout.ts';
 import { escapeDot } from './diagram-dot.ts';
 
 /** The maximum length of a line in a node. The tooltip has the whole state. */
@@ -26,7 +28,7 @@ export function stateGraphToDot({ states, initial, steps }: StateGraph): string 
     const action =
       transition.kind === 'discard' ? `misses ${transition.message.kind}` : actionOf(transition);
     const text = [laneOf(transition), action].filter((part) => part).join(': ');
-    edges.set(ends, (edges.get(ends) ?? new Set()).add(text));
+    getOrCreate(edges, ends, () => new Set()).add(text);
   }
   return [
     'digraph states {',
@@ -46,7 +48,7 @@ function partText(name: string, value: Json): readonly string[] {
   const messages = messagesIn(value).map(({ to, message }) => `${message.kind} to ${to}`);
   if (isNetwork && messages.length === 0) return [];
   const line = isNetwork ? `→ ${messages.join(', ')}` : `${name} ${formatForm(value)}`;
-  return [line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH - 1)}…` : line];
+  return [clip(line, MAX_LINE_LENGTH)];
 }
 
 const labelOf = (lines: readonly string[]): string =>

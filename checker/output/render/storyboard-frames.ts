@@ -3,6 +3,7 @@
  * step.
  */
 
+import { filterEntries, sumOf } from '../../language/collections.ts';
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import { type DisplayStep, displayStepsOf } from '../../search/trace/display-steps.ts';
 import type { StoryboardFrame, Trace } from '../../search/trace/trace.ts';
@@ -92,7 +93,7 @@ function dropEmptyRows(frames: readonly StoryboardFrame[]): readonly StoryboardF
   const isShown = (process: string) => frames.some(({ shows }) => shows[process]?.length !== 0);
   return frames.map((frame) => ({
     ...frame,
-    shows: Object.fromEntries(Object.entries(frame.shows).filter(([process]) => isShown(process))),
+    shows: filterEntries(frame.shows, ([process]) => isShown(process)),
   }));
 }
 
@@ -154,7 +155,7 @@ const drawRows = (
 const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + PART_GAP;
 
 const partsWidth = (parts: readonly StoryboardPart[]): number =>
-  parts.reduce((sum, part) => sum + partWidth(part) + PART_GAP, 0);
+  sumOf(parts, (part) => partWidth(part) + PART_GAP);
 
 /** How a part is drawn: a label, followed by a row of cells. */
 interface PartView {

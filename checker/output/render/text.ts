@@ -1,5 +1,6 @@
 /** Measures and wraps the text in diagrams. Widths are estimated without a font, so that the layout is the same on every machine. */
 
+import { sumOf } from '../../language/collections.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 
 /** A font. The size is in points. */
@@ -51,7 +52,7 @@ export function paragraph(text: string, style: TextStyle, width: number): Paragr
 }
 
 export const heightOf = (paragraphs: readonly Paragraph[]): number =>
-  paragraphs.reduce((sum, { lines, style }) => sum + lines.length * style.size * LINE_HEIGHT, 0);
+  sumOf(paragraphs, ({ lines, style }) => lines.length * style.size * LINE_HEIGHT);
 
 export const widthOfAll = (paragraphs: readonly Paragraph[]): number =>
   Math.max(

@@ -1,5 +1,6 @@
 /** Generates the Markdown overview of all specs, with links to their diagrams, which `--all --update` writes into the documentation. */
 
+import { sumOf } from '../../language/collections.ts';
 import { ordinarySearches } from '../../search/engine/combined-result.ts';
 import { escapeMarkdown, markdownTable, replaceBetween } from './markdown.ts';
 import { count, counted } from './numbers.ts';
@@ -53,7 +54,7 @@ const hasDiagram = ({ picture: diagram, variants }: SpecResults): boolean =>
   diagram !== null || variants.some(({ steps }) => steps !== null);
 
 const totalStates = (scopes: SpecResults['scopes']): number =>
-  ordinarySearches(scopes).reduce((sum, { states }) => sum + states, 0);
+  sumOf(ordinarySearches(scopes), ({ states }) => states);
 
 function formatSize(results: SpecResults): string {
   const { scopes } = results;

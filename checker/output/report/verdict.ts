@@ -2,6 +2,7 @@
  * Determines the verdict that reports show, and writes the paragraphs that explain it: what failed, why a search stopped, and what to try.
  */
 
+import { addTo } from '../../language/collections.ts';
 import { formatFrame } from '../../language/findings/source-location.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { joinNames } from '../../language/values/format.ts';
@@ -300,11 +301,11 @@ function explainStuttering({ isStuck }: PropertyResult, { result }: CheckReport)
 
 /** The liveness properties that the bounds leave undecided: one sentence for all with the same reason. */
 function undecidedTexts({ result }: CheckReport): readonly string[] {
-  const names = new Map<string, readonly string[]>();
+  const names = new Map<string, string[]>();
   for (const { name, status, reason, scope, isSkipped } of result.properties) {
     if (status !== 'undecided' || isSkipped || reason === undefined) continue;
     const why = `undecided within the bounds${scope === undefined ? '' : ` of scope '${scope}'`}: ${reason}.`;
-    names.set(why, [...(names.get(why) ?? []), `"${name}"`]);
+    addTo(names, why, `"${name}"`);
   }
   return Array.from(
     names,

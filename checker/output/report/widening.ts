@@ -1,5 +1,6 @@
 /** Formats the report of `--for`, which spends the time left after the declared scopes on larger configurations and on guided search. */
 
+import { sumOf } from '../../language/collections.ts';
 import { settingName } from '../../language/former-names.ts';
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
 import { configure } from '../../language/spec/configuration.ts';
@@ -84,7 +85,7 @@ function scopesText({ scopes: { complete, unfinished } }: WideningResult): strin
 
 function guidedTitle(widened: WideningResult): string {
   const { guided, resumed, violated } = widened;
-  const rounds = guided.reduce((sum, target) => sum + target.rounds, 0);
+  const rounds = sumOf(guided, (target) => target.rounds);
   const before = Math.min(rounds, resumed.rounds);
   const outcome = violated?.strategy === 'guided' ? ', one violation' : '';
   return `Guided search: ${counted(rounds - before, 'round')}${resumedText(before)} in ${counted(guided.length, 'configuration')}${violated ? outcome : `, ${noViolationText(widened)}`}`;

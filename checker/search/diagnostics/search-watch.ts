@@ -1,10 +1,11 @@
+import { getOrCreate } from '../../language/collections.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { wrapModelFunctions } from '../../language/model/transform.ts';
 import { withOnePerListener } from '../../language/property/predicates.ts';
 import type { Property } from '../../language/property/property.ts';
 import { wrapProperty } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { markAsWrapper } from '../../language/values/wrappers.ts';
+import { type AnyFunction, markAsWrapper } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from './evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
@@ -13,8 +14,6 @@ import { watchRoles } from './model/role-watch.ts';
 import { UnusedEffects } from './model/unused-effects.ts';
 import { OnePerWatch } from './properties/one-per.ts';
 import { onePerCannotFail } from './properties/vacuity.ts';
-
-type AnyFunction = (...args: never[]) => unknown;
 
 /**
  * Observes the calls that a search makes to a protocol and its properties, for the diagnostics that must see every call, such as the one
@@ -63,8 +62,7 @@ export class SearchWatch {
   }
 
   #wrapFunction<Fn extends AnyFunction>(name: string, fn: Fn, isHandler = false, role = ''): Fn {
-    const effects = this.#effects.get(name) ?? new UnusedEffects(name);
-    this.#effects.set(name, effects);
+    const effects = getOrCreate(this.#effects, name, () => new UnusedEffects(name));
     return asWrapperOf(fn, (...args) => {
       const outcome = effects.track(() => this.roles.call(name, role, fn, args));
       if (isHandler) this.#handlers.record(name, fn, args[0], outcome);
@@ -78,8 +76,7 @@ export class SearchWatch {
     { model, environment }: Configuration,
   ): Property<Subject> {
     const { name } = property;
-    const onePer = this.#onePers.get(name) ?? new OnePerWatch();
-    this.#onePers.set(name, onePer);
+    const onePer = getOrCreate(this.#onePers, name, () => new OnePerWatch());
     const watchOnePer = <Fn extends AnyFunction>(fn: Fn) =>
       asWrapperOf(fn, (...args) =>
         withOnePerListener(

@@ -4,6 +4,7 @@
  */
 
 import { List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
+import { ownValue } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { exactForm, type Json } from '../../language/values/canonical.ts';
@@ -70,7 +71,7 @@ export class StoredForm {
     if ('#record' in form) return this.#record(form);
     const [tag = '', content] = Object.entries(form)[0] ?? [];
     // A field may have the name of a method, such as `constructor`.
-    const build = Object.hasOwn(BUILDERS, tag) ? BUILDERS[tag] : undefined;
+    const build = ownValue(BUILDERS, tag);
     if (build !== undefined && Array.isArray(content)) return build(content.map(this.read));
     if (tag === '#id') return this.#idOf(String(content));
     if (tag === '#undefined') return undefined;

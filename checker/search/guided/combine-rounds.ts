@@ -1,3 +1,4 @@
+import { sumOf } from '../../language/collections.ts';
 import { mergeRuleCoverage } from '../../language/model/rules.ts';
 import { mergeEvidence } from '../diagnostics/evidence.ts';
 import { combineProperties, sumActionCounts } from '../engine/combined-result.ts';
@@ -11,8 +12,7 @@ import type { CheckResult } from '../engine/result.ts';
 export function combineRounds(results: readonly CheckResult[]): CheckResult {
   const last = results.at(-1);
   if (last === undefined) throw new Error('no round has run');
-  const sum = (count: (result: CheckResult) => number) =>
-    results.reduce((total, result) => total + count(result), 0);
+  const sum = (count: (result: CheckResult) => number) => sumOf(results, count);
   const effort = {
     rounds: sum(({ rounds = 1 }) => rounds),
     seconds: sum(({ seconds }) => seconds),

@@ -3,6 +3,7 @@
  * searches that expand the rarest states first.
  */
 
+import { sumOf } from '../../language/collections.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import type { SearchOptions } from '../engine/result.ts';
 import type { Episode, Heuristic, StrategyName } from '../engine/strategies.ts';
@@ -81,7 +82,7 @@ function* rarestFirst(growth: number): Generator<RoundPlan, void, void> {
   }));
   while (remaining.length > 0) {
     const episodes = remaining.splice(0, Math.ceil(EPISODES.length / growth));
-    const states = episodes.reduce((sum, episode) => sum + episode.states, 0);
+    const states = sumOf(episodes, (episode) => episode.states);
     yield { strategy: 'guided', episodes, states };
   }
 }

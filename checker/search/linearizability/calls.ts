@@ -3,6 +3,7 @@
  * check.
  */
 
+import { fromKeys } from '../../language/collections.ts';
 import { withHistoryVariable } from '../../language/model/history.ts';
 import type { HistoryVariable, ProtocolInstance } from '../../language/model/instance.ts';
 import { aModel } from '../../language/model/model.ts';
@@ -133,11 +134,10 @@ function createHistoryVariable(
           record(history, startEvent(clients, caller.id, locals[processes.indexOf(caller)])),
         isMonitor ? initialLinearizations(ids, object) : emptyHistory(ids),
       ),
-    note: Object.fromEntries(
-      Object.keys(clients).map((role) => [
-        role,
-        (before, after, self, kind) => stepEvent(clients, { role, before, after, self, kind }),
-      ]),
+    note: fromKeys(
+      Object.keys(clients),
+      (role) => (before, after, self, kind) =>
+        stepEvent(clients, { role, before, after, self, kind }),
     ),
     // It receives only events from `note`. The only user code that it runs is the object's, whose purity `MemoisedObject` checks.
     record: (history, event) => record(history, event as CallEvent),

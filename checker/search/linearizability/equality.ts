@@ -1,5 +1,6 @@
 /** Structural equality of the calls, responses and states of a sequential specification. */
 
+import { isObject } from '../../language/validators.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 
 /** A string that is equal exactly for equal values. For strings it is faster than the canonical key. */
@@ -8,9 +9,4 @@ export const keyOf = (value: unknown): string =>
 
 /** Whether two values are equal as data. */
 export const isSame = (a: unknown, b: unknown): boolean =>
-  Object.is(a, b) ||
-  (typeof a === 'object' &&
-    a !== null &&
-    typeof b === 'object' &&
-    b !== null &&
-    canonicalKey(a) === canonicalKey(b));
+  Object.is(a, b) || (isObject(a) && isObject(b) && canonicalKey(a) === canonicalKey(b));

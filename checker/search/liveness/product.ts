@@ -1,5 +1,6 @@
 /** Builds the product of a state graph and the Büchi automaton of a negated formula. A fair cycle in the product is a counterexample. */
 
+import { range } from '../../language/collections.ts';
 import type { Automaton, AutomatonMove } from './automaton.ts';
 import {
   canStop,
@@ -182,7 +183,7 @@ class LabelTable {
 
   constructor(fairness: FairnessConstraints, eventualities: number) {
     this.#fairness = fairness;
-    this.#eventualities = Array.from({ length: eventualities }, (_, index) => index);
+    this.#eventualities = range(0, eventualities);
   }
 
   /** @param postponed the eventualities that the move postpones; omitted if there is no move */

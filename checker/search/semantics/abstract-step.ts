@@ -1,5 +1,6 @@
 /** Refinement checking for single steps: maps the model's states to an abstract system, and finds the action that matches each step. */
 
+import { filterEntries } from '../../language/collections.ts';
 import type { Refinement } from '../../language/property/property.ts';
 import { stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm, joinNames } from '../../language/values/format.ts';
@@ -54,12 +55,10 @@ export function findAbstractStep(
 
 /** The slots of a state that are new or have another value than before. */
 export const changedSlots = (before: StateForm, after: StateForm): StateForm =>
-  Object.fromEntries(
-    Object.entries(after).filter(([slot, form]) => {
-      const old = before[slot];
-      return old === undefined || stringifyForm(old) !== stringifyForm(form);
-    }),
-  );
+  filterEntries(after, ([slot, form]) => {
+    const old = before[slot];
+    return old === undefined || stringifyForm(old) !== stringifyForm(form);
+  });
 
 /** Why an initial state is not mapped to an initial state of the abstract system; undefined if it is. */
 export function checkInitialRefinement(

@@ -8,8 +8,7 @@ import { ProcessId } from '../../language/values/process-id.ts';
  * keyed by process ids keeps its order if that is the initial order, because a function may rely on it.
  */
 export function cloneFields(value: unknown, initial: unknown, cloner: Cloner): unknown {
-  if (typeof value !== 'object' || value === null || !isPlain(value))
-    return cloneField(value, initial, cloner);
+  if (!isPlain(value)) return cloneField(value, initial, cloner);
   const entries = Object.entries(value).map(([name, item]) => [
     name,
     cloneField(item, Reflect.get(Object(initial), name), cloner),

@@ -3,6 +3,7 @@
  */
 
 import { isImmutable, Record, Seq } from 'immutable';
+import { filterEntries, fromKeys } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { type Message, Step } from '../../language/model/effects.ts';
 import type { Durable } from '../../language/model/role.ts';
@@ -71,9 +72,7 @@ export function crash(context: TransitionContext): Successors {
   if (!isRunning(processState) || !isAmong(process.roleName, context.environment.crashing))
     return [];
   const { durable = [], durableTimers = [] } = process.role;
-  const timers = Object.fromEntries(
-    Object.entries(processState.timers).filter(([timer]) => durableTimers.includes(timer)),
-  );
+  const timers = filterEntries(processState.timers, ([timer]) => durableTimers.includes(timer));
   const down = withoutConnections(context, withProcess(context, { condition: 'down', timers }));
   const transition = { kind: 'crash', process: String(process.id) } as const;
   return initialStepsOfProcess(protocol, index).map((start) => {
@@ -241,7 +240,7 @@ export function afterCrash(local: unknown, initial: unknown, durable: Durable<un
     throw new ModelError(
       `the durable field "${unknownField}" is not a field of the local state. If it is set later, initialise it to null.`,
     );
-  const preserved = Object.fromEntries(durable.map((field) => [field, fieldOf(local, field)]));
+  const preserved = fromKeys(durable, (field) => fieldOf(local, field));
   if (Record.isRecord(initial)) return initial.merge(preserved);
   if (!hasFields(initial))
     throw new ModelError(

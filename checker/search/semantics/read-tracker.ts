@@ -1,8 +1,10 @@
 /** Tracks which parts of a state a predicate reads, so that the reason of a counterexample shows only the relevant fields. */
 
 import { Map as ImmutableMap, List, Record } from 'immutable';
+import { getOrCreate } from '../../language/collections.ts';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
+import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatForm } from '../../language/values/format.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { isObject } from '../../language/values/shape.ts';
@@ -30,11 +32,10 @@ export class ReadTracker {
 
   /** Wraps a value in a proxy that records which fields are read. */
   readonly track = (name: string | ProcessId, value: unknown): unknown => {
-    const part = this.parts.get(`${name}`) ?? {
+    const part = getOrCreate(this.parts, `${name}`, () => ({
       value,
-      read: isRecord(value) ? new Set() : undefined,
-    };
-    this.parts.set(`${name}`, part);
+      read: isRecord(value) ? new Set<string>() : undefined,
+    }));
     return part.read !== undefined && isRecord(value) ? recordReads(value, part.read) : value;
   };
 
@@ -106,10 +107,7 @@ function pickReadFields(form: Json, read: ReadonlySet<string> | undefined): Json
   return fields.length === 0 ? form : Object.fromEntries(fields);
 }
 
-const isRecord = (value: unknown): value is object =>
-  typeof value === 'object' &&
-  value !== null &&
-  (Object.getPrototypeOf(value) === Object.prototype || Record.isRecord(value));
+const isRecord = (value: unknown): value is object => isPlain(value) || Record.isRecord(value);
 
 /** A proxy that adds the name of each field that is read to `read`. */
 const recordReads = (value: object, read: Set<string>): unknown =>

@@ -1,5 +1,6 @@
 /** The reference semantics of state-machine models (`system`), whose actions update the fields of one global state. */
 
+import { mapValues } from '../../language/collections.ts';
 import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
 import { toAlternatives } from '../../language/model/effects.ts';
 import type { MemberChanges, SystemAction, SystemInstance } from '../../language/model/instance.ts';
@@ -53,7 +54,7 @@ export const successorsOf = (
 
 /** The canonical JSON form of each field of a state. */
 export const formOfSystemState = (state: object): StateForm =>
-  Object.fromEntries(Object.entries(state).map(([name, value]) => [name, canonicalForm(value)]));
+  mapValues(Object(state), (value) => canonicalForm(value));
 
 /** The changed fields, and the member of the state that the action chose. */
 interface Alternative {
@@ -98,15 +99,11 @@ function alternativesOf(
  */
 export function validateAlternatives(location: string, changes: unknown): readonly object[] {
   const all = toAlternatives(changes);
-  if (all.every(isChange)) return all;
+  if (all.every(isPlain)) return all;
   throw new ModelError(
-    `${location} returned ${describeValue(all.find((alternative) => !isChange(alternative)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
+    `${location} returned ${describeValue(all.find((alternative) => !isPlain(alternative)))}. Return an object with the changed fields, an array of such objects, or nothing.`,
   );
 }
-
-/** Whether a value is a plain object of changed fields, rather than a promise or a generator, say. */
-const isChange = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && isPlain(value);
 
 /** Names an action in error messages: `door: action "open" for {lamp 1}`. In async code, an action named after its member is a task. */
 export function describeAction(

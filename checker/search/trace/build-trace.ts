@@ -3,6 +3,7 @@
  * recovers the messages and changes of each step.
  */
 
+import { ownValue } from '../../language/collections.ts';
 import { IMPURE_OR_BUG, ModelError } from '../../language/errors.ts';
 import type { Envelope, Subject } from '../../language/model/subject.ts';
 import type { CallsForm } from '../../language/property/calls-form.ts';
@@ -182,7 +183,7 @@ export function headingOf(
   { name, kind, reason, stack = [], isPruned }: TraceConclusion,
   reads: readonly string[] = [],
 ): Omit<Trace, 'initial' | 'steps'> {
-  const label = Object.hasOwn(labels, name) ? labels[name] : undefined;
+  const label = ownValue(labels, name);
   const shows = isPruned ? 'pruned' : isWitness(kind) ? 'witness' : 'violation';
   return {
     format: model.kind === 'system' && model.isAsync ? 'holds-trace/2' : 'holds-trace/1',

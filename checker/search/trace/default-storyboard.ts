@@ -2,6 +2,8 @@
  * Selects the content of the default storyboard, which summarises a long trace as a table: a column for each relevant field, and a row for
  * each important step.
  */
+
+import { filterEntries, fromKeys } from '../../language/collections.ts';
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
@@ -101,11 +103,7 @@ function sourcesOf(trace: Trace): readonly Source[] {
       ]),
       // The history variable repeats what the processes did, so only the part that the property reads matters.
       source('history', (state) =>
-        Object.fromEntries(
-          Object.entries(fieldsOf(state['history'] ?? null)).filter(([field]) =>
-            isRead('history', field),
-          ),
-        ),
+        filterEntries(fieldsOf(state['history'] ?? null), ([field]) => isRead('history', field)),
       ),
     ];
   const members = membersOf(trace);
@@ -113,9 +111,7 @@ function sourcesOf(trace: Trace): readonly Source[] {
   const records = shared.filter((name) => shapeOf(initial[name] ?? null).is === 'record');
   const others = shared.filter((name) => !records.includes(name));
   return [
-    source(SHARED, (state) =>
-      Object.fromEntries(others.map((name) => [name, state[name] ?? null])),
-    ),
+    source(SHARED, (state) => fromKeys(others, (name) => state[name] ?? null)),
     ...records.map((name) => source(name, (state) => fieldsOf(state[name] ?? null))),
     ...members.names.map((name) => source(name, (state) => ownFields(state, name, members))),
   ];

@@ -3,6 +3,7 @@
  */
 
 import { List } from 'immutable';
+import { addTo, filterEntries } from '../../language/collections.ts';
 import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { formatForm } from '../../language/values/format.ts';
@@ -220,11 +221,11 @@ function changesOf(
   reads: readonly string[],
 ): readonly string[] {
   const lane = laneOf(transition);
-  const processes = new Map<string, readonly string[]>();
+  const processes = new Map<string, string[]>();
   for (const [slot, after] of Object.entries(changed)) {
     if (NOT_LOCAL.has(slot)) continue;
     for (const line of changesOfProcess(before[slot], after, transition, reads))
-      processes.set(line, [...(processes.get(line) ?? []), slot]);
+      addTo(processes, line, slot);
   }
   return [...processes].map(([line, names]) =>
     names.every((name) => name === lane) ? line : `${names.join(', ')}: ${line}`,
@@ -261,7 +262,7 @@ const withSymbolFields = (local: Json): Json =>
 
 function hasSameHiddenFields(a: Json | undefined, b: Json | undefined): boolean {
   const hiddenIn = (form: Json | undefined): Json =>
-    Object.fromEntries(Object.entries(form ?? {}).filter(([name]) => isHiddenField(name)));
+    filterEntries(Object(form), ([name]) => isHiddenField(name));
   return areEqualForms(hiddenIn(a), hiddenIn(b));
 }
 

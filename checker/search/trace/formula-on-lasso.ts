@@ -3,6 +3,7 @@
  * explains which part of the formula fails.
  */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { Because } from '../../language/property/because.ts';
 import {
   type Formula,
@@ -50,8 +51,7 @@ class FormulaEvaluator {
 
   /** Whether a part is true from a state on. */
   isTrue(subformula: Formula, position: number): boolean {
-    const known = this.#truth.get(subformula) ?? [];
-    this.#truth.set(subformula, known);
+    const known = getOrCreate(this.#truth, subformula, () => []);
     known[position] ??= this.#evaluate(subformula, position);
     return known[position];
   }

@@ -1,5 +1,6 @@
 /** Describes which initial state a trace starts in, for the reports and diagrams of models that have several. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { varyingFields } from '../../language/values/differences.ts';
 import type { TransitionSystem } from '../semantics/transition-system.ts';
@@ -16,13 +17,9 @@ const VARYING_SLOTS = new WeakMap<TransitionSystem, readonly string[]>();
 
 /** The slots in which the initial states of a system differ. The history follows from the others, so it is left out. */
 export function varyingInitialSlots(system: TransitionSystem): readonly string[] {
-  const cached = VARYING_SLOTS.get(system);
-  if (cached !== undefined) return cached;
-  const varied = varyingFields(system.initial.map(system.form)).filter(
-    (slot) => slot !== 'history',
+  return getOrCreate(VARYING_SLOTS, system, () =>
+    varyingFields(system.initial.map(system.form)).filter((slot) => slot !== 'history'),
   );
-  VARYING_SLOTS.set(system, varied);
-  return varied;
 }
 
 /** The values that distinguish one initial state from the others, for one process or for the whole system. */

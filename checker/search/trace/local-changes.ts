@@ -1,3 +1,4 @@
+import { filterEntries } from '../../language/collections.ts';
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { isObject, type Shape, shapeOf } from '../../language/values/shape.ts';
@@ -22,9 +23,7 @@ export function localChanges(
     typeof before[name] === 'string' && typeof after[name] === 'string';
   if (!changed.some(isPhaseField)) return differences(before, after);
   const [old, now] = [before, after].map((state) =>
-    Object.fromEntries(
-      Object.entries(state).filter(([name]) => !changed.includes(name) || !isCleared(name)),
-    ),
+    filterEntries(state, ([name]) => !changed.includes(name) || !isCleared(name)),
   );
   return differences(old ?? before, now ?? after);
 }

@@ -1,5 +1,6 @@
 /** Infers the actors of a state-machine model, such as its threads, so that its traces can be drawn with lanes like those of a protocol. */
 
+import { filterEntries } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { isHiddenField, isObject, type JsonObject, shapeOf } from '../../language/values/shape.ts';
@@ -78,10 +79,9 @@ export function ownFields(state: StateForm, member: string, { fields }: ActingMe
 
 /** The fields of a state that belong to no member. */
 export const sharedFields = (state: StateForm, { names, fields }: ActingMembers): StateForm =>
-  Object.fromEntries(
-    Object.entries(state).filter(
-      ([field]) => !fields.has(field) && !names.includes(field) && !isHiddenField(field),
-    ),
+  filterEntries(
+    state,
+    ([field]) => !fields.has(field) && !names.includes(field) && !isHiddenField(field),
   );
 
 /** The values that may name the member that acts: the member of an action, or else its parts, such as a thread and a lock. */

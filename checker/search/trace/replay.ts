@@ -1,5 +1,6 @@
 /** Replays a saved trace against the current model, for the `replay` command and for checking committed counterexamples. */
 
+import { filterEntries } from '../../language/collections.ts';
 import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
@@ -131,7 +132,7 @@ export function executionsOfTrace(
 }
 
 const without = (slots: readonly string[], state: StateForm): StateForm =>
-  Object.fromEntries(Object.entries(state).filter(([slot]) => !slots.includes(slot)));
+  filterEntries(state, ([slot]) => !slots.includes(slot));
 
 function differsInStep(
   trace: Trace,

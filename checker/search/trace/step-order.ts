@@ -1,5 +1,6 @@
 /** Reorders the independent steps of a counterexample so that it is easier to read. */
 
+import { range } from '../../language/collections.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import type { TraceStep } from './trace.ts';
 
@@ -29,7 +30,7 @@ interface Prefix {
  */
 export function readableOrder(steps: readonly TraceStep[], fixedSteps = 0): readonly number[] {
   if (steps.length > MAX_STEPS) return [...steps.keys()];
-  const order = Array.from({ length: fixedSteps }, (_, index) => index);
+  const order = range(0, fixedSteps);
   for (let from = fixedSteps; from < steps.length; from = order.length) {
     const fixed = steps.findIndex((step, index) => index >= from && processOf(step) === undefined);
     const end = Math.min(fixed < 0 ? steps.length : fixed, steps.length - 1);
@@ -44,7 +45,7 @@ const processOf = ({ transition }: TraceStep): string | undefined =>
 
 /** The best order of neighbouring steps, each of one process, by dynamic programming over the sets of steps that can come first. */
 function bestOrder(steps: readonly TraceStep[], from: number, end: number): readonly number[] {
-  const indices = Array.from({ length: end - from }, (_, index) => from + index);
+  const indices = range(from, end);
   const processAt = (index: number) => processOf(steps[index]!);
   /** The steps of each process. */
   const chains = [...new Set(indices.map(processAt))].map((process) =>

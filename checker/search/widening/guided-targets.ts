@@ -1,5 +1,6 @@
 /** Chooses the configurations in which `check --for` runs guided search: unfinished scopes, or scopes with raised bounds. */
 
+import { filterEntries } from '../../language/collections.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { SearchSettings } from './planned-search.ts';
 import { increment, isFault, type RaisableSetting } from './raisable.ts';
@@ -62,8 +63,7 @@ export function largerTargets(
 export const changedParameters = (
   base: ParameterValues,
   parameters: ParameterValues,
-): ParameterValues =>
-  Object.fromEntries(Object.entries(parameters).filter(([name, value]) => value !== base[name]));
+): ParameterValues => filterEntries(parameters, ([name, value]) => value !== base[name]);
 
 /** Raises all the settings by one or, if that is not valid, as many of them as possible. */
 function raiseTogether(

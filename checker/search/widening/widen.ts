@@ -3,6 +3,7 @@
  * search.
  */
 
+import { sumOf } from '../../language/collections.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { hasAnyNetwork } from '../../language/spec/any-network.ts';
 import { violates } from '../engine/combined-result.ts';
@@ -80,7 +81,7 @@ export async function widen(
   );
   const context = { ...initial, breaksAssumption };
   const { exhaustive, guided } = createPlans(context, scopes, saved);
-  const rounds = guided.searched.reduce((sum, target) => sum + target.rounds, 0);
+  const rounds = sumOf(guided.searched, (target) => target.rounds);
   const resumed = { searches: exhaustive.searched.length, rounds };
   const expected = variant === undefined ? undefined : spec.variants[variant]?.violates;
   const onResult = () => saved?.save(exhaustive.searched, guided.progress);

@@ -1,8 +1,8 @@
 /** The coverage goals of model-based testing, derived from the transitions of a model. */
 
 import { isCollection, Record } from 'immutable';
+import { getOrCreate } from '../../language/collections.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
-import { isObject } from '../../language/validators.ts';
 import { canonicalForm } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatForm } from '../../language/values/format.ts';
@@ -76,8 +76,9 @@ export class Goals {
       if (typeof newValue === 'number' && oldValue === newValue) return [];
       const field = `${role}:${name && ` ${name}`}`;
       const [old, next] = [this.#format(oldValue), this.#format(newValue)];
-      const values = this.#values.get(field) ?? new Set();
-      this.#values.set(field, values.add(old).add(next));
+      getOrCreate(this.#values, field, () => new Set())
+        .add(old)
+        .add(next);
       const goal = (isAboutTypes: boolean, from: string, to: string) => {
         const goal = `${field} ${from === to ? `stays ${from}` : `${from} → ${to}`} by ${cause}`;
         this.#fieldGoals.set(goal, { field, isAboutTypes });
@@ -114,7 +115,7 @@ export class Goals {
 function flattenFields(value: unknown, path = ''): readonly (readonly [string, unknown])[] {
   if (isCollection(value)) return [[`${path}.size`.replace(/^\./, ''), value.count()]];
   const fields = Record.isRecord(value) ? value.toObject() : value;
-  if (!isObject(fields) || !isPlain(fields)) return [[path, value]];
+  if (!isPlain(fields)) return [[path, value]];
   const prefix = path === '' ? '' : `${path}.`;
   return Object.entries(fields).flatMap(([name, field]) =>
     flattenFields(field, `${prefix}${name}`),

@@ -1,5 +1,6 @@
 /** Shrinks a non-linearizable history to a few calls whose responses contradict one another, so that the report is short. */
 
+import { range } from '../../language/collections.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
@@ -142,8 +143,7 @@ export class ContradictionFinder {
   }
 }
 
-const stateIds = ({ states }: MemoisedObject): readonly number[] =>
-  Array.from({ length: states.size }, (_, state) => state);
+const stateIds = ({ states }: MemoisedObject): readonly number[] => range(0, states.size);
 
 const earliestInvocation = (calls: readonly Times[]): number =>
   Math.min(...calls.map(({ from }) => from));

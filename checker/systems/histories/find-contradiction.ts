@@ -3,6 +3,7 @@
  * from the cheapest to the most complete.
  */
 
+import { groupBy } from '../../language/collections.ts';
 import { keyOf } from '../../search/linearizability/equality.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
@@ -66,13 +67,7 @@ function partitionByKey(
   calls: readonly KeyedCall[],
   { key }: AnySequentialObject,
 ): readonly (readonly TimedCall[])[] {
-  const partitions = new Map<string, TimedCall[]>();
-  for (const call of calls) {
-    const partitionKey = `${keyOf(call.key)} ${keyOf(key?.(call.call))}`;
-    const partition = partitions.get(partitionKey);
-    if (partition === undefined) partitions.set(partitionKey, [call]);
-    else partition.push(call);
-  }
+  const partitions = groupBy(calls, (call) => `${keyOf(call.key)} ${keyOf(key?.(call.call))}`);
   return [...partitions.values()];
 }
 

@@ -1,5 +1,6 @@
 /** Converts recorded calls to the threads of a `LinearizationSearch`, with their real-time order as constraints. */
 
+import { addTo } from '../../language/collections.ts';
 import type { ThreadOperation } from '../../search/linearizability/linearization-search.ts';
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
@@ -48,9 +49,7 @@ export function buildThreads(
     const step = { operation, answer: undefined, after: predecessorCounts(call), repeats };
     if (to === undefined) {
       // Among equal calls that may take effect at any later time, it is enough to try the earliest first.
-      const equal = rest.get(operation);
-      if (equal === undefined) rest.set(operation, [step]);
-      else equal.push(step);
+      addTo(rest, operation, step);
     } else {
       const until = lanes.map((lane) => countWhile(lane, ({ from }) => from <= to));
       rest.set(call, [{ ...step, until }]);

@@ -1,5 +1,6 @@
 /** The network of trace validation: the messages in flight to one process, indexed by the fields that the log has of them. */
 
+import { sumOf } from '../../language/collections.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { isSame } from '../../search/linearizability/equality.ts';
 import type { LocalStep } from './process-steps.ts';
@@ -30,7 +31,7 @@ export class InFlightMessages {
   }
 
   get count(): number {
-    return [...this.#groups.values()].reduce((sum, { count }) => sum + count, 0);
+    return sumOf([...this.#groups.values()], ({ count }) => count);
   }
 
   get all(): readonly SentMessage[] {

@@ -10,7 +10,6 @@ import type { ProtocolInstance, StepKind } from '../../language/model/instance.t
 import type { AnyContext } from '../../language/model/role.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { unknownName } from '../../language/suggestions.ts';
-import { isObject } from '../../language/validators.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { mapParts } from '../../language/values/map-parts.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
@@ -184,7 +183,7 @@ export class ProcessSteps {
 
   /** Copies external input, since states freeze their contents, and resolves the ids in it. */
   readonly #importInput = (input: unknown): unknown => {
-    const isData = isObject(input) && (Array.isArray(input) || isPlain(input));
+    const isData = Array.isArray(input) || isPlain(input);
     if (!isData) return structuredClone(input);
     const id: unknown = Reflect.get(input, '#id');
     return id === undefined ? mapParts(input, this.#importInput) : this.idOf(String(id));

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
@@ -79,8 +80,7 @@ export class Projection {
   }
 
   #recordLoggedFields(logged: object, roleName: string): void {
-    const names = this.#loggedFields.get(roleName) ?? new Set();
-    this.#loggedFields.set(roleName, names);
+    const names = getOrCreate(this.#loggedFields, roleName, () => new Set());
     for (const [name, value] of Object.entries(logged)) if (value !== undefined) names.add(name);
   }
 

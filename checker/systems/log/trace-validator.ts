@@ -3,6 +3,7 @@
  * the lines that the model cannot produce.
  */
 
+import { sumOf } from '../../language/collections.ts';
 import { ModelError, wrapFailure } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
@@ -177,7 +178,7 @@ export class TraceValidator {
         hasLines ? [] : [name],
       ),
       unloggedFields: [...new Set(this.#logs.flatMap(({ tracker }) => tracker.unloggedFields))],
-      neverReceived: this.#logs.reduce((sum, { tracker }) => sum + tracker.arriving.count, 0),
+      neverReceived: sumOf(this.#logs, ({ tracker }) => tracker.arriving.count),
     };
     this.#continuePastDifferences();
     return {

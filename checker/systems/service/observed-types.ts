@@ -1,4 +1,5 @@
 import { Record } from 'immutable';
+import { getOrCreate } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
@@ -18,8 +19,7 @@ export class ObservedTypes {
 
   add(path: string, value: unknown): void {
     for (const [part, type] of typesByPath(value, path))
-      if (type !== 'null')
-        this.#types.set(part, (this.#types.get(part) ?? new Set<string>()).add(type));
+      if (type !== 'null') getOrCreate(this.#types, part, () => new Set<string>()).add(type);
   }
 
   /** @throws ModelError for the first part whose type never occurred at its path */

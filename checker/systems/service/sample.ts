@@ -3,6 +3,7 @@
  * validates stored states and incoming messages against this sample.
  */
 
+import { fromKeys } from '../../language/collections.ts';
 import type { Message } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
@@ -56,7 +57,7 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
     if (states[processIndex]!.has(canonicalKey(local))) return;
     states[processIndex]!.set(canonicalKey(local), state);
     const { actions, timers = {} } = processes[processIndex]!.role;
-    const due = Object.fromEntries(Object.keys(timers).map((timer) => [timer, 0]));
+    const due = fromKeys(Object.keys(timers), () => 0);
     for (const name of Object.keys({ ...actions, ...timers }))
       pending.push(() => processSteps.act({ ...state, timers: due }, name, 0));
     pending.push(() => processSteps.restart(state, 0));

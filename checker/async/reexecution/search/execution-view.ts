@@ -3,6 +3,7 @@
  * has read.
  */
 
+import { fromKeys } from '../../../language/collections.ts';
 import { ModelError } from '../../../language/errors.ts';
 import type { StackFrame } from '../../../language/findings/source-location.ts';
 import { userFrames } from '../../../language/findings/stack.ts';
@@ -52,9 +53,7 @@ export class ExecutionView {
       name in this.#servers
         ? serialiseServer(this.view[name], earlier?.[name])
         : serialiseLiveValue(this.view[name]);
-    return runAs(this.#execution.fakes.observer, () =>
-      Object.fromEntries(names.map((name) => [name, formOf(name)])),
-    );
+    return runAs(this.#execution.fakes.observer, () => fromKeys(names, (name) => formOf(name)));
   }
 
   /** Evaluates an invariant or a witness. The result is undefined if this state does not decide it. */

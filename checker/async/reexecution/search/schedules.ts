@@ -1,5 +1,6 @@
 /** The work list of the search over schedules. Each entry is a prefix of moves that no execution has tried yet. */
 
+import { sumOf } from '../../../language/collections.ts';
 import type { Execution } from '../execution.ts';
 import { isEnabling, type NamedMove, nameOf, ownerOf } from '../move.ts';
 
@@ -46,7 +47,7 @@ export class Schedules {
   }
 
   get size(): number {
-    return this.#levels.reduce((sum, { size }) => sum + size, 0);
+    return sumOf(this.#levels, ({ size }) => size);
   }
 
   /** The highest cost up to which every schedule has been tried; -1 if there is none. */

@@ -3,6 +3,7 @@
  * and confirms each violation by repeating it.
  */
 
+import { addCount } from '../../../language/collections.ts';
 import type { ModelError } from '../../../language/errors.ts';
 import { NO_HANG } from '../../../language/model/monitor.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
@@ -206,8 +207,7 @@ export class ScheduleSearch {
     this.executions++;
     this.steps += moves.length;
     this.depth = Math.max(this.depth, moves.length);
-    for (const { budget } of moves)
-      if (budget !== undefined) this.faults.set(budget, (this.faults.get(budget) ?? 0) + 1);
+    for (const { budget } of moves) if (budget !== undefined) addCount(this.faults, budget);
   }
 
   #limitAfter(seconds: number): Stop | undefined {

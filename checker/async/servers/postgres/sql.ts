@@ -3,6 +3,7 @@
  * function bodies are skipped, so their contents never count.
  */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import type { WireRequest } from '../wire.ts';
 
 export interface Sql {
@@ -109,9 +110,7 @@ const cache = new Map<string, Sql>();
 /** Every execution repeats the same statements, so the results are cached. */
 export function analyzeSql(sql: string): Sql {
   if (cache.size > MAX_CACHED) cache.clear();
-  const analyzed = cache.get(sql) ?? analyze(sql);
-  cache.set(sql, analyzed);
-  return analyzed;
+  return getOrCreate(cache, sql, () => analyze(sql));
 }
 
 export const literal = (text: string): string =>

@@ -3,6 +3,7 @@
  * it uses the real clock, random numbers or several statements.
  */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import type { ServerClock } from '../clock.ts';
 import type { PostgresClient } from './client.ts';
 import type { Sql } from './sql.ts';
@@ -56,9 +57,7 @@ export class StatementDependencies {
 
   /** The statement in lower case, followed by the definitions that it may run. */
   sourceOf(sql: Sql): string {
-    const source = this.#sources.get(sql) ?? this.#expand(sql, false);
-    this.#sources.set(sql, source);
-    return source;
+    return getOrCreate(this.#sources, sql, () => this.#expand(sql, false));
   }
 
   /** Whether a statement calls a function of the database that writes, and that runs several statements. */

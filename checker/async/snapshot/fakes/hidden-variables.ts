@@ -2,6 +2,7 @@
 
 import { ModelError } from '../../../language/errors.ts';
 import { currentInspector, type HiddenVariable } from '../../../language/inspector.ts';
+import { isPlain } from '../../../language/values/canonical-key.ts';
 import { KINDS, keysOf, kindOf } from '../../tasks/values/built-in-objects.ts';
 import type { FakeData } from '../../tasks/values/fake-data.ts';
 import { methodsOf } from '../../tasks/values/members.ts';
@@ -80,8 +81,6 @@ export class HiddenVariables {
       .map(({ name, value }) => [name, reachableValues(value, name.startsWith('#'))]);
   }
 }
-
-const isPlain = (object: object): boolean => Object.getPrototypeOf(object) === Object.prototype;
 
 const areSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((part, index) => Object.is(part, b[index]));

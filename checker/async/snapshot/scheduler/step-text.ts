@@ -1,5 +1,6 @@
 /** Describes the steps of tasks for the traces of the snapshot executor: the request, its response, and what the code did next. */
 
+import { clip } from '../../../output/report/layout.ts';
 import { originalCall } from '../../tasks/driver.ts';
 import { formatValue } from '../../tasks/values/format-value.ts';
 import type { CallOutcome, FakeRequest, ProcessSnapshot } from '../replay/event-log.ts';
@@ -7,16 +8,13 @@ import type { CallOutcome, FakeRequest, ProcessSnapshot } from '../replay/event-
 /** Longer arguments, such as scripts, are abbreviated. */
 const MAX_ARGUMENT_LENGTH = 70;
 
-const shorten = (text: string): string =>
-  text.length > MAX_ARGUMENT_LENGTH ? `${text.slice(0, MAX_ARGUMENT_LENGTH - 1)}…` : text;
-
 /** Formats a request as the code writes it, without trailing undefined arguments: `store.insert('10:00', 'ann')`. */
 export function requestText({ of, method, given: rawArgs }: FakeRequest): string {
   const { name, args } = originalCall(of, method, rawArgs);
   const last = args.findLastIndex((arg) => arg !== undefined);
   return `${name}(${args
     .slice(0, last + 1)
-    .map((arg) => shorten(formatValue(arg)))
+    .map((arg) => clip(formatValue(arg), MAX_ARGUMENT_LENGTH))
     .join(', ')})`;
 }
 

@@ -1,6 +1,7 @@
 /** Formats the arguments and results of calls for the traces and messages about async code. */
 
 import { OrderedMap, OrderedSet } from 'immutable';
+import { truncate } from '../../../language/values/abbreviate.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { isHiddenField } from '../../../language/values/shape.ts';
 import { CLASS, type Fields } from './property-data.ts';
@@ -10,12 +11,7 @@ import { dataIn, hashOf, isSnapshot } from './snapshot.ts';
 const MAX_LENGTH = 200;
 
 /** Formats data or a snapshot as source code: `'10:00'`, `{ by: 'ann' }`, `Error('taken')`. A long value is abbreviated. */
-export function formatValue(data: unknown): string {
-  const text = format(data);
-  return text.length <= MAX_LENGTH
-    ? text
-    : `${text.slice(0, MAX_LENGTH - 1).replace(/\p{Cs}$/u, '')}…`;
-}
+export const formatValue = (data: unknown): string => truncate(format(data), MAX_LENGTH);
 
 /** Like `formatValue`, but an abbreviated value ends with a checksum, so that the strings can be compared. */
 export function formatExactly(data: unknown): string {

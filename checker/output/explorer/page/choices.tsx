@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { groupBy } from '../../../language/collections.ts';
 import { isFault } from '../../../search/semantics/configured-system.ts';
 import type { Transition } from '../../../search/semantics/transition.ts';
 import {
@@ -22,25 +23,27 @@ export function Choices({ position, walk, go }: PaneProps): JSX.Element {
     return key < 10 ? key : undefined;
   };
   const list = (subset: readonly NextStep[]) =>
-    [...groupByProcess(subset)].map(([process, group]) => (
-      <section key={process}>
-        {process !== '' && <h3>{process}</h3>}
-        {group.map((choice) => (
-          <button
-            key={choice.number}
-            type="button"
-            aria-current={choice.number === walk.choices[walk.taken]}
-            onClick={() => go(withChoice(walk, choice.number))}
-          >
-            <kbd>{keyOf(choice)}</kbd>
-            <span>
-              <Description transition={choice.successor.transition} />
-              <small>{choice.effects.join(', ')}</small>
-            </span>
-          </button>
-        ))}
-      </section>
-    ));
+    [...groupBy(subset, ({ successor }) => laneOf(successor.transition) ?? '')].map(
+      ([process, group]) => (
+        <section key={process}>
+          {process !== '' && <h3>{process}</h3>}
+          {group.map((choice) => (
+            <button
+              key={choice.number}
+              type="button"
+              aria-current={choice.number === walk.choices[walk.taken]}
+              onClick={() => go(withChoice(walk, choice.number))}
+            >
+              <kbd>{keyOf(choice)}</kbd>
+              <span>
+                <Description transition={choice.successor.transition} />
+                <small>{choice.effects.join(', ')}</small>
+              </span>
+            </button>
+          ))}
+        </section>
+      ),
+    );
   const bounds =
     typeof choices === 'string' ? [] : choices.flatMap(({ prunedBy }) => prunedBy ?? []);
   return (
@@ -71,13 +74,4 @@ function Description({ transition }: { readonly transition: Transition }): JSX.E
       <small>{formatMessageFields(message)}</small>
     </>
   );
-}
-
-function groupByProcess(choices: readonly NextStep[]): ReadonlyMap<string, readonly NextStep[]> {
-  const groups = new Map<string, readonly NextStep[]>();
-  for (const choice of choices) {
-    const process = laneOf(choice.successor.transition) ?? '';
-    groups.set(process, [...(groups.get(process) ?? []), choice]);
-  }
-  return groups;
 }

@@ -1,6 +1,7 @@
 /** The explorer's pane that shows the current state as tables of processes, messages in flight and faults. */
 
 import type { JSX } from 'preact';
+import { addCount } from '../../../language/collections.ts';
 import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
 import { formatForm } from '../../../language/values/format.ts';
 import { isObject, shapeOf } from '../../../language/values/shape.ts';
@@ -128,7 +129,7 @@ function messagesOf({ network }: StateForm): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { from, to, message } of messagesIn(network)) {
     const text = `${from} → ${to}\n${formatMessage(message)}`;
-    counts.set(text, (counts.get(text) ?? 0) + 1);
+    addCount(counts, text);
   }
   return counts;
 }

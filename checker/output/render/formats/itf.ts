@@ -1,3 +1,4 @@
+import { fromKeys } from '../../../language/collections.ts';
 import type { Json } from '../../../language/values/canonical.ts';
 import { isObject, type JsonObject, shapeOf } from '../../../language/values/shape.ts';
 import { actionOf } from '../../../search/semantics/transition-text.ts';
@@ -30,7 +31,7 @@ export function traceToItf(trace: Trace): string {
     vars: [...names, 'mbt::actionTaken', 'mbt::nondetPicks'],
     states: states.map((state, index) => ({
       '#meta': { index },
-      ...Object.fromEntries(names.map((name) => [name, toItfValue(state[name] ?? null)])),
+      ...fromKeys(names, (name) => toItfValue(state[name] ?? null)),
       ...actionVariables(trace.steps[index - 1], [...picked]),
     })),
     // The last state of a cycle is its first once more.

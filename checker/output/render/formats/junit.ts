@@ -1,3 +1,4 @@
+import { sumOf } from '../../../language/collections.ts';
 import { acceptKey } from '../../../language/spec/accept.ts';
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
@@ -12,7 +13,7 @@ import type { Suite, TestCase } from './suite.ts';
 export function toJUnit(checks: readonly Suite[]): string {
   const suites = checks.map(withStrictCases);
   const all = suites.flatMap(({ cases }) => cases);
-  const seconds = suites.reduce((sum, suite) => sum + suite.seconds, 0);
+  const seconds = sumOf(suites, (suite) => suite.seconds);
   return `<?xml version="1.0" encoding="UTF-8"?>\n${element(
     'testsuites',
     { name: 'Holds', ...counts(all), time: seconds.toFixed(3) },

@@ -3,6 +3,7 @@
  * rows.
  */
 
+import { mapValues } from '../../../language/collections.ts';
 import { areEqualForms } from '../../../language/values/canonical.ts';
 import { differences } from '../../../language/values/differences.ts';
 import { formatForm } from '../../../language/values/format.ts';
@@ -30,7 +31,7 @@ export function keyedRows(state: StateForm, primaryKeys: PrimaryKeys): StateForm
     isObject(form)
       ? Object.fromEntries(Object.entries(form).flatMap((part) => tableFields(server, part)))
       : form;
-  return Object.fromEntries(Object.entries(state).map(([name, form]) => [name, keyed(name, form)]));
+  return mapValues(state, (form, name) => keyed(name, form));
 }
 
 /** A trace whose steps change single columns of rows. It is only for display. */

@@ -1,5 +1,6 @@
 /** Measures branch coverage of the user's model and properties during a search. */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import type { ModelInstance, SystemAction } from '../../../language/model/instance.ts';
 import { abandonSpeculation } from '../../../language/model/rules.ts';
 import type { Subject } from '../../../language/model/subject.ts';
@@ -7,7 +8,7 @@ import { wrapModelFunctions } from '../../../language/model/transform.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { markAsWrapper } from '../../../language/values/wrappers.ts';
+import { type AnyFunction, markAsWrapper } from '../../../language/values/wrappers.ts';
 import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
 import type { ModelExecution } from '../../trace/execution.ts';
 import { instrumentation, type ProbeSink } from './instrumentation.ts';
@@ -19,8 +20,6 @@ export interface Coverage {
   /** In each property, by its name. */
   readonly properties: Readonly<Record<string, readonly number[]>>;
 }
-
-type AnyFunction = (...args: never[]) => unknown;
 
 /**
  * Records the branches that one search runs. Probes count only inside the functions of the configuration that `instrument` returns, so
@@ -46,8 +45,11 @@ export class CoverageRecorder {
 
   instrument(configuration: Configuration): Configuration {
     const properties = configuration.properties.map((property) => {
-      const hits = this.#properties.get(property.name) ?? new Uint8Array(this.#model.length);
-      this.#properties.set(property.name, hits);
+      const hits = getOrCreate(
+        this.#properties,
+        property.name,
+        () => new Uint8Array(this.#model.length),
+      );
       return wrapProperty(property, (fn) => this.#recordHits(hits, fn));
     });
     this.#stepInvariants = properties.filter(({ kind }) => kind === 'step-invariant');

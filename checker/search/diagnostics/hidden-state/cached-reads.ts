@@ -1,11 +1,13 @@
 /** Detects a model function that caches its own results under an incomplete key, which would make the search unsound. */
 
 import { isCollection, isImmutable, isRecord } from 'immutable';
+import { getOrCreate } from '../../../language/collections.ts';
 import type { Wrap } from '../../../language/model/transform.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { isMarkedFrozen, isPlain } from '../../../language/values/canonical-key.ts';
 import { recordTypeOf } from '../../../language/values/record-fields.ts';
 import { createFieldWatcher } from '../../../language/values/watch-fields.ts';
+import type { AnyFunction } from '../../../language/values/wrappers.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
 
@@ -39,7 +41,7 @@ export function findCachedRead(
 }
 
 function callAndRecordReads(
-  fn: (...args: never[]) => unknown,
+  fn: AnyFunction,
   args: readonly never[],
 ): readonly [result: unknown, reads: Reads] {
   const reads = new Map<object, Set<string>>();
@@ -53,7 +55,7 @@ function callAndRecordReads(
       // Any other object was created by the function itself.
       if (!isRunning || !(isMarkedFrozen(owner) || inputs.has(owner))) return;
       const field = fieldRead(owner, name);
-      if (field !== undefined) reads.set(owner, (reads.get(owner) ?? new Set()).add(field));
+      if (field !== undefined) getOrCreate(reads, owner, () => new Set()).add(field);
     },
   );
   const result = fn(...args.map((argument) => watch(argument) as never));
@@ -64,10 +66,7 @@ function callAndRecordReads(
 /** Whether an argument, or a part of it, is a part of the state. Contexts have functions, and always the same processes. */
 const isInput = (value: unknown): value is object =>
   isCollection(value) ||
-  (typeof value === 'object' &&
-    value !== null &&
-    isPlain(value) &&
-    !Object.values(value).some((field) => typeof field === 'function'));
+  (isPlain(value) && !Object.values(value).some((field) => typeof field === 'function'));
 
 /** The name under which a read of a field or method is recorded; undefined if it reveals nothing about the state. */
 function fieldRead(owner: object, name: string | symbol): string | undefined {

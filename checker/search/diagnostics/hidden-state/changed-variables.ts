@@ -4,6 +4,7 @@
 
 import { types } from 'node:util';
 import { isImmutable, isRecord } from 'immutable';
+import { getOrCreate } from '../../../language/collections.ts';
 import { isUserModule } from '../../../language/findings/stack.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
@@ -105,15 +106,13 @@ const captured = new WeakMap<object, readonly object[]>();
 
 /** The functions that a closure uses from the calls that created it. */
 function capturedBy(fn: object, scopesOf: ScopesOf): readonly object[] {
-  const known = captured.get(fn);
-  if (known !== undefined) return known;
-  // The last two are the scope of the module and the private fields.
-  const calls = scopesOf(fn).slice(0, -2);
-  const functions = (syntaxOf(fn)?.freeNames ?? []).flatMap((name) =>
-    functionsIn(Reflect.get(calls.find((scope) => Object.hasOwn(scope, name)) ?? {}, name)),
-  );
-  captured.set(fn, functions);
-  return functions;
+  return getOrCreate(captured, fn, () => {
+    // The last two are the scope of the module and the private fields.
+    const calls = scopesOf(fn).slice(0, -2);
+    return (syntaxOf(fn)?.freeNames ?? []).flatMap((name) =>
+      functionsIn(Reflect.get(calls.find((scope) => Object.hasOwn(scope, name)) ?? {}, name)),
+    );
+  });
 }
 
 /** Caches by source text whether the user wrote a function. All closures of a function share their source. */

@@ -1,6 +1,7 @@
 /** Collects the constants that a model's functions can read, so that the purity check can detect comparisons with them by `===`. */
 
 import { isCollection, isImmutable, isRecord } from 'immutable';
+import { getOrCreate, groupBy } from '../../../language/collections.ts';
 import { canonicalKey, isPlain } from '../../../language/values/canonical-key.ts';
 import type { ModelConstants } from '../../../language/values/clones.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
@@ -22,8 +23,9 @@ const objectsInScope = (value: unknown): ReadonlySet<object> =>
     for (const object of found) {
       if (typeof object !== 'function') continue;
       checkDeadline();
-      const readable = readableCache.get(object) ?? variablesOf(object).flatMap(objectsIn);
-      readableCache.set(object, readable);
+      const readable = getOrCreate(readableCache, object, () =>
+        variablesOf(object).flatMap(objectsIn),
+      );
       for (const reachable of readable) found.add(reachable);
     }
     return found;
@@ -60,12 +62,8 @@ export function constantsOf(configuration: object): ModelConstants {
     frontier = frontier.flatMap(childObjects).filter((object) => !constants.has(object));
     for (const object of frontier) constants.add(object);
   }
-  const byKey = new Map<string, readonly object[]>();
-  for (const object of constants) {
-    const key = keyCache.get(object) ?? keyOf(object);
-    keyCache.set(object, key);
-    if (key !== '') byKey.set(key, [...(byKey.get(key) ?? []), object]);
-  }
+  const byKey = groupBy(constants, (object) => getOrCreate(keyCache, object, () => keyOf(object)));
+  byKey.delete('');
   return byKey;
 }
 

@@ -10,6 +10,7 @@ import {
   mutablePartOf,
   USE_MUTABLE_ROLE,
 } from '../../../language/model/rejections.ts';
+import type { AnyFunction } from '../../../language/values/wrappers.ts';
 import { checkDeadline } from '../../engine/limits/deadline.ts';
 import { runAttributed } from '../../engine/limits/running-call.ts';
 
@@ -34,7 +35,7 @@ export function watchRoles(model: ModelInstance) {
   /** The function of a pure role that ran last, and its result. */
   let last: PureCall | undefined;
   return {
-    call(name: string, role: string, fn: (...args: never[]) => unknown, args: never[]): unknown {
+    call(name: string, role: string, fn: AnyFunction, args: never[]): unknown {
       activeCaller.guard = guards.get(role);
       last = activeCaller.guard ? undefined : { name, fn };
       try {

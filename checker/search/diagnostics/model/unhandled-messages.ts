@@ -1,5 +1,6 @@
 /** Warns about messages that no receiver handles, which usually means a misspelt kind or the wrong receiver. */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import { suggestion } from '../../../language/suggestions.ts';
 import { joinNames } from '../../../language/values/format.ts';
@@ -10,8 +11,7 @@ export class Receivers {
   readonly #roles = new Map<string, Set<string>>();
 
   add(kind: string, role: string): void {
-    const roles = this.#roles.get(kind) ?? new Set();
-    this.#roles.set(kind, roles.add(role));
+    getOrCreate(this.#roles, kind, () => new Set()).add(role);
   }
 
   *[Symbol.iterator](): Iterator<readonly [kind: string, roles: readonly string[]]> {

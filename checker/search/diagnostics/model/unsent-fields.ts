@@ -1,5 +1,6 @@
 /** Warns about handlers that read a field that their messages never have. */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
@@ -38,8 +39,7 @@ export class UnsentFields {
     if (this.#missingReads.size === 0) return [];
     const fields = new Map<string, Set<string>>();
     for (const message of messages) {
-      const known = fields.get(message.kind) ?? new Set();
-      fields.set(message.kind, known);
+      const known = getOrCreate(fields, message.kind, () => new Set());
       for (const name of Object.keys(message)) known.add(name);
     }
     return [...this.#missingReads].flatMap(([subject, read]): Finding[] => {

@@ -1,6 +1,7 @@
 /** Detects a vacuous use of `onePer`, the operator that asserts that no two recorded facts have the same key. */
 
 import { Set as ImmutableSet } from 'immutable';
+import { getOrCreate } from '../../../language/collections.ts';
 import type { OnePerListener } from '../../../language/property/predicates.ts';
 import { isObject } from '../../../language/validators.ts';
 import { FactsByKey } from './facts-by-key.ts';
@@ -27,8 +28,10 @@ export class OnePerWatch {
   /** @param context the world, or an object that contains it */
   record(context: unknown, ...[facts, factList, keyOf]: Parameters<OnePerListener>): void {
     const source = String(keyOf);
-    const use = this.#uses.get(source) ?? { wholeKeyCalls: 0, facts: new FactsByKey() };
-    this.#uses.set(source, use);
+    const use = getOrCreate(this.#uses, source, () => ({
+      wholeKeyCalls: 0,
+      facts: new FactsByKey(),
+    }));
     const isSet = () => ImmutableSet.isSet(facts) || areInSets(factList, context);
     if (use.facts.isCollecting && isSet()) use.facts.add(factList, keyOf);
     else use.facts.giveUp();

@@ -1,5 +1,6 @@
 /** Supports the warning about a `onePer` (a uniqueness check on recorded facts) that cannot fail, by mutating each part of a fact. */
 
+import { isObject } from '../../../language/validators.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { mapParts } from '../../../language/values/map-parts.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
@@ -24,8 +25,7 @@ export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): bool
 function* mutantsOf(value: unknown): Generator<unknown, void, void> {
   const parts: unknown[] = [];
   const hasParts =
-    typeof value === 'object' &&
-    value !== null &&
+    isObject(value) &&
     !(value instanceof ProcessId || isRising(value)) &&
     mapParts(value, (part) => {
       parts.push(part);

@@ -3,6 +3,7 @@
  * statistics and replayable paths.
  */
 
+import { sumOf } from '../../../language/collections.ts';
 import { FunctionFailed } from '../../../language/errors.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
@@ -240,7 +241,7 @@ async function completeProof(
   { states, compiled }: Search,
   seconds: () => number,
 ): Promise<boolean> {
-  const untested = compiled.transformations.reduce((sum, group) => sum + group.untested, 0);
+  const untested = sumOf(compiled.transformations, (group) => group.untested);
   if (untested === 0) return true;
   if (states * untested > MAX_TESTS) return false;
   const recompiled = compile({ ...configuration, provesSymmetry: true }, options);

@@ -140,10 +140,10 @@ export const limitsOfLivenessCheck = (
 const livenessSeconds = ({ seconds = 0 }: SearchLimits): number =>
   Math.max(MIN_LIVENESS_SECONDS, LIVENESS_SHARE * seconds);
 
-/** Whether a disk search may allocate this many bytes. */
-export const hasMemoryFor = ({ limits }: SearchOptions, bytes: number): boolean =>
+/** Whether a disk search may allocate more memory. */
+export const hasMemoryLeft = ({ limits }: SearchOptions): boolean =>
   limits.megabytes === undefined ||
-  process.memoryUsage.rss() + bytes < MEMORY_TO_FILL * limits.megabytes * 2 ** 20;
+  process.memoryUsage.rss() < MEMORY_TO_FILL * limits.megabytes * 2 ** 20;
 
 /** The memory limit to suggest for resuming a disk search that ran out: 1.5 times the current use, rounded up to 100 megabytes. */
 export const megabytesToResume = (): number =>

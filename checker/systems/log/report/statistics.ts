@@ -1,3 +1,4 @@
+import { sumOf } from '../../../language/collections.ts';
 import type { Colours } from '../../../output/report/colours.ts';
 import { alignColumns } from '../../../output/report/details.ts';
 import { clip, hanging, section, WIDTH } from '../../../output/report/layout.ts';
@@ -15,7 +16,7 @@ export function formatStatistics(
   paint: Colours,
 ): readonly string[] {
   const { differenceGroups, tallies } = result;
-  const total = differenceGroups.reduce((sum, group) => sum + group.count, 0);
+  const total = sumOf(differenceGroups, (group) => group.count);
   const groupLines = differenceGroups
     .slice(0, MAX_GROUPS)
     .flatMap(({ name, count: times, first }) => {

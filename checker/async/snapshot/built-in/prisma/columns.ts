@@ -1,5 +1,6 @@
 /** Compiles the `data` and `select` arguments of Prisma statements to functions on rows, for `FakeTable`. */
 
+import { fromKeys } from '../../../../language/collections.ts';
 import { rejectUnsupported, validationError } from './errors.ts';
 import { rejectMarker } from './filter.ts';
 import {
@@ -96,6 +97,5 @@ export function compileSelect<Row extends object>(select: object | undefined): (
   });
   if (columns.length === 0)
     throw validationError('The `select` statement needs at least one truthy value.');
-  return (row) =>
-    Object.fromEntries(columns.map((column) => [column, columnOf(row, column)])) as Row;
+  return (row) => fromKeys(columns, (column) => columnOf(row, column)) as Row;
 }

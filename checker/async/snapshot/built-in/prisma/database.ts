@@ -2,6 +2,7 @@
  * The server side of `fakePrisma`: executes statements in transactions, with the row locks, deadlocks and isolation levels of PostgreSQL.
  */
 
+import { filterEntries } from '../../../../language/collections.ts';
 import { isDatabaseError, transactionAborted, writeConflict } from './errors.ts';
 import type { Heap } from './heap.ts';
 import { footprintOf, mayFail, mustFail } from './serializable.ts';
@@ -34,9 +35,7 @@ export class FakeDatabase {
 
   constructor(fake: object) {
     this.#fake = fake;
-    this.#tables = Object.fromEntries(
-      Object.entries(fake).filter(([, value]) => value instanceof FakeTable),
-    );
+    this.#tables = filterEntries(Object(fake), ([, value]) => value instanceof FakeTable);
   }
 
   get #open(): readonly Transaction[] {

@@ -2,6 +2,8 @@
 // PostgreSQL's serializable snapshot isolation looks for two consecutive read-write conflicts between overlapping transactions. It tracks
 // reads by row, page or table, depending on the query plan. So a transaction must fail if the conflicts are real, and may fail if they
 // exist between whole tables.
+
+import { mapValues } from '../../../../language/collections.ts';
 import { compileFilter } from './filter.ts';
 import { type Heap, uniqueKeysOf } from './heap.ts';
 import type { ReadWriteSets, TableAccess, Transaction } from './transaction.ts';
@@ -11,9 +13,7 @@ type Heaps = Readonly<Record<string, Heap>>;
 /** The footprint that a transaction would leave if it committed now. */
 export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps): ReadWriteSets {
   const byTable = (select: (access: TableAccess, heap: Heap) => readonly object[]) =>
-    Object.fromEntries(
-      Object.entries(tables).map(([name, access]) => [name, select(access, heaps[name]!)]),
-    );
+    mapValues(tables, (access, name) => select(access, heaps[name]!));
   const reads = byTable((access) => access.reads);
   const rows = byTable(({ writes }, heap) =>
     writes.flatMap(({ slot, row }) => [heap.rows[slot ?? -1] ?? [], row ?? []].flat()),

@@ -3,6 +3,7 @@
  * on PostgreSQL.
  */
 
+import { mapValues } from '../../../../language/collections.ts';
 import { isObject } from '../../../../language/validators.ts';
 
 export type Columns = Readonly<Record<string, unknown>>;
@@ -63,7 +64,7 @@ export function copyOf(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(copyOf);
   if (value instanceof Date) return new Date(value);
   if (!isLiteral(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, copyOf(part)]));
+  return mapValues(value, (part) => copyOf(part));
 }
 
 /** Sets a field that states keep, but properties and traces do not show. `undefined` removes it, so that equal states stay equal. */

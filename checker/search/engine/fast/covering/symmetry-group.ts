@@ -3,6 +3,7 @@
  * of local states (nodes), messages and histories under them.
  */
 
+import { range } from '../../../../language/collections.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
 import { findPair, pairTable, setPair } from '../memo/pair-table.ts';
 import type { Histories } from './histories.ts';
@@ -79,7 +80,7 @@ export class SymmetryGroup {
   readonly #minimalImages = new Map<number, { history: number; permutations: readonly number[] }>();
 
   constructor({ symmetry }: ProtocolParts, graph: LocalGraph, histories: Histories) {
-    const identity = Array.from({ length: graph.processes }, (_, process) => process);
+    const identity = range(0, graph.processes);
     const members = [...(symmetry?.permutations.members.ids.keys() ?? [])];
     this.elements = [{ parent: 0, generator: 0, members, to: identity, from: identity }];
     // Only a symmetry has generators.

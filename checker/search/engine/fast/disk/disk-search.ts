@@ -4,7 +4,7 @@
  */
 
 import type { Exploration } from '../../engine.ts';
-import { hasMemoryFor, megabytesToResume } from '../../limits/run-within.ts';
+import { hasMemoryLeft, megabytesToResume } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel, EngineConfiguration } from '../compiled-model.ts';
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
@@ -147,7 +147,7 @@ export class DiskSearch {
     this.#size = search.size;
     const { mostKeys } = this.#options.disk ?? {};
     if (mostKeys !== undefined) return { isFull: this.#held >= mostKeys, hasTooManyNew: false };
-    if (!hasMemoryFor(this.#options, 0))
+    if (!hasMemoryLeft(this.#options))
       return { isFull: this.#held >= this.#maxHeld, hasTooManyNew: added >= this.#maxNew };
     this.#maxNew = Math.max(this.#maxNew, added);
     this.#maxHeld = Math.max(this.#maxHeld, this.#held);

@@ -18,6 +18,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
+import { fromKeys, getOrCreate, sumOf } from '../../../../language/collections.ts';
 import { UsageError } from '../../../../language/errors.ts';
 import { inputDigests } from '../../../diagnostics/hidden-state/external-inputs.ts';
 import type { IndexPath } from '../search/parent-pointers.ts';
@@ -122,10 +123,7 @@ export class Folder {
   }
 
   get bytes(): number {
-    return readdirSync(this.#path).reduce(
-      (sum, name) => sum + statSync(join(this.#path, name)).size,
-      0,
-    );
+    return sumOf(readdirSync(this.#path), (name) => statSync(join(this.#path, name)).size);
   }
 
   /** Deletes the saved search. */
@@ -136,11 +134,7 @@ export class Folder {
 
   /** Returns the data file of this name from the last checkpoint, or creates it. */
   file(name: string): AppendOnlyFile {
-    const known = this.#files.get(name);
-    if (known !== undefined) return known;
-    const file = new AppendOnlyFile(join(this.#path, name));
-    this.#files.set(name, file);
-    return file;
+    return getOrCreate(this.#files, name, () => new AppendOnlyFile(join(this.#path, name)));
   }
 
   /** @throws UsageError if another process has taken over the folder */
@@ -175,7 +169,7 @@ export class Folder {
       holds: this.#holds,
       readings: inputDigests(),
       progress,
-      files: Object.fromEntries(names.map((name) => [name, this.file(name).extent])),
+      files: fromKeys(names, (name) => this.file(name).extent),
     };
     const text = JSON.stringify(manifest);
     const path = join(this.#path, CHECKPOINT);

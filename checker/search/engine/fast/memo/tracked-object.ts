@@ -1,3 +1,4 @@
+import { fromKeys } from '../../../../language/collections.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 
 /**
@@ -25,8 +26,7 @@ export abstract class TrackedObject implements ProxyHandler<object> {
 
   get(_: object, name: string | symbol): unknown {
     if (this.#isField(name)) return this.valueOf(name);
-    if (name === PROXY_TARGET)
-      return Object.fromEntries(this.names.map((field) => [field, this.valueOf(field)]));
+    if (name === PROXY_TARGET) return fromKeys(this.names, (field) => this.valueOf(field));
     return Reflect.get(Object.prototype, name);
   }
 

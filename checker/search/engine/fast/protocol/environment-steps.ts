@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../../language/collections.ts';
 import { ModelError } from '../../../../language/errors.ts';
 import { type Environment, FAULTS } from '../../../../language/spec/faults.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
@@ -73,9 +74,9 @@ export class EnvironmentSteps {
         if (partition === undefined) return { to, label: this.#heal };
         const { away, links } = partition;
         const name = `${links} ${away.join()}`;
-        const label =
-          byName.get(name) ?? labels.add('partition', () => ({ kind: 'partition', away, links }));
-        byName.set(name, label);
+        const label = getOrCreate(byName, name, () =>
+          labels.add('partition', () => ({ kind: 'partition', away, links })),
+        );
         return { to, label };
       }),
     );

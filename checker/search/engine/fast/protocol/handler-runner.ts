@@ -1,3 +1,4 @@
+import { filterEntries, getOrCreate, ownValue } from '../../../../language/collections.ts';
 import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
 import {
   type Message,
@@ -104,7 +105,7 @@ export class HandlerRunner implements Handlers {
     const { kind } = this.#values.message(envelope);
     // `on` maps each kind of message to its handler; `Object.hasOwn` excludes inherited members.
     const on = (this.#role(process).on ?? {}) as Readonly<Record<string, Handler>>;
-    const handler = Object.hasOwn(on, kind) ? on[kind] : undefined;
+    const handler = ownValue(on, kind);
     if (handler === undefined) return undefined;
     const context = this.#contextOf(process, local);
     const results = this.#run(
@@ -128,9 +129,7 @@ export class HandlerRunner implements Handlers {
     const { durable = [], durableTimers = [] } = this.#role(process);
     const value = this.#values.local(local);
     const { timers: running, ...others } = this.#values.conditionOf(local);
-    const timers = Object.fromEntries(
-      Object.entries(running).filter(([timer]) => durableTimers.includes(timer)),
-    );
+    const timers = filterEntries(running, ([timer]) => durableTimers.includes(timer));
     const down: Condition = { ...others, is: 'down', timers };
     return this.#startsOf(process).map(({ next }) => ({
       local: this.#values.localId(afterCrash(value, next, durable), down),
@@ -169,15 +168,13 @@ export class HandlerRunner implements Handlers {
   }
 
   #startsOf(process: number): readonly Step<unknown>[] {
-    const known = this.#starts.get(process);
-    if (known !== undefined) return known;
-    const starts = this.#calls.call(
-      { place: this.#place(process, 'initial'), keyOf: keyOfStarts },
-      () => initialStepsOf(this.#role(process), this.#values.context(process, UP)),
-      () => String(this.#values.process(process).id),
+    return getOrCreate(this.#starts, process, () =>
+      this.#calls.call(
+        { place: this.#place(process, 'initial'), keyOf: keyOfStarts },
+        () => initialStepsOf(this.#role(process), this.#values.context(process, UP)),
+        () => String(this.#values.process(process).id),
+      ),
     );
-    this.#starts.set(process, starts);
-    return starts;
   }
 
   #run(

@@ -39,9 +39,7 @@ const WHOLE = 'history';
 
 /** The names of the fields of a plain object; undefined for any other value. */
 const fieldNames = (value: unknown): string | undefined =>
-  typeof value === 'object' && value !== null && isPlain(value)
-    ? JSON.stringify(Object.keys(value).sort())
-    : undefined;
+  isPlain(value) ? JSON.stringify(Object.keys(value).sort()) : undefined;
 
 /**
  * Divides a history variable into slots, like the state of a state-machine model: a plain object by field, a Map of process ids by key, and

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../../language/collections.ts';
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { HistoryCheck } from '../reduction/history-check.ts';
 import type { StepConditions } from '../steps/step-conditions.ts';
@@ -167,25 +168,21 @@ export class ProtocolSteps implements Steps {
 
   #sendTable(to: number, batch: number): number {
     const name = `${to} ${batch}`;
-    const known = this.#sendTables.get(name);
-    if (known !== undefined) return known;
-    const { inboxes, batches } = this.#parts.values;
-    const slot = this.#inbox(to);
-    const table = this.#newMemoTable([slot], (own, row) => {
-      const inbox = this.#memory.slots[this.#memory.firstSlot(row) + slot]!;
-      const after = inboxes.withSent(inbox, batches.tupleOf(batch));
-      return this.results.writes(own, row, [[slot, after]]);
+    return getOrCreate(this.#sendTables, name, () => {
+      const { inboxes, batches } = this.#parts.values;
+      const slot = this.#inbox(to);
+      return this.#newMemoTable([slot], (own, row) => {
+        const inbox = this.#memory.slots[this.#memory.firstSlot(row) + slot]!;
+        const after = inboxes.withSent(inbox, batches.tupleOf(batch));
+        return this.results.writes(own, row, [[slot, after]]);
+      });
     });
-    this.#sendTables.set(name, table);
-    return table;
   }
 
   #eventTable(event: number): number {
-    const known = this.#eventTables.get(event);
-    if (known !== undefined) return known;
-    const table = this.#newMemoTable(this.#eventSlots, (own, row) => this.#record(event, own, row));
-    this.#eventTables.set(event, table);
-    return table;
+    return getOrCreate(this.#eventTables, event, () =>
+      this.#newMemoTable(this.#eventSlots, (own, row) => this.#record(event, own, row)),
+    );
   }
 
   #record(event: number, table: number, row: number): number {

@@ -1,3 +1,5 @@
+import { sumOf } from '../../../../language/collections.ts';
+
 const CHUNK = 2 ** 16;
 
 type Chunk = Uint8Array | Uint16Array | Uint32Array;
@@ -34,7 +36,7 @@ export class CompactIntList {
   }
 
   get bytes(): number {
-    const all = this.#chunks.reduce((sum, { byteLength }) => sum + byteLength, 0);
+    const all = sumOf(this.#chunks, ({ byteLength }) => byteLength);
     return (all * this.length) / Math.max(1, CHUNK * this.#chunks.length);
   }
 }

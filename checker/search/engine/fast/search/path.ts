@@ -3,6 +3,7 @@
  * steps, undoes any symmetry reduction, and converts the states back into the model's values.
  */
 
+import { sumOf } from '../../../../language/collections.ts';
 import { stringifyForm } from '../../../../language/values/canonical.ts';
 import type { Lasso } from '../../../liveness/decide.ts';
 import { type Graph, risesIn } from '../../../liveness/graph.ts';
@@ -50,7 +51,7 @@ export const pathAlong = (search: Search, indexPath: IndexPath): SearchPath =>
 export function countAlternativesAlong(search: Search, indexPath: IndexPath): number {
   const { start, steps } = walkAlong(search, indexPath);
   const sources = [start, ...steps.slice(0, -1).map(({ state }) => state)];
-  return sources.reduce((sum, state) => sum + search.expander.stepsFrom(state).length, 0);
+  return sumOf(sources, (state) => search.expander.stepsFrom(state).length);
 }
 
 /**

@@ -3,6 +3,7 @@
  * memory, divided into regions of 64-byte cache lines, and into several shards once it outgrows one memory.
  */
 
+import { sumOf } from '../../../../language/collections.ts';
 import { instantiateKernel, newMemory } from '../kernel/kernel.ts';
 import { sizeLimits } from '../size-limits.ts';
 
@@ -64,7 +65,7 @@ export class VisitedSet {
 
   /** The size of the lines that are in use. */
   get bytes(): number {
-    return this.#shards.reduce((sum, { bytes, size }) => sum + Math.min(bytes, LINE * size), 0);
+    return sumOf(this.#shards, ({ bytes, size }) => Math.min(bytes, LINE * size));
   }
 
   /** Empties the set, but keeps its memory for reuse. */

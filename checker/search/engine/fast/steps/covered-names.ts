@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../../language/collections.ts';
 import type { CoverageFunction, TakenTransition } from '../../coverage-items.ts';
 
 /**
@@ -18,9 +19,7 @@ export class CoveredNames {
   /** The numbers of the targets that a transition covers. */
   of(taken: TakenTransition): readonly number[] {
     return this.#covers(taken).map((name) => {
-      const number = this.numbers.get(name) ?? this.#properties + this.numbers.size;
-      this.numbers.set(name, number);
-      return number;
+      return getOrCreate(this.numbers, name, () => this.#properties + this.numbers.size);
     });
   }
 }

@@ -3,6 +3,7 @@
  * under which it is counted, and the step properties that it violates or witnesses (decides).
  */
 
+import { addCount } from '../../../../language/collections.ts';
 import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { TakenTransition } from '../../coverage-items.ts';
@@ -109,7 +110,7 @@ export class StepLabels {
   ): readonly { readonly name: string; readonly taken: number }[] {
     const counts = new Map(names.map((name) => [name, 0]));
     for (const [label, name] of this.#actions.entries()) {
-      counts.set(name, (counts.get(name) ?? 0) + taken(label));
+      addCount(counts, name, taken(label));
     }
     return [...counts].map(([name, count]) => ({ name, taken: count }));
   }

@@ -3,6 +3,7 @@
  * numbers are merged. An image is a value after such a shift, and a span is the minimum and maximum of one family in a value.
  */
 
+import { getOrCreate } from '../../../../../language/collections.ts';
 import type { NetworkOrder } from '../../../../../language/spec/faults.ts';
 import { Rising } from '../../../../../language/values/rising.ts';
 import { secondOf } from '../../memo/pair-interner.ts';
@@ -32,9 +33,7 @@ export class ProtocolNormalisation extends Normalisation implements ProtocolTran
     const images = new ShiftedProtocol(families, values, order);
     const known = new Map<ProcessStates, ShiftedValues>();
     const shiftedStates = processStates.map((states) => {
-      const shifted = known.get(states) ?? images.processStates(states);
-      known.set(states, shifted);
-      return shifted;
+      return getOrCreate(known, states, () => images.processStates(states));
     });
     super(
       families,

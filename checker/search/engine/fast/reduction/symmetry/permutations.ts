@@ -1,3 +1,5 @@
+import { range } from '../../../../../language/collections.ts';
+import { combinationsOf, permutationsOf } from '../../../../../language/values/combinations.ts';
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
 import { enlarged } from '../../memo/growing-ints.ts';
 import type { Members } from './symmetric-members.ts';
@@ -16,8 +18,7 @@ export class Permutations {
   /** For each node and member, the next node or 0. At the last level, it holds the permutation's id plus 1. */
   #tree: Int32Array = new Int32Array(1 << 10);
   #nodes = 1;
-  /** The preimage of each member, indexed by permutation and member. */
-  #from: Int32Array = new Int32Array(1 << 8);
+
   /** The image of each member, indexed by permutation and member. */
   #to: Int32Array = new Int32Array(1 << 8);
   /** For each pair of members, the id of their transposition, or 0 if it has not been interned yet. */
@@ -46,11 +47,6 @@ export class Permutations {
   /** The image of a member. */
   to(permutation: number, member: number): number {
     return this.#to[permutation * this.#count + member]!;
-  }
-
-  /** The preimage of a member. */
-  from(permutation: number, member: number): number {
-    return this.#from[permutation * this.#count + member]!;
   }
 
   /** The image of a process id. Ids outside the symmetry classes are fixed. */
@@ -96,14 +92,8 @@ export class Permutations {
 
   /** Interns all permutations in an order that depends only on the classes, so all threads that call this first agree on the ids. */
   internAll(): readonly number[] {
-    const orders = this.members.ranges.reduce<readonly (readonly number[])[]>(
-      (done, { start, end }) => {
-        const indices = range(start, end);
-        return done.flatMap((order) => orderingsOf(indices).map((more) => [...order, ...more]));
-      },
-      [[]],
-    );
-    return orders.map((order) => this.numberOf(Int32Array.from(order)));
+    const orders = this.members.ranges.map(({ start, end }) => permutationsOf(range(start, end)));
+    return combinationsOf(orders).map((order) => this.numberOf(Int32Array.from(order.flat())));
   }
 
   #add(order: Int32Array): number {
@@ -121,22 +111,8 @@ export class Permutations {
       this.#tree[at] = next;
       node = next;
     }
-    while (this.size * count > this.#to.length) {
-      this.#to = enlarged(this.#to);
-      this.#from = enlarged(this.#from);
-    }
-    for (let place = 0; place < count; place++) {
-      this.#from[number * count + place] = order[place]!;
-      this.#to[number * count + order[place]!] = place;
-    }
+    while (this.size * count > this.#to.length) this.#to = enlarged(this.#to);
+    for (let place = 0; place < count; place++) this.#to[number * count + order[place]!] = place;
     return number;
   }
 }
-
-/** All orderings of the items, starting with the given one. */
-const orderingsOf = (items: readonly number[]): readonly (readonly number[])[] =>
-  items.length === 0
-    ? [[]]
-    : items.flatMap((first, at) =>
-        orderingsOf(items.toSpliced(at, 1)).map((rest) => [first, ...rest]),
-      );

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../../../language/collections.ts';
 import type { Json } from '../../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import type { Interner } from '../../memo/interner.ts';
@@ -31,9 +32,7 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
     permuted: (id, permutation) => images.image(id, permutation),
     signature: (id, member) => {
       const text = textBy(id, (other) => (other === member ? '=' : `~${members.classOf(other)}`));
-      const signature = signatures.get(text) ?? signatures.size;
-      signatures.set(text, signature);
-      return signature;
+      return getOrCreate(signatures, text, () => signatures.size);
     },
   });
 }

@@ -1,3 +1,4 @@
+import { addTo } from '../../../../../language/collections.ts';
 import type { NetworkOrder } from '../../../../../language/spec/faults.ts';
 import { internPair, pairInterner, secondOf } from '../../memo/pair-interner.ts';
 import { TupleInterner } from '../../memo/tuple-interner.ts';
@@ -79,7 +80,7 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
         for (const envelope of inboxes.envelopesOf(inbox)) {
           const from = this.values.senderOf(envelope);
           const sent = this.messages.signature(secondOf(envelopes, envelope), member);
-          channels.set(from, [...(channels.get(from) ?? []), sent]);
+          addTo(channels, from, sent);
         }
         const parts = [...channels].map(([from, sent]) =>
           signatures.idOf([

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../../../language/collections.ts';
 import { Asymmetry } from '../../../../../language/errors.ts';
 import type { FaultStates } from '../../protocol/fault-states.ts';
 import type { HistorySlots } from '../../protocol/history-slots.ts';
@@ -33,9 +34,7 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolTransformation
     const byRole = new Map<string, PermutedValues>();
     const permutedStates = values.processes.map(({ id, symmetric, roleName }, process) => {
       const key = symmetric ? roleName : String(id);
-      const permuted = byRole.get(key) ?? images.processStates(processStates[process]!);
-      byRole.set(key, permuted);
-      return permuted;
+      return getOrCreate(byRole, key, () => images.processStates(processStates[process]!));
     });
     const firstSlot = processStates.length + 1;
     requireWholeClasses(values.name, history.fields, members);

@@ -1,3 +1,4 @@
+import { range } from '../../../../../language/collections.ts';
 import { Asymmetry } from '../../../../../language/errors.ts';
 import type { Violation } from '../transformations.ts';
 import type { Permutations } from './permutations.ts';
@@ -39,9 +40,6 @@ export function asymmetryOf(
 }
 
 const pairsOf = (start: number, end: number): readonly (readonly [number, number])[] =>
-  Array.from({ length: end - start }, (_, at) => start + at).flatMap((one) =>
-    Array.from({ length: end - one - 1 }, (_, at): readonly [number, number] => [
-      one,
-      one + 1 + at,
-    ]),
+  range(start, end).flatMap((first) =>
+    range(first + 1, end).map((second) => [first, second] as const),
   );

@@ -1,3 +1,4 @@
+import { sumOf } from '../../../../../language/collections.ts';
 import { ModelError } from '../../../../../language/errors.ts';
 import type { Permutations } from './permutations.ts';
 import type { PermutedSlots } from './permuted-values.ts';
@@ -128,7 +129,7 @@ export class Ties {
 const countOrderings = (groups: readonly (readonly number[])[]): number =>
   groups.reduce(
     (orders, { length }) => orders / factorial(length),
-    factorial(groups.reduce((sum, { length }) => sum + length, 0)),
+    factorial(sumOf(groups, ({ length }) => length)),
   );
 
 const tooManyOrderings = (orders: number): ModelError =>
