@@ -1,6 +1,6 @@
 import { userFrames } from '../../language/findings/stack.ts';
-import { uncontrolledUseMessage } from '../runtime/real-operations.ts';
-import { abortSearch, currentRuntime, runOutsideRuntime } from '../runtime/runtime.ts';
+import { blockedMessage } from '../runtime/real-operations.ts';
+import { abortSearch, currentRuntime, runAsChecker } from '../runtime/runtime.ts';
 import { shared } from '../runtime/shared.ts';
 
 // `freshModules` makes a new copy of each class in every replay, while a fake holds instances of the spec's copy or of an earlier one. In the
@@ -51,12 +51,12 @@ export class FreshClasses {
     if (other?.bundle === this) return other === declaration;
     const { name } = declaration;
     if (type.name !== name || Reflect.get(globalThis, name) === type) return false;
-    const file = other === undefined ? runOutsideRuntime(() => fileOf(type)) : undefined;
+    const file = other === undefined ? runAsChecker(() => fileOf(type)) : undefined;
     if (file !== undefined && !this.#hasFile(file)) return false;
     if (file !== undefined && this.#byName.get(name)?.length === 1) return true;
     return abortSearch(
-      runOutsideRuntime(() =>
-        uncontrolledUseMessage(
+      runAsChecker(() =>
+        blockedMessage(
           `instanceof ${name} on an instance of a class of the same name from outside freshModules`,
           "Share one copy of the class by passing its module to freshModules, as in { './errors.ts': errors }.",
         ),

@@ -8,7 +8,7 @@ import { ModelError } from '../../language/errors.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { useSourceMapOf } from '../../language/findings/stack.ts';
 import { a, isObject, recordOf, validateArguments } from '../../language/validators.ts';
-import { abortOnModelError, runOutsideRuntime } from '../runtime/runtime.ts';
+import { abortOnModelError, runAsChecker } from '../runtime/runtime.ts';
 import { builtIn, shared } from '../runtime/shared.ts';
 import { FreshClasses } from './fresh-classes.ts';
 import { processGlobals } from './process-globals.ts';
@@ -41,7 +41,7 @@ export function freshModules<Exports>(url: URL, instead: Modules = {}): Exports 
     compiledBundles.get(key) ??
     compiledBundles.set(
       key,
-      abortOnModelError(() => runOutsideRuntime(() => compileBundle(url, names))),
+      abortOnModelError(() => runAsChecker(() => compileBundle(url, names))),
     );
   // The caller gives the type of the module.
   return instantiate(instead) as Exports;

@@ -3,14 +3,9 @@
  * hidden.
  */
 
-import {
-  type RuntimeReplacement,
-  type RuntimeReplacements,
-  replaceIn,
-  wrapMethod,
-} from './patch.ts';
-import { uncontrolledUseMessage } from './real-operations.ts';
-import { abortSearch, noteRealOperation, runOutsideRuntime } from './runtime.ts';
+import { type Patch, type Patches, replaceIn, wrapMethod } from './patch.ts';
+import { blockedMessage } from './real-operations.ts';
+import { abortSearch, noteRealOperation, runAsChecker } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
 /** Replaces the functions that reach files, the network, other processes and the console. */
@@ -39,17 +34,17 @@ const REPLACE_FETCH =
   'Add a fake with a method fetch to the world, as in world: { net }, and write replaces: { net: globalThis }.';
 
 /** Re-executed code keeps the original functions. Its sockets are tapped, and its file operations are awaited. */
-function replaceUnlessLive(object: object, replacements: RuntimeReplacements): void {
+function replaceUnlessLive(object: object, replacements: Patches): void {
   for (const [name, replacement] of Object.entries(replacements))
     wrapMethod(object, name, (runtime, { args, original }) =>
       runtime.live ? original(...args) : replacement(runtime, ...args),
     );
 }
 
-function silence(object: object, name: string, silent: RuntimeReplacement): void {
+function silence(object: object, name: string, silent: Patch): void {
   wrapMethod(object, name, (runtime, { args, original }) =>
     runtime.live?.isSilent === false
-      ? runOutsideRuntime(() => original(...args))
+      ? runAsChecker(() => original(...args))
       : silent(runtime, ...args),
   );
 }
@@ -65,15 +60,15 @@ export function replaceFetch(): void {
 
 /** Replaces a function that the code may not use. */
 const blockedFunction =
-  (description: string, remedy?: string): RuntimeReplacement =>
+  (description: string, remedy?: string): Patch =>
   () =>
-    abortSearch(runOutsideRuntime(() => uncontrolledUseMessage(description, remedy)));
+    abortSearch(runAsChecker(() => blockedMessage(description, remedy)));
 
 /** Synchronous reads give the same result each time, and Node.js loads modules with them. */
 const READS = /^(read|l?stat|fstat|exists|access|realpath|open|close)\w*Sync$/;
 
 /** Blocks the functions of a module, but not its classes. */
-const blockModule = (module: object, moduleName: string): RuntimeReplacements =>
+const blockModule = (module: object, moduleName: string): Patches =>
   Object.fromEntries(
     Object.entries(module).flatMap(([name, member]) =>
       typeof member === 'function' && /^[a-z]/.test(name) && !READS.test(name)
@@ -83,12 +78,12 @@ const blockModule = (module: object, moduleName: string): RuntimeReplacements =>
   );
 
 /** Loggers write to the descriptors 1 and 2. */
-const writeSync: RuntimeReplacement = (runtime, descriptor, data) =>
+const writeSync: Patch = (runtime, descriptor, data) =>
   descriptor === 1 || descriptor === 2
     ? Buffer.byteLength(String(data))
     : blockedFunction('fs.writeSync')(runtime);
 
-const writeNothing: RuntimeReplacement = (_, ...args) => {
+const writeNothing: Patch = (_, ...args) => {
   const callback = args.at(-1);
   if (typeof callback === 'function') process.nextTick(callback);
   return true;
@@ -111,13 +106,13 @@ function watchOtherThreads(): void {
     wrapMethod(owner, name, ({ live }, { args, original }) => {
       live?.noteMessage();
       noteRealOperation(() =>
-        uncontrolledUseMessage('import() or a message to another thread', IMPORT_FIRST),
+        blockedMessage('import() or a message to another thread', IMPORT_FIRST),
       );
-      return runOutsideRuntime(() => original(...args));
+      return runAsChecker(() => original(...args));
     });
   // Some versions of Node.js clone through a MessageChannel.
   wrapMethod(globalThis, 'structuredClone', (_, { args: [value, ...options], original }) =>
-    runOutsideRuntime(() => {
+    runAsChecker(() => {
       try {
         return original(value, ...options);
       } catch {

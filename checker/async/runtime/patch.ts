@@ -11,7 +11,7 @@ import { currentRuntime, type Runtime } from './runtime.ts';
 
 export { isReplaced, REPLACED } from '../../language/sources/patch.ts';
 
-export type RuntimeReplacement = ReplacementIn<Runtime>;
-export type RuntimeReplacements = Readonly<Record<string, RuntimeReplacement>>;
+export type Patch = ReplacementIn<Runtime>;
+export type Patches = Readonly<Record<string, Patch>>;
 
 export const { replaceIn, wrapMethod, replaceProperty } = patcherFor(currentRuntime);

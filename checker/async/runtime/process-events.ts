@@ -6,8 +6,8 @@
 import type { EventEmitter } from 'node:events';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { replaceIn, wrapMethod } from './patch.ts';
-import { uncontrolledUseMessage } from './real-operations.ts';
-import { abortSearch, type Runtime, runOutsideRuntime } from './runtime.ts';
+import { blockedMessage } from './real-operations.ts';
+import { abortSearch, type Runtime, runAsChecker } from './runtime.ts';
 import { builtIn, shared } from './shared.ts';
 
 const events = shared('holds.processEvents', () => ({
@@ -88,9 +88,7 @@ function exit(runtime: Runtime): never {
   const handled = events.handling.get(runtime);
   if (handled === undefined)
     abortSearch(
-      runOutsideRuntime(() =>
-        uncontrolledUseMessage('process.exit', 'Return or throw an error instead.'),
-      ),
+      runAsChecker(() => blockedMessage('process.exit', 'Return or throw an error instead.')),
     );
   runtime.uncaught(handled.error);
   throw handled.error;

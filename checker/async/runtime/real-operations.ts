@@ -14,7 +14,7 @@ export const locationSuffix = (location: SourceLocation | undefined): string =>
   location === undefined ? '' : ` at ${formatLocation(location)}`;
 
 /** The error message for something that the running code may not use, with the location of the call. */
-export const uncontrolledUseMessage = (description: string, remedy = USE_A_FAKE): string =>
+export const blockedMessage = (description: string, remedy = USE_A_FAKE): string =>
   `the code uses ${description}${locationSuffix(callerLocation()())}, which Holds cannot control. ${remedy}`;
 
 const IMPORT_HOLDS_FIRST =
@@ -49,15 +49,14 @@ export function watchOperation(
 ): void {
   if (type === 'Timeout' && isHousekeeping(resource)) return;
   const [, description, remedy] = OPERATIONS.find(([types]) => types.test(type)) ?? [];
-  const inThreadPool = () => report(() => uncontrolledUseMessage(THREAD_POOL, USE_SYNC));
-  if (description !== undefined) report(() => uncontrolledUseMessage(description, remedy));
+  const inThreadPool = () => report(() => blockedMessage(THREAD_POOL, USE_SYNC));
+  if (description !== undefined) report(() => blockedMessage(description, remedy));
   // Synchronous compression calls `writeSync` instead.
   else if (type === 'ZLIB') afterCall(resource, 'write', inThreadPool);
   // A job of `node:crypto` returns its error and its result if it is synchronous.
   else if (type.endsWith('REQUEST') && 'run' in resource)
     afterCall(resource, 'run', (result) => Array.isArray(result) || inThreadPool());
-  else if (!PASSIVE.includes(type))
-    report(() => uncontrolledUseMessage(`a native operation (${type})`));
+  else if (!PASSIVE.includes(type)) report(() => blockedMessage(`a native operation (${type})`));
 }
 
 /** Only the timers of Node.js itself start unreferenced and without arguments, such as the one that expires the cached `Date` header. */

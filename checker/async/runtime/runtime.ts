@@ -83,7 +83,7 @@ export function runInRuntime<Result>(runtime: Runtime, run: () => Result): Resul
 }
 
 /** Runs a part of the checker with the real timers and I/O, while user code is running. */
-export function runOutsideRuntime<Result>(run: () => Result): Result {
+export function runAsChecker<Result>(run: () => Result): Result {
   const { runtime } = current;
   current.runtime = undefined;
   try {
@@ -102,7 +102,7 @@ export class UnlocatedOperation extends ModelError {}
  */
 export function noteRealOperation(message: () => string): void {
   if (current.runtime === undefined || isUnwatched()) return;
-  current.fatalError ??= runOutsideRuntime(() =>
+  current.fatalError ??= runAsChecker(() =>
     callerLocation()() === undefined
       ? new UnlocatedOperation(message())
       : new ModelError(message()),

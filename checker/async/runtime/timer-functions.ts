@@ -4,12 +4,7 @@
  */
 
 import { inCurrentContext } from './async-context.ts';
-import {
-  type RuntimeReplacement,
-  type RuntimeReplacements,
-  replaceIn,
-  wrapMethod,
-} from './patch.ts';
+import { type Patch, type Patches, replaceIn, wrapMethod } from './patch.ts';
 import type { Runtime } from './runtime.ts';
 import { builtIn } from './shared.ts';
 import type { TimerKind, VirtualTimers } from './virtual-timers.ts';
@@ -82,7 +77,7 @@ class Timeout extends Handle {
   }
 }
 
-const CALLBACK_TIMERS: RuntimeReplacements = {
+const CALLBACK_TIMERS: Patches = {
   setTimeout: (runtime, callback, wait, ...args) =>
     new Timeout(runtime, 'timeout', callback, wait, args),
   setInterval: (runtime, callback, wait, ...args) =>
@@ -90,13 +85,13 @@ const CALLBACK_TIMERS: RuntimeReplacements = {
   setImmediate: (runtime, callback, ...args) => new Handle(runtime, 'immediate', callback, 0, args),
 };
 
-const clearTimer: RuntimeReplacement = ({ host }, timer) => {
+const clearTimer: Patch = ({ host }, timer) => {
   if (timer instanceof Timeout) timer.close();
   else if (typeof timer === 'number' || typeof timer === 'string')
     host.timers.stop(Number(timer) - 1);
 };
 
-const CLEAR_FUNCTIONS: RuntimeReplacements = {
+const CLEAR_FUNCTIONS: Patches = {
   clearTimeout: clearTimer,
   clearInterval: clearTimer,
   clearImmediate: (_, immediate) => void (immediate instanceof Handle && immediate.clear()),
@@ -165,7 +160,7 @@ async function* ticks(runtime: Runtime, wait: unknown, value: unknown, options: 
 }
 
 /** `AbortSignal.timeout`, which keeps no process alive. */
-const abortAfter: RuntimeReplacement = (runtime, wait) => {
+const abortAfter: Patch = (runtime, wait) => {
   const controller = new AbortController();
   const abort = () =>
     controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));

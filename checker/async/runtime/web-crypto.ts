@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import { wrapMethod } from './patch.ts';
-import { uncontrolledUseMessage } from './real-operations.ts';
-import { abortSearch, runOutsideRuntime } from './runtime.ts';
+import { blockedMessage } from './real-operations.ts';
+import { abortSearch, runAsChecker } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
 // Makes `crypto.subtle` usable in the code under test. Web Crypto works in the thread pool, for which a replay cannot wait. Its results
@@ -55,9 +55,7 @@ export function replaceWebCrypto(): void {
       const operation = `${method} ${Object(args[algorithmIndex]).name ?? args[algorithmIndex]}`;
       if (RANDOMISED.test(operation))
         abortSearch(
-          runOutsideRuntime(() =>
-            uncontrolledUseMessage(`crypto.subtle with ${operation}`, IS_RANDOM),
-          ),
+          runAsChecker(() => blockedMessage(`crypto.subtle with ${operation}`, IS_RANDOM)),
         );
       return resultOf(method, args);
     });
@@ -68,7 +66,7 @@ const IS_RANDOM =
 
 async function resultOf(method: string, args: readonly unknown[]): Promise<unknown> {
   const { value, error, failure } =
-    runOutsideRuntime(() => callInThread(method, args)) ??
+    runAsChecker(() => callInThread(method, args)) ??
     abortSearch(`crypto.subtle.${method} did not finish within a minute.`);
   if (failure !== undefined) throw new DOMException(...failure);
   if (error !== undefined) throw error;

@@ -9,14 +9,14 @@ import { type Finding, findingKey } from '../../language/findings/finding.ts';
 import { Channel } from './channel.ts';
 import type { ServerClock } from './clock.ts';
 import type { Confinement } from './confinement.ts';
-import type { Scheduler, ServerConnection, TaskIdentity } from './contract.ts';
+import type { Scheduler, ServerConnection, TaskRef } from './contract.ts';
 import type { SessionChanges } from './sessions/changes.ts';
 import { abandonedRequestWarning } from './sessions/findings.ts';
 import type { Activity } from './waiting.ts';
 import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
 
 /** The state that all tapped connections of one check share. */
-export interface Tap<Task extends TaskIdentity> {
+export interface Tap<Task extends TaskRef> {
   readonly scheduler: Scheduler<Task>;
   readonly activity: Activity;
   readonly confinement: Confinement;
@@ -34,7 +34,7 @@ export interface Tap<Task extends TaskIdentity> {
 }
 
 /** The request that is in the server, or whose response the client has not received. */
-export interface InFlightRequest<Task extends TaskIdentity, Wire extends WireRequest> {
+export interface InFlightRequest<Task extends TaskRef, Wire extends WireRequest> {
   readonly request: Queued<Task, Wire>;
   /** Whether the executor delivers its response. */
   isScheduled: boolean;
@@ -44,10 +44,8 @@ export interface InFlightRequest<Task extends TaskIdentity, Wire extends WireReq
 }
 
 /** The scheduling of one connection's requests. A subclass adds what depends on the protocol. */
-export abstract class TappedConnection<
-  Task extends TaskIdentity,
-  Wire extends WireRequest = WireRequest,
-> implements ServerConnection<Task>
+export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRequest = WireRequest>
+  implements ServerConnection<Task>
 {
   readonly queue: Queued<Task, Wire>[] = [];
   /** Held-back notifications, each with the undelivered response that the server had sent before it, if any. */

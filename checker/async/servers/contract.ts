@@ -9,12 +9,12 @@ import type { StackFrame } from '../../language/findings/source-location.ts';
 import type { ServerClock } from './clock.ts';
 
 /** One incarnation of a task, compared by identity. */
-export interface TaskIdentity {
+export interface TaskRef {
   readonly name: string;
 }
 
 /** The services that the executor provides to the tap. */
-export interface Scheduler<Task extends TaskIdentity = TaskIdentity> {
+export interface Scheduler<Task extends TaskRef = TaskRef> {
   /** The task whose code is running. It is undefined for Holds's own code, and for all code between executions. */
   acting(): Task | undefined;
   /** Captures the stack of the running code, in an execution that is replayed to explain a counterexample. */
@@ -36,7 +36,7 @@ export type StatementFootprint = Readonly<
 >;
 
 /** A statement, a Redis command, a script or a whole `MULTI … EXEC`. */
-export interface ServerRequest<Task extends TaskIdentity = TaskIdentity> {
+export interface ServerRequest<Task extends TaskRef = TaskRef> {
   /** Undefined if it was made outside an execution. */
   readonly task: Task | undefined;
   /** A human-readable form, with values but without passwords. It may be long. */
@@ -66,7 +66,7 @@ export interface Response {
 }
 
 /** A request that `send` has passed to the server, and whose response the client has not received. */
-export interface Pending<Task extends TaskIdentity = TaskIdentity> {
+export interface Pending<Task extends TaskRef = TaskRef> {
   readonly request: ServerRequest<Task>;
   /** Once `advance` has nothing more to do, this is undefined only if the request waits in the server. */
   readonly response: Response | undefined;
@@ -75,7 +75,7 @@ export interface Pending<Task extends TaskIdentity = TaskIdentity> {
 }
 
 /** A client's connection, which has at most one request in the server. After each method, call `advance` until nothing moves. */
-export interface ServerConnection<Task extends TaskIdentity = TaskIdentity> {
+export interface ServerConnection<Task extends TaskRef = TaskRef> {
   /** The server's name in the world. */
   readonly server: string;
   /** The task that has used it last, possibly in an earlier execution. */
@@ -130,7 +130,7 @@ export interface ServerConnection<Task extends TaskIdentity = TaskIdentity> {
 }
 
 /** The open servers of one check. Every method may throw a ModelError, for example when a server has stopped. */
-export interface Servers<Task extends TaskIdentity = TaskIdentity> {
+export interface Servers<Task extends TaskRef = TaskRef> {
   /** The open and the abandoned connections of the code to these servers, oldest first. */
   readonly connections: readonly ServerConnection<Task>[];
   /**

@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import type { ModelError } from '../../language/errors.ts';
 import type { TappedConnection } from './connection.ts';
-import type { StatementFootprint, TaskIdentity } from './contract.ts';
+import type { StatementFootprint, TaskRef } from './contract.ts';
 import type { Endpoint } from './url.ts';
 
 /** The maximum number of rows or keys in a database for tests. */
@@ -15,7 +15,7 @@ export const MAX_ROWS = 10_000;
 export const TURN_SECONDS = 600;
 
 /** One server of the world. The methods up to `save` are called in this order, and none before `save` writes anything. */
-export interface ServerDatabase<Task extends TaskIdentity> {
+export interface ServerDatabase<Task extends TaskRef> {
   readonly name: string;
   readonly endpoint: Endpoint;
   /** The address that Holds's own connection has reached. A client may know the host by another name. */

@@ -3,7 +3,7 @@
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
 import type { Tap, TappedConnection } from './connection.ts';
-import type { TaskIdentity } from './contract.ts';
+import type { TaskRef } from './contract.ts';
 import type { ServerDatabase } from './database.ts';
 import { activeHandles, isAccepted, OwnServers } from './own-servers.ts';
 import { cutOff, endConfinement, exemptFromQuarantine, quarantine } from './quarantine.ts';
@@ -22,7 +22,7 @@ const MAX_CONNECTIONS = 30;
 
 const isEncrypted = (socket: Socket): boolean => 'encrypted' in socket;
 
-export class SocketTap<Task extends TaskIdentity> implements Interceptor {
+export class SocketTap<Task extends TaskRef> implements Interceptor {
   readonly connections = new Map<Socket, TappedConnection<Task>>();
   readonly ownServers = new OwnServers();
   rejection: ModelError | undefined;
@@ -187,13 +187,13 @@ function markLeftOver(socket: Socket, isLeftOver: boolean): void {
   if (record) record.isLeftOver = isLeftOver;
 }
 
-const busyError = ({ endpoint }: ServerDatabase<TaskIdentity>): ModelError =>
+const busyError = ({ endpoint }: ServerDatabase<TaskRef>): ModelError =>
   new ModelError(
     `${endpoint.label}: a connection of this process is still waiting for a response as the check begins. Await your setup first, and start workers that block inside a task.`,
   );
 
 /** Waits until the client's last request has had a response, as far as Holds has observed. */
-async function awaitIdle(socket: Socket, database: ServerDatabase<TaskIdentity>): Promise<void> {
+async function awaitIdle(socket: Socket, database: ServerDatabase<TaskRef>): Promise<void> {
   const record = sockets.records.get(socket);
   if (record === undefined) return;
   const isIdle = async () => {
@@ -207,8 +207,8 @@ async function awaitIdle(socket: Socket, database: ServerDatabase<TaskIdentity>)
 }
 
 async function adoptInTime(
-  connection: TappedConnection<TaskIdentity>,
-  database: ServerDatabase<TaskIdentity>,
+  connection: TappedConnection<TaskRef>,
+  database: ServerDatabase<TaskRef>,
 ): Promise<boolean> {
   let isLate = false;
   // The response to Holds's request would confuse the client later, so the connection cannot be given back.

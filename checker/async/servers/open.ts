@@ -9,7 +9,7 @@ import { beforeExit } from './before-exit.ts';
 import { ServerClock } from './clock.ts';
 import { Confinement } from './confinement.ts';
 import type { Tap } from './connection.ts';
-import type { Scheduler, Servers, TaskIdentity } from './contract.ts';
+import type { Scheduler, Servers, TaskRef } from './contract.ts';
 import type { ServerDatabase } from './database.ts';
 import { SocketTap } from './network.ts';
 import { PostgresDatabase } from './postgres/database.ts';
@@ -35,11 +35,11 @@ async function awaitEarlierChecks(): Promise<() => void> {
   return finish;
 }
 
-const locationOf = ({ endpoint }: ServerDatabase<TaskIdentity>) =>
+const locationOf = ({ endpoint }: ServerDatabase<TaskRef>) =>
   `${endpoint.address}/${endpoint.database}`;
 
 /** Sorted by location, so that two checks never wait for each other's turn. */
-function createDatabases<Task extends TaskIdentity>(
+function createDatabases<Task extends TaskRef>(
   world: Readonly<Record<string, ServerSettings>>,
   tap: Tap<Task>,
 ): readonly ServerDatabase<Task>[] {
@@ -63,7 +63,7 @@ function createDatabases<Task extends TaskIdentity>(
 }
 
 /** The implementation of `openServers`. No server is written to before all have been accepted. */
-export async function open<Task extends TaskIdentity>(
+export async function open<Task extends TaskRef>(
   world: Readonly<Record<string, ServerSettings>>,
   scheduler: Scheduler<Task>,
   limit?: WaitLimit,
@@ -118,7 +118,7 @@ export async function open<Task extends TaskIdentity>(
   }
 }
 
-function interrupt<Task extends TaskIdentity>(
+function interrupt<Task extends TaskRef>(
   servers: TappedServers<Task>,
   databases: readonly ServerDatabase<Task>[],
   awaited: string | undefined,

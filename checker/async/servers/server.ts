@@ -1,7 +1,7 @@
 /** `postgres()` and `redis()`: the public functions that put a real server into the world of `inEveryOrder`. */
 
 import { aFunction, fields, optional, validateArguments } from '../../language/validators.ts';
-import type { Scheduler, Servers, TaskIdentity } from './contract.ts';
+import type { Scheduler, Servers, TaskRef } from './contract.ts';
 import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';
 import type { Keys, Tables } from './views.ts';
@@ -55,7 +55,7 @@ export function redis<View = Keys>(url: string | undefined): Server<View> {
  * even if `world` is empty. Call it as Holds's own code, and call `close` whatever happens.
  * @throws ModelError if a server cannot be reached or is not meant for tests. Nothing has then been written to it.
  */
-export async function openServers<Task extends TaskIdentity>(
+export async function openServers<Task extends TaskRef>(
   world: Readonly<Record<string, Server>>,
   scheduler: Scheduler<Task>,
   limit?: WaitLimit,

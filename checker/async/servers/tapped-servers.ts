@@ -5,7 +5,7 @@ import type { Finding } from '../../language/findings/finding.ts';
 import { truncateLine } from '../tasks/step-text.ts';
 import type { ServerClock } from './clock.ts';
 import type { Tap, TappedConnection } from './connection.ts';
-import type { ServerConnection, Servers, TaskIdentity } from './contract.ts';
+import type { ServerConnection, Servers, TaskRef } from './contract.ts';
 import { controlSockets } from './control-socket.ts';
 import { nodesOnCycles } from './cycles.ts';
 import type { ServerDatabase } from './database.ts';
@@ -20,7 +20,7 @@ const ERRORS_AFTER_CRASH = 20;
 const RESPONSE_SECONDS = 30;
 
 /** The servers of one check, once their data has been saved. */
-export class TappedServers<Task extends TaskIdentity> implements Servers<Task>, InterruptibleWaits {
+export class TappedServers<Task extends TaskRef> implements Servers<Task>, InterruptibleWaits {
   /** Whether an execution has begun since the data was last restored. */
   isDirty = false;
   /** Set once a signal has made Holds restore the data. No execution may follow. */
@@ -292,7 +292,7 @@ export class TappedServers<Task extends TaskIdentity> implements Servers<Task>, 
   }
 }
 
-function timeoutError(open: readonly TappedConnection<TaskIdentity>[]): ModelError {
+function timeoutError(open: readonly TappedConnection<TaskRef>[]): ModelError {
   const slow = open.find(({ inFlight }) => !inFlight?.isBlocked) ?? open[0];
   return new ModelError(
     `${slow?.server} did not respond within ${RESPONSE_SECONDS} seconds to "${slow?.inFlight?.request.text}". The request is slow, or waits for a lock of another program. Make sure that nothing else uses the database.`,

@@ -1,6 +1,6 @@
 /** The protocol-independent types of a tapped database connection: requests, responses, and the codec that frames them. */
 
-import type { Response, ServerRequest, TaskIdentity } from './contract.ts';
+import type { Response, ServerRequest, TaskRef } from './contract.ts';
 
 /** The bytes that a client sends before it waits for the server. */
 export interface WireRequest extends Omit<ServerRequest, 'task'> {
@@ -11,7 +11,7 @@ export interface WireRequest extends Omit<ServerRequest, 'task'> {
   readonly forbidden?: string | undefined;
 }
 
-export type Queued<Task extends TaskIdentity, Wire extends WireRequest> = Wire &
+export type Queued<Task extends TaskRef, Wire extends WireRequest> = Wire &
   ServerRequest<Task> & {
     /** The name of the task or other confined code that has written it. */
     readonly subject?: string | undefined;

@@ -3,24 +3,24 @@
 import type { CallForm, CallsForm } from '../../language/property/calls-form.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { isSame } from './equality.ts';
-import { formatCompletedCall } from './format-call.ts';
+import { formatResult } from './format-call.ts';
 import type { Order } from './linearizer.ts';
 import { linearize } from './longest-linearization.ts';
-import { type AnySequentialObject, callStatus, type TimedCall } from './sequential-object.ts';
+import { type AnyObject, callStatus, type TimedCall } from './sequential-object.ts';
 import { drawCallChart, formatTimedCall } from './text-chart.ts';
 
 /** Says why the calls of an execution are not linearizable: one line, an empty line, then a chart of the calls. */
 export function explainNonLinearizable(
   calls: readonly TimedCall[],
   clients: readonly ProcessId[],
-  object: AnySequentialObject,
+  object: AnyObject,
   ordering: Order,
 ): string {
   const last = lastResponseStep(calls);
   const culprit = calls.find((timed) => callStatus(timed) === 'answered' && timed.to === last)!;
   const constraint = ordering === 'real-time' ? 'real time' : "each client's own order";
   const longest = longestLinearization(calls, object, ordering).map(
-    (timed) => `${timed.client} ${formatCompletedCall(timed.call, timed.answer)}`,
+    (timed) => `${timed.client} ${formatResult(timed.call, timed.answer)}`,
   );
   const summary = `no order of the calls that respects ${constraint} explains ${culprit.client}'s ${formatTimedCall(culprit)}; the longest possible order: ${longest.join(', ') || 'none'}`;
   return [summary, '', ...drawCallChart(calls, clients)].join('\n');
@@ -29,7 +29,7 @@ export function explainNonLinearizable(
 /** The calls of an execution as plain data for a trace, with their positions in a longest linearization. */
 export function serializeCalls(
   calls: readonly TimedCall[],
-  object: AnySequentialObject,
+  object: AnyObject,
   keeps: Order,
 ): CallsForm {
   const order = longestLinearization(calls, object, keeps);
@@ -46,7 +46,7 @@ export function serializeCalls(
       ...(linearized && { place: index + 1 }),
       ...(linearized &&
         !isSame(answer, linearized.answer) && {
-          instead: formatCompletedCall(call, linearized.answer),
+          instead: formatResult(call, linearized.answer),
         }),
     };
   };
@@ -59,7 +59,7 @@ export function serializeCalls(
  */
 function longestLinearization(
   calls: readonly TimedCall[],
-  object: AnySequentialObject,
+  object: AnyObject,
   keeps: Order,
 ): readonly TimedCall[] {
   const last = lastResponseStep(calls);

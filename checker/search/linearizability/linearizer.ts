@@ -2,7 +2,7 @@ import type { ProcessId } from '../../language/values/process-id.ts';
 import type { CallHistory, ClientHistory, HistoryOperation } from './call-history.ts';
 import { LinearizationSearch, type ThreadOperation } from './linearization-search.ts';
 import { type MemoisedObject, memoisedObject } from './memoised-object.ts';
-import type { AnySequentialObject, Call } from './sequential-object.ts';
+import type { AnyObject, Call } from './sequential-object.ts';
 
 /** The order that a linearization must respect: real time between all calls, or only each client's program order. */
 export type Order = 'real-time' | 'program';
@@ -23,7 +23,7 @@ export class Linearizer {
   /** The last linearization that was found. It also fits many of the next histories, which differ by a step or two. */
   #lastOrder: readonly number[] = [];
 
-  constructor(object: AnySequentialObject, order: Order) {
+  constructor(object: AnyObject, order: Order) {
     this.#object = memoisedObject(object);
     this.#order = order;
   }

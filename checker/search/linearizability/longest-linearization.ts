@@ -3,7 +3,7 @@
 import { LinearizationSearch } from './linearization-search.ts';
 import type { Order } from './linearizer.ts';
 import { memoisedObject } from './memoised-object.ts';
-import { type AnySequentialObject, callStatus, type TimedCall } from './sequential-object.ts';
+import { type AnyObject, callStatus, type TimedCall } from './sequential-object.ts';
 
 interface Linearization {
   readonly isLinearizable: boolean;
@@ -20,7 +20,7 @@ interface Linearization {
  */
 export function linearize(
   calls: readonly TimedCall[],
-  sequential: AnySequentialObject,
+  sequential: AnyObject,
   ordering: Order,
 ): Linearization {
   const object = memoisedObject(sequential);

@@ -4,7 +4,7 @@ import type { ProcessId } from '../../language/values/process-id.ts';
 import { keyOf } from './equality.ts';
 import { formatCall } from './format-call.ts';
 import { InternTable } from './intern-table.ts';
-import type { AnySequentialObject, Call, TimedCall } from './sequential-object.ts';
+import type { AnyObject, Call, TimedCall } from './sequential-object.ts';
 
 /** A call and the client that makes it, without its times. */
 export type ClientCall = Pick<TimedCall, 'client' | 'call'>;
@@ -31,13 +31,13 @@ export class MemoisedObject {
   readonly states: InternTable<unknown> = new InternTable();
   readonly #operations = new InternTable<ClientCall>();
   readonly #operationIds = new WeakMap<ClientCall, number>();
-  readonly #object: AnySequentialObject;
+  readonly #object: AnyObject;
   /** Effects by state and operation; null where the operation blocks. */
   readonly #effects: (Effect | null | undefined)[][] = [];
   readonly #twins = new CloneCache();
   #applyCount = 0;
 
-  constructor(object: AnySequentialObject) {
+  constructor(object: AnyObject) {
     this.#object = object;
     this.initial = this.states.idOf(object.initial);
   }
@@ -99,17 +99,17 @@ export class MemoisedObject {
  * An object returned undefined as a response. In a model its client would seem to wait forever, and every history would be linearizable.
  */
 export class MissingResponse extends ModelError {
-  constructor({ name }: AnySequentialObject, call: Call) {
+  constructor({ name }: AnyObject, call: Call) {
     super(
       `object "${name}" returns undefined for ${formatCall(call)}, but undefined means that the call is still pending. Return null, as register(null) does, or 'ok' if the call has no result.`,
     );
   }
 }
 
-const memoised = new WeakMap<AnySequentialObject, MemoisedObject>();
+const memoised = new WeakMap<AnyObject, MemoisedObject>();
 
 /** The memoised form of an object, which all histories share. */
-export function memoisedObject(object: AnySequentialObject): MemoisedObject {
+export function memoisedObject(object: AnyObject): MemoisedObject {
   const cached = memoised.get(object) ?? new MemoisedObject(object);
   memoised.set(object, cached);
   return cached;

@@ -9,7 +9,7 @@ import { type CallEvent, resolveEvent } from './call-history.ts';
 import { fromComparable, toComparable } from './comparable.ts';
 import { isSame, keyOf } from './equality.ts';
 import { type ClientCall, type MemoisedObject, memoisedObject } from './memoised-object.ts';
-import type { AnySequentialObject, Call } from './sequential-object.ts';
+import type { AnyObject, Call } from './sequential-object.ts';
 
 /** States, responses and operations pass through `toComparable`, since outcomes are members of a set. */
 interface OutcomeFields {
@@ -43,7 +43,7 @@ const PossibleLinearizations = Record<Fields>(
 
 export const initialLinearizations = (
   clients: readonly ProcessId[],
-  { initial }: AnySequentialObject,
+  { initial }: AnyObject,
 ): PossibleLinearizations =>
   PossibleLinearizations({
     pending: Map(clients.map((client): [ProcessId, null] => [client, null])),
@@ -54,7 +54,7 @@ export const initialLinearizations = (
 export function linearizationsAfter(
   before: PossibleLinearizations,
   event: CallEvent,
-  object: AnySequentialObject,
+  object: AnyObject,
 ): PossibleLinearizations {
   const { client } = event;
   const pending = before.pending.get(client, null);

@@ -28,7 +28,7 @@ export interface SequentialObject<C extends Call, Answer, State = unknown> {
 }
 
 /** A sequential specification with its types erased. It must only receive calls of its own type. */
-export type AnySequentialObject = SequentialObject<Call, unknown>;
+export type AnyObject = SequentialObject<Call, unknown>;
 
 /** A call that a client made, in a model or in a real system. */
 export interface TimedCall<C extends Call = Call, Client = ProcessId> {

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { formatCall, formatCompletedCall } from './format-call.ts';
+import { formatCall, formatResult } from './format-call.ts';
 import { callStatus, type TimedCall } from './sequential-object.ts';
 
 /**
@@ -48,9 +48,7 @@ function drawBar(call: TimedCall, width: number): string {
 
 /** Formats a call, with its response if it has one. */
 export const formatTimedCall = (call: TimedCall): string =>
-  callStatus(call) === 'answered'
-    ? formatCompletedCall(call.call, call.answer)
-    : formatCall(call.call);
+  callStatus(call) === 'answered' ? formatResult(call.call, call.answer) : formatCall(call.call);
 
 /** The column of each step that invokes or completes a call, and of the end, far enough apart for the labels. */
 function layOutColumns(calls: readonly TimedCall[]): ReadonlyMap<number | undefined, number> {

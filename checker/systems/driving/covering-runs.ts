@@ -49,7 +49,7 @@ const DEFAULT_MAX_STATES = 50_000;
 /**
  * Generates a few short executions that together reach every goal (see `Goals`) and every witness of a spec. The result is deterministic.
  */
-export async function generateCoveringRuns(
+export async function generateRuns(
   spec: Spec,
   options: CoverOptions = {},
 ): Promise<readonly CoveringRun[]> {
@@ -100,7 +100,7 @@ async function coverScope(
   // Longest first, because long paths pass most of the other goals.
   for (const { goal, run: make } of paths.reverse().sort((a, b) => b.steps - a.steps)) {
     if (covered.has(goal)) continue;
-    const run = extendToQuiescence(scope.configuration, make());
+    const run = quiesce(scope.configuration, make());
     const others = reachedGoals(scope, run).filter(
       (name) => name !== goal && names.has(name) && !covered.has(name),
     );
@@ -139,10 +139,7 @@ const MAX_ADDED_STEPS = 20;
  * Extends an execution until no message is in flight and no timer is running, so that all consequences become visible. Messages arrive in
  * the order of sending, and time passes when there are none.
  */
-export function extendToQuiescence(
-  configuration: Configuration,
-  start: ModelExecution,
-): ModelExecution {
+export function quiesce(configuration: Configuration, start: ModelExecution): ModelExecution {
   let run = start;
   while (run.steps.length < start.steps.length + MAX_ADDED_STEPS) {
     const states = statesOf(run);

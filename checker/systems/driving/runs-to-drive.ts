@@ -18,7 +18,7 @@ import {
   recordOf,
   validateArguments,
 } from '../../language/validators.ts';
-import { type CoverOptions, generateCoveringRuns } from './covering-runs.ts';
+import { type CoverOptions, generateRuns } from './covering-runs.ts';
 import { drive, findDivergence } from './drive.ts';
 import type { Driver } from './driver.ts';
 import { loadCounterexample } from './load-counterexample.ts';
@@ -93,9 +93,7 @@ export async function runsToDrive<
       `runsToDrive: the trace in ${file} has its own parameters. Remove ${Object.keys(others).join(', ')} from the options.`,
     );
   const runs =
-    file === undefined
-      ? await generateCoveringRuns(spec, options)
-      : [loadCounterexample(spec, file)];
+    file === undefined ? await generateRuns(spec, options) : [loadCounterexample(spec, file)];
   return runs.map((run) => ({
     name: run.covers[0],
     covers: run.covers,

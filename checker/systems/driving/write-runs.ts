@@ -2,7 +2,7 @@ import { UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
 import { traceToJson } from '../../output/render/trace-json.ts';
-import { type CoverOptions, generateCoveringRuns, toCoveringTrace } from './covering-runs.ts';
+import { type CoverOptions, generateRuns, toCoveringTrace } from './covering-runs.ts';
 
 /** The command `holds runs NAME --out FOLDER`, which writes the executions that cover a model, for tests in any language. */
 export interface RunsRequest extends Pick<CoverOptions, 'scope' | 'set' | 'pairs'> {
@@ -40,7 +40,7 @@ export async function writeRuns(
     }
   };
   const { folder } = request;
-  const runs = await generateCoveringRuns(spec, request);
+  const runs = await generateRuns(spec, request);
   for (const name of files.list(folder))
     if (GENERATED_FILE.test(name)) files.remove(`${folder}/${name}`);
   for (const [index, run] of runs.entries()) {

@@ -17,10 +17,10 @@ import { guardBuiltIns } from '../../language/values/forbidden-calls.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { clip, table } from '../../output/report/layout.ts';
 import { count, counted } from '../../output/report/numbers.ts';
-import { formatCompletedCall } from '../../search/linearizability/format-call.ts';
+import { formatResult } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type {
-  AnySequentialObject,
+  AnyObject,
   Call,
   SequentialObject,
 } from '../../search/linearizability/sequential-object.ts';
@@ -76,7 +76,7 @@ export function checkHistory<C extends Call, Answer, State>(
   validateArguments('checkHistory', EXPECTED, { history, object, options });
   const maxStates = Math.min(options.limits?.states ?? 1_000_000, MAX_SET_SIZE);
   // The object is only called with calls of this history, and with states that it returned.
-  const normalized = normalizeObject(object as unknown as AnySequentialObject);
+  const normalized = normalizeObject(object as unknown as AnyObject);
   const endGuard = guardBuiltIns();
   try {
     return callNamed(
@@ -95,7 +95,7 @@ export function checkHistory<C extends Call, Answer, State>(
 
 function checkCalls(
   calls: readonly RecordedCall[],
-  object: AnySequentialObject,
+  object: AnyObject,
   maxStates: number,
 ): CheckedHistory {
   const completed = calls.filter(({ to }) => to !== undefined).length;
@@ -114,7 +114,7 @@ function checkCalls(
     contradiction.length === 1 ? 'this response' : `these ${contradiction.length} responses`;
   const title = `not linearizable, because no ordering of the ${counted(calls.length, 'operation')} produces ${these}`;
   const rows = contradiction.map(({ from, to, client, call, answer }) => {
-    const text = clip(formatCompletedCall(call, answer), 200);
+    const text = clip(formatResult(call, answer), 200);
     return [`${from}–${to}`, client, text];
   });
   const lines = table(rows).map((line) => `  ${line}`.trimEnd());

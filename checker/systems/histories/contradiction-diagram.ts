@@ -12,7 +12,7 @@ import { type Box, boxAt, PADDING, type Polyline } from '../../output/render/dia
 import { diagramToSvg } from '../../output/render/diagram-svg.ts';
 import { paragraph, type TextStyle, widthOf } from '../../output/render/text.ts';
 import { clip } from '../../output/report/layout.ts';
-import { formatCall, formatCompletedCall } from '../../search/linearizability/format-call.ts';
+import { formatCall, formatResult } from '../../search/linearizability/format-call.ts';
 import { overlappingCalls } from './contradiction-finder.ts';
 import type { RecordedCall } from './recorded-call.ts';
 import { completionTime } from './timeline.ts';
@@ -108,6 +108,6 @@ function layOutColumns(
 
 const barLabel = ({ call, to, answer }: RecordedCall): string =>
   clip(
-    escapeInvisible(to === undefined ? `${formatCall(call)} …` : formatCompletedCall(call, answer)),
+    escapeInvisible(to === undefined ? `${formatCall(call)} …` : formatResult(call, answer)),
     MAX_LABEL_LENGTH,
   );

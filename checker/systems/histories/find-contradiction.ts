@@ -7,10 +7,7 @@ import { groupBy } from '../../language/collections.ts';
 import { keyOf } from '../../search/linearizability/equality.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import type {
-  AnySequentialObject,
-  TimedCall,
-} from '../../search/linearizability/sequential-object.ts';
+import type { AnyObject, TimedCall } from '../../search/linearizability/sequential-object.ts';
 import { ContradictionFinder } from './contradiction-finder.ts';
 import { findFirstNonLinearizable } from './just-in-time.ts';
 import type { RecordedCall } from './recorded-call.ts';
@@ -24,7 +21,7 @@ import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
  */
 export function findContradiction(
   history: readonly RecordedCall[],
-  object: AnySequentialObject,
+  object: AnyObject,
   limit: number,
 ): readonly RecordedCall[] | undefined {
   validateKeyFunction(history, object);
@@ -65,7 +62,7 @@ type KeyedCall = TimedCall & Pick<RecordedCall, 'key'>;
 /** Partitions the calls by object and by key. */
 function partitionByKey(
   calls: readonly KeyedCall[],
-  { key }: AnySequentialObject,
+  { key }: AnyObject,
 ): readonly (readonly TimedCall[])[] {
   const partitions = groupBy(calls, (call) => `${keyOf(call.key)} ${keyOf(key?.(call.call))}`);
   return [...partitions.values()];

@@ -21,7 +21,7 @@ interface RunningCall {
 }
 
 /** A bit set of the running calls that have taken effect, and the state of the object, packed into one number. */
-type Configuration = number;
+type Config = number;
 
 /** The average number of configurations per call that a history may need. */
 const CONFIGURATIONS_PER_CALL = 100;
@@ -40,7 +40,7 @@ export function findFirstNonLinearizable(
   let running: readonly RunningCall[] = [];
   let invoked = 0;
   let budget = limit + CONFIGURATIONS_PER_CALL * calls.length;
-  let configurations: readonly Configuration[] = [object.initial * STATE_UNIT];
+  let configs: readonly Config[] = [object.initial * STATE_UNIT];
   const completed = calls
     .filter(({ to }) => to !== undefined)
     .sort((a, b) => completionTime(a) - completionTime(b));
@@ -53,20 +53,17 @@ export function findFirstNonLinearizable(
       running = [...running, startCall(next, running, object)];
     if (running.length > MAX_RUNNING) return undefined;
     const { bit } = running.find((other) => other.call === call)!;
-    const all = expandUntil(bit, configurations, running, object, Math.min(limit, budget));
+    const all = expandUntil(bit, configs, running, object, Math.min(limit, budget));
     if (all === undefined) return undefined;
-    configurations = all
-      .filter((configuration) => isLinearized(configuration, bit))
-      .map((configuration) => configuration - bit);
-    if (configurations.length === 0) return [call];
+    configs = all.filter((config) => isLinearized(config, bit)).map((config) => config - bit);
+    if (configs.length === 0) return [call];
     budget -= all.length;
     running = running.filter((other) => other.call !== call);
   }
   return [];
 }
 
-const isLinearized = (configuration: Configuration, bit: number): boolean =>
-  ((configuration % STATE_UNIT) & bit) !== 0;
+const isLinearized = (config: Config, bit: number): boolean => ((config % STATE_UNIT) & bit) !== 0;
 
 /**
  * Linearizes more running calls until the call with `bit` has taken effect, and returns all configurations reached; undefined if there are
@@ -74,23 +71,20 @@ const isLinearized = (configuration: Configuration, bit: number): boolean =>
  */
 function expandUntil(
   bit: number,
-  configurations: readonly Configuration[],
+  configs: readonly Config[],
   running: readonly RunningCall[],
   object: MemoisedObject,
   limit: number,
-): readonly Configuration[] | undefined {
-  const all = new Set(configurations);
+): readonly Config[] | undefined {
+  const all = new Set(configs);
   const pending = running.filter(({ answer }) => answer === undefined);
   /** Whether a call without a response has taken effect needlessly, because the state is the same without it. */
-  const isRedundant = (configuration: Configuration) =>
-    pending.some(
-      (other) => isLinearized(configuration, other.bit) && all.has(configuration - other.bit),
-    );
+  const isRedundant = (config: Config) =>
+    pending.some((other) => isLinearized(config, other.bit) && all.has(config - other.bit));
   // The loop also visits what it adds.
-  for (const configuration of all) {
-    if (isLinearized(configuration, bit)) continue;
-    for (const next of successors(configuration, running, object))
-      if (!isRedundant(next)) all.add(next);
+  for (const config of all) {
+    if (isLinearized(config, bit)) continue;
+    for (const next of successors(config, running, object)) if (!isRedundant(next)) all.add(next);
     if (all.size > limit) return undefined;
   }
   return [...all];
@@ -109,12 +103,12 @@ function startCall(
 
 /** The configurations after one more call. A call without a response that changes nothing is skipped. */
 function* successors(
-  configuration: Configuration,
+  config: Config,
   running: readonly RunningCall[],
   object: MemoisedObject,
-): Iterable<Configuration> {
-  const linearized = configuration % STATE_UNIT;
-  const state = (configuration - linearized) / STATE_UNIT;
+): Iterable<Config> {
+  const linearized = config % STATE_UNIT;
+  const state = (config - linearized) / STATE_UNIT;
   for (const { operation, answer, bit } of running) {
     if ((linearized & bit) !== 0) continue;
     const effect = object.effectOf(state, operation);

@@ -12,11 +12,11 @@ import { mapParts } from '../../language/values/map-parts.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { formatCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
-import type { AnySequentialObject, Call } from '../../search/linearizability/sequential-object.ts';
+import type { AnyObject, Call } from '../../search/linearizability/sequential-object.ts';
 import { clientId, type RecordedCall } from './recorded-call.ts';
 
 /** Whether the object responds to a call with 'ok', which means that the call returns no value. */
-export function returnsOk({ initial, apply }: AnySequentialObject, call: Call): boolean {
+export function returnsOk({ initial, apply }: AnyObject, call: Call): boolean {
   const effect = apply(initial, call, clientId(''));
   return effect === undefined || effect[1] === OK;
 }
@@ -25,11 +25,7 @@ export function returnsOk({ initial, apply }: AnySequentialObject, call: Call): 
  * The response of a real system as data; undefined if the call returns no value, so that its response is ignored.
  * @throws ModelError if the response cannot be compared, or says that a lock was not acquired
  */
-export function normalizeResponse(
-  object: AnySequentialObject,
-  call: Call,
-  answer: unknown,
-): unknown {
+export function normalizeResponse(object: AnyObject, call: Call, answer: unknown): unknown {
   if (answer === undefined) return undefined;
   if (!object.okIsAnything || !returnsOk(object, call))
     return toPlainData(answer, `${formatCall(call)} returned`);
@@ -41,7 +37,7 @@ export function normalizeResponse(
 }
 
 /** A recorded call with its response in the object's convention: 'ok' if it returns no value, and null for undefined. */
-export function normalizeCall(object: AnySequentialObject, recorded: RecordedCall): RecordedCall {
+export function normalizeCall(object: AnyObject, recorded: RecordedCall): RecordedCall {
   const call = toPlainData(recorded.call, 'An operation contains');
   if (recorded.to === undefined) return { ...recorded, call };
   const answer =
@@ -50,7 +46,7 @@ export function normalizeCall(object: AnySequentialObject, recorded: RecordedCal
 }
 
 /** The object with its responses normalized as by `normalizeCall`. */
-export const normalizeObject = (object: AnySequentialObject): AnySequentialObject => ({
+export const normalizeObject = (object: AnyObject): AnyObject => ({
   ...object,
   initial: toPlainData(object.initial, 'The initial state is'),
   apply: (state, call, client) => {

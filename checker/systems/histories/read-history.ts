@@ -3,7 +3,7 @@
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
 import { isSame } from '../../search/linearizability/equality.ts';
-import type { AnySequentialObject, Call } from '../../search/linearizability/sequential-object.ts';
+import type { AnyObject, Call } from '../../search/linearizability/sequential-object.ts';
 import { parseCustomEntries, type ReadLine } from './custom-format.ts';
 import { isInvocation, parseCall, parseResponse, withKeys } from './jepsen-conventions.ts';
 import { returnsOk } from './normalize-responses.ts';
@@ -18,7 +18,7 @@ import { anObject, clientId, type RecordedCall } from './recorded-call.ts';
 
 /** The exports of the user's module. */
 export interface HistoryModule {
-  readonly object: AnySequentialObject;
+  readonly object: AnyObject;
   /** Parses a line in the system's own format; undefined if the line is irrelevant. */
   readonly line?: ReadLine;
   /** The call that a line invokes. Default: Jepsen's conventions for a register, and otherwise `{ kind: f, key, value }`. */

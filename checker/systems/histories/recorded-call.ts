@@ -4,12 +4,8 @@ import { ModelError } from '../../language/errors.ts';
 import { createdWith } from '../../language/validators.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isSame, keyOf } from '../../search/linearizability/equality.ts';
-import { formatCompletedCall } from '../../search/linearizability/format-call.ts';
-import type {
-  AnySequentialObject,
-  Call,
-  TimedCall,
-} from '../../search/linearizability/sequential-object.ts';
+import { formatResult } from '../../search/linearizability/format-call.ts';
+import type { AnyObject, Call, TimedCall } from '../../search/linearizability/sequential-object.ts';
 
 /** A call that a client made to a real system. */
 export interface RecordedCall<C extends Call = Call, Answer = unknown>
@@ -35,7 +31,7 @@ const KEY_TEST_CALLS = 1000;
  */
 export function validateKeyFunction(
   history: readonly RecordedCall[],
-  { name, initial, key, apply }: AnySequentialObject,
+  { name, initial, key, apply }: AnyObject,
 ): void {
   const states = new Map([['', initial]]);
   for (const { client, call } of key ? history.slice(0, KEY_TEST_CALLS) : []) {
@@ -47,7 +43,7 @@ export function validateKeyFunction(
     });
     if (!isSame(together, alone))
       throw new ModelError(
-        `object "${name}": operations on different keys affect each other. After operations on other keys, the result is "${formatCompletedCall(call, together)}"; without them, it is "${formatCompletedCall(call, alone)}". Fix the \`key\` function, or remove it.`,
+        `object "${name}": operations on different keys affect each other. After operations on other keys, the result is "${formatResult(call, together)}"; without them, it is "${formatResult(call, alone)}". Fix the \`key\` function, or remove it.`,
       );
   }
 }

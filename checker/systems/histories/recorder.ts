@@ -1,7 +1,7 @@
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
 import type {
-  AnySequentialObject,
+  AnyObject,
   Call,
   SequentialObject,
 } from '../../search/linearizability/sequential-object.ts';
@@ -42,7 +42,7 @@ export function recorder<C extends Call, Answer, State>(
 ): Recorder<C, Answer> {
   validateArguments('recorder', { object: anObject }, { object });
   // The object is only called with calls of its own type.
-  const untyped = object as unknown as AnySequentialObject;
+  const untyped = object as unknown as AnyObject;
   const calls = new Map<number, RecordedCall<C>>();
   const busy = new Set<string>();
   // A logical clock that orders invocations and completions as this process observes them.

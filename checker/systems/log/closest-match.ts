@@ -20,7 +20,7 @@ export interface ClosestMatch {
 }
 
 export function findClosestMatch(
-  { logged, expected, alreadyReceived }: Discrepancy,
+  { logged, expected, alreadyReceived: received }: Discrepancy,
   part: LinePart,
 ): ClosestMatch {
   // A log must contain all fields of a message, but only some of a state.
@@ -33,7 +33,7 @@ export function findClosestMatch(
         ),
       ),
     );
-  const [inModel, inReceived] = [closestAmong(expected), closestAmong(alreadyReceived)];
+  const [inModel, inReceived] = [closestAmong(expected), closestAmong(received)];
   const isReceivedCloser =
     inModel === undefined || (inReceived && inReceived.length < inModel.length);
   return { fields: isReceivedCloser ? inReceived : inModel, wasReceived: inReceived?.length === 0 };

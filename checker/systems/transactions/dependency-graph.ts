@@ -50,21 +50,19 @@ class GraphBuilder {
 }
 
 /** @param assumed additional dependencies */
-export function buildDependencyGraph(
+export function buildGraph(
   history: readonly RecordedTransaction[],
   lists: readonly OrderedList[],
   level: GraphLevel,
   assumed: readonly Dependency[] = [],
 ): DependencyGraph {
   const edges = new GraphBuilder();
-  const nodesPerTransaction = level === 'snapshots' ? 2 : 1;
-  const readNode = (transaction: number) => nodesPerTransaction * transaction;
-  const appendNode = (transaction: number) =>
-    nodesPerTransaction * transaction + nodesPerTransaction - 1;
-  let size = nodesPerTransaction * history.length;
-  if (nodesPerTransaction === 2)
-    for (const transaction of history.keys())
-      edges.add(readNode(transaction), appendNode(transaction));
+  const nodesPerTxn = level === 'snapshots' ? 2 : 1;
+  const readNode = (txn: number) => nodesPerTxn * txn;
+  const appendNode = (txn: number) => nodesPerTxn * txn + nodesPerTxn - 1;
+  let size = nodesPerTxn * history.length;
+  if (nodesPerTxn === 2)
+    for (const txn of history.keys()) edges.add(readNode(txn), appendNode(txn));
   for (const list of lists) {
     const reads = list.reads.filter(({ isLast }) => isLast || level !== 'all levels');
     addWriteDependencies(edges, list, { readNode, appendNode, first: size });
@@ -74,20 +72,20 @@ export function buildDependencyGraph(
   }
   // Every committed transaction ended before the final reads.
   const end = size++;
-  for (const [transaction, { answers, isLast }] of history.entries())
-    if (isLast) edges.add(end, readNode(transaction), { reason: 'ended before' });
-    else if (answers) edges.add(appendNode(transaction), end);
+  for (const [txn, { answers, isLast }] of history.entries())
+    if (isLast) edges.add(end, readNode(txn), { reason: 'ended before' });
+    else if (answers) edges.add(appendNode(txn), end);
   for (const { from, to, ...about } of assumed) edges.add(appendNode(from), readNode(to), about);
   const transactions = Int32Array.from({ length: size }, (_, node) =>
-    node < nodesPerTransaction * history.length ? Math.floor(node / nodesPerTransaction) : -1,
+    node < nodesPerTxn * history.length ? Math.floor(node / nodesPerTxn) : -1,
   );
   return edges.build(transactions);
 }
 
 /** The nodes for a list. */
 interface Nodes {
-  readonly readNode: (transaction: number) => number;
-  readonly appendNode: (transaction: number) => number;
+  readonly readNode: (txn: number) => number;
+  readonly appendNode: (txn: number) => number;
   /** The node of its first position; the others follow. */
   readonly first: number;
 }
@@ -103,25 +101,21 @@ function addWriteDependencies(
 ): void {
   const { order, unread, reads } = list;
   /** Adds an edge from the last position before `length` that another transaction appended. */
-  const addFrom = (length: number, transaction: number, append?: Append) => {
+  const addFrom = (length: number, txn: number, append?: Append) => {
     let position = length - 1;
-    while (order[position]?.transaction === transaction) position--;
+    while (order[position]?.txn === txn) position--;
     if (position < 0) return;
     // No read shows the order, but the first transaction had read the list without the other's append.
     const reason = order[position]?.reader === undefined ? 'appended without' : 'appended before';
-    edges.add(
-      first + position,
-      readNode(transaction),
-      append ? { reason, append } : { reason: 'read by' },
-    );
+    edges.add(first + position, readNode(txn), append ? { reason, append } : { reason: 'read by' });
   };
   for (const [position, append] of order.entries()) {
-    edges.add(appendNode(append.transaction), first + position, { append });
+    edges.add(appendNode(append.txn), first + position, { append });
     if (position > 0) edges.add(first + position - 1, first + position);
-    addFrom(position, append.transaction, append);
+    addFrom(position, append.txn, append);
   }
-  for (const append of unread) addFrom(order.length, append.transaction, append);
-  for (const { values, transaction } of reads) addFrom(values.length, transaction);
+  for (const append of unread) addFrom(order.length, append.txn, append);
+  for (const { values, txn } of reads) addFrom(values.length, txn);
 }
 
 /**
@@ -135,15 +129,15 @@ function addAntiDependencies(
 ): void {
   const { order, unread, reads } = list;
   const addTo = (append: Append, position: number) =>
-    edges.add(first + position, appendNode(append.transaction), { reason: 'did not see', append });
+    edges.add(first + position, appendNode(append.txn), { reason: 'did not see', append });
   for (const [position, append] of order.entries()) {
     addTo(append, position);
     edges.add(first + position, first + position + 1);
   }
   for (const append of unread) addTo(append, order.length);
-  for (const { values, transaction } of reads) {
+  for (const { values, txn } of reads) {
     let position = values.length;
-    while (order[position]?.transaction === transaction) position++;
-    edges.add(readNode(transaction), first + position);
+    while (order[position]?.txn === txn) position++;
+    edges.add(readNode(txn), first + position);
   }
 }

@@ -6,89 +6,85 @@ import type { Anomaly } from './levels.ts';
 import type { Dependency } from './version-order.ts';
 
 /** The anomaly that a cycle proves: each of its transactions would have to precede itself. */
-export function explainCycle(dependencies: readonly Dependency[]): Anomaly {
-  const ended = dependencies.findIndex(({ reason }) => reason === 'ended before');
-  if (ended >= 0)
-    return explainLostAppend([...dependencies.slice(ended + 1), ...dependencies.slice(0, ended)]);
-  const transactions = transactionsOf(dependencies);
+export function explainCycle(path: readonly Dependency[]): Anomaly {
+  const ended = path.findIndex(({ reason }) => reason === 'ended before');
+  if (ended >= 0) return explainLostAppend([...path.slice(ended + 1), ...path.slice(0, ended)]);
+  const transactions = transactionsOf(path);
   const each = transactions.length === 2 ? 'the other' : 'the others';
-  const why = describeDependencies(dependencies, transactions);
+  const why = describePath(path, transactions);
   return {
-    name: classifyCycle(dependencies),
+    name: classifyCycle(path),
     transactions,
     why: [...why, `So each would have to come before ${each}.`],
   };
 }
 
-/** @param dependencies a path from the final read that missed an append to a transaction that had ended before it */
-function explainLostAppend(dependencies: readonly Dependency[]): Anomaly {
-  const transactions = transactionsOf(dependencies);
-  const [{ append } = {}, ...others] = dependencies;
+/** @param path a path from the final read that missed an append to a transaction that had ended before it */
+function explainLostAppend(path: readonly Dependency[]): Anomaly {
+  const transactions = transactionsOf(path);
+  const [{ append } = {}, ...others] = path;
   const why = `T2 appended ${append?.value} to ${append?.key}, but the value is missing from T1's final read.`;
   return {
     name: 'lost append',
     transactions,
-    why: [...describeDependencies(others, transactions), why],
+    why: [...describePath(others, transactions), why],
   };
 }
 
 /** The anomaly that a path proves if its last transaction had ended before its first began. */
-export function explainRealTimeViolation(dependencies: readonly Dependency[]): Anomaly {
-  const transactions = transactionsOf(dependencies);
+export function explainRealTimeViolation(path: readonly Dependency[]): Anomaly {
+  const transactions = transactionsOf(path);
   const last = `T${transactions.length}`;
   return {
-    name: dependencies.some(isAntiDependency) ? 'stale read' : 'effect before its cause',
+    name: path.some(isAntiDependency) ? 'stale read' : 'effect before its cause',
     transactions,
     why: [
-      ...describeDependencies(dependencies, transactions),
+      ...describePath(path, transactions),
       `So T1 would have to come before ${last}, which ended before T1 began.`,
     ],
   };
 }
 
-const transactionsOf = (dependencies: readonly Dependency[]): readonly number[] => [
-  ...new Set(dependencies.flatMap(({ from, to }) => [from, to])),
+const transactionsOf = (path: readonly Dependency[]): readonly number[] => [
+  ...new Set(path.flatMap(({ from, to }) => [from, to])),
 ];
 
 const isAntiDependency = ({ reason }: Dependency): boolean => reason === 'did not see';
 const isWriteDependency = ({ reason }: Dependency): boolean => reason === 'appended before';
 const isUnorderedWrite = ({ reason }: Dependency): boolean => reason === 'either way';
 
-function classifyCycle(dependencies: readonly Dependency[]): Anomaly['name'] {
-  if (dependencies.every(isWriteDependency)) return 'mixed writes';
-  if (dependencies.some(isUnorderedWrite)) return 'read skew';
-  const antiDependencies = dependencies.filter(isAntiDependency).length;
-  if (antiDependencies === 0 && !dependencies.some(({ reason }) => reason === 'appended without'))
+function classifyCycle(path: readonly Dependency[]): Anomaly['name'] {
+  if (path.every(isWriteDependency)) return 'mixed writes';
+  if (path.some(isUnorderedWrite)) return 'read skew';
+  const antiDependencies = path.filter(isAntiDependency).length;
+  if (antiDependencies === 0 && !path.some(({ reason }) => reason === 'appended without'))
     return 'circular reads';
-  const isOneList = new Set(dependencies.map(({ append }) => append?.key)).size === 1;
+  const isOneList = new Set(path.map(({ append }) => append?.key)).size === 1;
   if (
     isOneList &&
-    dependencies.length === 2 &&
-    dependencies.every(
-      (dependency) => isAntiDependency(dependency) || isWriteDependency(dependency),
-    )
+    path.length === 2 &&
+    path.every((edge) => isAntiDependency(edge) || isWriteDependency(edge))
   )
     return 'lost update';
   if (antiDependencies < 2) return 'read skew';
-  const isSkew = dependencies.some(
-    (dependency, index) =>
-      isAntiDependency(dependency) && isAntiDependency(dependencies.at(index - 1)!),
+  const isSkew = path.some(
+    (edge, index) => isAntiDependency(edge) && isAntiDependency(path.at(index - 1)!),
   );
   return isSkew ? 'write skew' : 'long fork';
 }
 
-const describeDependencies = (
-  dependencies: readonly Dependency[],
+const describePath = (
+  path: readonly Dependency[],
   transactions: readonly number[],
 ): readonly string[] =>
-  dependencies.map((dependency) => {
-    const [first, second] = [dependency.from, dependency.to].map(
+  path.map((edge) => {
+    const [first, second] = [edge.from, edge.to].map(
       (index) => `T${transactions.indexOf(index) + 1}`,
     );
-    return describeDependency(dependency, `${first}`, `${second}`);
+    return describeEdge(edge, `${first}`, `${second}`);
   });
 
-function describeDependency({ reason, append }: Dependency, first: string, second: string): string {
+function describeEdge({ reason, append }: Dependency, first: string, second: string): string {
   const { value, key, reader } = append ?? {};
   if (reason === 'read by') return `${second} read ${first}'s append of ${value} to ${key}.`;
   if (reason === 'did not see')

@@ -41,7 +41,7 @@ function checkElements(
     const append = appends.get(value);
     if (append === undefined) {
       const why = `T1 read ${value} in ${key}, but no transaction appended it.`;
-      return wrong('unknown value', [read.transaction], why);
+      return wrong('unknown value', [read.txn], why);
     }
     const found = checkWriter(history, append, read) ?? checkPosition(append, previous, read, next);
     if (found !== undefined) return found;
@@ -52,14 +52,14 @@ function checkElements(
 
 function checkWriter(
   history: readonly RecordedTransaction[],
-  { key, value, transaction: writer, operationIndex: appended }: Append,
-  { transaction, operationIndex }: ListRead,
+  { key, value, txn: writer, opIndex: appended }: Append,
+  { txn, opIndex }: ListRead,
 ): Anomaly | undefined {
-  if (writer === transaction && appended > operationIndex)
-    return wrong('early append', [transaction], `T1 read ${value} in ${key} before appending it.`);
+  if (writer === txn && appended > opIndex)
+    return wrong('early append', [txn], `T1 read ${value} in ${key} before appending it.`);
   if (!isAborted(history[writer]!)) return undefined;
   const why = `T1 read ${value} in ${key}, but T2, which appended it, was aborted.`;
-  return wrong('dirty read', [transaction, writer], why);
+  return wrong('dirty read', [txn, writer], why);
 }
 
 /** Records the position of an append. It must be the same in all reads, and the appends of one transaction must be adjacent. */
@@ -69,76 +69,73 @@ function checkPosition(
   read: ListRead,
   next: Map<ListPosition, Append>,
 ): Anomaly | undefined {
-  const { transaction } = read;
+  const { txn } = read;
   append.previous ??= previous;
-  append.reader ??= transaction;
-  if (append.previous !== previous) return conflictingPositions(append, previous, read);
+  append.reader ??= txn;
+  if (append.previous !== previous) return twoPositions(append, previous, read);
   if (append.earlier !== undefined)
-    return append.earlier === previous
-      ? undefined
-      : intermediateRead(transaction, append.earlier, append);
-  if (previous !== START && previous.later)
-    return intermediateRead(transaction, previous, previous.later);
+    return append.earlier === previous ? undefined : intermediateRead(txn, append.earlier, append);
+  if (previous !== START && previous.later) return intermediateRead(txn, previous, previous.later);
   const other = next.get(previous) ?? append;
   next.set(previous, other);
-  return other === append ? undefined : conflictingSuccessors(append, other, previous, read);
+  return other === append ? undefined : twoSuccessors(append, other, previous, read);
 }
 
-function conflictingPositions(
+function twoPositions(
   { key, value, ...known }: Append,
   previous: ListPosition,
-  { transaction, values }: ListRead,
+  { txn, values }: ListRead,
 ) {
   if (values.indexOf(value) < values.lastIndexOf(value))
     return wrong(
       'repeated append',
-      [transaction],
+      [txn],
       `T1 read ${value} in ${key} twice, but it was appended only once.`,
     );
   const [first, second] = [previous, known.previous].map((position) =>
     typeof position === 'object' ? `after ${position.value}` : 'first',
   );
-  const who = known.reader === transaction ? 'T1' : 'T2';
+  const who = known.reader === txn ? 'T1' : 'T2';
   return wrong(
     'two orders',
-    [transaction, known.reader ?? transaction],
+    [txn, known.reader ?? txn],
     `In ${key}, T1 read ${value} ${first}, and ${who} read it ${second}.`,
   );
 }
 
-function conflictingSuccessors(
+function twoSuccessors(
   { key, value }: Append,
   other: Append,
   previous: ListPosition,
-  { transaction }: ListRead,
+  { txn }: ListRead,
 ): Anomaly {
   const where = previous === START ? 'first' : `after ${previous.value}`;
   return wrong(
     'two orders',
-    [transaction, other.reader ?? transaction],
+    [txn, other.reader ?? txn],
     `In ${key}, T1 read ${value} ${where}, and T2 read ${other.value} there.`,
   );
 }
 
 function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
-  const { transaction, values, ownAppend } = read;
+  const { txn, values, ownAppend } = read;
   if (ownAppend !== undefined && !values.includes(ownAppend.value))
     return wrong(
       'forgotten append',
-      [transaction],
+      [txn],
       `T1 appended ${ownAppend.value} to ${list.key}, but its next read did not contain that value.`,
     );
   const end = endPosition(list, read);
-  return end !== START && end.transaction !== transaction && end.later
-    ? intermediateRead(transaction, end, end.later)
+  return end !== START && end.txn !== txn && end.later
+    ? intermediateRead(txn, end, end.later)
     : undefined;
 }
 
-function intermediateRead(transaction: number, first: Append, second: Append): Anomaly {
-  const who = first.transaction === transaction ? 'T1' : 'T2';
+function intermediateRead(txn: number, first: Append, second: Append): Anomaly {
+  const who = first.txn === txn ? 'T1' : 'T2';
   return wrong(
     'half a transaction',
-    [transaction, first.transaction],
+    [txn, first.txn],
     `${who} appended ${first.value} and then ${second.value} to ${first.key}, but T1 did not read them next to each other.`,
   );
 }

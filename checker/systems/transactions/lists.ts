@@ -8,9 +8,9 @@ export interface Append {
   readonly key: string;
   readonly value: number;
   /** Its transaction, as an index of the history. */
-  readonly transaction: number;
+  readonly txn: number;
   /** Its index in the operations of the transaction. */
-  readonly operationIndex: number;
+  readonly opIndex: number;
   /** The same transaction's previous append to the list, and its latest read of the list. */
   readonly earlier: Append | undefined;
   readonly read: ListRead | undefined;
@@ -30,9 +30,9 @@ export type ListPosition = Append | typeof START;
 
 /** A list that a transaction read. */
 export interface ListRead {
-  readonly transaction: number;
+  readonly txn: number;
   /** The index of the operation. */
-  readonly operationIndex: number;
+  readonly opIndex: number;
   readonly values: readonly number[];
   /** The transaction's own latest append to the list. */
   readonly ownAppend: Append | undefined;
@@ -54,28 +54,28 @@ interface MutableListHistory extends ListHistory {
 /** @throws UsageError if a value was appended to a list twice, because its writer would be ambiguous */
 export function indexLists(history: readonly RecordedTransaction[]): readonly ListHistory[] {
   const lists = new Map<string, MutableListHistory>();
-  for (const [transaction, { operations, answers, isLast = false }] of history.entries()) {
+  for (const [txn, { operations, answers, isLast = false }] of history.entries()) {
     // The transaction's latest append to each list, and its latest read of it.
     const appended = new Map<string, Append>();
     const read = new Map<string, ListRead>();
-    for (const [operationIndex, { key, value }] of operations.entries()) {
+    for (const [opIndex, { key, value }] of operations.entries()) {
       const list: MutableListHistory = lists.get(key) ?? { key, appends: new Map(), reads: [] };
       lists.set(key, list);
       const ownAppend = appended.get(key);
-      const values = answers?.[operationIndex];
+      const values = answers?.[opIndex];
       if (value !== undefined) {
         const append: Append = {
           key,
           value,
-          transaction,
-          operationIndex,
+          txn,
+          opIndex,
           earlier: ownAppend,
           read: read.get(key),
         };
         addAppend(history, list, append);
         appended.set(key, append);
       } else if (values !== undefined) {
-        const listRead = { transaction, operationIndex, values, ownAppend, isLast };
+        const listRead = { transaction: txn, operationIndex: opIndex, values, ownAppend, isLast };
         list.reads.push(listRead);
         read.set(key, listRead);
       }
@@ -91,7 +91,7 @@ function addAppend(
 ): void {
   const other = appends.get(append.value);
   if (other !== undefined) {
-    const [first, second] = [other, append].map(({ transaction }) => history[transaction]!.client);
+    const [first, second] = [other, append].map(({ txn }) => history[txn]!.client);
     throw new UsageError(
       `${append.value} is appended to ${key} twice, by ${first} and ${second}. Append each value only once, because values identify the transaction that wrote them.`,
     );

@@ -1,5 +1,5 @@
 import { findCycle } from './cycles.ts';
-import { buildDependencyGraph } from './dependency-graph.ts';
+import { buildGraph } from './dependency-graph.ts';
 import { explainCycle } from './explain-cycle.ts';
 import type { Anomaly } from './levels.ts';
 import type { Append } from './lists.ts';
@@ -21,7 +21,7 @@ export function findSnapshotAnomaly(
 ): Anomaly | 'undecided' | undefined {
   const unread = lists.map((list) => list.unread.filter(({ earlier }) => earlier === undefined));
   const cycle = (assumed: readonly Dependency[]) =>
-    findCycle(buildDependencyGraph(history, lists, 'snapshots', assumed));
+    findCycle(buildGraph(history, lists, 'snapshots', assumed));
   let tried = 0;
   /** The dependencies that contradict the assumed ones; none if these are consistent with the history. */
   const findConflict = (assumed: readonly Dependency[]): readonly Dependency[] => {
@@ -30,19 +30,17 @@ export function findSnapshotAnomaly(
     const likely = unread.flatMap((appends) => likelyOrders(appends, assumed));
     const next =
       likely.length > 0 &&
-      cycle(likely)?.find(
-        (dependency) => isAmong(likely, dependency) && !isAmong(assumed, dependency),
-      );
+      cycle(likely)?.find((edge) => isAmong(likely, edge) && !isAmong(assumed, edge));
     if (!next) return [];
     const other = unread
       .flat()
-      .find(({ transaction, key }) => transaction === next.from && key === next.append?.key);
+      .find(({ txn, key }) => txn === next.from && key === next.append?.key);
     const proof: Dependency[] = [];
-    for (const dependency of [next, writeDependency(next.to, other)]) {
-      const conflict = findConflict([...assumed, dependency]);
+    for (const edge of [next, writeEdge(next.to, other)]) {
+      const conflict = findConflict([...assumed, edge]);
       // The opposite order need not be tried if this one does not matter.
-      if (!isAmong(conflict, dependency)) return conflict;
-      proof.push(...conflict.filter((order) => !isAmong([dependency], order)));
+      if (!isAmong(conflict, edge)) return conflict;
+      proof.push(...conflict.filter((order) => !isAmong([edge], order)));
     }
     return [...proof, { ...next, reason: 'either way' }];
   };
@@ -51,9 +49,9 @@ export function findSnapshotAnomaly(
   return proof.length === 0 ? undefined : explainCycle(proof);
 }
 
-const writeDependency = (from: number, append: Append | undefined): Dependency => ({
+const writeEdge = (from: number, append: Append | undefined): Dependency => ({
   from,
-  to: append?.transaction ?? from,
+  to: append?.txn ?? from,
   reason: 'appended before',
   append,
 });
@@ -63,8 +61,7 @@ const isAmong = (
   { from, reason, append }: Dependency,
 ): boolean =>
   dependencies.some(
-    (dependency) =>
-      dependency.from === from && dependency.append === append && dependency.reason === reason,
+    (edge) => edge.from === from && edge.append === append && edge.reason === reason,
   );
 
 /** Orders the appends by the completion of their transactions, except where another order is assumed. */
@@ -75,10 +72,10 @@ function likelyOrders(
   const rest = [...appends];
   const dependencies: Dependency[] = [];
   const isFree = (append: Append) =>
-    !rest.some(({ transaction }) => isAmong(assumed, writeDependency(transaction, append)));
+    !rest.some(({ txn }) => isAmong(assumed, writeEdge(txn, append)));
   for (let last: Append | undefined; rest.length > 0; ) {
     const [next] = rest.splice(Math.max(0, rest.findIndex(isFree)), 1);
-    if (last !== undefined) dependencies.push(writeDependency(last.transaction, next));
+    if (last !== undefined) dependencies.push(writeEdge(last.txn, next));
     last = next;
   }
   return dependencies;

@@ -4,7 +4,7 @@
  */
 
 import { findCycle } from './cycles.ts';
-import { buildDependencyGraph } from './dependency-graph.ts';
+import { buildGraph } from './dependency-graph.ts';
 import { explainCycle } from './explain-cycle.ts';
 import { findInvalidRead } from './invalid-reads.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
@@ -38,15 +38,14 @@ export function strongestLevel(history: readonly RecordedTransaction[]): Isolati
   if (invalidRead !== undefined) return verdictFor(invalidRead);
   const observed = inferVersionOrders(history, lists);
   const basicCycle =
-    findReadPastOwnAppend(observed) ??
-    findCycle(buildDependencyGraph(history, observed, 'all levels'));
+    findReadPastOwnAppend(observed) ?? findCycle(buildGraph(history, observed, 'all levels'));
   if (basicCycle !== undefined) return verdictFor(explainCycle(basicCycle));
   const lostUpdate = findLostUpdate(observed);
   if (lostUpdate !== undefined) return verdictFor(explainCycle(lostUpdate));
   const ordered = extendVersionOrders(observed);
   const skew = findSnapshotAnomaly(history, ordered);
   if (skew !== undefined && skew !== 'undecided') return verdictFor(skew);
-  const serial = buildDependencyGraph(history, ordered, 'serial');
+  const serial = buildGraph(history, ordered, 'serial');
   const cycle = findCycle(serial);
   if (cycle !== undefined) {
     const verdict = verdictFor(explainCycle(cycle));

@@ -45,12 +45,10 @@ export function inferVersionOrders(
 ): readonly OrderedList[] {
   const seen = new Set<number>();
   for (const { appends } of lists)
-    for (const { transaction, reader } of appends.values())
-      if (reader !== undefined) seen.add(transaction);
-  const completionTime = ({ transaction }: Append) =>
-    history[transaction]!.to ?? Number.POSITIVE_INFINITY;
-  const isUnread = ({ transaction, reader }: Append) =>
-    reader === undefined && (history[transaction]!.answers !== undefined || seen.has(transaction));
+    for (const { txn, reader } of appends.values()) if (reader !== undefined) seen.add(txn);
+  const completionTime = ({ txn }: Append) => history[txn]!.to ?? Number.POSITIVE_INFINITY;
+  const isUnread = ({ txn, reader }: Append) =>
+    reader === undefined && (history[txn]!.answers !== undefined || seen.has(txn));
   return lists.map(({ key, appends, reads }) => {
     const longest = reads.reduce<readonly number[]>(
       (best, { values }) => (values.length > best.length ? values : best),
@@ -67,12 +65,12 @@ export function findReadPastOwnAppend(
   lists: readonly OrderedList[],
 ): readonly Dependency[] | undefined {
   for (const { order, reads } of lists)
-    for (const { transaction, ownAppend, values } of reads) {
+    for (const { txn, ownAppend, values } of reads) {
       const last = order[values.length - 1];
-      if (ownAppend !== undefined && last !== undefined && last.transaction !== transaction)
+      if (ownAppend !== undefined && last !== undefined && last.txn !== txn)
         return [
-          { from: transaction, to: last.transaction, reason: 'appended before', append: last },
-          { from: last.transaction, to: transaction, reason: 'read by', append: last },
+          { from: txn, to: last.txn, reason: 'appended before', append: last },
+          { from: last.txn, to: txn, reason: 'read by', append: last },
         ];
     }
   return undefined;
@@ -90,11 +88,11 @@ export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependen
     const next = updates.find(({ seen }) => seen === order.length)?.append;
     for (const { append, seen } of updates) {
       const unseen = order[seen] ?? next;
-      if (unseen === undefined || unseen.transaction === append.transaction) continue;
+      if (unseen === undefined || unseen.txn === append.txn) continue;
       const reason = seen < order.length ? 'appended before' : 'did not see';
       return [
-        { from: append.transaction, to: unseen.transaction, reason: 'did not see', append: unseen },
-        { from: unseen.transaction, to: append.transaction, reason, append },
+        { from: append.txn, to: unseen.txn, reason: 'did not see', append: unseen },
+        { from: unseen.txn, to: append.txn, reason, append },
       ];
     }
   }
@@ -107,14 +105,11 @@ export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependen
  */
 export const extendVersionOrders = (lists: readonly OrderedList[]): readonly OrderedList[] =>
   lists.map((list) => {
-    const next = list.unread.find(
-      ({ earlier, read }) => earlier === undefined && read,
-    )?.transaction;
-    const isNext = ({ transaction }: Append) =>
-      transaction === next || transaction === list.order.at(-1)?.transaction;
+    const next = list.unread.find(({ earlier, read }) => earlier === undefined && read)?.txn;
+    const isNext = ({ txn }: Append) => txn === next || txn === list.order.at(-1)?.txn;
     const order = [
       ...list.order,
-      ...list.unread.filter(isNext).sort((a, b) => a.operationIndex - b.operationIndex),
+      ...list.unread.filter(isNext).sort((a, b) => a.opIndex - b.opIndex),
     ];
     return { ...list, order, unread: list.unread.filter((append) => !isNext(append)) };
   });

@@ -3,13 +3,13 @@ import { setImmediate } from 'node:timers/promises';
 import type {
   ServerConnection,
   Servers,
-  TaskIdentity,
+  TaskRef,
 } from '../../../checker/async/servers/contract.ts';
 import { openServers, type Server } from '../../../checker/async/servers/server.ts';
 
 export type World = Readonly<Record<string, Server>>;
 
-interface Task extends TaskIdentity {
+interface Task extends TaskRef {
   /** What it returned, or the code or message of its error. */
   outcome?: unknown;
 }

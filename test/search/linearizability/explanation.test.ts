@@ -14,7 +14,7 @@ import {
 } from '../../../checker/search/linearizability/call-history.ts';
 import { isSame } from '../../../checker/search/linearizability/equality.ts';
 import { serializeCalls } from '../../../checker/search/linearizability/explanation.ts';
-import { formatCompletedCall } from '../../../checker/search/linearizability/format-call.ts';
+import { formatResult } from '../../../checker/search/linearizability/format-call.ts';
 import { Linearizer } from '../../../checker/search/linearizability/linearizer.ts';
 import { exclusion } from '../../output/render/traces.ts';
 import { canBeExplained } from './brute-force.ts';
@@ -74,7 +74,7 @@ test('in the order of the linearization, the object returns the reported respons
         states = states.flatMap((state) =>
           possible.flatMap((call) => {
             const effect = run.object.apply(state, call, self);
-            if (effect === undefined || formatCompletedCall(call, effect[1]) !== instead) return [];
+            if (effect === undefined || formatResult(call, effect[1]) !== instead) return [];
             return [effect[0]];
           }),
         );

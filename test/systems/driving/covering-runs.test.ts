@@ -1,17 +1,14 @@
 import { expect, test } from 'vitest';
 import { runsToDrive } from '../../../checker/commands/library/vitest.ts';
 import { descriptionOf } from '../../../checker/search/semantics/transition-text.ts';
-import {
-  type CoverOptions,
-  generateCoveringRuns,
-} from '../../../checker/systems/driving/covering-runs.ts';
+import { type CoverOptions, generateRuns } from '../../../checker/systems/driving/covering-runs.ts';
 import { transactionCommit } from '../../../models/transaction-commit.ts';
 import { circuitBreakerSpec } from '../../../specs/circuit-breaker.ts';
 import { lockServerSpec } from '../../../specs/lock-server.ts';
 import { transactionCommitSpec } from '../../../specs/transaction-commit.ts';
 
 const covers = async (spec = lockServerSpec, options?: CoverOptions) =>
-  (await generateCoveringRuns(spec, options)).map((run) => run.covers);
+  (await generateRuns(spec, options)).map((run) => run.covers);
 
 test('a few executions cover the whole model', async () => {
   expect(await covers()).toMatchInlineSnapshot(`
@@ -50,7 +47,7 @@ test('a few executions cover the whole model', async () => {
 
 test('the executions are deterministic', async () => {
   const texts = async () =>
-    (await generateCoveringRuns(circuitBreakerSpec)).map(({ run }) =>
+    (await generateRuns(circuitBreakerSpec)).map(({ run }) =>
       run.steps.map(({ transition }) => descriptionOf(transition)),
     );
   expect(await texts()).toEqual(await texts());

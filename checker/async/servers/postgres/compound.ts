@@ -9,7 +9,7 @@ import type { WireResponse } from '../wire.ts';
 import type { PostgresRequest } from './codec.ts';
 import { parseMessages } from './messages.ts';
 import { analyzeSql } from './sql.ts';
-import { DEFERRABLE, type StatementDependencies } from './statement-dependencies.ts';
+import { DEFERRABLE, type SqlDependencies } from './statement-dependencies.ts';
 
 /**
  * Whether a request is a `CALL` or a `DO` that behaves the same inside a transaction block.
@@ -40,7 +40,7 @@ const INERT =
 export function compoundRequestWarning(
   { text, shape, sql }: PostgresRequest,
   response: WireResponse,
-  uses: StatementDependencies,
+  uses: SqlDependencies,
   canDeferCommit: () => boolean,
 ): Finding | undefined {
   if (sql.writes && uses.sourceOf(sql).includes(DEFERRABLE))

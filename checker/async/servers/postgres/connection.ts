@@ -6,7 +6,7 @@
 import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
 import { type Tap, TappedConnection } from '../connection.ts';
-import type { TaskIdentity } from '../contract.ts';
+import type { TaskRef } from '../contract.ts';
 import { inheritedSettingWarning } from '../sessions/findings.ts';
 import type { Endpoint } from '../url.ts';
 import type { WireResponse } from '../wire.ts';
@@ -24,14 +24,14 @@ import {
 } from './messages.ts';
 import { PostgresSession } from './session.ts';
 import type { Sql } from './sql.ts';
-import type { StatementDependencies } from './statement-dependencies.ts';
+import type { SqlDependencies } from './statement-dependencies.ts';
 import { SessionTimeouts, type Timeout } from './timeouts.ts';
 
 /** The services that a database provides to its connections, mainly control over their server processes. */
 export interface Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
-  readonly uses: StatementDependencies;
+  readonly uses: SqlDependencies;
   mayWrite(sql: Sql): boolean;
   noteSchemaChange(): void;
   cancel(pid: number): Promise<unknown>;
@@ -71,7 +71,7 @@ interface Deferral {
   readonly isSplit?: boolean;
 }
 
-export class PostgresConnection<Task extends TaskIdentity> extends TappedConnection<
+export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   Task,
   PostgresRequest
 > {

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
 import { withAdvice } from '../backup-file.ts';
 import type { Tap } from '../connection.ts';
-import type { TaskIdentity } from '../contract.ts';
+import type { TaskRef } from '../contract.ts';
 import type { ServerDatabase } from '../database.ts';
 import { withoutPasswords } from '../passwords.ts';
 import type { Endpoint } from '../url.ts';
@@ -23,7 +23,7 @@ import { watchUnsaved } from './inventory.ts';
 import { awaitedLock, PREPARE_WAITS, queryLockWaits } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
 import { literal, type Sql } from './sql.ts';
-import { StatementDependencies } from './statement-dependencies.ts';
+import { SqlDependencies } from './statement-dependencies.ts';
 import { readChangingView, readView, viewQuery } from './view.ts';
 
 /** The maximum number of changed objects that an error lists. */
@@ -33,10 +33,10 @@ const MAX_LISTED_OBJECTS = 8;
  * A real PostgreSQL database in the world of a check. Holds guards and saves it, restores it between executions, and queries it for lock
  * waits.
  */
-export class PostgresDatabase<Task extends TaskIdentity> implements ServerDatabase<Task>, Backends {
+export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Task>, Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
-  readonly uses = new StatementDependencies();
+  readonly uses = new SqlDependencies();
   readonly #tap: Tap<Task>;
   readonly #reset: (() => unknown) | undefined;
   #connections: readonly PostgresConnection<Task>[] = [];

@@ -42,7 +42,7 @@ const WRITE = /\b(insert|update|delete|merge)\b/;
 const TWO_STATEMENTS =
   /\b(insert|update|delete|merge|select|perform)\b[^;]*;.*\b(insert|update|delete|merge|select|perform)\b/s;
 
-export class StatementDependencies {
+export class SqlDependencies {
   #definitions = new Map<string, readonly Definition[]>();
   readonly #sources = new WeakMap<Sql, string>();
 

@@ -5,7 +5,7 @@
 
 import type { Socket } from 'node:net';
 import { type Tap, TappedConnection } from '../connection.ts';
-import type { TaskIdentity } from '../contract.ts';
+import type { TaskRef } from '../contract.ts';
 import type { WireResponse } from '../wire.ts';
 import { RedisCodec, toWireResponse } from './codec.ts';
 import { mayLeaveDatabase, type RedisRequest, toRedisRequest, withoutTimeout } from './commands.ts';
@@ -29,10 +29,7 @@ export interface RedisServer {
 
 const CRASHED = 'ERR the task has crashed';
 
-export class RedisConnection<Task extends TaskIdentity> extends TappedConnection<
-  Task,
-  RedisRequest
-> {
+export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task, RedisRequest> {
   /** Redis has no locks, and runs a transaction in one piece. */
   readonly isInTransaction = false;
   readonly holdsLocks = false;

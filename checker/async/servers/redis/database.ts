@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { ModelError } from '../../../language/errors.ts';
 import { type BackupFile, removeBackupFile, withAdvice, writeBackupFile } from '../backup-file.ts';
 import type { Tap } from '../connection.ts';
-import type { TaskIdentity } from '../contract.ts';
+import type { TaskRef } from '../contract.ts';
 import type { ServerDatabase } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { RedisClient } from './client.ts';
@@ -18,7 +18,7 @@ import { readKeys } from './view.ts';
  * One numbered database of a real Redis server in the world of a check. Holds guards and saves it, restores it between executions, and
  * expires its keys in virtual time.
  */
-export class RedisDatabase<Task extends TaskIdentity> implements ServerDatabase<Task> {
+export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task> {
   readonly name: string;
   readonly endpoint: Endpoint;
   nextDeadline = Infinity;

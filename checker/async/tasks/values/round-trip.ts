@@ -1,7 +1,7 @@
 /** Detects instances that a snapshot cannot copy faithfully, such as those with private fields, so that Holds can reject them. */
 
 import { currentInspector } from '../../../language/inspector.ts';
-import { runOutsideRuntime } from '../../runtime/runtime.ts';
+import { runAsChecker } from '../../runtime/runtime.ts';
 import { KINDS, type KindName, keysOf } from './built-in-objects.ts';
 import type { ClassTable } from './class-table.ts';
 
@@ -17,7 +17,7 @@ export function lossInCopy(
 ): string | undefined {
   const prototype: object = Object.getPrototypeOf(original);
   if (classes.verified.has(prototype)) return undefined;
-  const loss = runOutsideRuntime(() => lossBetween(original, shallowCopy(original, kind)));
+  const loss = runAsChecker(() => lossBetween(original, shallowCopy(original, kind)));
   if (loss === undefined) classes.verified.add(prototype);
   return loss;
 }

@@ -7,8 +7,8 @@ import { describeDifference, TITLES } from './difference.ts';
 import { isValidLog, notExercised } from './report.ts';
 
 /** The result of trace validation as the object that `holds log --format json` prints, with all differences. */
-export function logResultToJson(validated: ValidatedLog): object {
-  const { configuration, result, monitor, source } = validated;
+export function logResultToJson(log: ValidatedLog): object {
+  const { configuration, result, monitor, source } = log;
   const {
     lines,
     matched,
@@ -23,16 +23,16 @@ export function logResultToJson(validated: ValidatedLog): object {
   return {
     spec: configuration.spec,
     parameters: configuration.parameters,
-    outcome: first ? 'differs' : isValidLog(validated) ? 'explained' : 'violated',
+    outcome: first ? 'differs' : isValidLog(log) ? 'explained' : 'violated',
     lines,
     explained: matched,
     skipped,
     notCompared,
     neverReceived,
     isUnclear: isAmbiguous,
-    first: first && serializeDifference(validated, first),
+    first: first && serializeDifference(log, first),
     steps: tallies,
-    differences: differenceGroups.map((group) => serializeGroup(validated, group)),
+    differences: differenceGroups.map((group) => serializeGroup(log, group)),
     properties: configuration.properties.map(({ name, kind }) => {
       const found = monitor.findings.get(name);
       const status = isWitness(kind) ? ['reached', 'not reached'] : ['violated', 'holds'];
@@ -49,18 +49,18 @@ export function logResultToJson(validated: ValidatedLog): object {
     }),
     judgedStates: monitor.checkedChanges,
     // After a difference, they may be in the lines that were not checked.
-    notInThisLog: first ? undefined : notExercised(validated),
+    notInThisLog: first ? undefined : notExercised(log),
     notes: source.notes,
   };
 }
 
 const serializeGroup = (
-  validated: ValidatedLog,
+  log: ValidatedLog,
   { name, count, first }: DifferenceGroup<LogDifference>,
 ) => ({
   step: name,
   count,
-  ...serializeDifference(validated, first),
+  ...serializeDifference(log, first),
 });
 
 function serializeDifference(

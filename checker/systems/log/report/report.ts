@@ -18,12 +18,12 @@ import { describeDifference, MAX_QUOTE_LENGTH, TITLES } from './difference.ts';
 import { formatStatistics } from './statistics.ts';
 
 /** The steps that led to the first mismatching line, with the fields that differ; undefined if all lines match. */
-export function differenceTrace(validated: ValidatedLog): Trace | undefined {
-  const [first] = validated.result.differences;
+export function differenceTrace(log: ValidatedLog): Trace | undefined {
+  const [first] = log.result.differences;
   if (first === undefined) return undefined;
   const { enabledActions, line } = first;
   const omitted = countOmittedSteps(first);
-  const missingNote = missingSenders(validated);
+  const missingNote = missingSenders(log);
   const lines = [
     ...(missingNote === undefined
       ? []
@@ -34,11 +34,7 @@ export function differenceTrace(validated: ValidatedLog): Trace | undefined {
       : [`Actions possible in this state: ${enabledActions.join(', ')}.`]),
     ...(omitted === 0 ? [] : [`${counted(omitted, 'step')} omitted from the trace.`]),
   ];
-  return traceToDifference(
-    validated,
-    first,
-    [`${validated.source.locationOf(line)}:`, ...lines].join('\n'),
-  );
+  return traceToDifference(log, first, [`${log.source.locationOf(line)}:`, ...lines].join('\n'));
 }
 
 /** A note that some processes have no lines, if the first difference is a message that one of them may have sent. */
@@ -50,17 +46,13 @@ function missingSenders({ result }: ValidatedLog): string | undefined {
 }
 
 /** @param traceText the formatted steps that led to the first difference */
-export function formatLogReport(
-  validated: ValidatedLog,
-  paint: Colours,
-  traceText?: string,
-): string {
-  const { result, protocol, source, configuration } = validated;
+export function formatLogReport(log: ValidatedLog, paint: Colours, traceText?: string): string {
+  const { result, protocol, source, configuration } = log;
   const [first] = result.differences;
   const describeLine = ({ line, processIndex, part }: LogDifference) =>
     `${source.locationOf(line)}: ${protocol.processes[processIndex]!.id} ${TITLES[part]}`;
-  const isViolated = violatedProperties(validated).length > 0;
-  const missingNote = missingSenders(validated);
+  const isViolated = violatedProperties(log).length > 0;
+  const missingNote = missingSenders(log);
   const headline =
     first !== undefined
       ? `  ${paint.bold(paint.red('DIFFERS'))}  ${paint.bold(missingNote ?? describeLine(first))}`
@@ -75,15 +67,15 @@ export function formatLogReport(
     ...(traceText === undefined ? [] : ['', traceText.trimEnd()]),
     '',
     ...[formatCounts(result), ...source.notes].flatMap((text) => hanging('  ', text)),
-    ...formatStatistics(validated, paint),
+    ...formatStatistics(log, paint),
     ...section(
-      `Properties, checked in ${describeCheckedStates(validated)} of the log`,
-      formatProperties(validated, paint),
+      `Properties, checked in ${describeCheckedStates(log)} of the log`,
+      formatProperties(log, paint),
       paint,
     ),
     // After a difference, they may be in the lines that were not compared.
     ...(first === undefined
-      ? section('Not in this log', hanging('  ', notExercised(validated).join(', ')), paint)
+      ? section('Not in this log', hanging('  ', notExercised(log).join(', ')), paint)
       : []),
     '',
     '',
@@ -109,8 +101,8 @@ function formatCounts(result: ValidationResult): string {
 }
 
 /** Whether every line matches, and no property is violated. */
-export const isValidLog = (validated: ValidatedLog): boolean =>
-  validated.result.differences.length === 0 && violatedProperties(validated).length === 0;
+export const isValidLog = (log: ValidatedLog): boolean =>
+  log.result.differences.length === 0 && violatedProperties(log).length === 0;
 
 /** The properties that are violated in a state of the matching execution. */
 const violatedProperties = ({ configuration, monitor }: ValidatedLog): readonly string[] =>

@@ -74,7 +74,7 @@ async function runTransaction(
     abortSearch(`fakePrisma does not support the option ${name} of $transaction. Remove it.`);
   const isolation = ISOLATION_LEVELS.get(isolationLevel);
   if (isolation === undefined) throw transactionError(`Invalid isolation level: ${isolationLevel}`);
-  const connection = new TransactionConnection(openSession(link.send, id, isolation), isolation);
+  const connection = new TxConnection(openSession(link.send, id, isolation), isolation);
   // A driver runs only in a task.
   const { timers } = currentRuntime()!.host;
   const timer = timers.start('transaction', () => connection.expire(), timeout);
@@ -95,7 +95,7 @@ async function runTransaction(
 const isLoss = (error: unknown): boolean => error instanceof Error && error.message === 'no answer';
 
 /** The connection of a transaction, which sends one statement at a time. */
-class TransactionConnection {
+class TxConnection {
   readonly #send: ReturnType<typeof openSession>;
   readonly #isolation: Isolation;
   #status: 'open' | 'committed' | 'rolled back' | 'expired' = 'open';

@@ -1,7 +1,7 @@
 /** Compiles the `data` and `select` arguments of Prisma statements to functions on rows, for `FakeTable`. */
 
 import { fromKeys } from '../../../../language/collections.ts';
-import { rejectUnsupported, validationError } from './errors.ts';
+import { invalidArgs, unsupported } from './errors.ts';
 import { rejectMarker } from './filter.ts';
 import {
   coerce,
@@ -10,7 +10,7 @@ import {
   definedEntries,
   isDecimal,
   isLiteral,
-  toJsonbString,
+  toJsonb,
 } from './values.ts';
 
 export type RowUpdate<Row> = {
@@ -45,7 +45,7 @@ export function compileUpdate(
   rows: readonly object[],
   isInsert = false,
 ): <Row extends object>(row: Row) => Row {
-  if (!isLiteral(data)) throw validationError('Argument `data` is missing.');
+  if (!isLiteral(data)) throw invalidArgs('Argument `data` is missing.');
   const changes = definedEntries(data).map(([column, change]) => {
     const holder = rows.find((row) => columnOf(row, column) !== null);
     const sample = holder && columnOf(holder, column);
@@ -72,11 +72,11 @@ function compileColumnUpdate(
     isLiteral(sample) ||
     (isInsert && isArithmetic) ||
     !names.every((key) => OPERATIONS.includes(key));
-  if (isJson || names.length === 0) return () => JSON.parse(toJsonbString(change));
-  if (!isArithmetic) rejectUnsupported(`${column}: { ${names.join(', ')}: … }`);
+  if (isJson || names.length === 0) return () => JSON.parse(toJsonb(change));
+  if (!isArithmetic) unsupported(`${column}: { ${names.join(', ')}: … }`);
   const [[name, amount] = [], ...others] = definedEntries(change);
   if ((amount ?? null) === null || others.length > 0)
-    throw validationError(`Argument \`${column}\` needs exactly one operation with a number.`);
+    throw invalidArgs(`Argument \`${column}\` needs exactly one operation with a number.`);
   return (value) => sum(value, amount, name === 'increment' ? 1 : -1);
 }
 
@@ -92,10 +92,10 @@ export function compileSelect<Row extends object>(select: object | undefined): (
   if (select === undefined || select === null) return (row) => row;
   const columns = definedEntries(select).flatMap(([column, isSelected]) => {
     if (typeof isSelected === 'object' || column === '_count')
-      rejectUnsupported(`select: { ${column}: … }`);
+      unsupported(`select: { ${column}: … }`);
     return isSelected ? [column] : [];
   });
   if (columns.length === 0)
-    throw validationError('The `select` statement needs at least one truthy value.');
+    throw invalidArgs('The `select` statement needs at least one truthy value.');
   return (row) => fromKeys(columns, (column) => columnOf(row, column)) as Row;
 }

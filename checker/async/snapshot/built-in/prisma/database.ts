@@ -60,53 +60,50 @@ export class FakeDatabase {
     args: readonly unknown[],
   ) {
     const [table = '', method = ''] = call.split('.');
-    const transaction = this.#transactionOf(session);
+    const tx = this.#transactionOf(session);
     const next = { reads: method === 'create' ? undefined : table, writes: !isRead(method) };
-    if (mode === 'fail' && (transaction.waitsFor !== null || !mayFail(transaction, next)))
-      return blockForever();
-    if (transaction.isAborted) throw transactionAborted();
-    if (transaction.waitsFor !== null && !this.#isDeadlocked(transaction)) return blockForever();
+    if (mode === 'fail' && (tx.waitsFor !== null || !mayFail(tx, next))) return blockForever();
+    if (tx.isAborted) throw transactionAborted();
+    if (tx.waitsFor !== null && !this.#isDeadlocked(tx)) return blockForever();
     // Whichever member of a deadlock is resumed first becomes its victim.
-    const fails = mode === 'fail' || transaction.waitsFor !== null;
-    return this.#respond(transaction, () =>
-      fails ? Promise.reject(writeConflict()) : this.#run(transaction, table, method, args),
+    const fails = mode === 'fail' || tx.waitsFor !== null;
+    return this.#respond(tx, () =>
+      fails ? Promise.reject(writeConflict()) : this.#run(tx, table, method, args),
     );
   }
 
   /** Turns the result of a statement into a response, and updates its transaction. */
-  async #respond(transaction: Transaction, run: () => Promise<unknown>): Promise<unknown> {
+  async #respond(tx: Transaction, run: () => Promise<unknown>): Promise<unknown> {
     try {
       return await run();
     } catch (error) {
       if (error instanceof LockWait) {
-        transaction.waitsFor = transactionName(error.holder);
+        tx.waitsFor = transactionName(error.holder);
         return { [WAITS]: error.holder.owner };
       }
-      if (isDatabaseError(error)) this.#abort(transaction);
+      if (isDatabaseError(error)) this.#abort(tx);
       throw error;
     } finally {
-      if (transaction.isolation === null && transaction.waitsFor === null)
-        this.#commit(transaction);
-      else if (holdsNothing(transaction)) this.#end(transaction);
+      if (tx.isolation === null && tx.waitsFor === null) this.#commit(tx);
+      else if (holdsNothing(tx)) this.#end(tx);
     }
   }
 
   /** As in PostgreSQL, committing an aborted transaction rolls it back without an error. */
   async commit(session: TransactionSession, mode: StatementMode): Promise<void> {
-    const transaction = this.#transactionOf(session);
-    if (mode === 'fail' && !mayFail(transaction, { reads: undefined, writes: false }))
-      return blockForever();
-    if (transaction.isolation === 'Serializable' && !transaction.isAborted) {
-      const footprint = footprintOf(transaction, this.#tables);
-      if (mode === 'fail' || mustFail(footprint, transaction.overlapping, this.#tables)) {
-        this.#end(transaction);
+    const tx = this.#transactionOf(session);
+    if (mode === 'fail' && !mayFail(tx, { reads: undefined, writes: false })) return blockForever();
+    if (tx.isolation === 'Serializable' && !tx.isAborted) {
+      const footprint = footprintOf(tx, this.#tables);
+      if (mode === 'fail' || mustFail(footprint, tx.overlapping, this.#tables)) {
+        this.#end(tx);
         throw writeConflict();
       }
       for (const other of this.#open)
         if (other.isolation === 'Serializable' && !other.isAborted)
           other.overlapping = [...other.overlapping, footprint];
     }
-    this.#commit(transaction);
+    this.#commit(tx);
   }
 
   rollBack(session: TransactionSession): void {
@@ -119,14 +116,12 @@ export class FakeDatabase {
   }
 
   rollBackAllOf(owner: string): void {
-    for (const candidate of this.#open) if (candidate.owner === owner) this.#end(candidate);
+    for (const other of this.#open) if (other.owner === owner) this.#end(other);
   }
 
   /** A transaction begins with its first statement, when PostgreSQL takes the snapshot. */
   #transactionOf(session: TransactionSession): Transaction {
-    const known = this.#open.find(
-      (candidate) => transactionName(candidate) === transactionName(session),
-    );
+    const known = this.#open.find((other) => transactionName(other) === transactionName(session));
     if (known !== undefined) return known;
     const hasSnapshot = session.isolation !== null && session.isolation !== 'ReadCommitted';
     const tables = Object.entries(this.#tables).map(([name, table]) => {
@@ -144,24 +139,22 @@ export class FakeDatabase {
     return created;
   }
 
-  async #run(transaction: Transaction, name: string, method: string, args: readonly unknown[]) {
-    const [table, access] = [this.#tables[name]!, transaction.tables[name]!];
+  async #run(tx: Transaction, name: string, method: string, args: readonly unknown[]) {
+    const [table, access] = [this.#tables[name]!, tx.tables[name]!];
     // A method of a subclass may read any row, and use other tables.
     const isKnown = isBuiltIn(table, method);
-    const related = isKnown
-      ? []
-      : Object.keys(transaction.tables).filter((other) => other !== name);
+    const related = isKnown ? [] : Object.keys(tx.tables).filter((other) => other !== name);
     const where = isKnown ? Reflect.get(Object(args[0]), 'where') : undefined;
     const noteRead = () => {
-      if (transaction.isolation === 'Serializable' && !(isKnown && method === 'create'))
+      if (tx.isolation === 'Serializable' && !(isKnown && method === 'create'))
         access.reads = [...access.reads, copyOf(where ?? {})];
     };
-    const statement = this.#statementOn(name, transaction);
+    const statement = this.#statementOn(name, tx);
     const run = related.reduce(
-      (inner, other) => () => this.#statementOn(other, transaction).run(inner),
+      (inner, other) => () => this.#statementOn(other, tx).run(inner),
       () => statement.run(() => Reflect.apply(Reflect.get(table, method), table, args), method),
     );
-    const before = Object.values(transaction.tables).map(
+    const before = Object.values(tx.tables).map(
       (tableAccess) => [tableAccess, tableAccess.writes] as const,
     );
     try {
@@ -173,54 +166,52 @@ export class FakeDatabase {
       const { code } = Object(error);
       // A statement that finds no row has read, too.
       if (code === 'P2025') noteRead();
-      if (code !== 'P2002' || transaction.isolation !== 'Serializable') throw error;
+      if (code !== 'P2002' || tx.isolation !== 'Serializable') throw error;
       // PostgreSQL looks for a serialization failure before it reports a duplicate.
       access.writes = [...access.writes, { slot: null, row: statement.duplicate ?? null }];
-      const footprint = footprintOf(transaction, this.#tables);
-      throw mustFail(footprint, transaction.overlapping, this.#tables) ? writeConflict() : error;
+      const footprint = footprintOf(tx, this.#tables);
+      throw mustFail(footprint, tx.overlapping, this.#tables) ? writeConflict() : error;
     }
   }
 
-  #statementOn(name: string, transaction: Transaction): Statement {
+  #statementOn(name: string, tx: Transaction): Statement {
     const others = this.#open
-      .filter((other) => other !== transaction && !other.isAborted)
+      .filter((other) => other !== tx && !other.isAborted)
       .map((other) => [other, other.tables[name]!] as const);
-    return new Statement(this.#tables[name]!, transaction.tables[name]!, others);
+    return new Statement(this.#tables[name]!, tx.tables[name]!, others);
   }
 
-  #isDeadlocked(transaction: Transaction): boolean {
-    let member: Transaction | undefined = transaction;
+  #isDeadlocked(tx: Transaction): boolean {
+    let member: Transaction | undefined = tx;
     for (const _ of this.#open) {
       const holder: string | null | undefined = member?.waitsFor;
-      member = this.#open.find((candidate) => transactionName(candidate) === holder);
-      if (member === transaction) return true;
+      member = this.#open.find((other) => transactionName(other) === holder);
+      if (member === tx) return true;
     }
     return false;
   }
 
-  #commit(transaction: Transaction): void {
-    this.#end(transaction);
-    for (const [name, { writes }] of Object.entries(transaction.tables)) {
+  #commit(tx: Transaction): void {
+    this.#end(tx);
+    for (const [name, { writes }] of Object.entries(tx.tables)) {
       const others = this.#open.flatMap((other) => other.tables[name] ?? []);
       if (writes.length > 0) publish(this.#tables[name]!, writes, others);
     }
   }
 
   /** PostgreSQL releases the locks at the error, without waiting for the rollback. */
-  #abort(transaction: Transaction): void {
-    Object.assign(transaction, { isAborted: true, waitsFor: null, tables: {}, overlapping: [] });
-    this.#wakeWaitersOf(transaction);
+  #abort(tx: Transaction): void {
+    Object.assign(tx, { isAborted: true, waitsFor: null, tables: {}, overlapping: [] });
+    this.#wakeWaitersOf(tx);
   }
 
-  #end(transaction: Transaction): void {
-    this.#open = this.#open.filter((candidate) => candidate !== transaction);
-    this.#wakeWaitersOf(transaction);
+  #end(tx: Transaction): void {
+    this.#open = this.#open.filter((other) => other !== tx);
+    this.#wakeWaitersOf(tx);
   }
 
   #wakeWaitersOf(holder: Transaction): void {
-    for (const waiter of this.#open.filter(
-      (candidate) => candidate.waitsFor === transactionName(holder),
-    )) {
+    for (const waiter of this.#open.filter((other) => other.waitsFor === transactionName(holder))) {
       waiter.waitsFor = null;
       if (waiter.isolation !== null) continue;
       // If a response is lost, nobody resumes a single statement. So it gives up its locks, as if it had been slow to take them.

@@ -70,14 +70,14 @@ export const transactionAborted = (): Error =>
   );
 
 /** The error for arguments that Prisma rejects before it sends anything. */
-export const validationError = (message: string): Error => new PrismaClientValidationError(message);
+export const invalidArgs = (message: string): Error => new PrismaClientValidationError(message);
 
 /** Whether PostgreSQL has reported an error, which aborts a transaction. Prisma itself raises P2025 when a statement finds no row. */
 export const isDatabaseError = (error: unknown): boolean =>
   isObject(error) && /^P2\d{3}$/.test(String(error['code'])) && error['code'] !== 'P2025';
 
 /** @throws ModelError, which ends the search */
-export function rejectUnsupported(feature: string): never {
+export function unsupported(feature: string): never {
   throw new ModelError(
     `FakeTable does not support ${feature}. Implement it in a subclass: class Users extends FakeTable<User> { async findFirst(…) { … } }.`,
   );

@@ -1,7 +1,7 @@
 /** Evaluates the `where` argument of Prisma statements for `FakeTable`, with SQL's three-valued logic. */
 
-import { rejectUnsupported, validationError } from './errors.ts';
-import { coerce, columnOf, definedEntries, isLiteral, toSqlComparable } from './values.ts';
+import { invalidArgs, unsupported } from './errors.ts';
+import { coerce, columnOf, definedEntries, isLiteral, sqlValue } from './values.ts';
 
 /** A column's value, or comparisons that it must satisfy. */
 type Condition<Value> = Value | Comparisons<Value> | undefined;
@@ -23,10 +23,9 @@ type Test = (value: unknown) => boolean | null;
  * @throws ModelError if it is not supported
  */
 export function compileFilter(where: object = {}, keys: UniqueKeys = []): (row: object) => boolean {
-  if (!isLiteral(where)) throw validationError('Argument `where` must be an object.');
+  if (!isLiteral(where)) throw invalidArgs('Argument `where` must be an object.');
   const tests = flattenConditions(where, keys).flatMap(([column, condition]) => {
-    if (['AND', 'OR', 'NOT'].includes(column) || Array.isArray(condition))
-      rejectUnsupported(column);
+    if (['AND', 'OR', 'NOT'].includes(column) || Array.isArray(condition)) unsupported(column);
     return testsOf(column, condition).map((test) => (row: object) => test(columnOf(row, column)));
   });
   return (row) => tests.every((test) => test(row) === true);
@@ -41,7 +40,7 @@ const flattenConditions = (where: object, keys: UniqueKeys): [string, unknown][]
     );
     if (columns === undefined) return [[name, condition]];
     const missing = columns.find((column) => (condition[column] ?? null) === null);
-    if (missing !== undefined) throw validationError(`Argument \`${missing}\` is missing.`);
+    if (missing !== undefined) throw invalidArgs(`Argument \`${missing}\` is missing.`);
     return Object.entries(condition);
   });
 
@@ -54,16 +53,15 @@ function operatorTests(column: string, name: string, operand: unknown): readonly
   if (name === 'equals') return [equalTo(column, operand)];
   if (name === 'in') return [isIn(column, operand)];
   if (name === 'not') {
-    if (isLiteral(operand) && 'not' in operand) rejectUnsupported(`${column}: { not: { not: … } }`);
+    if (isLiteral(operand) && 'not' in operand) unsupported(`${column}: { not: { not: … } }`);
     // Prisma negates each comparison separately.
     return testsOf(column, operand).map((test) => (value) => {
       const result = test(value);
       return result === null ? null : !result;
     });
   }
-  if (!Object.hasOwn(ORDERINGS, name)) rejectUnsupported(`${column}: { ${name}: … }`);
-  if (toSqlComparable(operand) === null)
-    throw validationError(`Argument \`${name}\` must not be null.`);
+  if (!Object.hasOwn(ORDERINGS, name)) unsupported(`${column}: { ${name}: … }`);
+  if (sqlValue(operand) === null) throw invalidArgs(`Argument \`${name}\` must not be null.`);
   return [comparison(column, operand, ORDERINGS[name]!)];
 }
 
@@ -77,14 +75,14 @@ const ORDERINGS: Readonly<Record<string, Comparison>> = {
 };
 
 const equalTo = (column: string, operand: unknown): Test =>
-  toSqlComparable(operand) === null
+  sqlValue(operand) === null
     ? (value) => value === null
     : comparison(column, operand, (value, other) => value === other);
 
 function isIn(column: string, operands: unknown): Test {
   if (operands === null) return equalTo(column, null);
-  if (!Array.isArray(operands) || operands.some((operand) => toSqlComparable(operand) === null))
-    throw validationError('Argument `in` must be a list without null or undefined.');
+  if (!Array.isArray(operands) || operands.some((operand) => sqlValue(operand) === null))
+    throw invalidArgs('Argument `in` must be a list without null or undefined.');
   const tests = operands.map((operand) => equalTo(column, operand));
   return (value) =>
     value === null && tests.length > 0 ? null : tests.some((test) => test(value) === true);
@@ -95,14 +93,11 @@ function comparison(column: string, operand: unknown, compare: Comparison): Test
   return (value) => {
     if (value === null) return null;
     if (isMistyped(value, operand))
-      throw validationError(
+      throw invalidArgs(
         `Argument \`${column}\`: expected a ${typeof value}, not a ${typeof operand}.`,
       );
     // Values of one column are mutually comparable.
-    return compare(
-      toSqlComparable(value) as never,
-      toSqlComparable(coerce(operand, value)) as never,
-    );
+    return compare(sqlValue(value) as never, sqlValue(coerce(operand, value)) as never);
   };
 }
 
@@ -120,7 +115,7 @@ const isMistyped = (value: unknown, operand: unknown): boolean =>
 export function rejectMarker(column: string, value: unknown): void {
   const isInstance = Object.prototype.toString.call(value) === '[object Object]';
   if (isInstance && !isLiteral(value) && Object.keys(Object(value)).length === 0)
-    rejectUnsupported(`${column}: ${Object(value).constructor.name}`);
+    unsupported(`${column}: ${Object(value).constructor.name}`);
 }
 
 /** The unique constraint for whose columns a filter gives values. */
@@ -134,13 +129,13 @@ export function findUniqueKey(where: object, keys: UniqueKeys): readonly string[
  * @throws the error of Prisma if the filter cannot identify a row
  */
 export function requireUnique(where: object | undefined, keys: UniqueKeys): void {
-  if (!isLiteral(where)) throw validationError('Argument `where` is missing.');
+  if (!isLiteral(where)) throw invalidArgs('Argument `where` is missing.');
   for (const [column = '', ...others] of keys)
     if (others.length === 0 && (where[column] === null || isLiteral(where[column])))
-      throw validationError(`Argument \`${column}\` must be a value, and not null.`);
+      throw invalidArgs(`Argument \`${column}\` must be a value, and not null.`);
   const values = Object.values(where);
   const mayBeUnique =
-    !values.includes(undefined) && values.some((value) => toSqlComparable(value) !== null);
+    !values.includes(undefined) && values.some((value) => sqlValue(value) !== null);
   if (findUniqueKey(where, keys) === undefined && !mayBeUnique)
-    throw validationError('Argument `where` needs at least one unique field.');
+    throw invalidArgs('Argument `where` needs at least one unique field.');
 }

@@ -2,7 +2,7 @@
 
 import { uniqueViolation } from './errors.ts';
 import type { UniqueKeys } from './filter.ts';
-import { columnOf, setHidden, toSqlComparable } from './values.ts';
+import { columnOf, setHidden, sqlValue } from './values.ts';
 
 /** The storage of a table. */
 export interface Heap<Row extends object = object> {
@@ -47,8 +47,8 @@ export const uniqueKeysOf = ({ unique = [] }: Heap): UniqueKeys => [
 /** Whether two rows violate a unique constraint. As in SQL, NULL equals nothing. */
 export const collide = (key: readonly string[], a: object, b: object): boolean =>
   key.every((column) => {
-    const value = toSqlComparable(columnOf(a, column));
-    return value !== null && value === toSqlComparable(columnOf(b, column));
+    const value = sqlValue(columnOf(a, column));
+    return value !== null && value === sqlValue(columnOf(b, column));
   });
 
 /** Observes a statement while transactions are open, when a table holds only the rows that this statement may see. */

@@ -17,7 +17,7 @@ import {
   type Transaction,
   type Version,
 } from './transaction.ts';
-import { columnOf, copyOf, toJsonbString, toSqlComparable } from './values.ts';
+import { columnOf, copyOf, sqlValue, toJsonb } from './values.ts';
 
 /** Thrown to interrupt a statement that has to wait. It runs again when the holder of the lock has ended. */
 export class LockWait {
@@ -177,11 +177,11 @@ function slotToWrite(version: Version): Slot | null {
   return version.slot;
 }
 
-const isEqual = (a: object, b: object): boolean => a === b || toJsonbString(a) === toJsonbString(b);
+const isEqual = (a: object, b: object): boolean => a === b || toJsonb(a) === toJsonb(b);
 
 /** Finds and removes the version that a subclass has replaced by a new object: one with the same id or, lacking that, the same columns. */
 function takeReplacedVersion(missing: Set<Version | undefined>, row: object): Version | undefined {
-  const idOf = (stored: object) => toSqlComparable(columnOf(stored, 'id')) ?? toJsonbString(stored);
+  const idOf = (stored: object) => sqlValue(columnOf(stored, 'id')) ?? toJsonb(stored);
   const version = [...missing].find((old) => old !== undefined && idOf(old.row) === idOf(row));
   missing.delete(version);
   return version;

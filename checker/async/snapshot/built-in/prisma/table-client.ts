@@ -6,7 +6,7 @@
 import type { FakeDriver, SendRequest } from '../../../tasks/driver.ts';
 import { findUniqueKey } from './filter.ts';
 import { type Heap, uniqueKeysOf } from './heap.ts';
-import { type Columns, definedEntries, isLiteral, toSqlComparable } from './values.ts';
+import { type Columns, definedEntries, isLiteral, sqlValue } from './values.ts';
 
 /** The methods of a Prisma model that return rows, including those that only a subclass can provide. */
 const RETURNING_ROWS = [
@@ -78,7 +78,7 @@ function readsFirst(table: Heap, { where, create, update, select, ...others }: C
   const sought = { ...where, ...Object(where[key.join('_')]) };
   return (
     definedEntries(update).length === 0 ||
-    key.some((column) => toSqlComparable(sought[column]) !== toSqlComparable(create[column]))
+    key.some((column) => sqlValue(sought[column]) !== sqlValue(create[column]))
   );
 }
 

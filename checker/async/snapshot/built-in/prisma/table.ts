@@ -10,7 +10,7 @@ import {
 } from '../../../../language/validators.ts';
 import { setDriver } from '../../../tasks/driver.ts';
 import { compileSelect, compileUpdate, type RowUpdate, type Select } from './columns.ts';
-import { imitatePrismaErrors, notFound, rejectUnsupported, validationError } from './errors.ts';
+import { imitatePrismaErrors, invalidArgs, notFound, unsupported } from './errors.ts';
 import { compileFilter, requireUnique, type Where } from './filter.ts';
 import { observers, scan, uniqueKeysOf, write } from './heap.ts';
 import { TABLE_DRIVER } from './table-client.ts';
@@ -74,7 +74,7 @@ export class FakeTable<Row extends object> {
     const project = compileSelect<Row>(args.select);
     const change = compileUpdate(args.data, this.rows, true);
     const id: unknown = Reflect.get(args.data, 'id');
-    if (id === null) throw validationError('Argument `id` must not be null.');
+    if (id === null) throw invalidArgs('Argument `id` must not be null.');
     const row = change(blankRow(this, id ?? nextId(this)));
     write(this, new Map([[undefined, row]]));
     return project(row);
@@ -178,9 +178,9 @@ function lockRows<Row extends object>(
 
 function allowOnly(args: object, ...names: readonly string[]): void {
   const other = definedEntries(args).find(([name]) => !names.includes(name));
-  if (other !== undefined) rejectUnsupported(other[0]);
+  if (other !== undefined) unsupported(other[0]);
 }
 
 function rejectSelect(args: object, method: string): void {
-  if (Reflect.get(args, 'select') !== undefined) rejectUnsupported(`select in ${method}`);
+  if (Reflect.get(args, 'select') !== undefined) unsupported(`select in ${method}`);
 }

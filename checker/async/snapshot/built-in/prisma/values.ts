@@ -31,16 +31,16 @@ export const isDecimal = (value: unknown): value is Decimal =>
   isObject(value) && ['plus', 'minus', 'toNumber'].every((name) => name in value);
 
 /** A primitive that compares as the value does in SQL. NULL is null, and so is NaN, which Prisma sends as JSON. */
-export function toSqlComparable(value: unknown): unknown {
+export function sqlValue(value: unknown): unknown {
   if (value === undefined || Number.isNaN(value)) return null;
   if (typeof value === 'bigint') return Number.isSafeInteger(Number(value)) ? Number(value) : value;
   if (!isObject(value)) return value;
   if (value instanceof Date) return value.getTime();
-  return isDecimal(value) ? value.toNumber() : toJsonbString(value);
+  return isDecimal(value) ? value.toNumber() : toJsonb(value);
 }
 
 /** PostgreSQL's jsonb orders keys by length, and then alphabetically. */
-export const toJsonbString = (value: unknown): string =>
+export const toJsonb = (value: unknown): string =>
   JSON.stringify(value, (_, part: unknown) => {
     if (typeof part === 'bigint') return String(part);
     if (!isLiteral(part)) return part;
