@@ -45,9 +45,7 @@ export function serializeCalls(
       end: callStatus(timed),
       ...(linearized && { place: index + 1 }),
       ...(linearized &&
-        !isSame(answer, linearized.answer) && {
-          instead: formatResult(call, linearized.answer),
-        }),
+        !isSame(answer, linearized.answer) && { instead: formatResult(call, linearized.answer) }),
     };
   };
   return { keeps, calls: calls.map(serialize) };

@@ -24,11 +24,7 @@ function explainLostAppend(path: readonly Dependency[]): Anomaly {
   const transactions = transactionsOf(path);
   const [{ append } = {}, ...others] = path;
   const why = `T2 appended ${append?.value} to ${append?.key}, but the value is missing from T1's final read.`;
-  return {
-    name: 'lost append',
-    transactions,
-    why: [...describePath(others, transactions), why],
-  };
+  return { name: 'lost append', transactions, why: [...describePath(others, transactions), why] };
 }
 
 /** The anomaly that a path proves if its last transaction had ended before its first began. */

@@ -75,7 +75,7 @@ export function indexLists(history: readonly RecordedTransaction[]): readonly Li
         addAppend(history, list, append);
         appended.set(key, append);
       } else if (values !== undefined) {
-        const listRead = { transaction: txn, operationIndex: opIndex, values, ownAppend, isLast };
+        const listRead = { txn, opIndex, values, ownAppend, isLast };
         list.reads.push(listRead);
         read.set(key, listRead);
       }

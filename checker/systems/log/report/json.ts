@@ -57,11 +57,7 @@ export function logResultToJson(log: ValidatedLog): object {
 const serializeGroup = (
   log: ValidatedLog,
   { name, count, first }: DifferenceGroup<LogDifference>,
-) => ({
-  step: name,
-  count,
-  ...serializeDifference(log, first),
-});
+) => ({ step: name, count, ...serializeDifference(log, first) });
 
 function serializeDifference(
   { protocol, source }: ValidatedLog,
