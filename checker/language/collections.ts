@@ -7,6 +7,12 @@ export const range = (start: number, end: number): number[] =>
 export const sumOf = <Item>(items: readonly Item[], measure: (item: Item) => number): number =>
   items.reduce((sum, item) => sum + measure(item), 0);
 
+/** The first item with the smallest measure. */
+export const minBy = <Item>(
+  items: readonly Item[],
+  measure: (item: Item) => number,
+): Item | undefined => items.toSorted((a, b) => measure(a) - measure(b))[0];
+
 /** The value of a key in a Map or WeakMap. If there is none, creates one and stores it. */
 export function getOrCreate<Key, Value>(
   map: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },

@@ -162,3 +162,12 @@ export function thrownMessage(thrown: unknown): string {
 /** Describes a thrown value that is not an Error. */
 export const describeThrown = (thrown: unknown): string =>
   typeof thrown === 'object' && thrown !== null ? describeValue(thrown) : String(thrown);
+
+/** The result of a function, or undefined if it throws. */
+export function ignoringErrors<Result>(compute: () => Result): Result | undefined {
+  try {
+    return compute();
+  } catch {
+    return undefined;
+  }
+}

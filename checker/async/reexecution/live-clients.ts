@@ -1,5 +1,6 @@
 /** Creates the proxies through which a task calls live fakes, so that each call waits until the scheduler lets it run. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { isObject } from '../../language/validators.ts';
 import { PROBED } from '../tasks/client-findings.ts';
 import { isAsyncFunction, isAsyncGenerator, isPart, methodsOf } from '../tasks/values/members.ts';
@@ -66,12 +67,11 @@ export class LiveClients {
   }
 
   #clientOf(object: object, create: () => object): object {
-    const known = this.#clients.get(object);
-    if (known !== undefined) return known;
-    const client = create();
-    this.#clients.set(object, client);
-    this.#arguments.set(client, object);
-    return client;
+    return getOrCreate(this.#clients, object, () => {
+      const client = create();
+      this.#arguments.set(client, object);
+      return client;
+    });
   }
 
   #step(label: string, self: unknown, method: object): (...args: readonly unknown[]) => unknown {

@@ -3,6 +3,7 @@
  * the names of moves.
  */
 
+import { addCount } from '../../language/collections.ts';
 import type { LiveFault } from '../tasks/settings.ts';
 import { callName } from '../tasks/status.ts';
 import type { Task } from './task.ts';
@@ -64,8 +65,7 @@ export function nameMoves(moves: readonly Move[], tasks: readonly string[]): rea
     .toSorted((a, b) => rank(a) - rank(b))
     .map((move) => {
       const name = [ownerOf(move), move.variant].filter(Boolean).join(':');
-      const count = (counts.get(name) ?? 0) + 1;
-      counts.set(name, count);
+      const count = addCount(counts, name);
       return Object.assign(move, { key: count === 1 ? name : `${name}#${count}` });
     });
 }

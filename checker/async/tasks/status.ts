@@ -64,7 +64,7 @@ export function liveStatus(
     at: server.isOver ? 'done' : 'running',
     ...server.exposed,
     ...fromKeys(server.idle, (call) => earlier[call] ?? IDLE),
-    ...fromKeys(server.started, (call) => statusOf(call)),
+    ...fromKeys(server.started, statusOf),
   };
 }
 

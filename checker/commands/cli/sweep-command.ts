@@ -3,6 +3,7 @@ import { withCurrentNames, withFormerNames } from '../../language/former-names.t
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { combinationsOf } from '../../language/values/combinations.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { checkName } from '../../output/report/regression.ts';
@@ -76,7 +77,5 @@ export async function runSweep(
 }
 
 /** Leaves out scopes that differ from an earlier one only in what the sweep sets. */
-function distinctScopes(scopes: readonly Configuration[]): readonly Configuration[] {
-  const keys = scopes.map(({ parameters }) => JSON.stringify(parameters));
-  return scopes.filter((_, index) => keys.indexOf(keys[index] ?? '') === index);
-}
+const distinctScopes = (scopes: readonly Configuration[]): readonly Configuration[] =>
+  uniqueBy(scopes, ({ parameters }) => JSON.stringify(parameters));

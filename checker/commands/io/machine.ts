@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { availableParallelism, totalmem } from 'node:os';
+import { ignoringErrors } from '../../language/errors.ts';
 
 /** The memory of the machine, or the limit of its container, in megabytes. */
 export function allowedMegabytes(): number {
@@ -27,10 +28,6 @@ export function allowedCores(read = readOrEmpty, cores = availableParallelism())
 }
 
 function readOrEmpty(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    // Another system, or no container.
-    return '';
-  }
+  // The file is missing on other systems, and outside a container.
+  return ignoringErrors(() => readFileSync(file, 'utf8')) ?? '';
 }

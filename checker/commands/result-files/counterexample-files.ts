@@ -1,7 +1,7 @@
 /** Names, writes and lists the files in counterexamples/, where each trace is saved as JSON with its diagrams. */
 
 import { createHash } from 'node:crypto';
-import { thrownMessage, UsageError } from '../../language/errors.ts';
+import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
 import { setActivity } from '../../search/engine/limits/running-call.ts';
@@ -95,12 +95,8 @@ export function recordNameCollisions(specs: readonly Spec[]): void {
 /** The committed counterexample of a variant; undefined if the file is missing or is not a trace. */
 export async function readCommittedTrace(spec: string, variant: string, files: Files) {
   const { traceFromJson } = await import('../../output/render/trace-json.ts');
-  try {
-    return traceFromJson(files.read(`${pathOf(spec, variant)}.json`) ?? '');
-  } catch {
-    // The comparison of the files reports what is wrong with this one.
-    return undefined;
-  }
+  // The comparison of the files reports what is wrong with this one.
+  return ignoringErrors(() => traceFromJson(files.read(`${pathOf(spec, variant)}.json`) ?? ''));
 }
 
 /**

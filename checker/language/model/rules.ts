@@ -5,6 +5,7 @@
 
 import { is, mergeDeep } from 'immutable';
 import { fromKeys, getOrCreate, mapValues } from '../collections.ts';
+import { ignoringErrors } from '../errors.ts';
 import { aFunctionThatReturns, recordOf, validateArguments } from '../validators.ts';
 import { exactForm, formOfAnything, type Json, stringifyForm } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
@@ -236,11 +237,7 @@ export class RuleRecorder {
 
 /** A rule may return something that has no canonical key, such as a lazy sequence. */
 function keyOfAnything(value: unknown): string {
-  try {
-    return canonicalKey(value);
-  } catch {
-    return String(value);
-  }
+  return ignoringErrors(() => canonicalKey(value)) ?? String(value);
 }
 
 /** The type of a value: only a value of the same type can replace it. */

@@ -2,9 +2,8 @@
 
 import { List, Map } from 'immutable';
 import { a, aFunction, aFunctionThatReturns, validateArguments } from '../validators.ts';
-import { canonicalForm } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
-import { formatForm } from '../values/format.ts';
+import { formatModelValue } from '../values/format.ts';
 import type { Rising } from '../values/rising.ts';
 import { because, type Verdict } from './because.ts';
 
@@ -86,7 +85,7 @@ export function noTwo<Key, Value>(
       validateArguments('noTwo', { is: aFunctionThatReturns('Return true or false') }, { is });
     return result;
   });
-  const names = found.map(([key]) => formatForm(canonicalForm(key)));
+  const names = found.map(([key]) => formatModelValue(key));
   return names.length < 2 || because(`it is true of ${names.join(' and ')}`);
 }
 
@@ -99,7 +98,7 @@ const NO_TWO = {
 };
 
 const formatPair = (one: unknown, other: unknown): string =>
-  `${formatForm(canonicalForm(one))} and ${formatForm(canonicalForm(other))}`;
+  `${formatModelValue(one)} and ${formatModelValue(other)}`;
 
 /** Whether a number or a rising number is as high after a step as before. */
 export const neverFalls = <Value extends number | Rising>(before: Value, after: Value): Verdict =>

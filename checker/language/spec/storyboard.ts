@@ -3,8 +3,7 @@
 import type { Subject } from '../model/subject.ts';
 import type { About, EachStep, OverState, Predicate } from '../property/property.ts';
 import { a, validateArguments } from '../validators.ts';
-import { canonicalForm } from '../values/canonical.ts';
-import { formatForm } from '../values/format.ts';
+import { formatModelValue } from '../values/format.ts';
 
 /** The important steps of a trace, and how processes are displayed at each of them. */
 export interface StoryboardDefinition<S extends Subject> {
@@ -76,7 +75,7 @@ export const bar = (left: number | undefined): Bar | undefined =>
   left === undefined ? undefined : new Bar(left);
 
 const formatItem = (value: unknown): string =>
-  typeof value === 'string' ? value : formatForm(canonicalForm(value));
+  typeof value === 'string' ? value : formatModelValue(value);
 
 /** Converts the result of a function in `shows` to the parts of a diagram. */
 export const toStoryboardParts = (displayed: DisplayedParts): readonly StoryboardPart[] =>

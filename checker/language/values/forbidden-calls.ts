@@ -4,7 +4,7 @@
  */
 
 import { Collection, isKeyed } from 'immutable';
-import { ModelError } from '../errors.ts';
+import { ignoringErrors, ModelError } from '../errors.ts';
 import { providers } from '../sources/sources.ts';
 import { canonicalKey, isMarkedFrozen } from './canonical-key.ts';
 import { idsInJson, ProcessId } from './process-id.ts';
@@ -269,9 +269,5 @@ function hasEqual(items: Iterable<unknown>, sought: object): boolean {
 
 /** The canonical key; undefined if the value is not data. */
 function keyOf(value: unknown): string | undefined {
-  try {
-    return canonicalKey(value);
-  } catch {
-    return undefined;
-  }
+  return ignoringErrors(() => canonicalKey(value));
 }

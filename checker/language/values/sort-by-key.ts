@@ -18,3 +18,7 @@ export function uniqueBy<Item>(
   const seen = new Set<string>();
   return items.filter((item) => seen.size < seen.add(keyOfItem(item)).size);
 }
+
+/** Orders strings for display, so that `server-2` comes before `server-10`. */
+export const compareNaturally = (a: string, b: string): number =>
+  a.localeCompare(b, 'en', { numeric: true });

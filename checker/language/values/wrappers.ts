@@ -10,6 +10,11 @@ export function markAsWrapper<Wrapper extends object>(wrapper: Wrapper, original
   return wrapper;
 }
 
+/** Like `markAsWrapper`, and gives the wrapper the type of the function that it calls. */
+export const asWrapperOf = <Fn extends AnyFunction>(fn: Fn, wrapper: AnyFunction): Fn =>
+  // The wrapper takes and returns what the function does.
+  markAsWrapper(wrapper, fn) as Fn;
+
 /** The user's function behind any number of wrappers. A function that is not a wrapper is returned as it is. */
 export function unwrapFunction(wrapper: object): object {
   const original = originals.get(wrapper);

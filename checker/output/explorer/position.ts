@@ -10,7 +10,7 @@ import { findViolation, isWitness, reasonOf } from '../../search/semantics/evalu
 import type { StateForm } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { descriptionOf, formatMessage } from '../../search/semantics/transition-text.ts';
-import { traceOfExecution } from '../../search/trace/build-trace.ts';
+import { NO_PROPERTY, traceOfExecution } from '../../search/trace/build-trace.ts';
 import { displayStepsOf } from '../../search/trace/display-steps.ts';
 import { lastStateOf, type ModelExecution, withStep } from '../../search/trace/execution.ts';
 import { NO_EXCEPTION, taskFailureAt } from '../../search/trace/failure.ts';
@@ -145,9 +145,7 @@ function describeEffects(
   successor: Successor,
 ): readonly string[] {
   const step: ModelExecution = { ...execution, start: lastStateOf(execution), steps: [successor] };
-  const [displayed] = displayStepsOf(
-    traceOfExecution(configuration, step, { name: '', kind: 'invariant', reason: '' }),
-  );
+  const [displayed] = displayStepsOf(traceOfExecution(configuration, step, NO_PROPERTY));
   const sent = groupMessages(displayed?.sends ?? []);
   return [
     ...(displayed?.changes ?? []),

@@ -25,7 +25,7 @@ export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerS
     }
   }
   const files = new Set(Object.values(handlers).flatMap((location) => location?.file ?? []));
-  return { handlers, files: fromKeys([...files], (file) => read(file)) };
+  return { handlers, files: fromKeys([...files], read) };
 }
 
 type Handler = readonly [name: string, handler: object | undefined];

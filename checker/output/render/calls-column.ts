@@ -1,5 +1,6 @@
 /** Draws the call history of a linearizability check beside a sequence diagram, to show which call cannot be linearized. */
 
+import { groupBy } from '../../language/collections.ts';
 import type { CallForm } from '../../language/property/calls-form.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
@@ -65,8 +66,8 @@ export function drawCalls(trace: Trace, timeline: Timeline): Diagram & { readonl
 function layOutLanes(calls: readonly CallForm[], start: number): readonly Lane[] {
   const lanes: Lane[] = [];
   let left = start + GAP;
-  for (const client of new Set(calls.map((call) => call.client))) {
-    const texts = calls.filter((call) => call.client === client).map(barLabel);
+  for (const [client, ownCalls] of groupBy(calls, (call) => call.client)) {
+    const texts = ownCalls.map(barLabel);
     const inner = Math.max(...texts.map(widthOfAll)) + RANK_WIDTH;
     const width = Math.max(inner, widthOf(laneName(client), LANE_NAME)) + 2 * PADDING;
     lanes.push({ client, left, width });

@@ -1,7 +1,7 @@
 /** Draws the message arrows of a sequence diagram, with their labels and the marks of lost and duplicated messages. */
 
 import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
-import type { ChartRow, IncomingArrow } from './chart-rows.ts';
+import type { IncomingArrow } from './chart-rows.ts';
 import { CROSS, TITLE } from './chart-style.ts';
 import { type Box, boxAt, PADDING, type Point, type Polyline } from './diagram.ts';
 import { type Arrow, isToSelf } from './message-arrows.ts';
@@ -20,10 +20,10 @@ const MARK_OFFSET = 15;
 const INITIAL_OFFSETS = [8, 1] as const;
 
 export function drawArrows(
-  rows: readonly ChartRow[],
   layout: ChartLayout,
   colourOf: (kind: string) => string,
 ): { readonly lines: readonly Polyline[]; readonly boxes: readonly Box[] } {
+  const { rows } = layout;
   const arrivals = rows.flatMap(({ arrival }) => (arrival === undefined ? [] : [arrival]));
   const onward = rows.flatMap(({ departures }) =>
     departures.flatMap(({ arrow }) => (arrow.into === 'next round' ? [arrow] : [])),
@@ -38,33 +38,29 @@ export function drawArrows(
   });
   return {
     lines: [
-      ...arrivals.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, rows, layout), arrow.toStep)),
+      ...arrivals.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, layout), arrow.toStep)),
       ...onward.map((arrow, index) => {
         const share = (index + 1) / (onward.length + 1);
-        return lineOf(arrow, routeToCycleEnd(arrow, rows, layout, share), `on_${index + 1}`);
+        return lineOf(arrow, routeToCycleEnd(arrow, layout, share), `on_${index + 1}`);
       }),
     ],
-    boxes: arrivals.flatMap((arrival) => drawLabels(arrival, rows, layout)),
+    boxes: arrivals.flatMap((arrival) => drawLabels(arrival, layout)),
   };
 }
 
 /** The route of an arrow: horizontally to the gutter before the receiver's lane, diagonally through it, and horizontally into the lane. */
-function routeArrow(
-  arrow: Arrow,
-  rows: readonly ChartRow[],
-  layout: ChartLayout,
-): readonly Point[] {
+function routeArrow(arrow: Arrow, layout: ChartLayout): readonly Point[] {
   const { fromStep, toStep, fromMark, into } = arrow;
-  const target = targetOf(arrow, rows, layout);
+  const target = targetOf(arrow, layout);
   const end =
     into === 'box'
       ? [{ x: slantOf(arrow, layout).to, y: target.y }, target]
-      : [markAt(arrow, toStep, rows, layout)];
+      : [markAt(arrow, toStep, layout)];
   if (fromMark) {
-    const mark = markAt(arrow, fromStep, rows, layout);
+    const mark = markAt(arrow, fromStep, layout);
     return [{ x: mark.x, y: mark.y + HALF_MARK }, ...end];
   }
-  const start = startOf(arrow, rows, layout);
+  const start = startOf(arrow, layout);
   return [start, { x: slantOf(arrow, layout).from, y: start.y }, ...end];
 }
 
@@ -72,19 +68,14 @@ function routeArrow(
  * The route of a message that arrives in the next iteration of a cycle: to the gutter before the receiver's lane, then down to the end.
  * @param share how far into the gutter it turns, so that such arrows do not overlap
  */
-function routeToCycleEnd(
-  arrow: Arrow,
-  rows: readonly ChartRow[],
-  layout: ChartLayout,
-  share: number,
-): readonly Point[] {
-  const start = startOf(arrow, rows, layout);
+function routeToCycleEnd(arrow: Arrow, layout: ChartLayout, share: number): readonly Point[] {
+  const start = startOf(arrow, layout);
   const { from, to } = slantOf(arrow, layout);
   const x = from + share * (to - from);
   return [start, { x, y: start.y }, { x, y: layout.bottom }];
 }
 
-function startOf(arrow: Arrow, rows: readonly ChartRow[], { lanes, tops }: ChartLayout): Point {
+function startOf(arrow: Arrow, { rows, lanes, tops }: ChartLayout): Point {
   const { fromStep, fromLane, toLane } = arrow;
   const row = rows[fromStep - 1];
   const { left, right } = lanes[fromLane]!;
@@ -100,7 +91,7 @@ function startOf(arrow: Arrow, rows: readonly ChartRow[], { lanes, tops }: Chart
 }
 
 /** The point where an arrow reaches the receiver's lane. */
-function targetOf(arrow: Arrow, rows: readonly ChartRow[], { lanes, tops }: ChartLayout): Point {
+function targetOf(arrow: Arrow, { rows, lanes, tops }: ChartLayout): Point {
   const { fromLane, toLane, toStep } = arrow;
   const { left, right } = lanes[toLane]!;
   return { x: fromLane < toLane ? left : right, y: tops[toStep - 1]! + rows[toStep - 1]!.port };
@@ -123,20 +114,16 @@ function slantOf(
 }
 
 /** The centre of the mark of a loss or a duplication. */
-function markAt(arrow: Arrow, step: number, rows: readonly ChartRow[], layout: ChartLayout): Point {
+function markAt(arrow: Arrow, step: number, layout: ChartLayout): Point {
   const { from, to } = slantOf(arrow, layout);
-  const y = layout.tops[step - 1]! + rows[step - 1]!.port;
+  const y = layout.tops[step - 1]! + layout.rows[step - 1]!.port;
   return { x: to + MARK_OFFSET * Math.sign(from - to), y };
 }
 
 /** The labels above and below the end of an arrow, and its mark if it has one. */
-function drawLabels(
-  arrival: IncomingArrow,
-  rows: readonly ChartRow[],
-  layout: ChartLayout,
-): readonly Box[] {
+function drawLabels(arrival: IncomingArrow, layout: ChartLayout): readonly Box[] {
   const { arrow, text, width, side } = arrival;
-  const { x, y } = targetOf(arrow, rows, layout);
+  const { x, y } = targetOf(arrow, layout);
   const space = isToSelf(arrow) && arrow.into !== 'box' ? SELF_ARROW_WIDTH : ARROW_HEAD;
   const left = (side === 'left' ? x - space - width : x + space) - PADDING;
   const boxes = (['above', 'below'] as const).map((name) => {
@@ -145,15 +132,15 @@ function drawLabels(
     const rect = { left, top, width: width + 2 * PADDING, height };
     return boxAt(`${name}_${arrow.toStep}`, rect, text[name]);
   });
-  return arrow.into === 'box' ? boxes : [...boxes, drawMark(arrow, rows, layout)];
+  return arrow.into === 'box' ? boxes : [...boxes, drawMark(arrow, layout)];
 }
 
 /** A cross for a loss, `×2` for a duplication. */
-function drawMark(arrow: Arrow, rows: readonly ChartRow[], layout: ChartLayout): Box {
+function drawMark(arrow: Arrow, layout: ChartLayout): Box {
   const isLoss = arrow.into === 'loss';
   return {
     name: `mark_${arrow.toStep}`,
-    centre: markAt(arrow, arrow.toStep, rows, layout),
+    centre: markAt(arrow, arrow.toStep, layout),
     width: 2 * HALF_MARK + 2,
     height: 2 * HALF_MARK,
     align: 'centre',

@@ -21,6 +21,7 @@ interface Gutter {
 
 /** The positions of lanes and rows, in points. */
 export interface ChartLayout {
+  readonly rows: readonly ChartRow[];
   readonly lanes: readonly Lane[];
   /** The gutter to the right of each lane. */
   readonly gutters: readonly Gutter[];
@@ -70,7 +71,7 @@ export function layOutChart(
     tops.push(bottom);
     if (height > 0) bottom += height + ROW_GAP;
   }
-  return { lanes, gutters, tops, bottom, right: x };
+  return { rows, lanes, gutters, tops, bottom, right: x };
 }
 
 function laneWidth(header: readonly Paragraph[], lane: number, rows: readonly ChartRow[]): number {

@@ -60,7 +60,7 @@ export function drawSequenceDiagram(trace: Trace, top: number, live?: LabelWidth
     bottom: layout.bottom,
     steps: [top + header, ...rows.map(({ height }, index) => layout.tops[index]! + height / 2)],
   });
-  const arrows = drawArrows(rows, layout, colourOf);
+  const arrows = drawArrows(layout, colourOf);
   const footer = rows.length < MIN_STEPS_FOR_FOOTER ? 0 : HEADER_HEIGHT + 8;
   const loop = drawLoop(trace, {
     start: (layout.tops[trace.loop ?? 0] ?? layout.bottom) - LOOP_GAP,

@@ -1,5 +1,6 @@
 /** Formats diagnostics, the warnings and notes about likely modelling errors, for text and JSON reports. */
 
+import { groupBy } from '../../language/collections.ts';
 import type { FindingCode } from '../../language/findings/codes.ts';
 import { acceptKey } from '../../language/spec/accept.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
@@ -44,11 +45,13 @@ export function diagnosticLines(
 /** A short report has one paragraph for all notes with the same code. */
 function noteTexts(notes: readonly Diagnostic[], isDetailed: boolean): readonly string[] {
   if (isDetailed) return notes.map(diagnosticText);
-  return [...new Set(notes.map(({ code }) => code))].map((code) => {
-    const [first, ...others] = notes.filter((note) => note.code === code);
-    const more = others.length === 0 ? '' : ` (--details shows ${others.length} more like this.)`;
-    return `${first?.seen}${more}${code === 'sampled-symmetry' ? ` ${first?.remedy}` : ''}`;
-  });
+  return Array.from(
+    groupBy(notes, ({ code }) => code),
+    ([code, [first, ...others]]) => {
+      const more = others.length === 0 ? '' : ` (--details shows ${others.length} more like this.)`;
+      return `${first?.seen}${more}${code === 'sampled-symmetry' ? ` ${first?.remedy}` : ''}`;
+    },
+  );
 }
 
 /** The location, and the key with which a spec accepts the finding. */

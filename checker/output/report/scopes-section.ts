@@ -13,7 +13,7 @@ import { count, counted, duration } from './numbers.ts';
 import { boundsToShow, isAsync, sizeText } from './outcome.ts';
 
 /** Whether a result combines several scopes. */
-export const hasSeveralScopes = ({ scope, scopes }: CheckResult): boolean =>
+const hasSeveralScopes = ({ scope, scopes }: CheckResult): boolean =>
   scope === undefined && scopes !== undefined;
 
 /** The results of the scopes that a result combines, or else the result itself. */

@@ -4,6 +4,7 @@ import type { ParameterValue } from '../../language/model/parameters.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
 import { joinNames } from '../../language/values/format.ts';
+import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import { ordinarySearches } from '../../search/engine/combined-result.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
@@ -111,7 +112,7 @@ const COMBINATIONS = 'each with its own combination of the values below';
 
 /** The values that a setting has in different scopes: `3`, `1, 3 or 4`, `1–4`, `fifo or unordered`. */
 function formatValues(values: readonly ParameterValue[]): string {
-  const sorted = values.map(String).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const sorted = values.map(String).sort(compareNaturally);
   const isRange =
     sorted.length > 2 && sorted.every((value, index) => +value === Number(sorted[0]) + index);
   return isRange ? `${sorted[0]}–${sorted.at(-1)}` : joinNames(sorted, 'disjunction', Infinity);

@@ -1,6 +1,7 @@
 /** Generates the Markdown overview of all specs, with links to their diagrams, which `--all --update` writes into the documentation. */
 
 import { sumOf } from '../../language/collections.ts';
+import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import { ordinarySearches } from '../../search/engine/combined-result.ts';
 import { escapeMarkdown, markdownTable, replaceBetween } from './markdown.ts';
 import { count, counted } from './numbers.ts';
@@ -65,4 +66,4 @@ function formatSize(results: SpecResults): string {
 
 /** By name, with numbers in numeric order; specs without a section come last. */
 const bySection = (left: string, right: string): number =>
-  Number(left === '') - Number(right === '') || left.localeCompare(right, 'en', { numeric: true });
+  Number(left === '') - Number(right === '') || compareNaturally(left, right);

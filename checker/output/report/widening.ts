@@ -1,6 +1,6 @@
 /** Formats the report of `--for`, which spends the time left after the declared scopes on larger configurations and on guided search. */
 
-import { sumOf } from '../../language/collections.ts';
+import { minBy, sumOf } from '../../language/collections.ts';
 import { settingName } from '../../language/former-names.ts';
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
 import { configure } from '../../language/spec/configuration.ts';
@@ -180,8 +180,7 @@ function fromNearestScope(
     scope,
     set: { ...set, ...changedParameters(own, parameters) },
   }));
-  const sizeOf = ({ set }: { readonly set: object }) => Object.keys(set).length;
-  return all.toSorted((a, b) => sizeOf(a) - sizeOf(b))[0] ?? { set: parameters };
+  return minBy(all, ({ set }) => Object.keys(set).length) ?? { set: parameters };
 }
 
 /** The command that reproduces a violation. */

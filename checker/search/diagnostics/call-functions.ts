@@ -1,3 +1,5 @@
+import { mapValues } from '../../language/collections.ts';
+import { ignoringErrors } from '../../language/errors.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import { type Wrap, wrapModelFunctions } from '../../language/model/transform.ts';
 import { type Predicate, predicatesOf } from '../../language/property/property.ts';
@@ -28,9 +30,9 @@ export function callFunctions(
       wrapPredicate(predicate, (fn) => wrapFor(property.name)(`property "${property.name}"`, fn)),
     ),
   );
-  const stepPredicates = predicates.filter(({ over }) => STEP_PREDICATES.includes(over));
+  const stepPredicates = predicates.filter(({ over }) => STEP_PREDICATES.includes(over)); // Functions may fail in states outside the bounds, and the search reports the exceptions within them.
   const evaluate = (selected: readonly Predicate[], input: PredicateInput) => {
-    for (const predicate of selected) attempt(() => [...casesOf(predicate, input)]);
+    for (const predicate of selected) ignoringErrors(() => [...casesOf(predicate, input)]);
   };
   const viewOf = (state: ModelState) => {
     checkDeadline();
@@ -41,7 +43,7 @@ export function callFunctions(
   for (const state of states) {
     const before = viewOf(state);
     evaluate(predicates, { state: before });
-    attempt(() => {
+    ignoringErrors(() => {
       for (const { target, step } of system.successors(state))
         evaluate(stepPredicates, { state: viewOf(target), before, step });
     });
@@ -51,20 +53,11 @@ export function callFunctions(
 /** Also wraps the observers of a model's history. The function that records their events is not wrapped, since it may belong to Holds. */
 function wrapHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
   if (model.history === undefined) return model;
-  const observers = Object.entries(model.history.note).map(([role, fn]) => [
-    role,
-    fn && wrap(`history note of role ${role}`, fn),
-  ]);
-  return { ...model, history: { ...model.history, note: Object.fromEntries(observers) } };
+  const note = mapValues(
+    model.history.note,
+    (fn, role) => fn && wrap(`history note of role ${role}`, fn),
+  );
+  return { ...model, history: { ...model.history, note } };
 }
 
 const STEP_PREDICATES: readonly Predicate['over'][] = ['states', 'step', 'refinement'];
-
-/** Ignores exceptions, because functions may also be called in states outside the bounds, where they are allowed to fail. */
-function attempt(fn: () => void): void {
-  try {
-    fn();
-  } catch {
-    // The search reports the exceptions within the bounds.
-  }
-}

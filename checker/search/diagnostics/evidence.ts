@@ -2,6 +2,7 @@
 
 import { CODES } from '../../language/findings/codes.ts';
 import { type Finding, findingKey } from '../../language/findings/finding.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 
 /** The findings of one search, as plain data. */
 export interface DiagnosticEvidence {
@@ -26,13 +27,11 @@ export const reportUnless = (hasHappened: boolean, finding: Finding): Diagnostic
 export function unrefutedFindings(scopes: readonly DiagnosticEvidence[]): readonly Finding[] {
   const keys = scopes.map(({ findings = [] }) => new Set(findings.map(findingKey)));
   const { findings, refuted } = mergeEvidence(scopes);
-  const byKey = new Map<string, Finding>();
-  for (const finding of findings)
-    if (!byKey.has(findingKey(finding))) byKey.set(findingKey(finding), finding);
-  for (const key of refuted) byKey.delete(key);
-  return [...byKey].flatMap(([key, finding]) =>
-    CODES[finding.code].needs === 'every scope' && !keys.every((all) => all.has(key))
-      ? []
-      : finding,
-  );
+  const isInEveryScope = (key: string) => keys.every((all) => all.has(key));
+  return uniqueBy(findings, findingKey).filter((finding) => {
+    const key = findingKey(finding);
+    return (
+      !refuted.includes(key) && (CODES[finding.code].needs !== 'every scope' || isInEveryScope(key))
+    );
+  });
 }

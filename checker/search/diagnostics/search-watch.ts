@@ -5,7 +5,7 @@ import { withOnePerListener } from '../../language/property/predicates.ts';
 import type { Property } from '../../language/property/property.ts';
 import { wrapProperty } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { type AnyFunction, markAsWrapper } from '../../language/values/wrappers.ts';
+import { type AnyFunction, asWrapperOf } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from './evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
@@ -93,8 +93,3 @@ export class SearchWatch {
     return environment.ignored === 'kept' ? wrapProperty(watched, watchInFlight) : watched;
   }
 }
-
-/** Gives a wrapper the type of the function that it calls, and links it to that function for source locations. */
-const asWrapperOf = <Fn extends AnyFunction>(fn: Fn, wrapper: AnyFunction): Fn =>
-  // The wrapper takes and returns what the function does.
-  markAsWrapper(wrapper, fn) as Fn;

@@ -56,11 +56,6 @@ export class LinearizationSearch {
     }
   }
 
-  /** The number of configurations so far. */
-  get configurations(): number {
-    return this.#visited.size;
-  }
-
   /**
    * Returns whether the operations are linearizable, or undefined if that is still unknown after `limit` configurations in total. Another
    * call resumes the search.

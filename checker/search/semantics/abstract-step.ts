@@ -2,7 +2,7 @@
 
 import { filterEntries } from '../../language/collections.ts';
 import type { Refinement } from '../../language/property/property.ts';
-import { stringifyForm } from '../../language/values/canonical.ts';
+import { areEqualForms } from '../../language/values/canonical.ts';
 import { formatForm, joinNames } from '../../language/values/format.ts';
 import { formOfSystemState, transitionOf, validateAlternatives } from './state-machine.ts';
 import type { StateForm, Transition } from './transition.ts';
@@ -43,9 +43,9 @@ export function findAbstractStep(
 ): AbstractStep {
   const from = abstractForm(refinement, before);
   const to = abstractForm(refinement, after);
-  if (stringifyForm(from) === stringifyForm(to)) return 'stutters';
-  const taken = enabledAbstractSteps(refinement, before).find(
-    (step) => stringifyForm(step.leadsTo) === stringifyForm(to),
+  if (areEqualForms(from, to)) return 'stutters';
+  const taken = enabledAbstractSteps(refinement, before).find((step) =>
+    areEqualForms(step.leadsTo, to),
   );
   return {
     ...(taken === undefined ? {} : { transition: taken.transition }),
@@ -55,10 +55,7 @@ export function findAbstractStep(
 
 /** The slots of a state that are new or have another value than before. */
 export const changedSlots = (before: StateForm, after: StateForm): StateForm =>
-  filterEntries(after, ([slot, form]) => {
-    const old = before[slot];
-    return old === undefined || stringifyForm(old) !== stringifyForm(form);
-  });
+  filterEntries(after, ([slot, form]) => !areEqualForms(before[slot], form));
 
 /** Why an initial state is not mapped to an initial state of the abstract system; undefined if it is. */
 export function checkInitialRefinement(
@@ -68,7 +65,7 @@ export function checkInitialRefinement(
   const { name, initial } = refinement.abstract;
   const form = abstractForm(refinement, state);
   const starts = initial.map(formOfSystemState);
-  if (starts.some((start) => stringifyForm(start) === stringifyForm(form))) return undefined;
+  if (starts.some((start) => areEqualForms(start, form))) return undefined;
   return `${name} does not start in ${formatForm(form)}, but in ${formatAlternatives(starts.map(formatForm))}`;
 }
 

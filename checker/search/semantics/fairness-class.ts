@@ -12,7 +12,12 @@ import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { unknownName } from '../../language/suggestions.ts';
-import { canonicalForm, type Json, stringifyForm } from '../../language/values/canonical.ts';
+import {
+  areEqualForms,
+  canonicalForm,
+  type Json,
+  stringifyForm,
+} from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { actionNames } from './action-names.ts';
 import { isFault } from './configured-system.ts';
@@ -95,16 +100,10 @@ export class FairTerms {
   /** Whether `of` is the action's member, its process, or the role of its process. */
   #belongsTo(transition: Transition, subject: Json): boolean {
     if (transition.kind === 'action')
-      return (
-        transition.member !== undefined &&
-        stringifyForm(transition.member) === stringifyForm(subject)
-      );
+      return transition.member !== undefined && areEqualForms(transition.member, subject);
     if (transition.kind !== 'act') return false;
     const { process } = transition;
-    return (
-      subject === this.#roles.get(process) ||
-      stringifyForm(subject) === stringifyForm({ '#id': process })
-    );
+    return subject === this.#roles.get(process) || areEqualForms(subject, { '#id': process });
   }
 }
 

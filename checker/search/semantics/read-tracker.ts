@@ -2,6 +2,7 @@
 
 import { Map as ImmutableMap, List, Record } from 'immutable';
 import { getOrCreate } from '../../language/collections.ts';
+import { ignoringErrors } from '../../language/errors.ts';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { canonicalForm, type Json } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
@@ -79,11 +80,8 @@ export function formatReads(
 ): readonly string[] {
   const tracker = new ReadTracker();
   const { view, world } = tracker.trackState(state);
-  try {
-    evaluate(view, world, tracker.track);
-  } catch {
-    // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
-  }
+  // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
+  ignoringErrors(() => evaluate(view, world, tracker.track));
   const used = [...tracker.parts].filter(([, { read }]) => read?.size !== 0);
   if (tracker.parts.size === 0)
     for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);

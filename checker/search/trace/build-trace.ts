@@ -120,7 +120,7 @@ export function replayPath(
   possible: readonly ModelExecution[] = startsOfPaths(configuration, [path]),
 ): readonly ModelExecution[] {
   const { initial, steps } = path;
-  const starts = possible.filter(({ system, start }) => isSameForm(system.form(start), initial));
+  const starts = possible.filter(({ system, start }) => areEqualForms(system.form(start), initial));
   if (starts.length === 0)
     throw new ModelError(
       `${configuration.spec}: a trace starts in a state that is not an initial state.`,
@@ -130,15 +130,12 @@ export function replayPath(
     starts,
     steps.map(({ transition }) => transition),
     (execution, index) =>
-      isSameForm(execution.system.form(lastStateOf(execution)), steps[index]?.state),
+      areEqualForms(execution.system.form(lastStateOf(execution)), steps[index]?.state),
   );
   if ('obstacle' in executions)
     throw replayError(configuration, executions, steps[executions.number - 1]);
   return executions;
 }
-
-const isSameForm = (a: StateForm, b: StateForm | undefined): boolean =>
-  b !== undefined && areEqualForms(a, b);
 
 /** The trace of an execution. */
 export function traceOfExecution(
@@ -269,8 +266,7 @@ function rewrittenFields(written: object, before: StateForm): readonly string[] 
   const fields = Object.entries(written);
   const same = fields.flatMap(([name, value]) => {
     const old = before[name] ?? null;
-    const isSame =
-      shapeOf(old).is === 'atom' && stringifyForm(canonicalForm(value)) === stringifyForm(old);
+    const isSame = shapeOf(old).is === 'atom' && areEqualForms(canonicalForm(value), old);
     return isSame && old !== null ? [name] : [];
   });
   return same.length > 1 && fields.length === Object.keys(before).length ? [] : same;

@@ -4,7 +4,7 @@
  */
 
 import { filterEntries, fromKeys } from '../../language/collections.ts';
-import { type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import { isFault } from '../semantics/configured-system.ts';
@@ -58,8 +58,7 @@ export function columnsOf(trace: Trace): readonly Column[] {
   ];
 }
 
-const isSame = (a: Json = null, b: Json = null): boolean =>
-  a === b || stringifyForm(a) === stringifyForm(b);
+const isSame = (a: Json = null, b: Json = null): boolean => areEqualForms(a, b);
 
 /** How a step changes some columns: `term 1 → 2`. The owner is named unless it takes the step. */
 export const changesIn = (

@@ -2,8 +2,7 @@
  * Prepares the steps of a trace for display, with each step's lane, changes and messages. The text report and all diagrams share this form.
  */
 
-import { List } from 'immutable';
-import { addTo, filterEntries } from '../../language/collections.ts';
+import { addTo, filterEntries, groupBy } from '../../language/collections.ts';
 import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { formatForm } from '../../language/values/format.ts';
@@ -74,7 +73,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const members = membersOf(trace);
   const lifetimes = messageLifetimes(trace);
   const abstracts = abstractDisplaySteps(trace);
-  const sentIn = List(lifetimes).groupBy(({ start }) => start);
+  const sentIn = groupBy(lifetimes, ({ start }) => start);
   const takenIn = new Map(
     lifetimes.flatMap((lifetime) =>
       [...lifetime.duplicatedAt, lifetime.end?.step].map((step) => [step, lifetime] as const),
@@ -86,7 +85,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
     const number = index + 1;
     const before = { ...state, ...step.meanwhile };
     state = { ...before, ...changed };
-    const sends = sentIn.get(number)?.toArray() ?? [];
+    const sends = sentIn.get(number) ?? [];
     const received = takenIn.get(number);
     const effects =
       transition.kind === 'action'
@@ -171,15 +170,13 @@ export const isIgnored = ({
 
 /** Describes each kind of message that a step sends and that never arrives: `ack → coordinator: still in flight`. */
 export function describeUndelivered({ sends }: DisplayStep): readonly string[] {
-  const kinds = new Set(sends.map(({ message }) => message.kind));
-  return [...kinds].flatMap((kind) => {
-    const messages = sends.filter(({ message }) => message.kind === kind);
-    return messages.every(({ end, isCopy }) => end === undefined && !isCopy)
+  return [...groupBy(sends, ({ message }) => message.kind)].flatMap(([kind, messages]) =>
+    messages.every(({ end, isCopy }) => end === undefined && !isCopy)
       ? [
           `${kind} → ${messages.map(({ to }) => to).join(', ')}: ${describeUndeliveredStatus(messages)}`,
         ]
-      : [];
-  });
+      : [],
+  );
 }
 
 function describeUndeliveredStatus(messages: readonly MessageLifetime[]): string {

@@ -4,6 +4,7 @@ import { filterEntries } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { isHiddenField, isObject, type JsonObject, shapeOf } from '../../language/values/shape.ts';
+import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';
 
@@ -41,7 +42,7 @@ export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
   return names.size > MAX_LANES
     ? { names: [], fields: new Set() }
     : {
-        names: [...names].sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
+        names: [...names].sort(compareNaturally),
         fields: new Set(perMember.map(({ field }) => field)),
       };
 }

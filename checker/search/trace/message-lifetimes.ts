@@ -1,6 +1,6 @@
 /** Follows each message of a trace from its sending to its delivery or loss, so that reports and sequence diagrams can connect the two. */
 
-import { type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { areEqualForms, type Json } from '../../language/values/canonical.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
 import type { MessageForm } from '../semantics/transition.ts';
 import { laneOf } from '../semantics/transition-text.ts';
@@ -104,7 +104,7 @@ const findInFlight = (
       lifetime.lostAt === undefined &&
       lifetime.from === from &&
       lifetime.to === to &&
-      stringifyForm(lifetime.message) === stringifyForm(message),
+      areEqualForms(lifetime.message, message),
   );
 
 const createLifetime = (

@@ -1,5 +1,6 @@
 /** Compares the JSON of a saved trace with the model's, so that a failed replay can say exactly where they differ. */
 
+import { minBy } from '../../language/collections.ts';
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { formatForm } from '../../language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../language/values/shape.ts';
@@ -25,7 +26,7 @@ export function findMismatches(trace: Json, model: Json, path: string): readonly
 /** The shortest list of mismatches, which belongs to the most similar value; undefined if there are no lists. */
 export const fewestMismatches = (
   lists: readonly (readonly TraceMismatch[])[],
-): readonly TraceMismatch[] | undefined => lists.toSorted((a, b) => a.length - b.length)[0];
+): readonly TraceMismatch[] | undefined => minBy(lists, ({ length }) => length);
 
 function compareObjects(
   trace: JsonObject,

@@ -5,13 +5,19 @@ import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { areEqualForms, type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { prunedConclusion } from '../liveness/pruned-execution.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateForm, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
-import { NO_PROPERTY, refinementOf, traceOfExecution, traceStep } from './build-trace.ts';
+import {
+  NO_PROPERTY,
+  refinementOf,
+  type TraceConclusion,
+  traceOfExecution,
+  traceStep,
+} from './build-trace.ts';
 import {
   type DeadEnd,
   followTransitions,
@@ -107,7 +113,7 @@ export function executionsOfTrace(
   const all = initialExecutions(configuration);
   const initial = without(ignored, trace.initial);
   const forms = all.map(({ system, start }) => without(ignored, system.form(start)));
-  const starts = all.filter((_, index) => stringifyForm(forms[index]!) === stringifyForm(initial));
+  const starts = all.filter((_, index) => areEqualForms(forms[index], initial));
   if (starts.length === 0)
     return differenceFrom(
       'start',
@@ -156,85 +162,67 @@ function replayProperty(
   configuration: Configuration,
   execution: ModelExecution,
 ): ReplayResult {
+  const conclusion = conclude(trace, configuration, execution);
+  return typeof conclusion === 'string'
+    ? differenceAt('property', conclusion)
+    : compare(trace, traceOfExecution(configuration, execution, conclusion));
+}
+
+/** Evaluates the trace's property on the execution. Returns the reason if the execution does not show what the trace claims. */
+function conclude(
+  trace: Trace,
+  configuration: Configuration,
+  execution: ModelExecution,
+): TraceConclusion | string {
   const { name } = trace.property;
-  if (name === NO_PROPERTY.name)
-    return compare(trace, traceOfExecution(configuration, execution, NO_PROPERTY));
+  if (name === NO_PROPERTY.name) return NO_PROPERTY;
   if (name === NO_EXCEPTION) {
     const exception = exceptionAt(configuration, execution);
-    return exception === undefined
-      ? differenceAt('property', 'no function throws an exception in the last state')
-      : compare(
-          trace,
-          traceOfExecution(configuration, execution, { name, kind: 'invariant', ...exception }),
-        );
+    if (exception === undefined) return 'no function throws an exception in the last state';
+    return { name, kind: 'invariant', ...exception };
   }
   if (name === NO_TASK_FAILURE) {
     const reason = taskFailureAt(configuration, execution);
-    return reason === undefined
-      ? differenceAt('property', 'no task has failed in that way in the last state')
-      : compare(
-          trace,
-          traceOfExecution(configuration, execution, { name, kind: 'invariant', reason }),
-        );
+    if (reason === undefined) return 'no task has failed in that way in the last state';
+    return { name, kind: 'invariant', reason };
   }
   const property = configuration.properties.find((candidate) => candidate.name === name);
-  if (property === undefined)
-    return differenceAt('property', `there is no property named "${name}"`);
-  if (trace.property.shows === 'pruned')
-    return replayPruned(trace, configuration, execution, property);
-  if (isLiveness(property.kind)) return replayLiveness(trace, configuration, execution, property);
+  if (property === undefined) return `there is no property named "${name}"`;
+  return concludeDeclared(trace, configuration, execution, property);
+}
+
+function concludeDeclared(
+  { loop, property: { shows } }: Trace,
+  configuration: Configuration,
+  execution: ModelExecution,
+  property: Property<Subject>,
+): TraceConclusion | string {
+  const { name, kind } = property;
+  if (shows === 'pruned') return concludePruned(configuration, execution, property);
+  if (isLiveness(kind)) {
+    if (loop === undefined)
+      return `"${name}" is a liveness property, but the trace does not say where its loop starts`;
+    const confirmed = confirmLasso(configuration, property, execution, loop);
+    return typeof confirmed === 'string' ? confirmed : { name, kind, loop, ...confirmed };
+  }
   const reason =
-    property.kind === 'deadlock-free' &&
-    !isDeadlock(execution.system.successors(lastStateOf(execution)))
+    kind === 'deadlock-free' && !isDeadlock(execution.system.successors(lastStateOf(execution)))
       ? undefined
       : reasonOf(property, finalInput(execution));
-  if (reason === undefined) {
-    const expected = trace.property.shows === 'witness' ? 'a witness of' : 'a violation of';
-    return differenceAt('property', `the last state does not show ${expected} "${name}"`);
-  }
-  return compare(
-    trace,
-    traceOfExecution(configuration, execution, { name, kind: property.kind, reason }),
-  );
+  if (reason !== undefined) return { name, kind, reason };
+  return `the last state does not show ${shows === 'witness' ? 'a witness of' : 'a violation of'} "${name}"`;
 }
 
-function replayPruned(
-  trace: Trace,
+function concludePruned(
   configuration: Configuration,
   execution: ModelExecution,
   property: Property<Subject>,
-): ReplayResult {
+): TraceConclusion | string {
   for (const next of execution.system.successors(lastStateOf(execution))) {
     const bound = exceededBound(configuration, next.target, execution.system.view(next.target));
-    if (bound)
-      return compare(
-        trace,
-        traceOfExecution(configuration, execution, prunedConclusion(property, next, bound)),
-      );
+    if (bound) return prunedConclusion(property, next, bound);
   }
-  return differenceAt('property', 'no bound prunes a step from the last state');
-}
-
-/** Checks that the infinite execution is possible, is fair and violates the property, and compares the rest of the trace. */
-function replayLiveness(
-  trace: Trace,
-  configuration: Configuration,
-  execution: ModelExecution,
-  property: Property<Subject>,
-): ReplayResult {
-  const { loop } = trace;
-  const { name, kind } = property;
-  if (loop === undefined)
-    return differenceAt(
-      'property',
-      `"${name}" is a liveness property, but the trace does not say where its loop starts`,
-    );
-  const confirmed = confirmLasso(configuration, property, execution, loop);
-  if (typeof confirmed === 'string') return differenceAt('property', confirmed);
-  return compare(
-    trace,
-    traceOfExecution(configuration, execution, { name, kind, loop, ...confirmed }),
-  );
+  return 'no bound prunes a step from the last state';
 }
 
 /** Compares the verdict of a trace, whose steps are confirmed, with that of the model. */

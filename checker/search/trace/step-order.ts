@@ -1,6 +1,6 @@
 /** Reorders the independent steps of a counterexample so that it is easier to read. */
 
-import { range } from '../../language/collections.ts';
+import { groupBy, minBy, range } from '../../language/collections.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import type { TraceStep } from './trace.ts';
 
@@ -46,11 +46,8 @@ const processOf = ({ transition }: TraceStep): string | undefined =>
 /** The best order of neighbouring steps, each of one process, by dynamic programming over the sets of steps that can come first. */
 function bestOrder(steps: readonly TraceStep[], from: number, end: number): readonly number[] {
   const indices = range(from, end);
-  const processAt = (index: number) => processOf(steps[index]!);
   /** The steps of each process. */
-  const chains = [...new Set(indices.map(processAt))].map((process) =>
-    indices.filter((index) => processAt(index) === process),
-  );
+  const chains = [...groupBy(indices, (index) => processOf(steps[index]!)).values()];
   /** Whether the message that a step takes, if it takes one, was sent before. */
   const isSent = (index: number, taken: readonly number[]) =>
     chains.every((chain, process) => {
@@ -80,7 +77,7 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
     prefixes = cheapestOfEach(prefixes.flatMap(extend));
     if (prefixes.length > MAX_PREFIXES) return indices;
   }
-  return prefixes.reduce((best, prefix) => (prefix.cost < best.cost ? prefix : best)).order;
+  return minBy(prefixes, ({ cost }) => cost)!.order;
 }
 
 /** Keeps the cheapest of all prefixes with the same steps and the same last process. */

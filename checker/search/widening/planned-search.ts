@@ -3,7 +3,7 @@
  * result.
  */
 
-import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
+import { ignoringErrors, LimitReached, ModelError, UsageError } from '../../language/errors.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { checkAssumption } from '../../language/spec/assumption.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
@@ -50,11 +50,7 @@ export interface PlannedOutcome {
 
 /** Whether parameters satisfy the spec's `assume`. One that throws is not satisfied. */
 export function satisfiesAssumption(spec: Spec, parameters: ParameterValues): boolean {
-  try {
-    return checkAssumption(spec, parameters) === undefined;
-  } catch {
-    return false;
-  }
+  return ignoringErrors(() => checkAssumption(spec, parameters) === undefined) ?? false;
 }
 
 /** Configures the model, or returns undefined if `assume` or the model rejects the settings. */

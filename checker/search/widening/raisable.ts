@@ -1,5 +1,6 @@
 /** Determines which settings of a spec `check --for` may raise above the declared scopes, and when one search subsumes another. */
 
+import { ignoringErrors } from '../../language/errors.ts';
 import { settingName } from '../../language/former-names.ts';
 import { supports } from '../../language/model/capabilities.ts';
 import type { Parameter, ParameterValues } from '../../language/model/parameters.ts';
@@ -60,12 +61,10 @@ function isSize(spec: Spec, name: string, scope: ParameterValues): boolean {
   const processes = (parameters: ParameterValues): number =>
     spec.model.instantiate(parameters).processes.length;
   const larger = increment(scope, { name, max: maxOf(spec.parameters[name]) });
-  try {
-    return larger !== undefined && processes(larger) > processes(scope);
-  } catch {
-    // The model cannot be built with the larger value.
-    return false;
-  }
+  // It may be impossible to build the model with the larger value.
+  return (
+    ignoringErrors(() => larger !== undefined && processes(larger) > processes(scope)) ?? false
+  );
 }
 
 const maxOf = (parameter: Parameter | undefined): number =>

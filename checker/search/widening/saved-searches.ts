@@ -1,6 +1,6 @@
 /** Reads and writes the file of `--keep`, so that a later `check --for` resumes where this one stopped. */
 
-import { thrownMessage, UsageError } from '../../language/errors.ts';
+import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import { isObject } from '../../language/validators.ts';
 import { inputDigests } from '../diagnostics/hidden-state/external-inputs.ts';
@@ -123,12 +123,7 @@ export function readSavedSearches(path: string, files: Pick<Files, 'read'>): Kee
   const text = files.read(path) ?? '';
   if (text.trim() === '')
     return { format: FORMAT, program: '', searches: [], earlier: [], guided: [] };
-  let content: unknown;
-  try {
-    content = JSON.parse(text);
-  } catch {
-    content = undefined;
-  }
+  let content: unknown = ignoringErrors(() => JSON.parse(text));
   if (isObject(content) && content['format'] === FIRST_FORMAT)
     content = { ...content, format: FORMAT, guided: [] };
   if (isKeepFile(content)) return content;

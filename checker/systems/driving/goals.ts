@@ -3,9 +3,8 @@
 import { isCollection, Record } from 'immutable';
 import { getOrCreate } from '../../language/collections.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
-import { canonicalForm } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatModelValue } from '../../language/values/format.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import type { CoverageFunction, TakenTransition } from '../../search/engine/coverage-items.ts';
 
@@ -103,7 +102,7 @@ export class Goals {
   }
 
   #format(value: unknown): string {
-    return this.#withoutIds(formatForm(canonicalForm(value ?? null)));
+    return this.#withoutIds(formatModelValue(value ?? null));
   }
 
   #withoutIds(text: string): string {

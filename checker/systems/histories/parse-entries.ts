@@ -1,6 +1,6 @@
 /** Parses a Jepsen-style history file, in EDN, JSON or Jepsen's log format, into invocation and completion entries for `holds history`. */
 
-import { thrownMessage, UsageError } from '../../language/errors.ts';
+import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import { parseExactJson, parseExactNumber, parseJsonLine } from '../../language/exact-json.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
@@ -137,12 +137,8 @@ function locateJsonEntries(lines: readonly string[]): readonly LocatedEntry[] | 
 
 /** The maps in a line of JSON; undefined if it has anything else. */
 function parseJsonObjects(line: string): readonly Fields[] | undefined {
-  try {
-    const all = [parseJsonLine(line)].flat();
-    return all.every(isObject) ? all : undefined;
-  } catch {
-    return undefined;
-  }
+  const all = ignoringErrors(() => [parseJsonLine(line)].flat());
+  return all?.every(isObject) ? all : undefined;
 }
 
 const jsonEntry = (fields: Fields) => validateEntry(fields, fields.process !== 'nemesis');

@@ -4,6 +4,7 @@ import { Map as ImmutableMap, List, Record, Set } from 'immutable';
 import { type Json, stringifyForm } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
+import { compareNaturally } from '../../language/values/sort-by-key.ts';
 
 /** The names of processes in a log. */
 export type LogNames = ReadonlyMap<ProcessId, string | number>;
@@ -32,8 +33,7 @@ const itemsOf = (value: object): readonly unknown[] | undefined =>
 const stringify = (json: Json): string =>
   typeof json === 'object' ? stringifyForm(json) : String(json);
 
-const compareAsStrings = (a: Json, b: Json): number =>
-  stringify(a).localeCompare(stringify(b), 'en', { numeric: true });
+const compareAsStrings = (a: Json, b: Json): number => compareNaturally(stringify(a), stringify(b));
 
 /** Whether a value of the model matches a logged value. Fields that are not logged match, and the order of a set does not matter. */
 export function matchesLogValue(logged: unknown, value: unknown, names: LogNames): boolean {

@@ -3,7 +3,7 @@
  * run a process in a service.
  */
 
-import { callNamed, ModelError } from '../../language/errors.ts';
+import { callNamed, ignoringErrors, ModelError } from '../../language/errors.ts';
 import { Step, type TimerChange } from '../../language/model/effects.ts';
 import { type InputProvider, withInput } from '../../language/model/input.ts';
 import type { ProtocolInstance, StepKind } from '../../language/model/instance.ts';
@@ -67,11 +67,7 @@ export interface ReachedState {
 
 /** Runs a speculative step. A function of the model may throw for a state and a message that never meet in an execution. */
 export function stepsOrNone(step: () => readonly ReachedState[]): readonly ReachedState[] {
-  try {
-    return step();
-  } catch {
-    return [];
-  }
+  return ignoringErrors(step) ?? [];
 }
 
 /** The transition functions of single processes, which are much faster than steps of the global state. */

@@ -1,6 +1,6 @@
 /** Finds the line of the user's code that issued each SQL statement or Redis command, for counterexamples. */
 
-import { getOrCreate } from '../../../language/collections.ts';
+import { getOrCreate, minBy } from '../../../language/collections.ts';
 import { formatLocation, type SourceLocation } from '../../../language/findings/source-location.ts';
 import { userFrames } from '../../../language/findings/stack.ts';
 import { currentOwner } from '../../runtime/live-context.ts';
@@ -73,7 +73,7 @@ export function sourcesOf(lines: readonly LoggedStep[]): readonly (SourceLocatio
       getOrCreate(shapes, location, () => new Set()).add(lines[index]?.statement?.shape);
   const count = (frame: SourceLocation) => shapes.get(formatLocation(frame))?.size ?? 0;
   return stacks.map((frames) => {
-    const [frame] = frames.toSorted((a, b) => count(a) - count(b));
+    const frame = minBy(frames, count);
     return frame && { file: frame.file, line: frame.line };
   });
 }

@@ -10,6 +10,7 @@ import { userFrames } from '../../../language/findings/stack.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import { Because } from '../../../language/property/because.ts';
 import type { Property } from '../../../language/property/property.ts';
+import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import type { StateForm } from '../../../search/semantics/transition.ts';
 import { runAs } from '../../runtime/live-context.ts';
@@ -53,7 +54,7 @@ export class ExecutionView {
       name in this.#servers
         ? serialiseServer(this.view[name], earlier?.[name])
         : serialiseLiveValue(this.view[name]);
-    return runAs(this.#execution.fakes.observer, () => fromKeys(names, (name) => formOf(name)));
+    return runAs(this.#execution.fakes.observer, () => fromKeys(names, formOf));
   }
 
   /** Evaluates an invariant or a witness. The result is undefined if this state does not decide it. */
@@ -134,9 +135,7 @@ export class ExecutionView {
           if (typeof key !== 'string') return value;
           reads.add(prefix + key);
           const isWatched = prefix === '' ? !(key in byName) : key !== 'result' && isStatus(value);
-          return isWatched && typeof value === 'object' && value !== null
-            ? watch(value, `${prefix}${key}.`)
-            : value;
+          return isWatched && isObject(value) ? watch(value, `${prefix}${key}.`) : value;
         },
       });
     return watch(this.view, '');

@@ -3,6 +3,7 @@
  * in every execution.
  */
 
+import { addTo } from '../../../language/collections.ts';
 import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import { areEqualForms, type Json, stringifyForm } from '../../../language/values/canonical.ts';
@@ -26,14 +27,13 @@ type ByPath = Map<string, string[]>;
 function contentsOf(outcome: FinalData) {
   const values: ByPath = new Map();
   const keys: ByPath = new Map();
-  const add = (to: ByPath, path: string, text: string) =>
-    to.get(path)?.push(text) ?? to.set(path, [text]);
+
   function visit(json: Json, path: string): void {
-    if (!isObject(json)) add(values, path, stringifyForm(json));
+    if (!isObject(json)) addTo(values, path, stringifyForm(json));
     else if (areRows(json)) for (const row of json) visit(row, path);
     else
       for (const [key, part] of Object.entries<Json>(json)) {
-        add(keys, path, key);
+        addTo(keys, path, key);
         visit(part, inside(path, key));
       }
   }

@@ -2,6 +2,7 @@
 
 import { ModelError } from '../../../language/errors.ts';
 import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
+import { sleep } from '../../servers/waiting.ts';
 import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import type { Execution } from '../execution.ts';
 import { isBeginning, ownerOf } from '../move.ts';
@@ -76,7 +77,7 @@ export class SerialOutcomes {
       WHOLE_SECOND.test(JSON.stringify(prefixes)),
     );
     const pause = hasSeconds && this.#session.hasServers ? 1001 : 2;
-    await new Promise((resolve) => setTimeout(resolve, pause));
+    await sleep(pause);
     for (const { schedule, prefixes } of executions) {
       if (mustStop()) return;
       const repeated = await this.#run(new SavedGuide(schedule), true);

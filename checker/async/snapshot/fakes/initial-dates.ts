@@ -3,6 +3,7 @@
  * those that it cannot move.
  */
 
+import { ignoringErrors } from '../../../language/errors.ts';
 import { runInRuntime } from '../../runtime/runtime.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import { capture } from '../../tasks/values/capture.ts';
@@ -80,9 +81,7 @@ export function atVirtualTime(fake: object, tree: Tree): Tree {
 /** Undefined if the constructor needs arguments. */
 function constructAgain({ constructor }: object): unknown {
   if (typeof constructor !== 'function' || constructor.length > 0) return undefined;
-  try {
-    return runInRuntime(new FakeRuntime(), () => Reflect.construct(constructor, []));
-  } catch {
-    return undefined;
-  }
+  return ignoringErrors(() =>
+    runInRuntime(new FakeRuntime(), () => Reflect.construct(constructor, [])),
+  );
 }

@@ -1,6 +1,7 @@
 /** Live reload for the explorer: reloads the page when the model is saved, and restores the current trace as far as it still applies. */
 
 import { useEffect, useState } from 'preact/hooks';
+import { ignoringErrors } from '../../../language/errors.ts';
 import { renumberWalk, withNames } from '../named-walk.ts';
 import type { Status } from '../page-data.ts';
 import type { WalkReplayer } from '../replayed-walk.ts';
@@ -16,27 +17,20 @@ export function restoreTrace(
   start: Walk,
   served: Status,
 ): string | undefined {
+  // A browser may forbid storage, and an invalid model may throw. The page must still open, and then shows the error itself.
   const currentTrace = () => {
     const [address, walk] = [location.hash, walkFromHash(location.hash, start)];
     // Until the user takes another path, undoing the edit brings the lost steps back.
     const isTruncated = restored?.problem !== undefined && isSameWalk(walk, restored.walk);
-    const named = (isTruncated ? undefined : attempt(() => withNames(replayer, walk))) ?? before;
+    const named =
+      (isTruncated ? undefined : ignoringErrors(() => withNames(replayer, walk))) ?? before;
     return named && { ...named, address };
   };
-  attempt(() => persistSession(served.subject, currentTrace));
+  ignoringErrors(() => persistSession(served.subject, currentTrace));
   const before = session.trace?.address === location.hash ? session.trace : undefined;
-  const restored = before && attempt(() => renumberWalk(replayer, before));
+  const restored = before && ignoringErrors(() => renumberWalk(replayer, before));
   if (restored !== undefined) history.replaceState(null, '', `#${walkToText(restored.walk)}`);
   return restored?.problem;
-}
-
-/** A browser may forbid storage, and an invalid model may throw. The page must still open, and then shows the error itself. */
-function attempt<Result>(compute: () => Result): Result | undefined {
-  try {
-    return compute();
-  } catch {
-    return undefined;
-  }
 }
 
 /** Reloads the page when the server has another version of the model. Returns why the page may be out of date. */

@@ -1,7 +1,7 @@
 /** The explorer's pane that shows the current state as tables of processes, messages in flight and faults. */
 
 import type { JSX } from 'preact';
-import { addCount } from '../../../language/collections.ts';
+import { addCount, groupBy } from '../../../language/collections.ts';
 import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
 import { formatForm } from '../../../language/values/format.ts';
 import { isObject, shapeOf } from '../../../language/values/shape.ts';
@@ -25,19 +25,17 @@ export function States({ position }: { readonly position: Position }): JSX.Eleme
         <Table columns={[{ name: 'state', now: fieldsOf(form), before: fieldsOf(before) }]} />
       </section>
     );
-  const roles = [...new Set(model.processes.map(({ roleName }) => roleName))];
+  const roles = groupBy(model.processes, ({ roleName }) => roleName);
   return (
     <section class="states" aria-label="State">
-      {roles.map((role) => (
+      {[...roles].map(([role, processes]) => (
         <Table
           key={role}
-          columns={model.processes
-            .filter(({ roleName }) => roleName === role)
-            .map(({ id }) => ({
-              name: String(id),
-              now: fieldsOfProcess(form[String(id)]),
-              before: fieldsOfProcess(before[String(id)]),
-            }))}
+          columns={processes.map(({ id }) => ({
+            name: String(id),
+            now: fieldsOfProcess(form[String(id)]),
+            before: fieldsOfProcess(before[String(id)]),
+          }))}
         />
       ))}
       <Network now={form} before={before} />
@@ -128,8 +126,7 @@ function Network({ now, before }: Record<'now' | 'before', StateForm>): JSX.Elem
 function messagesOf({ network }: StateForm): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { from, to, message } of messagesIn(network)) {
-    const text = `${from} → ${to}\n${formatMessage(message)}`;
-    addCount(counts, text);
+    addCount(counts, `${from} → ${to}\n${formatMessage(message)}`);
   }
   return counts;
 }

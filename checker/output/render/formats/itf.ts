@@ -76,12 +76,10 @@ function actionVariables(step: TraceStep | undefined, names: readonly string[]):
   const picks = step === undefined ? {} : picksOf(step);
   return {
     'mbt::actionTaken': step === undefined ? 'init' : actionOf(step.transition),
-    'mbt::nondetPicks': Object.fromEntries(
-      names.map((name) => {
-        const pick = picks[name];
-        return [name, pick === undefined ? NONE : { tag: 'Some', value: toItfValue(pick) }];
-      }),
-    ),
+    'mbt::nondetPicks': fromKeys(names, (name) => {
+      const pick = picks[name];
+      return pick === undefined ? NONE : { tag: 'Some', value: toItfValue(pick) };
+    }),
   };
 }
 

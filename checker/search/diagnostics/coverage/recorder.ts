@@ -1,6 +1,7 @@
 /** Measures branch coverage of the user's model and properties during a search. */
 
-import { getOrCreate } from '../../../language/collections.ts';
+import { getOrCreate, mapValues } from '../../../language/collections.ts';
+import { ignoringErrors } from '../../../language/errors.ts';
 import type { ModelInstance, SystemAction } from '../../../language/model/instance.ts';
 import { abandonSpeculation } from '../../../language/model/rules.ts';
 import type { Subject } from '../../../language/model/subject.ts';
@@ -8,8 +9,8 @@ import { wrapModelFunctions } from '../../../language/model/transform.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { type AnyFunction, markAsWrapper } from '../../../language/values/wrappers.ts';
-import { type PredicateInput, reasonOf } from '../../semantics/evaluate-predicate.ts';
+import { type AnyFunction, asWrapperOf } from '../../../language/values/wrappers.ts';
+import { reasonOf } from '../../semantics/evaluate-predicate.ts';
 import type { ModelExecution } from '../../trace/execution.ts';
 import { instrumentation, type ProbeSink } from './instrumentation.ts';
 
@@ -66,7 +67,9 @@ export class CoverageRecorder {
       for (const { target, step } of steps) {
         const state = system.view(target);
         const input = { state, before: state, step: step && { ...step, before: step.after } };
-        for (const property of this.#stepInvariants) evaluate(property, input);
+        // A predicate may rely on something having changed.
+        for (const property of this.#stepInvariants)
+          ignoringErrors(() => reasonOf(property, input));
       }
   }
 
@@ -91,11 +94,7 @@ export class CoverageRecorder {
     );
     const { history } = model;
     if (history === undefined || history.checksItself) return { ...withRoles, actions };
-    const observers = Object.entries(history.note).map(([role, fn]) => [
-      role,
-      fn && recordHits(fn),
-    ]);
-    const note = Object.fromEntries(observers);
+    const note = mapValues(history.note, (fn) => fn && recordHits(fn));
     return {
       ...withRoles,
       actions,
@@ -105,7 +104,7 @@ export class CoverageRecorder {
 
   #recordHits<F extends AnyFunction>(hits: Uint8Array, fn: F): F {
     const sink = this.#sink;
-    const wrapper = (...args: never[]) => {
+    return asWrapperOf(fn, (...args) => {
       const outer = sink.hits;
       sink.hits = hits;
       try {
@@ -113,9 +112,7 @@ export class CoverageRecorder {
       } finally {
         sink.hits = outer;
       }
-    };
-    // The wrapper has the type of `fn`.
-    return markAsWrapper(wrapper, fn) as unknown as F;
+    });
   }
 }
 
@@ -126,14 +123,6 @@ export class CoverageRecorder {
 function onFirstHit(this: ProbeSink, id: number): void {
   abandonSpeculation();
   this.hits[id] = 1;
-}
-
-function evaluate(property: Property<Subject>, input: PredicateInput): void {
-  try {
-    reasonOf(property, input);
-  } catch {
-    // A predicate may rely on something having changed.
-  }
 }
 
 function idsIn(hits: Uint8Array): readonly number[] {

@@ -29,25 +29,26 @@ export class IgnoredMessageWatch {
       ({ measure }, index) => measure.over === 'in-flight' && (pruned[index] ?? 0) > 0,
     );
     return [
-      ...Array.from(this.#readers, (property): Finding => {
-        return {
+      ...Array.from(
+        this.#readers,
+        (property): Finding => ({
           code: 'kept-messages-in-property',
           subject: property,
           property,
           seen: `"${property}" reads inFlight in a spec with ignored: 'kept'.`,
           why: 'Ignored messages count as in flight forever.',
           remedy: "Check the property without ignored: 'kept' as well.",
-        };
-      }),
-      ...filled.map(({ name }): Finding => {
-        return {
+        }),
+      ),
+      ...filled.map(
+        ({ name }): Finding => ({
           code: 'kept-messages-fill-bound',
           subject: name,
           seen: `The bound "${name}" pruned transitions.`,
           why: "With ignored: 'kept', ignored messages count towards it forever and can crowd out new ones.",
           remedy: "Replace the bound with equalMessages: 'merged'.",
-        };
-      }),
+        }),
+      ),
     ];
   }
 }

@@ -149,16 +149,15 @@ function collectReads(
   );
   const watchFor =
     (property?: string): Wrap =>
-    (name, fn) => {
+    (name, fn) =>
       // Watched values have the types of the originals.
-      return ((...args: readonly never[]) => {
+      ((...args: readonly never[]) => {
         current = { name, property };
         readsBeforeCall = reads.length;
         const result = fn(...args.map((argument) => watch(argument) as never));
         readsBeforeCall = Infinity;
         return result;
       }) as typeof fn;
-    };
   callFunctions(configuration, states, watchFor, ({ view, world, inFlight }) => {
     kinds.set(view, 'state').set(world, 'state');
     if (isObject(world)) kinds.set(world['faults'], 'state');

@@ -4,7 +4,7 @@ import { ModelError } from '../../../language/errors.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Predicate, Property } from '../../../language/property/property.ts';
 import { wrapPredicate } from '../../../language/property/wrap-predicates.ts';
-import { markAsWrapper } from '../../../language/values/wrappers.ts';
+import { asWrapperOf } from '../../../language/values/wrappers.ts';
 import { casesOf, isWitness } from '../../semantics/evaluate-predicate.ts';
 
 /** A situation that must occur for a property to be tested. */
@@ -71,18 +71,16 @@ function conjunction(first: Predicate, second: Predicate): Predicate {
 
 /** The negation of a predicate. An exception counts as false before negation, since a predicate for final states may not expect others. */
 const negation = (predicate: Predicate): Predicate =>
-  wrapPredicate(predicate, (fn) => {
-    const negated = (...args: never[]): boolean => {
+  wrapPredicate(predicate, (fn) =>
+    asWrapperOf(fn, (...args) => {
       try {
         return fn(...args) !== true;
       } catch (error) {
         if (error instanceof ModelError) throw error;
         return true;
       }
-    };
-    // The wrapper takes the same arguments as the original.
-    return markAsWrapper(negated, fn) as unknown as typeof fn;
-  });
+    }),
+  );
 
 /** Why a predicate might never be evaluated; undefined if it is evaluated in every state. */
 function whyNeverEvaluated(predicate: Predicate): string | undefined {

@@ -1,5 +1,6 @@
 /** Supports the warning about a `onePer` (a uniqueness check on recorded facts) that cannot fail, by mutating each part of a fact. */
 
+import { ignoringErrors } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { mapParts } from '../../../language/values/map-parts.ts';
@@ -9,12 +10,8 @@ import { isRising } from '../../../language/values/rising.ts';
 /** Whether the key of a fact changes with each part of the fact, so that no other fact has the same key. */
 export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {
   const tryKeyOf = (candidate: unknown): string | undefined => {
-    try {
-      // Facts have the type that `keyOf` takes; a changed part may have another type, for which it fails.
-      return canonicalKey(keyOf(candidate as never));
-    } catch {
-      return undefined;
-    }
+    // Facts have the type that `keyOf` takes; a changed part may have another type, for which it fails.
+    return ignoringErrors(() => canonicalKey(keyOf(candidate as never)));
   };
   const originalKey = tryKeyOf(fact);
   for (const mutant of mutantsOf(fact)) if (tryKeyOf(mutant) === originalKey) return false;

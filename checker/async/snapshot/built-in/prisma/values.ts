@@ -64,7 +64,7 @@ export function copyOf(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(copyOf);
   if (value instanceof Date) return new Date(value);
   if (!isLiteral(value)) return value;
-  return mapValues(value, (part) => copyOf(part));
+  return mapValues(value, copyOf);
 }
 
 /** Sets a field that states keep, but properties and traces do not show. `undefined` removes it, so that equal states stay equal. */

@@ -15,6 +15,7 @@ import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
+import { minBy } from '../../../../language/collections.ts';
 
 /** The interval between an owner's heartbeats, in milliseconds. */
 const HEARTBEAT = 1000;
@@ -110,7 +111,7 @@ const isLock = (name: string): boolean => /^process(-\d+)?$/.test(name);
 const numberIn = (name: string): number => Number(/^process-(\d+)$/.exec(name)?.[1] ?? 0);
 
 function ownerIn(folder: string, names = readdirSync(folder)): Owner | undefined {
-  const [lock] = names.filter(isLock).sort((a, b) => numberIn(b) - numberIn(a));
+  const lock = minBy(names.filter(isLock), (name) => -numberIn(name));
   if (lock === undefined) return undefined;
   try {
     return JSON.parse(readFileSync(join(folder, lock), 'utf8'));
