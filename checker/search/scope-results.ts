@@ -13,7 +13,7 @@ import type { Trace } from './trace/trace.ts';
 import { buildTraceOutline } from './trace-outline.ts';
 
 /** The combined result of the scopes of a spec or variant. */
-export interface ScopedResult {
+interface ScopedResult {
   readonly result: CheckResult;
   /** The trace of a violation or a witness; undefined if the property has no path. */
   traceOf(property: PropertyResult): Trace | undefined;

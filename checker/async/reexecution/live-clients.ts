@@ -13,7 +13,7 @@ export type Submit = (
 ) => Promise<unknown>;
 
 /** Runs a callback that a task has passed to a fake, as code of that task. */
-export type RunCallback = (callback: () => unknown) => unknown;
+type RunCallback = (callback: () => unknown) => unknown;
 
 /** Whether an object that a fake hands out leads back into the fake, like a connection or a transaction. */
 const isHandle = (value: object): boolean =>

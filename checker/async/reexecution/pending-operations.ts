@@ -17,7 +17,7 @@ const hooks = builtIn?.('node:async_hooks');
 const providers: object = Reflect.get(hooks ?? {}, 'asyncWrapProviders') ?? {};
 
 /** Callbacks for operations whose end cannot be observed. */
-export interface UnseenWork {
+interface UnseenWork {
   /** The code has started a thread. */
   onThread(): void;
   /** The code has started an operation that it will probably wait for. */

@@ -30,7 +30,7 @@ export interface Clients {
   readonly fetch: LiveHooks['fetch'];
 }
 
-export interface TaskDefinition {
+interface TaskDefinition {
   readonly name: string;
   /** The name in `tasks`, which a duplicate shares with its original. */
   readonly original: string;

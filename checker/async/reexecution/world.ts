@@ -12,7 +12,7 @@ import type { LiveProgram, WorldMembers } from './program.ts';
 import { serialiseLiveValue } from './serialise.ts';
 
 /** The members of a world, by kind. */
-export interface SortedMembers {
+interface SortedMembers {
   readonly servers: Readonly<Record<string, Server>>;
   readonly fakes: WorldMembers;
 }

@@ -8,7 +8,7 @@ import { type DivertedReads, divertReads } from './socket-reader.ts';
 import { writeDirectly } from './sockets.ts';
 import type { Codec, CodecListener, WireRequest, WireResponse } from './wire.ts';
 
-export interface ChannelListener extends CodecListener {
+interface ChannelListener extends CodecListener {
   /** Called after each read, once its responses and messages have been reported. */
   onRead(): void;
   /** The server has closed the connection. The client is notified next. */

@@ -34,7 +34,7 @@ export interface Tap<Task extends TaskRef> {
 }
 
 /** The request that is in the server, or whose response the client has not received. */
-export interface InFlightRequest<Task extends TaskRef, Wire extends WireRequest> {
+interface InFlightRequest<Task extends TaskRef, Wire extends WireRequest> {
   readonly request: Queued<Task, Wire>;
   /** Whether the executor delivers its response. */
   isScheduled: boolean;

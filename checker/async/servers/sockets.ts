@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { builtIn, shared } from '../runtime/shared.ts';
 
 /** The activity that Holds has observed on a socket. */
-export interface SocketRecord {
+interface SocketRecord {
   /** The address that the code asked for, if it connected after the watch began. */
   readonly address: string | undefined;
   writes: number;

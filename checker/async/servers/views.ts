@@ -29,7 +29,7 @@ export interface KeyDetails {
 }
 
 /** The information that traces and `serializable` need, but that a view omits for the convenience of properties. */
-export interface Details {
+interface Details {
   /** Replacements for the tables or keys whose plain values are incomplete. */
   readonly exact?: Readonly<Record<string, unknown>>;
   readonly keys?: ReadonlyMap<string, KeyDetails>;

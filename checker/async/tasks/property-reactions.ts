@@ -5,7 +5,7 @@ import type { PropertyTest } from '../../language/model/monitor.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 
 /** The path of a task's status in a state: `['worker']` or `['server', 'ann']`. */
-export type TaskPath = readonly string[];
+type TaskPath = readonly string[];
 
 /**
  * How the properties of a spec treat a failure. They ignore it, notice it (one of them reads the error, or takes another branch because of

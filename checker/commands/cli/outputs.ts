@@ -24,7 +24,7 @@ import { saveFiles } from '../result-files/counterexample-files.ts';
 import { type Format, type OutputFile, STDOUT_PATH } from './option-values.ts';
 
 /** The results of a command, for all output formats. */
-export interface CommandResults {
+interface CommandResults {
   /** The report of standard output in a format, without colours. */
   report(format: Format): string;
   /** The counterexamples and witnesses that are shown. */

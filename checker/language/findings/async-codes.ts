@@ -1,4 +1,4 @@
-import type { FindingKind } from './finding-kind.ts';
+import { type FindingKind, note, warning } from './finding-kind.ts';
 
 /** The diagnostic codes for async code, with the severity and the title of each. They are part of `CODES`. */
 export const ASYNC_CODES = {
@@ -7,91 +7,44 @@ export const ASYNC_CODES = {
     needs: 'every scope',
     title: 'No task ever succeeds',
   },
-  'task-throws': { severity: 'warning', needs: 'one scope', title: 'An error escapes a task' },
-  'task-waits-forever': { severity: 'warning', needs: 'one scope', title: 'A task waits forever' },
-  'task-cut-off': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'A task exceeds the bound on its events',
-  },
-  'subscription-outlives-execution': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'A client keeps a subscription from one execution to the next',
-  },
-  'inherited-setting': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: "A task gets a connection with another task's setting",
-  },
-  'abandoned-request': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'A request may take effect after its client has gone',
-  },
-  'many-parallel-requests': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'A task has too many parallel requests to explore their orders',
-  },
-  'compound-request': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'A request with several statements is explored as one step',
-  },
-  'synchronous-calls': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'Calls that seem synchronous are kept in order',
-  },
-  'timer-never-first': {
-    severity: 'warning',
-    needs: 'no scope refutes it',
-    title: 'A timer never fires before a response',
-  },
-  'long-timer-never-first': {
-    severity: 'note',
-    needs: 'no scope refutes it',
-    title: 'A long timer never fires while others make requests',
-  },
-  'clock-stands-still': {
-    severity: 'warning',
-    needs: 'no scope refutes it',
-    title: 'A task depends on time that never passes',
-  },
-  'constant-result': {
-    severity: 'warning',
-    needs: 'every scope',
-    title: 'A task always returns the same result',
-  },
-  'random-not-explored': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'Only one sequence of random numbers was explored',
-  },
-  'initial-data-in-real-time': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: "A fake's initial data does not fit the virtual clock",
-  },
-  'synchronous-method-replaced': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'A synchronous method returns a promise during the check',
-  },
-  'missing-fake-member': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'A task reads a member that its fake lacks',
-  },
-  'result-changed-in-place': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: "A task changes its copy of a fake's data, and never saves it",
-  },
-  'task-bypasses-client': {
-    severity: 'warning',
-    needs: 'one scope',
-    title: 'A task can reach a fake without its client',
-  },
+  'task-throws': warning('one scope', 'An error escapes a task'),
+  'task-waits-forever': warning('one scope', 'A task waits forever'),
+  'task-cut-off': warning('one scope', 'A task exceeds the bound on its events'),
+  'subscription-outlives-execution': warning(
+    'one scope',
+    'A client keeps a subscription from one execution to the next',
+  ),
+  'inherited-setting': warning('one scope', "A task gets a connection with another task's setting"),
+  'abandoned-request': warning('one scope', 'A request may take effect after its client has gone'),
+  'many-parallel-requests': warning(
+    'one scope',
+    'A task has too many parallel requests to explore their orders',
+  ),
+  'compound-request': warning(
+    'one scope',
+    'A request with several statements is explored as one step',
+  ),
+  'synchronous-calls': warning('one scope', 'Calls that seem synchronous are kept in order'),
+  'timer-never-first': warning('no scope refutes it', 'A timer never fires before a response'),
+  'long-timer-never-first': note(
+    'no scope refutes it',
+    'A long timer never fires while others make requests',
+  ),
+  'clock-stands-still': warning('no scope refutes it', 'A task depends on time that never passes'),
+  'constant-result': warning('every scope', 'A task always returns the same result'),
+  'random-not-explored': warning('one scope', 'Only one sequence of random numbers was explored'),
+  'initial-data-in-real-time': warning(
+    'one scope',
+    "A fake's initial data does not fit the virtual clock",
+  ),
+  'synchronous-method-replaced': warning(
+    'one scope',
+    'A synchronous method returns a promise during the check',
+  ),
+  'missing-fake-member': warning('one scope', 'A task reads a member that its fake lacks'),
+  'result-changed-in-place': warning(
+    'one scope',
+    "A task changes its copy of a fake's data, and never saves it",
+  ),
+  'task-bypasses-client': warning('one scope', 'A task can reach a fake without its client'),
 } as const satisfies Record<string, FindingKind>;

@@ -13,3 +13,10 @@ export interface FindingKind {
   /** One line for lists of codes. */
   readonly title: string;
 }
+
+const withSeverity =
+  (severity: FindingKind['severity']) =>
+  (needs: FindingKind['needs'], title: string): FindingKind => ({ severity, needs, title });
+
+export const warning = withSeverity('warning');
+export const note = withSeverity('note');

@@ -63,7 +63,7 @@ function formatAtom(form: null | boolean | number | string): string {
 }
 
 /** Quotes a string as one would in code: with single quotes if it contains double ones, as JSON does. */
-export const quoteString = (text: string): string =>
+const quoteString = (text: string): string =>
   text.includes('"') && !/['\\\p{Cc}]/u.test(text) ? `'${text}'` : JSON.stringify(text);
 
 function mapShape(content: Json): Shape | undefined {

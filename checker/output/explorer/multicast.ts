@@ -6,7 +6,7 @@ import type { MessageForm } from '../../search/semantics/transition.ts';
 import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
 
 /** A message with all processes to which one step sends it. */
-export interface Multicast {
+interface Multicast {
   readonly message: MessageForm;
   readonly to: readonly string[];
 }

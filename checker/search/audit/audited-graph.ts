@@ -31,7 +31,7 @@ export interface MissedViolation {
 }
 
 /** Any other difference between the engine and the reference semantics, with the execution that leads to it. */
-export interface Disagreement {
+interface Disagreement {
   readonly execution: ModelExecution;
   /** A clause that describes the reference semantics' result. */
   readonly description: string;

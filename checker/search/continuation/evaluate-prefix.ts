@@ -16,7 +16,7 @@ import { confirmLasso } from '../trace/lasso.ts';
 import type { SearchPath } from '../trace/trace.ts';
 
 /** The properties that a prefix decides by itself. */
-export interface PrefixFindings {
+interface PrefixFindings {
   /** The part of the prefix that violates or witnesses a property, by the index of the property. */
   readonly paths: ReadonlyMap<number, SearchPath>;
   readonly failure?: Exploration['failure'];

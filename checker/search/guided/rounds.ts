@@ -3,6 +3,7 @@
  * `schedule.ts`.
  */
 
+import { sumOf } from '../../language/collections.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
 import { startStopwatch } from '../engine/limits/stopwatch.ts';
@@ -165,7 +166,7 @@ class Rounds {
   #report(round: number, progress: SearchProgress): void {
     if (round !== this.results.length) return;
     const sum = (field: 'states' | 'transitions') =>
-      this.results.reduce((total, result) => total + result[field], progress[field]);
+      progress[field] + sumOf(this.results, (result) => result[field]);
     const [states, transitions] = [sum('states'), sum('transitions')];
     this.#options.onProgress?.({ ...progress, states, transitions, seconds: this.#seconds() });
   }

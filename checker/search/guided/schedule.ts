@@ -9,7 +9,7 @@ import type { SearchOptions } from '../engine/result.ts';
 import type { Episode, Heuristic, StrategyName } from '../engine/strategies.ts';
 
 /** One of the independent searches that make up a guided search. */
-export interface RoundPlan extends Pick<SearchOptions, 'episodes'> {
+interface RoundPlan extends Pick<SearchOptions, 'episodes'> {
   readonly strategy: StrategyName;
   /** The number of states after which it ends. Random walks end after this many steps. */
   readonly states: number;

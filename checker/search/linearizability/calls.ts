@@ -37,7 +37,7 @@ import {
 import type { Call, SequentialObject, TimedCall } from './sequential-object.ts';
 
 /** Derives the calls of a client from its local states. One step may complete a call and invoke the next. */
-export interface ClientCalls<Local, C extends Call, Answer> {
+interface ClientCalls<Local, C extends Call, Answer> {
   /** The call that a step invokes, if it invokes one; `before` is undefined for the initial state. */
   readonly invoked: (
     before: Local | undefined,

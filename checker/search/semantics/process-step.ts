@@ -39,7 +39,7 @@ export interface TransitionContext {
 export type Successors = readonly Successor<ProtocolState>[];
 
 /** A successor without its transition. */
-export type StepEffect = Omit<Successor<ProtocolState>, 'transition'>;
+type StepEffect = Omit<Successor<ProtocolState>, 'transition'>;
 
 /** For functions that can read neither timers nor a clock. */
 export const NO_TIME = { timers: {} } as const;

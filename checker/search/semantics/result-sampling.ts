@@ -78,7 +78,7 @@ function* sampleWalk(
 }
 
 /** Evaluates all properties and transitions in a state. After an exception there are no successors. */
-export function evaluateState(
+function evaluateState(
   { properties }: Configuration,
   system: TransitionSystem,
   state: ModelState,

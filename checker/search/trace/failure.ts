@@ -16,7 +16,7 @@ export const NO_EXCEPTION = 'no function throws an exception';
 const STACK_DEPTH = 100;
 
 /** An exception from a model function or a property. */
-export interface Exception {
+interface Exception {
   /** The function and the message. It has no line numbers, so it survives edits of the model. */
   readonly reason: string;
   readonly stack: readonly StackFrame[];

@@ -23,7 +23,7 @@ export function varyingInitialSlots(system: TransitionSystem): readonly string[]
 }
 
 /** The values that distinguish one initial state from the others, for one process or for the whole system. */
-export interface InitialStateNote {
+interface InitialStateNote {
   readonly process: string | undefined;
   readonly text: string;
 }

@@ -17,7 +17,7 @@ export const isLegacyAsyncTrace = ({ format }: Trace, { model }: Configuration):
   format === 'holds-trace/1' && model.kind === 'system' && model.isAsync === true;
 
 /** An execution of the current model that matches the first steps of a trace. */
-export interface Match {
+interface Match {
   readonly execution: ModelExecution;
   /** How many steps of the trace it matches. */
   readonly matched: number;

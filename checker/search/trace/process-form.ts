@@ -5,7 +5,7 @@ import { isObject, type JsonObject } from '../../language/values/shape.ts';
 import type { Transition } from '../semantics/transition.ts';
 
 /** The conditions of a process besides being up. */
-export const CONDITIONS: readonly string[] = ['down', 'paused', 'byzantine'];
+const CONDITIONS: readonly string[] = ['down', 'paused', 'byzantine'];
 
 /** The parts of a process's state in a trace. */
 interface ProcessForm {

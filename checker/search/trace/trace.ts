@@ -9,7 +9,7 @@ import type { AbstractStep } from '../semantics/abstract-step.ts';
 import type { MessageForm, StateForm, Transition } from '../semantics/transition.ts';
 
 /** A message sent in a step. */
-export interface OutgoingMessage {
+interface OutgoingMessage {
   readonly to: string;
   readonly message: MessageForm;
 }

@@ -23,7 +23,7 @@ export interface ExhaustiveSearches {
 }
 
 /** A larger search that is not complete. */
-export interface OpenSearch {
+interface OpenSearch {
   readonly parameters: ParameterValues;
   /** The number of increments that lead to it from a scope. */
   readonly distance: number;

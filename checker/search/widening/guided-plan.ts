@@ -35,7 +35,7 @@ export interface GuidedProgress {
   readonly violatedIn?: PlannedRound['guided'] | undefined;
 }
 
-export type PlannedRound = PlannedSearch & Required<Pick<PlannedSearch, 'guided'>>;
+type PlannedRound = PlannedSearch & Required<Pick<PlannedSearch, 'guided'>>;
 
 /** Distributes the rounds of guided search among the targets, and records their results. */
 export class GuidedPlan {

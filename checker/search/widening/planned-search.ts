@@ -16,7 +16,7 @@ import { validateInitialStates } from '../semantics/configured-system.ts';
 import type { ExhaustiveSummary } from './summaries.ts';
 
 /** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant. */
-export interface SearchedModel extends Pick<Selection, 'variant' | 'removal'> {
+interface SearchedModel extends Pick<Selection, 'variant' | 'removal'> {
   readonly spec: Spec;
   /** Whether the scopes of a variant violate the spec's `assume` on purpose, so that it cannot restrict larger settings. */
   readonly breaksAssumption?: boolean;

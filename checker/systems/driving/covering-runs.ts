@@ -139,7 +139,7 @@ const MAX_ADDED_STEPS = 20;
  * Extends an execution until no message is in flight and no timer is running, so that all consequences become visible. Messages arrive in
  * the order of sending, and time passes when there are none.
  */
-export function quiesce(configuration: Configuration, start: ModelExecution): ModelExecution {
+function quiesce(configuration: Configuration, start: ModelExecution): ModelExecution {
   let run = start;
   while (run.steps.length < start.steps.length + MAX_ADDED_STEPS) {
     const states = statesOf(run);

@@ -3,7 +3,7 @@
 import type { HistoryEntry, LineGuard } from './parse-entries.ts';
 
 /** An entry with its logical time: its line number, or its entry number if lines have several entries. */
-export interface TimedEntry extends HistoryEntry {
+interface TimedEntry extends HistoryEntry {
   readonly logicalTime: number;
 }
 

@@ -12,7 +12,7 @@ import {
 import type { LinePart } from './line-matcher.ts';
 import type { Discrepancy } from './process-tracker.ts';
 
-export interface ClosestMatch {
+interface ClosestMatch {
   /** The fields that differ; undefined if the model has nothing to compare with. */
   readonly fields: readonly TraceMismatch[] | undefined;
   /** Whether an equal message was sent, but has already been received. */

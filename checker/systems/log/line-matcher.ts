@@ -33,7 +33,7 @@ export interface LineMismatch {
 }
 
 /** A state in which a process may be after its lines so far. */
-export interface CandidateState extends ReachedState {
+interface CandidateState extends ReachedState {
   /** The messages that the last step of the process sent, and that no line has logged yet. */
   readonly unmatched: readonly Envelope[];
 }

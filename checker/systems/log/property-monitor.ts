@@ -25,7 +25,7 @@ const MAX_WORK = 3e13;
 const BASE_LENGTH = 17_000;
 
 /** The result for a property: the line where it is violated or reached, or why it cannot be checked. */
-export type PropertyFinding =
+type PropertyFinding =
   | { readonly line: number; readonly reason: string }
   | { readonly unchecked: string };
 

@@ -21,7 +21,7 @@ export interface ValidatedLog {
 }
 
 /** The origin of the lines of a log. */
-export interface LogSource {
+interface LogSource {
   /** The location of a line, such as `file:12`, by its number. */
   locationOf(line: number): string;
   /** Notes for the report about lines that were skipped; complete only after all lines were read. */

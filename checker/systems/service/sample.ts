@@ -20,7 +20,7 @@ const MAX_CALLS = 3000;
 const MAX_PER_SHAPE = 4;
 
 /** A sample of the messages of all processes, and of the states of one role. */
-export interface ProtocolSample {
+interface ProtocolSample {
   readonly messages: readonly Message[];
   /** The messages that the role sends. */
   readonly sent: readonly Message[];

@@ -6,7 +6,7 @@ import type { RecordedTransaction } from './transaction.ts';
 import type { Dependency, OrderedList } from './version-order.ts';
 
 /** Selects the dependencies of a graph: those that every isolation level respects, or also those of the stronger levels. */
-export type GraphLevel = 'all levels' | 'snapshots' | 'serial';
+type GraphLevel = 'all levels' | 'snapshots' | 'serial';
 
 /**
  * A transaction that read a list comes after all whose appends it read, and before all others that append to it. An edge for each such pair

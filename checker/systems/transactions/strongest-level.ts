@@ -19,7 +19,7 @@ import {
   inferVersionOrders,
 } from './version-order.ts';
 
-export interface IsolationVerdict {
+interface IsolationVerdict {
   /** The strongest level that the history certainly satisfies; undefined if there is none. */
   readonly strongest: Level | undefined;
   /** An anomaly that a stronger level forbids, usually the next one; undefined if the history satisfies all levels. */

@@ -115,7 +115,7 @@ export class Mask {
 }
 
 /** A part of an outcome that another one lacks or has with a different value. */
-export interface DataDifference {
+interface DataDifference {
   readonly path: string;
   readonly actual: Json | undefined;
   readonly serial: Json | undefined;

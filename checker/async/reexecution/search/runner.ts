@@ -17,7 +17,7 @@ import type { PropertyDecision, PropertyEvaluator } from './property-evaluator.t
 import { type Recording, StateRecorder } from './recording.ts';
 
 /** The options of one execution. */
-export interface RunOptions {
+interface RunOptions {
   readonly guide: Guide;
   readonly mode: ExecutionMode;
   /** Whether the state after each step is noted, for a trace. */

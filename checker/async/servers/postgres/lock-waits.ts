@@ -4,7 +4,7 @@ import { nodesOnCycles } from '../cycles.ts';
 import type { PostgresClient } from './client.ts';
 
 /** For each process id, those that it waits for. */
-export type WaitForGraph = Readonly<Record<number, readonly number[]>>;
+type WaitForGraph = Readonly<Record<number, readonly number[]>>;
 
 export const PREPARE_WAITS = `PREPARE holds_waits (int[]) AS
   SELECT json_object_agg(pid, pg_blocking_pids(pid) || pg_safe_snapshot_blocking_pids(pid)) FROM unnest($1) pid`;

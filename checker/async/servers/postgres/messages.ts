@@ -93,7 +93,7 @@ export function twoStrings(body: Buffer): readonly [string, string, number] {
   return [body.toString('utf8', 0, middle), body.toString('utf8', middle + 1, end), end + 1];
 }
 
-export interface ServerError {
+interface ServerError {
   /** The SQLSTATE. */
   readonly code: string;
   readonly text: string;

@@ -15,7 +15,7 @@ export function toWireResponse({ value, bytes }: RespFrame): WireResponse {
 }
 
 /** A subscription that was made during the check. */
-export interface Subscription {
+interface Subscription {
   readonly channel: Buffer;
   /** The command that ends it. */
   readonly undo: string;

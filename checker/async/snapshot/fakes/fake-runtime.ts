@@ -17,7 +17,7 @@ export interface CallInputs {
   time(): number;
 }
 
-export type TimerEntry = readonly [id: number, timer: PendingTimer];
+type TimerEntry = readonly [id: number, timer: PendingTimer];
 
 /**
  * The clock, the timers and the random numbers of a fake. Random numbers are seeded for each call, so a task gets the same ids in every

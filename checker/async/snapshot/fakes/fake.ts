@@ -20,7 +20,7 @@ import { type CallEffect, effectOfCall } from './sleeping-calls.ts';
 type Call = Pick<FakeRequest, 'method' | 'given' | 'waiting'>;
 
 /** The caller and the time of a call. A result is cached under these only if the method depends on them. */
-export interface CallContext {
+interface CallContext {
   readonly caller: string;
   /** Distinguishes the call from the caller's other calls. It seeds the random numbers. */
   readonly id: string;

@@ -21,7 +21,7 @@ export interface CallEffect {
 const MIN_POLLS = 3;
 
 /** Functions that run one call under different conditions. */
-export interface CallRunner {
+interface CallRunner {
   /** Runs it in the present state; see `FakeHost.age`. */
   run(age?: number): FakeEventResult;
   runInInitialState(): FakeEventResult;

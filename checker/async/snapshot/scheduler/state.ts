@@ -9,7 +9,7 @@ import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { FakeRequest } from '../replay/event-log.ts';
 
 /** A request that has timed out for its task, but may still take effect. */
-export interface TimedOutRequest {
+interface TimedOutRequest {
   readonly task: string;
   /** The incarnation of the task that sent it. */
   readonly life: number;
@@ -18,7 +18,7 @@ export interface TimedOutRequest {
 }
 
 /** The hidden state that belongs to no task or fake, including how often each fault has happened. */
-export interface SharedState extends Partial<Readonly<Record<TaskFault, number>>> {
+interface SharedState extends Partial<Readonly<Record<TaskFault, number>>> {
   /** The virtual time in milliseconds. */
   readonly time: number;
   /** The requests that have timed out, but are still in flight. */

@@ -17,7 +17,7 @@ import {
 import type { CallOutcome, EventLog, ProcessSnapshot, TaskEvent } from '../replay/event-log.ts';
 
 /** The response to a request that has taken effect, but that the process has not received yet. */
-export interface DelayedResponse {
+interface DelayedResponse {
   readonly event: TaskEvent;
   /** The length of the event log at which it may not arrive yet, because that would equal a response without delay. */
   readonly since: number;

@@ -32,7 +32,7 @@ export const pairsOf = <Item>(items: readonly Item[]): [Item, Item][] =>
   ]);
 
 /** Stands for an element that a sparse array lacks. */
-export const HOLE = Symbol.for('holds.hole');
+const HOLE = Symbol.for('holds.hole');
 
 const array: Kind<unknown[]> = {
   matches: Array.isArray,

@@ -18,7 +18,7 @@ import {
 } from './tree.ts';
 
 /** The advice for every fake that cannot be copied. */
-export const COPY_REMEDY =
+const COPY_REMEDY =
   "Holds copies a fake's data, arguments and results at each step, so use plain objects, arrays, Maps, Sets, Dates and classes with ordinary fields. Or write world: () => ({ … }), which creates live fakes for each execution and copies nothing.";
 
 /** Deeper data would overflow the stack in later stages. */

@@ -120,7 +120,7 @@ function isData([name, value, attributes]: TreeProperty, isError: boolean): bool
 }
 
 /** The field with the position of a member, which keeps equal objects in a Set apart. */
-export const POSITION = `${HIDDEN_FIELD} position`;
+const POSITION = `${HIDDEN_FIELD} position`;
 
 const asMember = (data: unknown, position: number): unknown =>
   typeof data !== 'object' || data === null

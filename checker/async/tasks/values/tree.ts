@@ -35,7 +35,7 @@ export interface ObjectTree {
 /** An own property. It has attributes only if it is not a writable, enumerable and configurable data property. */
 export type TreeProperty = readonly [key: string | Leaf, value: Tree, attributes?: Attributes];
 
-export interface Attributes {
+interface Attributes {
   readonly enumerable: boolean;
   readonly configurable: boolean;
   readonly writable?: boolean;

@@ -10,7 +10,7 @@ import { clip } from '../../report/layout.ts';
 import { limitChanges, rowChanges, tableOf, withKeyedRows } from './rows.ts';
 
 /** One step, or consecutive steps of one task that are folded into one line. */
-export interface StatementEntry {
+interface StatementEntry {
   /** Undefined if it is folded. */
   readonly number: number | undefined;
   /** Empty for the clock. */

@@ -10,7 +10,7 @@ export interface ProbeSink {
 }
 
 /** The probes' sink and source locations, which the command's bundle provides. */
-export interface Instrumentation {
+interface Instrumentation {
   readonly sink: ProbeSink;
   readonly code: UserCode;
 }

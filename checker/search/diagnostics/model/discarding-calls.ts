@@ -8,7 +8,7 @@ import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
 import { formatCallSites } from './call-sites.ts';
 
 /** A call of a method whose result is discarded. */
-export interface DiscardingCall {
+interface DiscardingCall {
   readonly method: string;
   /** The value that `siteOfCall` returns during this call. */
   readonly site: string;

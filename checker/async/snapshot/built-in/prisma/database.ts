@@ -12,7 +12,7 @@ import { committedVersions, publish, type Transaction, transactionName } from '.
 import { copyOf, setHidden } from './values.ts';
 
 /** The transaction to which a request belongs. */
-export type TransactionSession = Pick<Transaction, 'owner' | 'id' | 'isolation'>;
+type TransactionSession = Pick<Transaction, 'owner' | 'id' | 'isolation'>;
 
 /** Whether a request starts a statement, resumes one that has had to wait, or asks for a serialization failure if one is possible. */
 export type StatementMode = 'start' | 'resume' | 'fail';

@@ -98,7 +98,7 @@ function rejectSetOption(name: string): never {
   );
 }
 
-export interface SetOptions {
+interface SetOptions {
   readonly condition: string | undefined;
   readonly lifetime: number | undefined;
 }

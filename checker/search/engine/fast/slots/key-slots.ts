@@ -42,7 +42,7 @@ export function entriesOf(value: unknown): readonly CollectionEntry[] {
 
 /** `KeySlots.assign` returns FULL if all slots are taken, and UNSUITABLE if no slot can represent the key. */
 export const FULL = -1;
-export const UNSUITABLE = -2;
+const UNSUITABLE = -2;
 
 /** Assigns a slot to each key that a split collection has in any state. A slot holds the id of the key's item, or 0 if the state lacks the key. */
 export class KeySlots {

@@ -64,7 +64,7 @@ export function trackedCollection(source: Source, reader: Reader): object {
  * A split Set, Map or List that reads as few slots as it can: one for an operation on a key, and those of the relevant members for `some`,
  * `filter` and the like. Any other method reads all slots into a real collection and runs there.
  */
-export class TrackedCollection implements ProxyHandler<object> {
+class TrackedCollection implements ProxyHandler<object> {
   readonly split: KeySlots;
   readonly changes: readonly Change[];
   readonly proxy: object;
