@@ -10,17 +10,17 @@ const createStore = () => ({
   },
 });
 
-const addTwice = async ({ store }: { readonly store: { add(): Promise<void> } }) => {
-  await Promise.all([store.add(), store.add()]);
+const addThree = async ({ store }: { readonly store: { add(): Promise<void> } }) => {
+  await Promise.all([store.add(), store.add(), store.add()]);
 };
 
-const tasks = { ann: addTwice, bob: addTwice };
+const tasks = { ann: addThree, bob: addThree };
 const snapshots = inEveryOrder({ name: 'counter', world: { store: createStore() }, tasks });
 const live = inEveryOrder({ name: 'counter', world: () => ({ store: createStore() }), tasks });
 
 const about = 'two tasks count';
 const properties = [invariant('is true', () => true)];
-const scopes = { current: { preemptions: 0, maxSteps: 1 }, former: { interruptions: 0 } };
+const scopes = { current: { preemptions: 0, maxSteps: 2 }, former: { interruptions: 0 } };
 
 describe.each([
   ['snapshots', spec(snapshots, { about, properties, scopes })],
@@ -31,7 +31,7 @@ describe.each([
   test('reports use the current names', async () => {
     const { out } = await checkWith('--details');
     expect(out).toContain('maxSteps ≤');
-    expect(out).toContain('--set maxSteps=2');
+    expect(out).toContain('--set maxSteps=4');
     expect(out).not.toMatch(/interruptions|answers/);
   });
 
@@ -46,7 +46,7 @@ describe.each([
   test.each([
     ['preemptions=1 --set interruptions=1', 'interruptions is the former name of preemptions'],
     ['interruptions=x', 'preemptions must be an integer'],
-    ['preemption=1', '"preemptions"'],
+    ['preemption=1', 'Did you mean preemptions?'],
   ])('--set %s is rejected', async (settings, message) => {
     const { code, err } = await checkWith(`--set ${settings}`);
     expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining(message) });
