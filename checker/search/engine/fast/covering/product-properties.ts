@@ -101,7 +101,7 @@ export class ProductProperties {
       this.#trees.set(property, shared.tree);
       return processTuplesOf(predicate, view).map((tuple) => {
         const memo = this.#memoOf(place, shared, tuple);
-        return { property, memo, countOfReads: 0, reads: [], passed: pairTable() };
+        return { property, memo, readCount: 0, reads: [], passed: pairTable() };
       });
     });
   }

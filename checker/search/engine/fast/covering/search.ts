@@ -49,7 +49,7 @@ interface StopCondition {
   readonly isEnough: (properties: readonly number[]) => boolean;
 }
 
-/** Explores a protocol in a network that keeps every message; ARCHITECTURE.md explains the reductions. */
+/** Explores a protocol in a network that keeps every message; `engine/README.md` explains the reductions. */
 export class CoveringSearch implements Stoppable {
   transitions = 0;
   stopped: Stop | undefined;

@@ -52,7 +52,7 @@ export interface StopCondition {
 
 export interface StateStore {
   readonly visited: Pick<VisitedSet, 'add' | 'clear' | 'bytes'>;
-  readonly rows: Pick<Rows, 'add' | 'copy' | 'fingerprintOf' | 'forget' | 'bytes'>;
+  readonly rows: Pick<Rows, 'add' | 'copy' | 'fingerprintOf' | 'release' | 'bytes'>;
   readonly parents: Pick<ParentPointers, 'begin' | 'add' | 'expanded' | 'indexPathTo' | 'bytes'>;
 }
 
