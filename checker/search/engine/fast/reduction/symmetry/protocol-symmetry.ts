@@ -1,3 +1,7 @@
+/**
+ * Describes how a permutation of the process ids acts on a protocol's state, so that states that differ only in these ids are visited once.
+ */
+
 import { getOrCreate } from '../../../../../language/collections.ts';
 import { Asymmetry } from '../../../../../language/errors.ts';
 import type { FaultStates } from '../../protocol/fault-states.ts';
