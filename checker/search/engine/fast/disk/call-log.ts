@@ -21,7 +21,7 @@ interface Call {
 /** The names of all methods of the logged objects that may call the model or intern values. */
 const WATCHED = new Set([
   ...['boundOn', 'test', 'of', 'withSent', 'record', 'idOf', 'ask', 'from'],
-  ...['begin', 'canonicalize', 'representativeOf', 'beyond'],
+  ...['begin', 'canonicalize', 'representativeOf', 'exceededBound'],
   ...['decidedByInitial', 'decidedByState', 'decidedByDeadlock', 'decidedByTransition', 'drop'],
 ]);
 

@@ -1,3 +1,8 @@
+/**
+ * Interns the part of a process's state that the model does not define itself: whether it is up, its timers and its clock. The search pairs
+ * the id of this condition with that of the local state.
+ */
+
 import type { Rising } from '../../../../language/values/rising.ts';
 import type { RunningTimers } from '../../../semantics/protocol-state.ts';
 

@@ -1,3 +1,8 @@
+/**
+ * Generates the steps of a protocol that no single process takes: the passing of time, and the start or end of a network partition. They
+ * depend on the whole state, so they are computed outside the memoised steps of the processes.
+ */
+
 import { getOrCreate } from '../../../../language/collections.ts';
 import { ModelError } from '../../../../language/errors.ts';
 import { type Environment, FAULTS } from '../../../../language/spec/faults.ts';
@@ -17,7 +22,9 @@ interface Parts {
   readonly labels: StepLabels;
 }
 
-/** Generates the global steps of the environment: ticks, and the start or end of a partition. */
+/**
+ * A state here is a vector with the id of each process's state, followed by the id of the fault state (the fault counts and the partition).
+ */
 export class EnvironmentSteps {
   /** Whether the environment has any such steps. */
   readonly hasSteps: boolean;

@@ -6,7 +6,10 @@ import {
   type ProtocolFault,
 } from '../../../../language/spec/faults.ts';
 
-/** Encodes the fault counts within a budget as the digits of a mixed-radix id. The count of an unlimited fault stays 0. */
+/**
+ * Tracks how many faults of each kind an execution has had, so that the search stays within the fault budget. The counts are the digits of
+ * one mixed-radix id, which is part of each state. The count of an unlimited fault stays 0.
+ */
 export class FaultCounts {
   readonly budget: FaultBudget;
   readonly size: number;

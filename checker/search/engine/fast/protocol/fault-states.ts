@@ -1,3 +1,8 @@
+/**
+ * Encodes the fault state of a protocol as one integer: the fault counts, the current partition and the set of Byzantine processes. All
+ * fault states are enumerated in advance, so a transition finds the next one, or learns that its fault is not allowed, by a table look-up.
+ */
+
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { FaultsSoFar } from '../../../../language/model/subject.ts';
 import { type Environment, FAULTS, isAmong } from '../../../../language/spec/faults.ts';
@@ -17,10 +22,6 @@ interface FaultChanges {
   readonly count: number;
 }
 
-/**
- * Enumerates the fault states. A fault state consists of the fault counts, the current partition and the set of Byzantine processes.
- * Transitions look up the next fault state in a precomputed table.
- */
 export class FaultStates {
   readonly size: number;
   readonly changes: FaultChanges;
@@ -111,7 +112,7 @@ export class FaultStates {
     return partition > 0 || set > 0;
   }
 
-  /** The image of a fault state under the permutation `placeOf` of process indices. */
+  /** The image of a fault state under the permutation `imageOf` of process indices. */
   permuted(id: number, placeOf: (process: number) => number): number {
     const [counts, partition, set] = this.#partsOf(id);
     const places = Array.from({ length: this.#processes }, (_, process) => placeOf(process));

@@ -1,3 +1,8 @@
+/**
+ * Calls the functions of a protocol's roles (handlers, actions, timers and recovery) for the fast engine. The engine works with integer
+ * ids, so this file resolves ids to values, validates what a function returns, and interns the result.
+ */
+
 import { filterEntries, getOrCreate, ownValue } from '../../../../language/collections.ts';
 import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
 import {
@@ -53,7 +58,6 @@ type Handler = (local: unknown, message: Delivered<Message>, context: AnyContext
 /** The longest timer, in ticks. Every remaining tick multiplies the state space. */
 const MAX_TICKS = 1000;
 
-/** Resolves ids to values, calls the functions of a protocol's roles, and interns the results. */
 export class HandlerRunner implements Handlers {
   readonly #values: ProtocolValues;
   readonly #calls: ModelCalls;

@@ -1,3 +1,8 @@
+/**
+ * Stores a protocol's history (ghost) variable in the fast engine's state vector, whose entries (slots) are the ids of interned values, and
+ * memoises how each event updates it.
+ */
+
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../../../language/values/canonical-key.ts';
@@ -111,7 +116,7 @@ export class HistorySlots {
     return this.#names !== undefined;
   }
 
-  /** The history's slots in the initial state with index `at` in `initialStepCombinations`. */
+  /** The history's slots in the initial state with this index in `initialStepCombinations`. */
   initial(at: number): readonly number[] {
     return this.#slots?.vectorOf(this.#initial[at]!) ?? [];
   }
@@ -125,7 +130,7 @@ export class HistorySlots {
     return this.#slots?.fields ?? [];
   }
 
-  /** See `Slots.hasInKey`. */
+  /** See `Slots.hasKeyContaining`. */
   hasInKey(parts: readonly string[]): boolean {
     return this.#slots?.hasKeyContaining(parts) ?? false;
   }

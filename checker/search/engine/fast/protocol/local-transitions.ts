@@ -1,3 +1,8 @@
+/**
+ * Computes and memoises the transitions of a single process of a protocol. A model function thus runs once per local state, or once per
+ * local state and message, however many global states contain them. All values are integer ids.
+ */
+
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { StepKind } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
@@ -41,7 +46,7 @@ interface Parts {
 const NONE: readonly LocalTransition[] = [];
 const NO_BATCHES: readonly MessageBatch[] = [];
 
-/** Memoises local transitions, so that a model function runs once per local state, or once per local state and message. */
+/** A parameter named `local` is the id of a local state together with the process's status and timers. */
 export class LocalTransitions {
   readonly #values: ProtocolValues;
   readonly #labels: StepLabels;

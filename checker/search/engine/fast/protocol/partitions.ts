@@ -1,3 +1,5 @@
+/** Enumerates the network partitions that a protocol's environment allows, as bit masks with which the search can quickly test a link. */
+
 import { ModelError } from '../../../../language/errors.ts';
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import { type Environment, isAmong } from '../../../../language/spec/faults.ts';

@@ -6,7 +6,10 @@ import {
   secondOf,
 } from '../memo/pair-interner.ts';
 
-/** Interns the states of a process, or of several symmetric processes, as pairs of a local state and an inbox. */
+/**
+ * Interns the states of a process as pairs of ids: a local state and an inbox. Each process thus takes one integer in the state vector of a
+ * protocol. Symmetric processes share an interner, so that their states can be exchanged.
+ */
 export class ProcessStates {
   readonly #pairs: PairInterner = pairInterner();
 

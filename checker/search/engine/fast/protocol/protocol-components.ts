@@ -1,3 +1,8 @@
+/**
+ * Builds the arguments that properties and bounds receive for a protocol's state. They are lazy proxies that record which components (local
+ * states, inboxes and so on) are read, so that the result can be memoised by those.
+ */
+
 import { List, Map } from 'immutable';
 import { ticksOf } from '../../../../language/model/lookup.ts';
 import type { Envelope, World } from '../../../../language/model/subject.ts';

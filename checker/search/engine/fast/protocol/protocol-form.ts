@@ -1,3 +1,5 @@
+/** The fast engine stores a protocol's state as a vector of integer ids. This file converts such a vector back into readable data. */
+
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
 import { formOfProtocolState } from '../../../semantics/protocol-state.ts';

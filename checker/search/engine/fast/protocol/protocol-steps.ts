@@ -1,3 +1,8 @@
+/**
+ * Supplies the transitions of a protocol to the WebAssembly kernel, which generates successors from memo tables and calls this file when an
+ * entry is missing. The kernel stores a state as a row of slots, each holding the id of an interned value.
+ */
+
 import { getOrCreate } from '../../../../language/collections.ts';
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { HistoryCheck } from '../reduction/history-check.ts';

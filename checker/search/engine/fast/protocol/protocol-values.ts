@@ -1,3 +1,8 @@
+/**
+ * Maps the values of a protocol to the integer ids with which the fast engine works, and back. A condition is the status, timers and clock
+ * of a process, and an envelope is a message with its sender.
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import type { Finding } from '../../../../language/findings/finding.ts';
 import type { Message, Send } from '../../../../language/model/effects.ts';

@@ -1,3 +1,8 @@
+/**
+ * Evaluates the spec on one step of one process: its per-process bounds, its step properties and the event that it adds to the history.
+ * These depend only on the local states before and after, so the result is memoised with the step.
+ */
+
 import { FunctionFailed } from '../../../../language/errors.ts';
 import type { HistoryVariable } from '../../../../language/model/instance.ts';
 import type { StepKind } from '../../../../language/property/property.ts';
@@ -8,13 +13,13 @@ import type { ProtocolComponents } from './protocol-components.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 import { StepPredicate } from './step-predicate.ts';
 
-/** What a step of one process means for the bounds, the properties and the history of a spec. */
+/** The consequences of a step for the bounds, the properties and the history of a spec. */
 export interface Evaluation {
   /** The indices of the step properties that it violates or witnesses. */
   readonly decides: readonly number[];
   /** The id of the event for the history, or -1. */
   readonly event: number;
-  /** See `LocalTransition.cut`. */
+  /** See `LocalTransition.prunedBy`. */
   readonly cut: number;
   /** Set if a function threw. */
   readonly failure?: FunctionFailed;

@@ -1,3 +1,8 @@
+/**
+ * Checks the properties that a spec states about every step of a role's processes, such as "a term never decreases". Each predicate is
+ * memoised by the fields of the local states that it reads.
+ */
+
 import type { Subject } from '../../../../language/model/subject.ts';
 import type { EachStep, StepKind } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
@@ -19,7 +24,6 @@ const [BEFORE, AFTER, SELF, KIND] = [0, 1, 2, 3] as const;
 
 const KINDS: readonly StepKind[] = ['act', 'deliver', 'crash', 'restart', 'timer'];
 
-/** Evaluates the properties over steps of one process. Each predicate is memoised by its read set. */
 export class StepPredicate {
   readonly #properties: readonly {
     readonly property: number;

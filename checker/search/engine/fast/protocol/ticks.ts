@@ -1,3 +1,8 @@
+/**
+ * Computes how one tick of time affects a single process: its timers, its clock and, on a synchronous network, its inbox. The result is
+ * cached for each process state, because the search needs it for every process in every state.
+ */
+
 import type { Environment } from '../../../../language/spec/faults.ts';
 import { Rising } from '../../../../language/values/rising.ts';
 import { afterTicks } from '../../../semantics/fault-transitions.ts';
@@ -21,7 +26,6 @@ export interface Tick {
   readonly clock: { readonly shown: number; readonly after: number } | undefined;
 }
 
-/** Memoises the effect of a tick on each process state. */
 export class Ticks {
   readonly #values: ProtocolValues;
   readonly #processStates: readonly ProcessStates[];

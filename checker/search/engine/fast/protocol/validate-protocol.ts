@@ -1,3 +1,8 @@
+/**
+ * Rejects a spec that does not fit its protocol before the search starts, so that a misspelt role or message kind gives an error instead of
+ * being ignored.
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';

@@ -1,3 +1,8 @@
+/**
+ * Decides whether a search may use its two reductions, symmetry and the normalisation of rising numbers, which some options and properties
+ * rule out.
+ */
+
 import { ModelError } from '../../../../language/errors.ts';
 import { type ModelInstance, symmetricClasses } from '../../../../language/model/instance.ts';
 import { isLiveness } from '../../../../language/property/property.ts';

@@ -4,7 +4,8 @@ import type { MemoisedAction } from '../system/memoised-action.ts';
 import { SymmetryCheck, type TransformedStates } from './symmetry-check.ts';
 
 /**
- * Checks that an action of a state-machine model is equivariant.
+ * Checks that an action of a state-machine model is equivariant: permuting process ids, or shifting rising numbers, in a state must
+ * transform the action's writes in the same way. Otherwise merging such states would be unsound. A slot is an entry of the state vector.
  * @param partsAfter returns the parts of the action to which a transformation maps this one
  * @param mapBack maps a write of the transformed action back to the original slot and value
  * @param counted see `StateFunction`

@@ -1,3 +1,8 @@
+/**
+ * Makes sure that merging states by symmetry or by shifting rising numbers is sound for a protocol. Each handler is also called on
+ * transformed inputs, and must return the correspondingly transformed result (equivariance).
+ */
+
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import type { HandlerResult, Handlers } from '../protocol/handler-runner.ts';
 import type { ProtocolValues } from '../protocol/protocol-values.ts';
@@ -6,7 +11,7 @@ import type { ProtocolTransformations } from './transformations.ts';
 
 type Results = readonly HandlerResult[] | undefined;
 
-/** A call of the role function named `what`. `local` and `envelope` are NONE if the function does not take them. */
+/** A call of the role function named `functionName`. `local` and `envelope` are NONE if the function does not take them. */
 interface Call {
   readonly what: string;
   readonly process: number;

@@ -1,8 +1,13 @@
+/**
+ * Tests at run time that a model function respects a declared reduction: permuting process ids, or shifting rising numbers, in its input
+ * must transform its result in the same way. A failure becomes an error that shows both calls.
+ */
+
 import { areGuardsOn, runOnImage } from '../memo/call-context.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
 import type { Transformations } from './transformations.ts';
 
-/** A model function that must be equivariant: transforming its input must transform its result in the same way. */
+/** A model function that must be equivariant, with the operations that the test needs. */
 export interface Equivariant<Input, Result> {
   evaluate(input: Input): Result;
   transformInput(input: Input, transform: number): Input;

@@ -10,7 +10,10 @@ interface Recording {
   readonly event: number;
 }
 
-/** Checks that recording an event in the history is equivariant. */
+/**
+ * Checks that a protocol's history variable respects symmetry and shifts of rising numbers: recording a transformed event in a transformed
+ * history must give the transformed result. Otherwise merging such states would be unsound.
+ */
 export class HistoryCheck {
   readonly #transforms: ProtocolTransformations;
   readonly #tested: Equivariant<Recording, Int32Array>;

@@ -1,9 +1,14 @@
+/**
+ * Helpers with which the reductions map the fields of a state to its slots (the entries of the state vector). A Map keyed by process ids
+ * has one slot per key, and a permutation of the processes exchanges these slots.
+ */
+
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import type { Interner } from '../memo/interner.ts';
 import { type Field, toSingleSlot, widthOf } from '../slots/slots.ts';
 import type { Members } from './symmetry/symmetric-members.ts';
 
-/** The image table of each slot. The slots of a field share one table. */
+/** For each slot, the table that maps a value to its transformed value. The slots of a field share one table. */
 export const imagesBySlot = <Images>(
   fields: readonly Field[],
   imagesOf: (values: Interner) => Images,

@@ -1,3 +1,8 @@
+/**
+ * Applies a transformation (a permutation of process ids, or a shift of rising numbers) to the interned values of a protocol. The result is
+ * the value's image. Both reductions extend this base class to find representatives and to test the model.
+ */
+
 import type { NetworkOrder } from '../../../../language/spec/faults.ts';
 import type { Interner } from '../memo/interner.ts';
 import { internPair, secondOf } from '../memo/pair-interner.ts';

@@ -1,3 +1,8 @@
+/**
+ * Applies the state-space reductions during a search: each successor is replaced by the representative of all states that differ from it
+ * only by a permutation of symmetric processes or by a shift of rising numbers. A window is a bound on the spread of such numbers.
+ */
+
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { Normalisation } from './rising/normalisation.ts';
 import { ABSENT } from './rising/shifted-values.ts';
@@ -31,7 +36,7 @@ export class Representatives {
     this.#normalisation = reductions.isShifting ? reductions.normalisation : undefined;
   }
 
-  /** Whether `beyond` must be called. */
+  /** Whether `exceededBound` must be called. */
   get hasWindows(): boolean {
     return this.#reductions.windows.length > 0;
   }

@@ -1,3 +1,8 @@
+/**
+ * Tests that a function of the whole state, such as an invariant or a bound, gives the same result when process ids are permuted or rising
+ * numbers are shifted. The search merges such states, so a function that distinguishes them would make the verdict wrong.
+ */
+
 import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';
 import { Memo, type ReadListener } from '../memo/memo.ts';

@@ -1,3 +1,5 @@
+/** The common interface of the two reductions, symmetry and rising numbers, through which the engine tests that a model respects them. */
+
 import type { ModelError } from '../../../../language/errors.ts';
 import type { ProtocolImages } from './protocol-images.ts';
 
@@ -27,9 +29,9 @@ export interface Transformations {
 
 /** The parts of an error message that depend on the kind of transformation. */
 export interface Violation {
-  /** What the function does wrong, such as `treats a and b differently`. */
+  /** The function's defect, such as `treats a and b differently`. */
   readonly fault: string;
-  /** What was done to the input, such as `transformed (a is now b, b is now a)`. */
+  /** The change to the input, such as `transformed (a is now b, b is now a)`. */
   readonly how: string;
   readonly remedy: string;
   readonly ErrorClass: typeof ModelError;

@@ -1,3 +1,8 @@
+/**
+ * Hashes a value under every permutation of the symmetric process ids at once. Symmetry reduction uses these hashes to recognise an orbit
+ * cheaply, without building the permuted values (images).
+ */
+
 import type { Json } from '../../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import { isList } from '../../../../../language/values/shape.ts';
@@ -13,7 +18,6 @@ function mix(bits: number): number {
   return hash ^ (hash >>> 16);
 }
 
-/** Hashes all images of a value by its structure, without building or interning them. */
 export class ImageHashes {
   /** The number of permutations, whose ids are consecutive. */
   readonly group: number;

@@ -4,8 +4,9 @@ import type { CallCounts, ModelCalls } from '../../memo/model-calls.ts';
 import type { Symmetry } from './symmetry.ts';
 
 /**
- * Chooses the states in which a function's symmetry is tested. While the guard budget lasts, every state is tested with every permutation.
- * After that, a sample of the states is tested with one permutation each, in rotation.
+ * Chooses the states in which the engine tests that a function respects the declared symmetry, since testing costs one call per
+ * permutation. While the budget for such tests lasts, every state is tested with every permutation. After that, a sample of the states is
+ * tested with one permutation each, in rotation.
  */
 export class PermutationSample {
   /** Whether any state or permutation was skipped. */

@@ -1,3 +1,8 @@
+/**
+ * The permutations of interchangeable process ids (members) that symmetry reduction applies. Each gets an integer id, so that its effect on
+ * a value can be cached.
+ */
+
 import { range } from '../../../../../language/collections.ts';
 import { combinationsOf, permutationsOf } from '../../../../../language/values/combinations.ts';
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
@@ -32,7 +37,7 @@ export class Permutations {
     this.numberOf(Int32Array.from(members.ids.keys()));
   }
 
-  /** Interns the permutation that maps member `order[place]` to member `place`. */
+  /** Interns the permutation that maps member `order[position]` to member `position`. */
   numberOf(order: Int32Array): number {
     const count = this.#count;
     let node = 0;

@@ -7,7 +7,10 @@ import { PermutedValues } from './permuted-values.ts';
 import { permutedKey, rename } from './rename.ts';
 import { SharedImages } from './shared-images.ts';
 
-/** Memoises the permuted images and the signatures of an interner's values. */
+/**
+ * Prepares a table of interned values for symmetry reduction. For each value it caches the images under permutations of the symmetric ids
+ * (members), and the signatures by which members are sorted: the value with one member marked and the others made anonymous.
+ */
 export function permutedInterner(interner: Interner, permutations: Permutations): PermutedValues {
   const { members } = permutations;
   const signatures = new Map<string, number>();

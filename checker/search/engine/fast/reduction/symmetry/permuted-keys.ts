@@ -4,7 +4,10 @@ import type { SplitSlots } from './permuted-values.ts';
 import { rename } from './rename.ts';
 import { SharedImages } from './shared-images.ts';
 
-/** A permutation moves a key's item to the slot of the permuted key, so this makes every new key claim slots for its whole orbit. */
+/**
+ * Extends symmetry reduction to collections that are split into one slot of the state vector per key. A permutation of process ids moves a
+ * key's item to the slot of the permuted key, so this makes every new key claim slots for its whole orbit.
+ */
 export function permutedKeys(
   { fields, keyCounter }: Slots,
   permutations: Permutations,

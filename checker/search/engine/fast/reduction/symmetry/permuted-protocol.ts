@@ -1,3 +1,8 @@
+/**
+ * Defines how a permutation of symmetric processes (members) acts on the local states, inboxes and fault states of a protocol. It also
+ * gives their signatures: ids that describe a value from one member's point of view, by which symmetry reduction sorts the members.
+ */
+
 import { addTo } from '../../../../../language/collections.ts';
 import type { NetworkOrder } from '../../../../../language/spec/faults.ts';
 import { internPair, pairInterner, secondOf } from '../../memo/pair-interner.ts';
@@ -10,7 +15,6 @@ import type { Permutations } from './permutations.ts';
 import { permutedInterner } from './permuted-interner.ts';
 import { type Permutable, PermutedValues } from './permuted-values.ts';
 
-/** The permuted images and the signatures of each kind of value in a protocol. */
 export class PermutedProtocol extends ProtocolImages<PermutedValues> {
   readonly permutations: Permutations;
   protected readonly inboxes: PermutedValues;

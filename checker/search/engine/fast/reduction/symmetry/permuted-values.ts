@@ -1,3 +1,8 @@
+/**
+ * The caches that make symmetry reduction fast. For each interned value, they hold its image under each permutation of the symmetric ids
+ * (members), and its signatures, by which the members are sorted to find a representative state.
+ */
+
 import type { KeyCounter } from '../../memo/components.ts';
 import { ensureLength, growingInts } from '../../memo/growing-ints.ts';
 import { internCounter } from '../../memo/intern-counter.ts';

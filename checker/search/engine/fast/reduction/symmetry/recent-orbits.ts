@@ -1,3 +1,8 @@
+/**
+ * A filter that speeds up symmetry reduction for state-machine models with large collections, where finding the representative of a state
+ * is slow. An orbit is the set of all permutations (images) of a state, and a slot is an entry of the state vector.
+ */
+
 import { sizeLimits } from '../../size-limits.ts';
 import { type Field, type Slots, widthOf } from '../../slots/slots.ts';
 import * as imageHashes from './image-hashes.ts';
@@ -9,7 +14,7 @@ const { ImageHashes, LANES } = imageHashes;
 /**
  * Recognises successors whose orbit was seen recently, so that they need no representative.
  *
- * The **orbit fingerprint** of a state is the least of the 128-bit fingerprints of its images. Each of these is a sum of one term per slot,
+ * The **orbit fingerprint** of a state is the minimum of the 128-bit fingerprints of its images. Each of these is a sum of one term per slot,
  * so a successor's sums follow from those of its parent and the few slots that differ. Two orbits get the same fingerprint only if two of
  * their images do, which for 720 permutations has a chance below 720² / 2¹²⁸ < 2⁻¹⁰⁹.
  *
@@ -67,7 +72,7 @@ export class RecentOrbits {
     }
   }
 
-  /** Remembers the orbit of a state. Returns false if it is already known. */
+  /** Records the orbit of a state. Returns false if it is already known. */
   add(state: Int32Array): boolean {
     const least = this.#fingerprintOf(state);
     const recent = this.#recent;
@@ -85,7 +90,7 @@ export class RecentOrbits {
     this.#recent = new Int32Array(this.#recent.length);
   }
 
-  /** Computes the first lane for every image, and the others only where the first is least. */
+  /** Computes the first lane for every image, and the others only where the first is minimal. */
   #fingerprintOf(state: Int32Array): Int32Array {
     const first = this.#firstLane;
     const { length: group } = first;
@@ -100,7 +105,7 @@ export class RecentOrbits {
     return this.#least;
   }
 
-  /** Keeps the other lanes of an image if they are the least so far. */
+  /** Keeps the other lanes of an image if they are the smallest so far. */
   #breakTie(permutation: number): void {
     const least = this.#least;
     let order = 0;

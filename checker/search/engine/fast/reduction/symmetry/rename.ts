@@ -1,3 +1,5 @@
+/** Renames the process ids inside a model's values, which is how symmetry reduction applies a permutation. */
+
 import type { Json } from '../../../../../language/values/canonical.ts';
 import { canonicalKey, isMarkedFrozen } from '../../../../../language/values/canonical-key.ts';
 import { mapParts } from '../../../../../language/values/map-parts.ts';

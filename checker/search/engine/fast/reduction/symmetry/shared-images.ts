@@ -1,16 +1,18 @@
+/** Caches the results (images) of permuting the symmetric ids (members) in interned values, for symmetry reduction. */
+
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import type { Permutations } from './permutations.ts';
 
 /** A value as an image of the first value of its orbit that was seen. */
 interface Origin {
-  /** What each member of that first value has become. */
+  /** The image of each member of that first value. */
   readonly members: readonly number[];
   /** The known values of the orbit, by their `members`. */
   readonly orbit: Map<string, number>;
 }
 
 /**
- * Avoids building the same image twice. An image depends only on what becomes of the members that occur in the value, and all values of an
+ * Avoids building the same image twice. An image depends only on the images of the members that occur in the value, and all values of an
  * orbit have the same images, so 120 permutations of a value with one member take 5 renamings for the whole orbit instead of 600.
  */
 export class SharedImages {

@@ -1,7 +1,10 @@
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
 
-/** Numbers the members of all symmetry classes from 0. A class is a set of interchangeable ids. */
+/**
+ * Numbers the ids that a model declares interchangeable from 0, so that symmetry reduction can store permutations as integer arrays. A
+ * class is a set of interchangeable ids, such as the processes of one role, and each id is a member.
+ */
 export class Members {
   readonly ids: readonly ProcessId[];
   readonly count: number;

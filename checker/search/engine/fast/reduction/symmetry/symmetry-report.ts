@@ -4,7 +4,8 @@ import type { Violation } from '../transformations.ts';
 import type { Permutations } from './permutations.ts';
 
 /**
- * Identifies the members of a class that a function treats differently.
+ * Builds the error message for a model function that breaks its declared symmetry. It tries swapping each pair of ids, to name those that
+ * the function treats differently.
  * @param isExposedBy whether another permutation also exposes the asymmetry
  */
 export function asymmetryOf(

@@ -6,7 +6,10 @@ import type { PermutedSlots } from './permuted-values.ts';
 import { Members } from './symmetric-members.ts';
 import { asymmetryOf } from './symmetry-report.ts';
 
-/** The symmetry of a model: its canonicalizer, and the permutations with which the declaration is tested. */
+/**
+ * Symmetry reduction for one model: the canonicalizer, which maps states that differ only by a permutation of ids to one representative,
+ * and the permutations with which the engine tests that the declared symmetry really holds.
+ */
 export class Symmetry implements Transformations {
   readonly permutations: Permutations;
   readonly states: Canonicalizer;

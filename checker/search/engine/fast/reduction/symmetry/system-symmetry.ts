@@ -1,3 +1,8 @@
+/**
+ * Sets up symmetry reduction for a state-machine model, and the run-time checks that its initial states and actions really treat the
+ * symmetric ids (members) equally. A slot is an entry of the state vector.
+ */
+
 import { ModelError } from '../../../../../language/errors.ts';
 import type { SystemAction, SystemInstance } from '../../../../../language/model/instance.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';

@@ -1,3 +1,8 @@
+/**
+ * The slow path of symmetry reduction. A representative state is found by sorting the symmetric ids (members) by signatures, which
+ * summarise their parts of the state. This file handles the members that the signatures cannot order.
+ */
+
 import { sumOf } from '../../../../../language/collections.ts';
 import { ModelError } from '../../../../../language/errors.ts';
 import type { Permutations } from './permutations.ts';
@@ -83,14 +88,14 @@ export class Ties {
     return groups;
   }
 
-  /** Tries all orderings of the ties from `at` on, keeping the current ordering of earlier ties. */
+  /** Tries all orderings of the ties from `index` on, keeping the current ordering of earlier ties. */
   #try(state: Int32Array, order: Int32Array, ties: readonly Tie[], at: number): void {
     const tie = ties[at];
     if (tie === undefined) this.#compare(state, this.#states.permutations.numberOf(order));
     else this.#arrange(tie.groups, order, tie.start, () => this.#try(state, order, ties, at + 1));
   }
 
-  /** Calls `then` for each interleaving of the groups, which is written into `order` from `place` on. */
+  /** Calls `then` for each interleaving of the groups, which is written into `order` from `position` on. */
   #arrange(
     groups: readonly (readonly number[])[],
     order: Int32Array,
