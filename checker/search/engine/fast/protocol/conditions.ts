@@ -7,7 +7,7 @@ import type { Rising } from '../../../../language/values/rising.ts';
 import type { RunningTimers } from '../../../semantics/protocol-state.ts';
 
 /** The part of a process's state that the environment manages. */
-export interface Condition {
+export interface ProcessCondition {
   readonly is: 'up' | 'paused' | 'down' | 'byzantine';
   /** The running timers, with their remaining ticks. */
   readonly timers: RunningTimers;
@@ -18,23 +18,23 @@ export interface Condition {
 }
 
 /** The initial condition of a process, apart from its initial timers. */
-export const UP: Condition = { is: 'up', timers: Object.freeze({}), ahead: 0 };
+export const UP: ProcessCondition = { is: 'up', timers: Object.freeze({}), ahead: 0 };
 
-export class Conditions {
-  readonly #conditions: Condition[] = [];
+export class ProcessConditions {
+  readonly #conditions: ProcessCondition[] = [];
   readonly #ids = new Map<string, number>();
   /** A cache by identity, because most steps keep the condition. */
-  readonly #idsByIdentity = new Map<Condition, number>();
+  readonly #idsByIdentity = new Map<ProcessCondition, number>();
 
-  idOf(condition: Condition): number {
+  idOf(condition: ProcessCondition): number {
     return this.#idsByIdentity.get(condition) ?? this.#idByKey(condition);
   }
 
-  of(id: number): Condition {
+  of(id: number): ProcessCondition {
     return this.#conditions[id]!;
   }
 
-  #idByKey({ is, timers, ahead, clock }: Condition): number {
+  #idByKey({ is, timers, ahead, clock }: ProcessCondition): number {
     const names = Object.keys(timers).sort();
     const sorted = Object.fromEntries(names.map((name) => [name, timers[name] || 0]));
     const key = `${is} ${ahead} ${clock} ${JSON.stringify(sorted)}`;

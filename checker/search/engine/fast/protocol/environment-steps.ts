@@ -106,9 +106,9 @@ export class EnvironmentSteps {
     const clocks = this.#clocks.map(
       (_, process) => this.#parts.ticks.of(process, state[process]!).clock,
     );
-    const least = Math.min(...clocks.flatMap((clock) => clock?.shown ?? []));
+    const slowest = Math.min(...clocks.flatMap((clock) => clock?.reading ?? []));
     return clocks.flatMap((clock, process) =>
-      clock === undefined || clock.shown - least >= 2 * this.#environment.drift
+      clock === undefined || clock.reading - slowest >= 2 * this.#environment.drift
         ? []
         : [{ label: this.#clocks[process]!, state: state.with(process, clock.after) }],
     );
@@ -139,13 +139,14 @@ export class EnvironmentSteps {
     }
     for (let process = 0; process < all.length; process++) {
       const { after, waiting } = all[process]!;
-      next[process] = waiting === 0 ? after : this.#cutOff(process, after, waiting & cut(process));
+      next[process] =
+        waiting === 0 ? after : this.#dropMessagesFrom(process, after, waiting & cut(process));
     }
     return { label: this.#tick, state: next };
   }
 
   /** Drops the messages of the senders in a bit mask from a process state. */
-  #cutOff(process: number, stateId: number, senders: number): number {
+  #dropMessagesFrom(process: number, stateId: number, senders: number): number {
     if (senders === 0) return stateId;
     const { values, processStates } = this.#parts;
     const states = processStates[process]!;

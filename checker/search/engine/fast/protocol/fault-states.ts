@@ -40,7 +40,7 @@ export class FaultStates {
     // The set of Byzantine processes implies the count of this fault.
     this.#counts = new FaultCounts({ ...environment.budget, byzantine: 0 });
     this.#partitions = partitionsOf(instance, environment);
-    this.#byzantineSets = setsOf(
+    this.#byzantineSets = subsetsUpTo(
       byzantineCandidates(instance, environment),
       environment.budget.byzantine,
     );
@@ -62,7 +62,7 @@ export class FaultStates {
     this.#afterChange = new Int32Array(this.changes.count * this.size);
     for (let change = 0; change < this.changes.count; change++) {
       for (let id = 0; id < this.size; id++)
-        this.#afterChange[change * this.size + id] = this.#changed(change, id);
+        this.#afterChange[change * this.size + id] = this.#applyChange(change, id);
     }
   }
 
@@ -86,12 +86,12 @@ export class FaultStates {
   }
 
   partitionOf(id: number): Partition | undefined {
-    return this.#partitions[this.#partsOf(id)[1] - 1];
+    return this.#partitions[this.#decode(id)[1] - 1];
   }
 
   /** The fault states reached by starting a partition or healing the current one. */
   partitionSteps(id: number): readonly { readonly to: number; readonly partition?: Partition }[] {
-    const [counts, present, set] = this.#partsOf(id);
+    const [counts, present, set] = this.#decode(id);
     if (present > 0) return [{ to: this.#idOf(counts, 0, set) }];
     const after = this.#counts.after(counts, 'partition');
     if (after < 0) return [];
@@ -102,36 +102,36 @@ export class FaultStates {
   }
 
   countsOf(id: number): FaultsSoFar {
-    const [counts, , set] = this.#partsOf(id);
+    const [counts, , set] = this.#decode(id);
     return { ...this.#counts.countsOf(counts), byzantine: sizeOf(this.#byzantineSets[set]!) };
   }
 
   /** Whether the fault state refers to processes, through a partition or a Byzantine process. */
   hasMembers(id: number): boolean {
-    const [, partition, set] = this.#partsOf(id);
+    const [, partition, set] = this.#decode(id);
     return partition > 0 || set > 0;
   }
 
   /** The image of a fault state under the permutation `imageOf` of process indices. */
-  permuted(id: number, placeOf: (process: number) => number): number {
-    const [counts, partition, set] = this.#partsOf(id);
-    const places = Array.from({ length: this.#processes }, (_, process) => placeOf(process));
-    const placed = (bits: number) =>
-      places.reduce((all, place, process) => all | (((bits >>> process) & 1) << place), 0);
-    const senders = this.#partitions[partition - 1]?.from.map(placed);
+  permuted(id: number, imageOf: (process: number) => number): number {
+    const [counts, partition, set] = this.#decode(id);
+    const images = Array.from({ length: this.#processes }, (_, process) => imageOf(process));
+    const permuteMask = (bits: number) =>
+      images.reduce((all, image, process) => all | (((bits >>> process) & 1) << image), 0);
+    const senders = this.#partitions[partition - 1]?.from.map(permuteMask);
     const index = this.#partitions.findIndex(({ from }) =>
-      senders?.every((bits, process) => from[places[process]!] === bits),
+      senders?.every((bits, process) => from[images[process]!] === bits),
     );
     return this.#idOf(
       counts,
       index + 1,
-      this.#byzantineSets.indexOf(placed(this.#byzantineSets[set]!)),
+      this.#byzantineSets.indexOf(permuteMask(this.#byzantineSets[set]!)),
     );
   }
 
-  #changed(change: number, id: number): number {
+  #applyChange(change: number, id: number): number {
     const { drift, turn, lie, link } = this.changes;
-    const [counts, partition, set] = this.#partsOf(id);
+    const [counts, partition, set] = this.#decode(id);
     if (change < drift) {
       const after = this.#counts.after(counts, FAULTS[change]!);
       return after < 0 ? -1 : this.#idOf(after, partition, set);
@@ -155,7 +155,7 @@ export class FaultStates {
   }
 
   /** Decodes an id. Partitions count from 1, with 0 for none, and `set` is an index into `#byzantineSets`. */
-  #partsOf(id: number): readonly [counts: number, partition: number, set: number] {
+  #decode(id: number): readonly [counts: number, partition: number, set: number] {
     const rest = Math.floor(id / this.#counts.size);
     const shapes = 1 + this.#partitions.length;
     return [id % this.#counts.size, rest % shapes, Math.floor(rest / shapes)];
@@ -175,7 +175,7 @@ export const byzantineCandidates = (
       });
 
 /** All subsets of at most `maxSize` elements, as bit masks, smallest first. */
-function setsOf(numbers: readonly number[], maxSize: number): readonly number[] {
+function subsetsUpTo(numbers: readonly number[], maxSize: number): readonly number[] {
   const sets = [0];
   for (let size = 1; size <= Math.min(maxSize, numbers.length); size++) {
     for (const set of sets.filter((one) => sizeOf(one) === size - 1)) {

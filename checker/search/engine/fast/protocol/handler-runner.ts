@@ -23,7 +23,7 @@ import { afterTimerChanges } from '../../../semantics/process-step.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import { type Condition, UP } from './conditions.ts';
+import { type ProcessCondition, UP } from './conditions.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 
 /** One result of a handler: the next local state of the process, and the message batches that it sends. */
@@ -41,7 +41,7 @@ export interface Handlers {
   /** Returns no results if the action is disabled. */
   act(process: number, local: number, action: string): readonly HandlerResult[];
   /** Stops a timer that is due and runs its handler. */
-  serve(process: number, local: number, timer: string): readonly HandlerResult[];
+  fireTimer(process: number, local: number, timer: string): readonly HandlerResult[];
   /** Returns undefined if the process ignores the message. */
   receive(process: number, local: number, envelope: number): readonly HandlerResult[] | undefined;
   /** Returns each initial local state, with the durable fields preserved. */
@@ -62,9 +62,9 @@ export class HandlerRunner implements Handlers {
   readonly #values: ProtocolValues;
   readonly #calls: ModelCalls;
   readonly #starts = new Map<number, readonly Step<unknown>[]>();
-  readonly #textOfResults = (results: readonly HandlerResult[]): string =>
+  readonly #formatResults = (results: readonly HandlerResult[]): string =>
     results
-      .map((one) => this.#textOf(one))
+      .map((one) => this.#formatResult(one))
       .sort()
       .join(' or ') || 'nothing';
 
@@ -79,11 +79,11 @@ export class HandlerRunner implements Handlers {
       timer,
       ticks,
     }));
-    this.#validateTimerChanges(this.#place(process, 'initialTimers'), process, changes);
+    this.#validateTimerChanges(this.#locationOf(process, 'initialTimers'), process, changes);
     const timers = afterTimerChanges(UP.timers, changes);
     const condition = { ...UP, timers, clock: clock?.first };
     return this.#startsOf(process).map((start) =>
-      this.#resultOf(this.#place(process, 'initial'), process, condition, start),
+      this.#resultOf(this.#locationOf(process, 'initial'), process, condition, start),
     );
   }
 
@@ -95,7 +95,7 @@ export class HandlerRunner implements Handlers {
     );
   }
 
-  serve(process: number, local: number, timer: string): readonly HandlerResult[] {
+  fireTimer(process: number, local: number, timer: string): readonly HandlerResult[] {
     const condition = this.#values.conditionOf(local);
     const timers = afterTimerChanges(condition.timers, [{ timer, ticks: null }]);
     const stopped = this.#values.withCondition(local, { ...condition, timers });
@@ -134,7 +134,7 @@ export class HandlerRunner implements Handlers {
     const value = this.#values.local(local);
     const { timers: running, ...others } = this.#values.conditionOf(local);
     const timers = filterEntries(running, ([timer]) => durableTimers.includes(timer));
-    const down: Condition = { ...others, is: 'down', timers };
+    const down: ProcessCondition = { ...others, is: 'down', timers };
     return this.#startsOf(process).map(({ next }) => ({
       local: this.#values.localId(afterCrash(value, next, durable), down),
       batches: [],
@@ -148,7 +148,7 @@ export class HandlerRunner implements Handlers {
   alphabet(process: number): readonly number[] {
     const { alphabet } = this.#role(process);
     if (alphabet === undefined) return [];
-    const place = this.#place(process, 'alphabet');
+    const place = this.#locationOf(process, 'alphabet');
     const envelopes = this.#calls.call(
       { place, keyOf: String },
       () =>
@@ -174,7 +174,7 @@ export class HandlerRunner implements Handlers {
   #startsOf(process: number): readonly Step<unknown>[] {
     return getOrCreate(this.#starts, process, () =>
       this.#calls.call(
-        { place: this.#place(process, 'initial'), keyOf: keyOfStarts },
+        { place: this.#locationOf(process, 'initial'), keyOf: keyOfStarts },
         () => initialStepsOf(this.#role(process), this.#values.context(process, UP)),
         () => String(this.#values.process(process).id),
       ),
@@ -184,14 +184,14 @@ export class HandlerRunner implements Handlers {
   #run(
     process: number,
     local: number,
-    what: string,
+    functionName: string,
     input: () => string,
     run: (value: unknown) => unknown,
   ): readonly HandlerResult[] {
-    const place = this.#place(process, what);
+    const place = this.#locationOf(process, functionName);
     try {
       return this.#calls.call(
-        { place, keyOf: keyOfResults, textOf: this.#textOfResults },
+        { place, keyOf: keyOfResults, textOf: this.#formatResults },
         () => this.#resultsOf(place, process, local, run(this.#values.localInput(local))),
         () => canonicalKey(this.#values.local(local)) + input(),
       );
@@ -221,7 +221,7 @@ export class HandlerRunner implements Handlers {
   #resultOf(
     place: string,
     process: number,
-    before: Condition,
+    before: ProcessCondition,
     { next, sends, timers }: Step<unknown>,
   ): HandlerResult {
     this.#validateTimerChanges(place, process, timers);
@@ -237,7 +237,7 @@ export class HandlerRunner implements Handlers {
     };
   }
 
-  #textOf({ local, batches }: HandlerResult): string {
+  #formatResult({ local, batches }: HandlerResult): string {
     const values = this.#values;
     const { timers } = values.conditionOf(local);
     const running = Object.entries(timers).map(([timer, ticks]) => `timer ${timer} ${ticks}`);
@@ -271,8 +271,8 @@ export class HandlerRunner implements Handlers {
     return this.#values.process(process).role;
   }
 
-  #place(process: number, what: string): string {
-    return `${this.#values.name}: ${what} of role ${this.#values.process(process).roleName}`;
+  #locationOf(process: number, functionName: string): string {
+    return `${this.#values.name}: ${functionName} of role ${this.#values.process(process).roleName}`;
   }
 }
 

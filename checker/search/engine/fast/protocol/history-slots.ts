@@ -131,7 +131,7 @@ export class HistorySlots {
   }
 
   /** See `Slots.hasKeyContaining`. */
-  hasInKey(parts: readonly string[]): boolean {
+  hasKeyContaining(parts: readonly string[]): boolean {
     return this.#slots?.hasKeyContaining(parts) ?? false;
   }
 

@@ -41,7 +41,7 @@ export class Inboxes {
     if (this.#network.network === 'unordered') return this.distinct(inbox);
     return positions(
       this.envelopesOf(inbox),
-      (one, before) => this.#senderOf(one) !== this.#senderOf(before),
+      (envelope, before) => this.#senderOf(envelope) !== this.#senderOf(before),
     );
   }
 
@@ -49,8 +49,9 @@ export class Inboxes {
   disconnected(inbox: number, from?: number): number {
     return this.#tuples.idOf(
       this.envelopesOf(inbox).filter(
-        (one) =>
-          (from !== undefined && this.#senderOf(one) !== from) || !this.#isOverConnection(one),
+        (envelope) =>
+          (from !== undefined && this.#senderOf(envelope) !== from) ||
+          !this.#isOverConnection(envelope),
       ),
     );
   }
@@ -58,13 +59,15 @@ export class Inboxes {
   /** Drops the messages of the senders in a bit mask. */
   withoutSenders(inbox: number, senders: number): number {
     return this.#tuples.idOf(
-      this.envelopesOf(inbox).filter((one) => (senders & (1 << this.#senderOf(one))) === 0),
+      this.envelopesOf(inbox).filter(
+        (envelope) => (senders & (1 << this.#senderOf(envelope))) === 0,
+      ),
     );
   }
 
   /** The positions of the messages that may be lost or duplicated: the first in each group of equal messages. */
   distinct(inbox: number): readonly number[] {
-    return positions(this.envelopesOf(inbox), (one, before) => one !== before);
+    return positions(this.envelopesOf(inbox), (envelope, before) => envelope !== before);
   }
 
   without(inbox: number, position: number): number {
@@ -85,43 +88,43 @@ export class Inboxes {
     const { equalMessages, capacity } = this.#network;
     if (equalMessages === 'kept' && capacity === Infinity) return this.with(inbox, sent);
     return sent.reduce(
-      (before, one) =>
-        this.#isAlreadyInFlight(before, one) || this.#isFull(before, one)
+      (before, envelope) =>
+        this.#isAlreadyInFlight(before, envelope) || this.#isFull(before, envelope)
           ? before
-          : this.#with(before, one),
+          : this.#with(before, envelope),
       inbox,
     );
   }
 
-  #isAlreadyInFlight(inbox: number, one: number): boolean {
+  #isAlreadyInFlight(inbox: number, envelope: number): boolean {
     const { network, equalMessages } = this.#network;
     if (equalMessages === 'kept') return false;
     return network === 'fifo'
-      ? this.#channel(inbox, one).at(-1) === one
-      : this.envelopesOf(inbox).includes(one);
+      ? this.#channel(inbox, envelope).at(-1) === envelope
+      : this.envelopesOf(inbox).includes(envelope);
   }
 
-  #isFull(inbox: number, one: number): boolean {
+  #isFull(inbox: number, envelope: number): boolean {
     const { capacity } = this.#network;
-    return capacity !== Infinity && this.#channel(inbox, one).length >= capacity;
+    return capacity !== Infinity && this.#channel(inbox, envelope).length >= capacity;
   }
 
   /** The messages in flight from the sender of an envelope. */
-  #channel(inbox: number, one: number): readonly number[] {
-    const sender = this.#senderOf(one);
+  #channel(inbox: number, envelope: number): readonly number[] {
+    const sender = this.#senderOf(envelope);
     return this.envelopesOf(inbox).filter((other) => this.#senderOf(other) === sender);
   }
 
   /** Adds envelopes in order, ignoring channel capacity and equal messages. */
   with(inbox: number, sent: readonly number[]): number {
-    return sent.reduce((before, one) => this.#with(before, one), inbox);
+    return sent.reduce((before, envelope) => this.#with(before, envelope), inbox);
   }
 
-  #with(inbox: number, one: number): number {
+  #with(inbox: number, envelope: number): number {
     const envelopes = this.envelopesOf(inbox);
-    const rank = this.#rankOf(one);
+    const rank = this.#rankOf(envelope);
     const position = envelopes.findLastIndex((other) => this.#rankOf(other) <= rank) + 1;
-    return this.#tuples.idOf(envelopes.toSpliced(position, 0, one));
+    return this.#tuples.idOf(envelopes.toSpliced(position, 0, envelope));
   }
 
   #rankOf(envelope: number): number {
@@ -132,7 +135,7 @@ export class Inboxes {
 /** The positions at which a group starts. `starts` compares each envelope with its predecessor. */
 function positions(
   envelopes: readonly number[],
-  starts: (one: number, before: number) => boolean,
+  starts: (envelope: number, before: number) => boolean,
 ): readonly number[] {
   const found: number[] = [];
   for (let position = 0; position < envelopes.length; position++)

@@ -126,7 +126,7 @@ export class LocalTransitions {
       return Object.keys(this.#values.process(process).role.timers ?? {})
         .filter((timer) => timers[timer] === 0)
         .flatMap((timer) =>
-          this.#handlers.serve(process, local, timer).map((result) =>
+          this.#handlers.fireTimer(process, local, timer).map((result) =>
             this.#step(process, local, result, 'timer', `timer ${timer}`, () => ({
               kind: 'timer',
               process: this.#name(process),
@@ -295,7 +295,7 @@ export class LocalTransitions {
     describe: () => Transition,
     message = -1,
   ): LocalTransition {
-    const { decides, event, cut, failure } = thrown
+    const { decides, event, prunedBy, failure } = thrown
       ? { decides: [], event: -1, cut: this.#configuration.bounds.length, failure: thrown }
       : this.#evaluator.of(process, before, local, kind);
     const others = batches.filter(({ to }) => to !== process);
@@ -313,7 +313,7 @@ export class LocalTransitions {
       others: others.length === 0 ? NO_BATCHES : others,
       sent,
       event,
-      cut,
+      cut: prunedBy,
     };
   }
 

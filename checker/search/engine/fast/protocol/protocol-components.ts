@@ -14,7 +14,7 @@ import { type Components, type Reader, RenumberedReader } from '../memo/componen
 import { MAX_FIELDS } from '../memo/decision-tree.ts';
 import { type FieldIds, trackFields } from '../memo/fields.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
-import type { Condition } from './conditions.ts';
+import type { ProcessCondition } from './conditions.ts';
 import type { FaultStates } from './fault-states.ts';
 import type { HistorySlots } from './history-slots.ts';
 import type { ProcessStates } from './process-states.ts';
@@ -128,12 +128,12 @@ export class ProtocolComponents implements Components {
     });
   }
 
-  condition(reader: Reader, id: ProcessId): Condition | undefined {
+  condition(reader: Reader, id: ProcessId): ProcessCondition | undefined {
     const process = this.#numberOf(id);
     return process < 0 ? undefined : this.#values.conditionOf(reader.whole(process));
   }
 
-  ticks(condition: Condition | undefined, timer: string): number | undefined {
+  ticks(condition: ProcessCondition | undefined, timer: string): number | undefined {
     return ticksOf(this.#values, condition?.timers ?? {}, timer);
   }
 
@@ -243,7 +243,7 @@ class TrackedWorld implements World<unknown> {
     return (id) => this.#conditionOf(id)?.clock;
   }
 
-  #conditionOf(id: ProcessId): Condition | undefined {
+  #conditionOf(id: ProcessId): ProcessCondition | undefined {
     return this.#components.condition(this.#reader, id);
   }
 }

@@ -20,7 +20,7 @@ interface Decoders {
 }
 
 /** Decodes a state vector into canonical plain data, for error messages and traces. */
-export function protocolFormOf(parts: Decoders, state: Int32Array): StateForm {
+export function decodeProtocolState(parts: Decoders, state: Int32Array): StateForm {
   const { values, components, faultStates, instance, environment } = parts;
   const processes = instance.processes.length;
   const id = (component: number) => components.idOf(state, 0, component);

@@ -147,18 +147,18 @@ export class ProtocolSteps implements Steps {
     const at = memory.firstSlot(row) + 1 + process;
     const inbox = memory.slots[at + this.#processes]!;
     const runs = transitionLists.of(process, memory.slots[at]!, inbox, (one, after) =>
-      this.#write(process, one, after),
+      this.#encodeStep(process, one, after),
     );
-    this.#renewConditions();
+    this.#invalidateConditions();
     return this.results.steps(table, row, runs, values.inboxes.envelopesOf(inbox).length);
   }
 
-  #write(
+  #encodeStep(
     process: number,
-    { label, local, others, event, cut }: LocalTransition,
+    { label, local, others, event, cut: prunedBy }: LocalTransition,
     inbox: number,
   ): number {
-    if (cut >= 0) return this.results.payload(label, []);
+    if (prunedBy >= 0) return this.results.payload(label, []);
     const tables = others.map(({ to, envelopes }) => this.#sendTable(to, envelopes));
     if (event >= 0) tables.push(this.#eventTable(event));
     return this.results.payload(
@@ -212,7 +212,7 @@ export class ProtocolSteps implements Steps {
   }
 
   /** Discards the kernel's evaluated conditions if new conditions have been interned. */
-  #renewConditions(): void {
+  #invalidateConditions(): void {
     const { conditions, faultStates } = this.#parts;
     if (conditions.count === this.#conditions) return;
     this.#conditions = conditions.count;

@@ -25,7 +25,7 @@ import { currentCopier } from '../memo/call-context.ts';
 import { Interner } from '../memo/interner.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import { TupleInterner } from '../memo/tuple-interner.ts';
-import { type Condition, Conditions } from './conditions.ts';
+import { type ProcessCondition, ProcessConditions } from './conditions.ts';
 import { Inboxes } from './inboxes.ts';
 
 /**
@@ -48,7 +48,7 @@ export class ProtocolValues {
   readonly roles: ProtocolInstance['roles'];
   readonly processes: readonly ProtocolProcess[];
   readonly locals = new Interner();
-  readonly conditions = new Conditions();
+  readonly conditions = new ProcessConditions();
   readonly messages = new Interner();
   /** An envelope is the pair of a sender's index and a message id. */
   readonly envelopes = pairInterner();
@@ -97,7 +97,7 @@ export class ProtocolValues {
   }
 
   /** The context that is passed to the handlers of a process in a given condition. */
-  context(number: number, condition: Condition): AnyContext {
+  context(number: number, condition: ProcessCondition): AnyContext {
     const id = this.conditions.idOf(condition);
     const contexts = this.#contexts[number]!;
     const known = contexts[id];
@@ -114,12 +114,12 @@ export class ProtocolValues {
     return context;
   }
 
-  localId(value: unknown, condition: Condition): number {
+  localId(value: unknown, condition: ProcessCondition): number {
     return this.#pair(this.locals.idOf(value), this.conditions.idOf(condition));
   }
 
   /** Replaces the condition in a local id. */
-  withCondition(local: number, condition: Condition): number {
+  withCondition(local: number, condition: ProcessCondition): number {
     return this.#pair(this.stateOf(local), this.conditions.idOf(condition));
   }
 
@@ -137,7 +137,7 @@ export class ProtocolValues {
     return firstOf(this.localPairs, local);
   }
 
-  conditionOf(local: number): Condition {
+  conditionOf(local: number): ProcessCondition {
     return this.conditions.of(this.#conditionId(local));
   }
 
@@ -178,12 +178,12 @@ export class ProtocolValues {
   }
 
   /** Whether the canonical key of any local state, message or event contains all these substrings. */
-  hasInKey(parts: readonly string[]): boolean {
+  hasKeyContaining(parts: readonly string[]): boolean {
     return [this.locals, this.messages, this.events].some((one) => one.hasKeyContaining(parts));
   }
 
   /** See `Exploration.unsentFields`. */
-  readButUnsent(): readonly Finding[] {
+  unsentFieldFindings(): readonly Finding[] {
     const { messages } = this;
     // Only `envelopeOf` interns values here, and it accepts only messages.
     const all = Array.from({ length: messages.size }, (_, id) => messages.valueOf(id) as Message);

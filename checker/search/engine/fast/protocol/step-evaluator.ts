@@ -14,20 +14,20 @@ import type { ProtocolValues } from './protocol-values.ts';
 import { StepPredicate } from './step-predicate.ts';
 
 /** The consequences of a step for the bounds, the properties and the history of a spec. */
-export interface Evaluation {
+export interface StepEvaluation {
   /** The indices of the step properties that it violates or witnesses. */
   readonly decides: readonly number[];
   /** The id of the event for the history, or -1. */
   readonly event: number;
   /** See `LocalTransition.prunedBy`. */
-  readonly cut: number;
+  readonly prunedBy: number;
   /** Set if a function threw. */
   readonly failure?: FunctionFailed;
 }
 
 export interface EvaluatesSteps {
   /** Evaluates a step of a process between two local ids, which may be equal. */
-  of(process: number, before: number, after: number, kind: StepKind): Evaluation;
+  of(process: number, before: number, after: number, kind: StepKind): StepEvaluation;
 }
 
 export class StepEvaluator implements EvaluatesSteps {
@@ -53,18 +53,23 @@ export class StepEvaluator implements EvaluatesSteps {
     this.#steps = new StepPredicate(configuration, values, components, calls);
   }
 
-  of(process: number, before: number, after: number, kind: StepKind): Evaluation {
-    const cut = this.#exceededBound(process, after);
+  of(process: number, before: number, after: number, kind: StepKind): StepEvaluation {
+    const prunedBy = this.#exceededBound(process, after);
     if (this.#values.stateOf(before) === this.#values.stateOf(after))
-      return { decides: [], event: -1, cut };
+      return { decides: [], event: -1, prunedBy };
     const { roleName } = this.#values.process(process);
     try {
       const decides = this.#steps.decidedBy(roleName, process, before, after, kind);
-      return { decides, event: this.#eventOf(process, before, after, kind), cut };
+      return { decides, event: this.#eventOf(process, before, after, kind), prunedBy };
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
-      if (cut >= 0) return { decides: [], event: -1, cut };
-      return { decides: [], event: -1, cut: this.#configuration.bounds.length, failure: error };
+      if (prunedBy >= 0) return { decides: [], event: -1, prunedBy };
+      return {
+        decides: [],
+        event: -1,
+        prunedBy: this.#configuration.bounds.length,
+        failure: error,
+      };
     }
   }
 
@@ -74,13 +79,13 @@ export class StepEvaluator implements EvaluatesSteps {
     const key = `${roleName} ${this.#values.stateOf(local)}`;
     const known = this.#exceededBounds.get(key);
     if (known !== undefined) return known;
-    const cut = this.#configuration.bounds.findIndex(({ name, limit, measure }) => {
+    const prunedBy = this.#configuration.bounds.findIndex(({ name, limit, measure }) => {
       if (measure.over !== 'each' || measure.role !== roleName) return false;
       const size = this.#call(`bound "${name}"`, [local], ([value]) => measure.of(value), String);
       return size > limit;
     });
-    this.#exceededBounds.set(key, cut);
-    return cut;
+    this.#exceededBounds.set(key, prunedBy);
+    return prunedBy;
   }
 
   #eventOf(process: number, before: number, after: number, kind: StepKind): number {
@@ -98,13 +103,13 @@ export class StepEvaluator implements EvaluatesSteps {
 
   /** Calls a function of the spec with local states. */
   #call<Result>(
-    what: string,
+    functionName: string,
     locals: readonly number[],
     run: (values: readonly unknown[]) => Result,
     keyOf: (result: Result) => string,
   ): Result {
     return this.#calls.call(
-      { place: `${this.#values.name}: ${what}`, keyOf },
+      { place: `${this.#values.name}: ${functionName}`, keyOf },
       () => run(locals.map((local) => this.#values.localInput(local))),
       () => locals.map((local) => canonicalKey(this.#values.local(local))).join(' then '),
     );

@@ -23,7 +23,7 @@ export interface Tick {
   /** Like `senders`, for a paused process on a synchronous network. */
   readonly waiting: number;
   /** If the clock ticks independently, its reading and the process state after it ticks. */
-  readonly clock: { readonly shown: number; readonly after: number } | undefined;
+  readonly clock: { readonly reading: number; readonly after: number } | undefined;
 }
 
 export class Ticks {
@@ -49,11 +49,11 @@ export class Ticks {
 
   of(process: number, stateId: number): Tick {
     const known = this.#known[process]!;
-    known[stateId] ??= this.#find(this.#processStates[process]!, stateId);
+    known[stateId] ??= this.#compute(this.#processStates[process]!, stateId);
     return known[stateId];
   }
 
-  #find(processStates: ProcessStates, stateId: number): Tick {
+  #compute(processStates: ProcessStates, stateId: number): Tick {
     const values = this.#values;
     const local = processStates.localOf(stateId);
     const inbox = processStates.inboxOf(stateId);
@@ -92,6 +92,6 @@ export class Ticks {
     const { clock } = condition;
     if (!this.#hasDrift || clock === undefined) return undefined;
     const after = this.#values.withCondition(local, { ...condition, clock: clock.next });
-    return { shown: Rising.numberOf(clock), after: processStates.idOf(after, inbox) };
+    return { reading: Rising.numberOf(clock), after: processStates.idOf(after, inbox) };
   }
 }

@@ -31,10 +31,10 @@ export function validateRoles(
     ...Object.keys(history?.note ?? {}).map((role) => ({ what: 'the history', role })),
     ...rolesNamed(environment),
   ];
-  const stray = named.find(({ role }) => role !== undefined && !Object.hasOwn(roles, role));
-  if (stray !== undefined) {
+  const unknown = named.find(({ role }) => role !== undefined && !Object.hasOwn(roles, role));
+  if (unknown !== undefined) {
     throw new ModelError(
-      `${name}: ${stray.what} names role ${stray.role}, which does not exist. The roles are: ${Object.keys(roles).join(', ')}.`,
+      `${name}: ${unknown.what} names role ${unknown.role}, which does not exist. The roles are: ${Object.keys(roles).join(', ')}.`,
     );
   }
 }
@@ -46,10 +46,10 @@ export function validateKinds(
 ): void {
   if (connections === 'all') return;
   const kinds = Object.values(roles).flatMap(({ on = {} }) => Object.keys(on));
-  const stray = connections.find((kind) => !kinds.includes(kind));
-  if (stray !== undefined)
+  const unknown = connections.find((kind) => !kinds.includes(kind));
+  if (unknown !== undefined)
     throw new ModelError(
-      `${name}: connections: ${unknownName('message that a role receives', stray, [...new Set(kinds)])}`,
+      `${name}: connections: ${unknownName('message that a role receives', unknown, [...new Set(kinds)])}`,
     );
 }
 

@@ -27,7 +27,7 @@ export const checkedAction = (
       for (const part of partsAfter(transform))
         for (const writes of part.askWithReads(image, note))
           texts.push(
-            textOf(
+            formatChanges(
               changesOf(writes, image, note).map(([slot, id]) => mapBack(transform, slot, id)),
             ),
           );
@@ -42,7 +42,7 @@ const changesOf = (writes: Writes, state: Int32Array, note: ReadListener) =>
     return state[slot] !== id;
   });
 
-function textOf(changes: (readonly [slot: number, value: number | string])[]): string {
+function formatChanges(changes: (readonly [slot: number, value: number | string])[]): string {
   let text = '';
   for (const [slot, value] of changes.sort(([a], [b]) => a - b))
     text += `${text && ' '}${slot}=${value}`;

@@ -54,14 +54,14 @@ export class CheckedHandlers implements Handlers {
             batches: images.batches(result.batches, transform),
           })),
         areEqual,
-        placeOf: ({ what, process }) =>
-          `${values.name}: ${what} of role ${values.process(process).roleName}`,
-        inputText: (call) => this.#inputText(call),
-        resultText: (results = []) =>
+        locationOf: ({ what: functionName, process }) =>
+          `${values.name}: ${functionName} of role ${values.process(process).roleName}`,
+        formatInput: (call) => this.#inputText(call),
+        formatResult: (results = []) =>
           results.map((one) => this.#resultText(one)).join(' or ') || 'nothing',
       },
-      ({ what, process, local, envelope }) => [
-        what,
+      ({ what: functionName, process, local, envelope }) => [
+        functionName,
         (local - NONE) * values.processes.length + process,
         envelope - NONE,
       ],
@@ -76,20 +76,26 @@ export class CheckedHandlers implements Handlers {
   act(process: number, local: number, action: string): readonly HandlerResult[] {
     return this.#results(
       `action "${action}"`,
-      (one, state) => this.#handlers.act(one, state, action),
+      (self, state) => this.#handlers.act(self, state, action),
       process,
       local,
     );
   }
 
-  serve(process: number, local: number, timer: string): readonly HandlerResult[] {
-    const serve = (one: number, state: number) => this.#handlers.serve(one, state, timer);
+  fireTimer(process: number, local: number, timer: string): readonly HandlerResult[] {
+    const serve = (one: number, state: number) => this.#handlers.fireTimer(one, state, timer);
     return this.#results(`timer "${timer}"`, serve, process, local);
   }
 
   receive(process: number, local: number, envelope: number): Results {
-    const what = `handler "${this.#values.message(envelope).kind}"`;
-    return this.#checked.evaluate({ what, run: this.#receive, process, local, envelope });
+    const functionName = `handler "${this.#values.message(envelope).kind}"`;
+    return this.#checked.evaluate({
+      what: functionName,
+      run: this.#receive,
+      process,
+      local,
+      envelope,
+    });
   }
 
   crash(process: number, local: number): readonly HandlerResult[] {
@@ -123,12 +129,14 @@ export class CheckedHandlers implements Handlers {
   }
 
   #results(
-    what: string,
+    functionName: string,
     run: Call['run'],
     process: number,
     local: number,
   ): readonly HandlerResult[] {
-    return this.#checked.evaluate({ what, run, process, local, envelope: NONE }) ?? [];
+    return (
+      this.#checked.evaluate({ what: functionName, run, process, local, envelope: NONE }) ?? []
+    );
   }
 
   #inputText({ process, local, envelope }: Call): string {

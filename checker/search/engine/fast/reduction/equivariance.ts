@@ -14,9 +14,9 @@ export interface Equivariant<Input, Result> {
   transformResult(result: Result, transform: number): Result;
   areEqual(one: Result, other: Result): boolean;
   /** Names the function, or the part of it whose results differ, such as `raft: handler "vote" of role server`. */
-  placeOf(input: Input, result: Result, other: Result): string;
-  inputText(input: Input): string;
-  resultText(result: Result, input: Input): string;
+  locationOf(input: Input, result: Result, other: Result): string;
+  formatInput(input: Input): string;
+  formatResult(result: Result, input: Input): string;
 }
 
 /**
@@ -39,9 +39,9 @@ export function checkEquivariance<Input, Result>(
     differs(tested, input, result, one),
   );
   throw new ErrorClass(
-    `${tested.placeOf(input, result, other)} ${fault}.\n` +
-      `  input: ${tested.inputText(input)}\n  result: ${tested.resultText(result, input)}\n` +
-      `  ${how}: ${tested.inputText(image)}\n  result: ${tested.resultText(other, image)}\n${remedy}`,
+    `${tested.locationOf(input, result, other)} ${fault}.\n` +
+      `  input: ${tested.formatInput(input)}\n  result: ${tested.formatResult(result, input)}\n` +
+      `  ${how}: ${tested.formatInput(image)}\n  result: ${tested.formatResult(other, image)}\n${remedy}`,
   );
 }
 

@@ -27,7 +27,7 @@ export class HistoryCheck {
       transforms.states.imageOf(state, transform, image);
       return image;
     };
-    const historyText = (state: Int32Array) =>
+    const formatHistory = (state: Int32Array) =>
       stringifyForm(history.formOf((slot) => state[firstSlot + slot]!) ?? null);
     this.#tested = {
       evaluate: ({ state, event }) => history.after(state, event),
@@ -37,10 +37,10 @@ export class HistoryCheck {
       }),
       transformResult: imageOf,
       areEqual: (one, other) => one.every((id, slot) => slot < firstSlot || id === other[slot]),
-      placeOf: () => `${values.name}: history record`,
-      inputText: ({ state, event }) =>
-        `${historyText(state)} and ${canonicalKey(values.events.valueOf(event))}`,
-      resultText: historyText,
+      locationOf: () => `${values.name}: history record`,
+      formatInput: ({ state, event }) =>
+        `${formatHistory(state)} and ${canonicalKey(values.events.valueOf(event))}`,
+      formatResult: formatHistory,
     };
   }
 

@@ -6,7 +6,7 @@
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import type { Interner } from '../memo/interner.ts';
 import { type Field, toSingleSlot, widthOf } from '../slots/slots.ts';
-import type { Members } from './symmetry/symmetric-members.ts';
+import type { SymmetricMembers } from './symmetry/symmetric-members.ts';
 
 /** For each slot, the table that maps a value to its transformed value. The slots of a field share one table. */
 export const imagesBySlot = <Images>(
@@ -29,12 +29,12 @@ export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly numbe
 export function requireWholeClasses(
   model: string,
   fields: readonly Field[],
-  members: Members,
+  members: SymmetricMembers,
 ): void {
   for (const { name, keys = [] } of fields)
     for (const { start, end } of members.ranges) {
       const all = members.ids.slice(start, end);
-      const there = all.filter((member) => keys.some((key) => String(key) === String(member)));
-      if (there.length !== 0 && there.length !== all.length) throw toSingleSlot(model, name);
+      const present = all.filter((member) => keys.some((key) => String(key) === String(member)));
+      if (present.length !== 0 && present.length !== all.length) throw toSingleSlot(model, name);
     }
 }

@@ -53,14 +53,13 @@ export class Representatives {
   }
 
   /** The index of the first window bound that a state exceeds, or -1. */
-  beyond(state: Int32Array): number {
+  exceededBound(state: Int32Array): number {
     const { normalisation, windows } = this.#reductions;
     if (normalisation === undefined) return -1;
     const { states } = normalisation;
     for (const { bound, family, limit, fromFirst } of windows) {
-      const greatest = states.maxIn(state, family);
-      if (greatest > limit && (fromFirst || greatest - states.minIn(state, family) > limit))
-        return bound;
+      const max = states.maxIn(state, family);
+      if (max > limit && (fromFirst || max - states.minIn(state, family) > limit)) return bound;
     }
     return -1;
   }
@@ -93,9 +92,9 @@ export class Representatives {
     const normalisation = this.#normalisation;
     if (normalisation === undefined) return 0;
     return normalisation.families.reduce((bits, _, family) => {
-      const least = normalisation.states.minIn(after, family);
-      const was = normalisation.states.minIn(before, family);
-      const isRisen = least !== ABSENT && least > (was === ABSENT ? 0 : was);
+      const min = normalisation.states.minIn(after, family);
+      const minBefore = normalisation.states.minIn(before, family);
+      const isRisen = min !== ABSENT && min > (minBefore === ABSENT ? 0 : minBefore);
       return isRisen ? bits | (1 << family) : bits;
     }, 0);
   }
@@ -108,7 +107,7 @@ export class Representatives {
 }
 
 /** Sets up symmetry reduction and normalisation. Without `isShifting`, `shift` is undefined and `orbits` only enforces the windows. */
-export const reductionsOf = <Shift extends Normalisation>(
+export const createRepresentatives = <Shift extends Normalisation>(
   configuration: Configuration,
   symmetry: Symmetry | undefined,
   normalisation: Shift | undefined,

@@ -113,12 +113,13 @@ export class SymmetryCheck {
       transformInput: (_, transform) => transform,
       transformResult: (text) => text,
       areEqual: (one, other) => one === other,
-      placeOf: () => place,
-      inputText: (transform) => states.describe(imageBy(transform)),
-      resultText: (text, transform) => (transform === 0 ? text : `${text}${transforms.translated}`),
+      locationOf: () => place,
+      formatInput: (transform) => states.describe(imageBy(transform)),
+      formatResult: (text, transform) =>
+        transform === 0 ? text : `${text}${transforms.translated}`,
     };
-    this.#passed = new Memo(states.components, (given) => {
-      reader = given;
+    this.#passed = new Memo(states.components, (tracker) => {
+      reader = tracker;
       tests++;
       checkEquivariance(transforms, tested, 0, this.#sample?.take());
       return resultOf(this.#state, true);

@@ -30,7 +30,7 @@ export class Canonicalizer {
   #targets: Int32Array = new Int32Array(1 << 8);
   /** The inverse of `#targets`. */
   #sources: Int32Array = new Int32Array(1 << 8);
-  #placed = 0;
+  #filled = 0;
   /** The key count of split collections for which `#targets` is valid. */
   #keys = 0;
   /** For each slot, the member that owns it (or -1), and its position among that member's slots. */
@@ -71,16 +71,16 @@ export class Canonicalizer {
     for (const { start, end } of this.permutations.members.ranges) {
       for (let member = start; member < end; member++) {
         const signature = this.#firstSignature(state, member);
-        let place = member;
+        let position = member;
         let difference = 1;
-        while (place > start) {
-          const other = order[place - 1]!;
+        while (position > start) {
+          const other = order[position - 1]!;
           difference = signatures[other]! - signature || this.compare(state, other, member);
           if (difference <= 0) break;
-          order[place] = order[place - 1]!;
-          place--;
+          order[position] = order[position - 1]!;
+          position--;
         }
-        order[place] = member;
+        order[position] = member;
         signatures[member] = signature;
         tied ||= difference === 0;
       }
@@ -149,22 +149,22 @@ export class Canonicalizer {
     const { width, split } = this.layout;
     if (split !== undefined && split.keyCounter.count !== this.#keys) {
       this.#keys = split.keyCounter.count;
-      this.#placed = 0;
+      this.#filled = 0;
     }
-    if (this.#placed <= permutation) this.#place(permutation);
+    if (this.#filled <= permutation) this.#fillTargets(permutation);
     return permutation * width;
   }
 
-  #place(permutation: number): void {
+  #fillTargets(permutation: number): void {
     const { width } = this.layout;
-    for (; this.#placed <= permutation; this.#placed++) {
-      const base = this.#placed * width;
+    for (; this.#filled <= permutation; this.#filled++) {
+      const base = this.#filled * width;
       while (base + width > this.#targets.length) {
         this.#targets = enlarged(this.#targets);
         this.#sources = enlarged(this.#sources);
       }
       for (let slot = 0; slot < width; slot++) {
-        const target = this.#targetOf(slot, this.#placed);
+        const target = this.#targetOf(slot, this.#filled);
         this.#targets[base + slot] = target;
         this.#sources[base + target] = slot;
       }

@@ -7,7 +7,7 @@ import { range } from '../../../../../language/collections.ts';
 import { combinationsOf, permutationsOf } from '../../../../../language/values/combinations.ts';
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
 import { enlarged } from '../../memo/growing-ints.ts';
-import type { Members } from './symmetric-members.ts';
+import type { SymmetricMembers } from './symmetric-members.ts';
 
 /** In a larger group, only a sample of the permutations is tested. */
 const MAX_TESTED_GROUP = 120;
@@ -17,7 +17,7 @@ const MAX_TESTED_GROUP = 120;
  * member 1, and so on. `numberOf` is hot, so it walks a trie in a single typed array.
  */
 export class Permutations {
-  readonly members: Members;
+  readonly members: SymmetricMembers;
   size = 0;
   readonly #count: number;
   /** For each node and member, the next node or 0. At the last level, it holds the permutation's id plus 1. */
@@ -30,7 +30,7 @@ export class Permutations {
   readonly #exchanges: Int32Array;
   readonly #inverses: number[] = [];
 
-  constructor(members: Members) {
+  constructor(members: SymmetricMembers) {
     this.members = members;
     this.#count = members.count;
     this.#exchanges = new Int32Array(members.count ** 2);
@@ -41,8 +41,8 @@ export class Permutations {
   numberOf(order: Int32Array): number {
     const count = this.#count;
     let node = 0;
-    for (let place = 0; place < count; place++) {
-      const next = this.#tree[node * count + order[place]!]!;
+    for (let position = 0; position < count; position++) {
+      const next = this.#tree[node * count + order[position]!]!;
       if (next === 0) return this.#add(order);
       node = next;
     }
@@ -90,8 +90,8 @@ export class Permutations {
     if (this.members.permutations <= MAX_TESTED_GROUP) return this.internAll().slice(1);
     const rotation = Int32Array.from(this.members.ids.keys());
     for (const { start, end } of this.members.ranges)
-      for (let place = start; place < end; place++)
-        rotation[place] = start + ((place - start + 2) % (end - start));
+      for (let position = start; position < end; position++)
+        rotation[position] = start + ((position - start + 2) % (end - start));
     return [...new Set([...this.#generators, this.numberOf(rotation)])].filter((one) => one > 0);
   }
 
@@ -105,9 +105,9 @@ export class Permutations {
     const count = this.#count;
     const number = this.size++;
     let node = 0;
-    for (let place = 0; place < count; place++) {
-      const at = node * count + order[place]!;
-      const isLast = place === count - 1;
+    for (let position = 0; position < count; position++) {
+      const at = node * count + order[position]!;
+      const isLast = position === count - 1;
       let next = isLast ? number + 1 : this.#tree[at]!;
       if (next === 0) {
         next = this.#nodes++;
@@ -117,7 +117,8 @@ export class Permutations {
       node = next;
     }
     while (this.size * count > this.#to.length) this.#to = enlarged(this.#to);
-    for (let place = 0; place < count; place++) this.#to[number * count + order[place]!] = place;
+    for (let position = 0; position < count; position++)
+      this.#to[number * count + order[position]!] = position;
     return number;
   }
 }

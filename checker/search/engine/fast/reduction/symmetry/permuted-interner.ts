@@ -17,7 +17,7 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
   /** The last parsed value is cached, because the signatures of a value are requested consecutively. */
   let last: { readonly id: number; readonly form: Json } | undefined;
   /** Serialises a value with every member replaced by the result of `nameOf`. */
-  const textBy = (id: number, nameOf: (member: number) => string): string => {
+  const serialiseWith = (id: number, nameOf: (member: number) => string): string => {
     if (last?.id !== id) last = { id, form: JSON.parse(canonicalKey(interner.valueOf(id))) };
     return permutedKey(last.form, (name) => {
       const member = members.numberOf(name);
@@ -34,7 +34,9 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
     hasMembers: (id) => images.hasMembers(id),
     permuted: (id, permutation) => images.image(id, permutation),
     signature: (id, member) => {
-      const text = textBy(id, (other) => (other === member ? '=' : `~${members.classOf(other)}`));
+      const text = serialiseWith(id, (other) =>
+        other === member ? '=' : `~${members.classOf(other)}`,
+      );
       return getOrCreate(signatures, text, () => signatures.size);
     },
   });

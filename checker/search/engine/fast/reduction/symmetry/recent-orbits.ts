@@ -37,7 +37,7 @@ export class RecentOrbits {
   readonly #removed: Int32Array[] = [];
   #changes = 0;
   readonly #firstLane: Int32Array;
-  readonly #least = new Int32Array(LANES);
+  readonly #smallest = new Int32Array(LANES);
   /** A hash table without probing: a new fingerprint evicts the one in its place. */
   #recent = new Int32Array(LANES * sizeLimits.recentOrbits);
 
@@ -74,14 +74,14 @@ export class RecentOrbits {
 
   /** Records the orbit of a state. Returns false if it is already known. */
   add(state: Int32Array): boolean {
-    const least = this.#fingerprintOf(state);
+    const smallest = this.#fingerprintOf(state);
     const recent = this.#recent;
     // The first lane is a minimum, and so not uniform.
-    const at = LANES * (least[1]! & (recent.length / LANES - 1));
+    const at = LANES * (smallest[1]! & (recent.length / LANES - 1));
     let isNew = false;
     for (let lane = 0; lane < LANES; lane++) {
-      isNew ||= recent[at + lane] !== least[lane];
-      recent[at + lane] = least[lane]!;
+      isNew ||= recent[at + lane] !== smallest[lane];
+      recent[at + lane] = smallest[lane]!;
     }
     return isNew;
   }
@@ -98,21 +98,23 @@ export class RecentOrbits {
     first.set(this.#sums);
     this.#addChanges(first);
     let minimum = first[0]!;
-    for (let one = 1; one < group; one++) if (first[one]! < minimum) minimum = first[one]!;
-    this.#least.fill(2 ** 31 - 1);
-    this.#least[0] = minimum;
-    for (let one = 0; one < group; one++) if (first[one] === minimum) this.#breakTie(one);
-    return this.#least;
+    for (let permutation = 1; permutation < group; permutation++)
+      if (first[permutation]! < minimum) minimum = first[permutation]!;
+    this.#smallest.fill(2 ** 31 - 1);
+    this.#smallest[0] = minimum;
+    for (let permutation = 0; permutation < group; permutation++)
+      if (first[permutation] === minimum) this.#breakTie(permutation);
+    return this.#smallest;
   }
 
   /** Keeps the other lanes of an image if they are the smallest so far. */
   #breakTie(permutation: number): void {
-    const least = this.#least;
+    const smallest = this.#smallest;
     let order = 0;
     for (let lane = 1; lane < LANES && order <= 0; lane++) {
       const sum = this.#sumAt(lane * this.#sums.length + permutation);
-      order ||= sum - least[lane]!;
-      if (order < 0) least[lane] = sum;
+      order ||= sum - smallest[lane]!;
+      if (order < 0) smallest[lane] = sum;
     }
   }
 

@@ -5,7 +5,7 @@ import type { ProcessId } from '../../../../../language/values/process-id.ts';
  * Numbers the ids that a model declares interchangeable from 0, so that symmetry reduction can store permutations as integer arrays. A
  * class is a set of interchangeable ids, such as the processes of one role, and each id is a member.
  */
-export class Members {
+export class SymmetricMembers {
   readonly ids: readonly ProcessId[];
   readonly count: number;
   /** The half-open range of members in each class. */
@@ -16,17 +16,17 @@ export class Members {
   readonly #classes: readonly number[];
 
   constructor(classes: readonly (readonly ProcessId[])[]) {
-    const real = classes.filter((one) => one.length > 1);
-    this.ids = real.flat();
+    const nontrivial = classes.filter((one) => one.length > 1);
+    this.ids = nontrivial.flat();
     this.count = this.ids.length;
     this.#numbers = new Map(this.ids.map((id, number) => [String(id), number]));
-    this.#classes = real.flatMap((one, index) => one.map(() => index));
+    this.#classes = nontrivial.flatMap((one, index) => one.map(() => index));
     let start = 0;
-    this.ranges = real.map(({ length }) => {
+    this.ranges = nontrivial.map(({ length }) => {
       start += length;
       return { start: start - length, end: start };
     });
-    this.permutations = real.reduce((product, { length }) => product * factorial(length), 1);
+    this.permutations = nontrivial.reduce((product, { length }) => product * factorial(length), 1);
   }
 
   /** Returns undefined for an id outside the symmetry classes. */

@@ -8,7 +8,7 @@ import type { Permutations } from './permutations.ts';
  * the function treats differently.
  * @param isExposedBy whether another permutation also exposes the asymmetry
  */
-export function asymmetryOf(
+export function describeAsymmetry(
   permutations: Permutations,
   permutation: number,
   isExposedBy: (permutation: number) => boolean,

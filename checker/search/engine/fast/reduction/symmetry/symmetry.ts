@@ -3,8 +3,8 @@ import type { Transformations, Violation } from '../transformations.ts';
 import { Canonicalizer } from './canonicalizer.ts';
 import { Permutations } from './permutations.ts';
 import type { PermutedSlots } from './permuted-values.ts';
-import { Members } from './symmetric-members.ts';
-import { asymmetryOf } from './symmetry-report.ts';
+import { SymmetricMembers } from './symmetric-members.ts';
+import { describeAsymmetry } from './symmetry-report.ts';
 
 /**
  * Symmetry reduction for one model: the canonicalizer, which maps states that differ only by a permutation of ids to one representative,
@@ -39,7 +39,7 @@ export class Symmetry implements Transformations {
   }
 
   violationOf(permutation: number, isExposedBy: (permutation: number) => boolean): Violation {
-    return asymmetryOf(this.permutations, permutation, isExposedBy);
+    return describeAsymmetry(this.permutations, permutation, isExposedBy);
   }
 
   /** The size of the orbit of the last canonicalized state. */
@@ -50,11 +50,11 @@ export class Symmetry implements Transformations {
 
 /** Returns undefined if no class has at least two members. */
 export function permutationsOf(
-  classes: ConstructorParameters<typeof Members>[0],
+  classes: ConstructorParameters<typeof SymmetricMembers>[0],
 ): Permutations | undefined {
-  const members = new Members(classes);
+  const members = new SymmetricMembers(classes);
   return members.count === 0 ? undefined : new Permutations(members);
 }
 
 export const groupSizeOf = (model: ModelInstance): number =>
-  new Members(symmetricClasses(model)).permutations;
+  new SymmetricMembers(symmetricClasses(model)).permutations;

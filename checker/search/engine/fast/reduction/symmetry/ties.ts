@@ -79,11 +79,11 @@ export class Ties {
     const { permutations } = this.#states;
     for (const member of members) {
       // Such swaps compose, so it is enough to compare with one member of each group.
-      const home = groups.find((group) =>
+      const matching = groups.find((group) =>
         this.#states.fixes(state, permutations.exchange(group[0]!, member)),
       );
-      if (home === undefined) groups.push([member]);
-      else home.push(member);
+      if (matching === undefined) groups.push([member]);
+      else matching.push(member);
     }
     return groups;
   }
@@ -99,7 +99,7 @@ export class Ties {
   #arrange(
     groups: readonly (readonly number[])[],
     order: Int32Array,
-    place: number,
+    position: number,
     then: () => void,
   ): void {
     if (groups.length === 0) {
@@ -108,9 +108,9 @@ export class Ties {
     }
     for (const [index, [first, ...rest]] of groups.entries()) {
       if (first === undefined) continue;
-      order[place] = first;
+      order[position] = first;
       const left = rest.length > 0 ? groups.with(index, rest) : groups.toSpliced(index, 1);
-      this.#arrange(left, order, place + 1, then);
+      this.#arrange(left, order, position + 1, then);
     }
   }
 
