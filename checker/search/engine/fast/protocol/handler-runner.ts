@@ -23,7 +23,7 @@ import { afterTimerChanges } from '../../../semantics/process-step.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import { type ProcessCondition, UP } from './conditions.ts';
+import { type ProcessCondition, UP } from './process-conditions.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 
 /** One result of a handler: the next local state of the process, and the message batches that it sends. */

@@ -14,9 +14,9 @@ import { type Components, type Reader, RenumberedReader } from '../memo/componen
 import { MAX_FIELDS } from '../memo/decision-tree.ts';
 import { type FieldIds, trackFields } from '../memo/fields.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
-import type { ProcessCondition } from './conditions.ts';
 import type { FaultStates } from './fault-states.ts';
 import type { HistorySlots } from './history-slots.ts';
+import type { ProcessCondition } from './process-conditions.ts';
 import type { ProcessStates } from './process-states.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 

@@ -25,8 +25,8 @@ import { currentCopier } from '../memo/call-context.ts';
 import { Interner } from '../memo/interner.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import { TupleInterner } from '../memo/tuple-interner.ts';
-import { type ProcessCondition, ProcessConditions } from './conditions.ts';
 import { Inboxes } from './inboxes.ts';
+import { type ProcessCondition, ProcessConditions } from './process-conditions.ts';
 
 /**
  * The messages that one transition sends to one process, as an interned tuple of envelopes. The special tuple `[-1 - process]` sends
