@@ -187,7 +187,7 @@ function coveredPaths(search: Search): Exploration['covered'] {
 function modelCallStatistics({ compiled: { calls }, states }: Search) {
   const { runs, busiest, sampled: sampledCalls } = calls;
   const isBusy = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
-  return { modelRuns: runs, sampledCalls, ...(isBusy && { busiest: busiest.place }) };
+  return { modelRuns: runs, sampledCalls, ...(isBusy && { busiest: busiest.location }) };
 }
 
 /** The walk to the state in which a model function threw. @throws the original error if the failure cannot be reproduced */

@@ -33,8 +33,8 @@ export const referenceEngine: Engine = {
       throw new ModelError(
         `${spec}: the reference engine does not support rising numbers. Add --set rising=false.`,
       );
-    const place = `${spec}: a function of the model or a property`;
-    const system = runAttributed(place, () => transitionSystemOf(configuration));
+    const location = `${spec}: a function of the model or a property`;
+    const system = runAttributed(location, () => transitionSystemOf(configuration));
     const search = new ReferenceSearch(configuration, undefined, system);
     const isEnough = stopConditionFor(configuration, options);
     const { states: maxStates = Infinity, depth: maxDepth = Infinity } = options.limits;
@@ -52,11 +52,11 @@ export const referenceEngine: Engine = {
     const { prefix } = options;
     function* slices() {
       const run = search.run(prefix && replayPath(configuration, prefix).map(lastStateOf));
-      while (!runAttributed(place, () => run.next()).done) {
+      while (!runAttributed(location, () => run.next()).done) {
         if (search.states >= maxStates) search.stop('states');
         if (search.depth >= maxDepth) search.stop('depth');
         if (search.stopped !== undefined || isEnough([...search.found.keys()])) return;
-        runAttributed(place, () => testPurity(search.currentState, search.states));
+        runAttributed(location, () => testPurity(search.currentState, search.states));
         yield;
       }
     }

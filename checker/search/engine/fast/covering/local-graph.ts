@@ -167,10 +167,10 @@ export class LocalGraph {
     message: number,
     fault?: MoveEffect['fault'],
   ): LocalMove {
-    const { label, local, own, others, event, cut } = transition;
+    const { label, local, own, others, event, prunedBy } = transition;
     const { labels, values } = this.#parts;
-    if (cut >= 0)
-      return { ...loopAt(from, message), prunedBy: cut, failure: labels.failureOf(label) };
+    if (prunedBy >= 0)
+      return { ...loopAt(from, message), prunedBy, failure: labels.failureOf(label) };
     const sends = (own ? [own, ...others] : others).flatMap(({ to, envelopes }) =>
       values.batches.tupleOf(envelopes).map((envelope) => this.message(to, envelope)),
     );
@@ -181,7 +181,7 @@ export class LocalGraph {
       message,
       labels: [label],
       decides: labels.decidedBy(label),
-      prunedBy: cut,
+      prunedBy,
       failure: undefined,
     };
   }

@@ -96,11 +96,11 @@ export class ProductProperties {
     this.#bounds = new StateBounds(values.name, configuration.bounds, calls, view, transformed);
     this.#instances = configuration.properties.flatMap(({ kind, name, predicate }, property) => {
       if (predicate.over === 'step') return [];
-      const place = `${values.name}: property "${name}"`;
-      const shared = memoisedPredicate(place, predicate, isWitness(kind), view, calls);
+      const location = `${values.name}: property "${name}"`;
+      const shared = memoisedPredicate(location, predicate, isWitness(kind), view, calls);
       this.#trees.set(property, shared.tree);
       return processTuplesOf(predicate, view).map((tuple) => {
-        const memo = this.#memoOf(place, shared, tuple);
+        const memo = this.#memoOf(location, shared, tuple);
         return { property, memo, readCount: 0, reads: [], passed: pairTable() };
       });
     });
@@ -237,11 +237,15 @@ export class ProductProperties {
   }
 
   /** Under symmetry, each entry has been tested with the permutations, and so depends on the reads of all images. */
-  #memoOf(place: string, predicate: MemoisedPredicate, tuple: readonly number[]): Instance['memo'] {
+  #memoOf(
+    location: string,
+    predicate: MemoisedPredicate,
+    tuple: readonly number[],
+  ): Instance['memo'] {
     const { components, symmetry, transformed } = this.#parts;
     if (symmetry !== undefined)
       return new SymmetryCheck(transformed[0]!, {
-        place,
+        location,
         resultOf: (state) => predicate.ask(state, tuple),
         result: (image, permutation, note) => {
           const processes = tuple.map((process) => symmetry.images.process(process, permutation));

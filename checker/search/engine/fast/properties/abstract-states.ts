@@ -66,13 +66,13 @@ export class AbstractStates {
   }
 
   #applyAction(id: number, action: SystemAction): readonly number[] {
-    const place = describeAction(this.#abstract.name, action);
+    const location = describeAction(this.#abstract.name, action);
     return this.#calls.call(
-      { place, keyOf: this.#keyOf },
+      { location, keyOf: this.#keyOf },
       () => {
         const state = this.#states.inputOf(id);
         // All interned states come from the refinement map or from the abstract system itself.
-        const changes = validateAlternatives(place, action.act(state as never));
+        const changes = validateAlternatives(location, action.act(state as never));
         return changes.map((change) => this.idOf({ ...Object(state), ...change }));
       },
       () => this.textOf(id),

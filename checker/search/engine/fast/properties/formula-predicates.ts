@@ -38,18 +38,18 @@ export const formulaPredicatesOf = (
 ): readonly FormulaPredicates[] =>
   properties.flatMap(({ name, predicate }, property): readonly FormulaPredicates[] => {
     if (predicate.over !== 'run') return [];
-    const place = `${model}: property "${name}"`;
+    const location = `${model}: property "${name}"`;
     const { formula } = predicate;
     const predicates = predicatesIn(formula).map((atom) => {
       if (atom.over === 'state') {
-        const isTrue = memoiseStatePredicate(place, atom, view, calls, transformed);
+        const isTrue = memoiseStatePredicate(location, atom, view, calls, transformed);
         return { over: atom.over, isTrue: (state: Int32Array) => isTrue(state, []) };
       }
       if (transformed.length > 0)
         throw new ModelError(
-          `${place} has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.`,
+          `${location} has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.`,
         );
-      const memo = memoisedPredicate(place, atom, true, view, calls, both);
+      const memo = memoisedPredicate(location, atom, true, view, calls, both);
       return { over: atom.over, isTrue: (both: Int32Array) => memo.ask(both, []) === 1 };
     });
     return [{ property, formula, predicates }];

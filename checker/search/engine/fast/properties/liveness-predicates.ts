@@ -33,15 +33,15 @@ type Evaluate = (state: Int32Array, tuple: readonly number[]) => boolean;
 
 /** Memoises a state predicate, and checks that it is invariant under the transformations by which states are reduced. */
 export function memoiseStatePredicate(
-  place: string,
+  location: string,
   predicate: Predicate,
   view: PredicateView,
   calls: ModelCalls,
   transformed: readonly TransformedStates[],
 ): Evaluate {
-  const memo = memoisedPredicate(place, predicate, true, view, calls);
+  const memo = memoisedPredicate(location, predicate, true, view, calls);
   const all = processTuplesOf(predicate, view);
-  const checks = transformed.map((states) => predicateCheck(place, memo, all, states, String));
+  const checks = transformed.map((states) => predicateCheck(location, memo, all, states, String));
   return (state, tuple) => {
     for (const check of checks) check.ask(state);
     return memo.ask(state, predicate.over === 'state' ? [] : tuple) === 1;
@@ -59,12 +59,12 @@ export const livenessPredicatesOf = (
   properties.flatMap(
     ({ kind, name, predicate, trigger }, property): readonly LivenessPredicate[] => {
       if (!isLiveness(kind) || kind === 'formula') return [];
-      const place = `${model}: property "${name}"`;
+      const location = `${model}: property "${name}"`;
       const memoise = (condition: Predicate) =>
-        memoiseStatePredicate(place, condition, view, calls, transformed);
+        memoiseStatePredicate(location, condition, view, calls, transformed);
       const met = memoise(predicate);
       const raised = trigger === undefined ? () => true : memoise(trigger);
-      return subjectsOf(place, predicate, trigger ?? predicate, view).map((tuple) => ({
+      return subjectsOf(location, predicate, trigger ?? predicate, view).map((tuple) => ({
         property,
         isMet: (state) => met(state, tuple),
         isRaised: (state) => raised(state, tuple),
@@ -77,7 +77,7 @@ export const livenessPredicatesOf = (
  * @throws ModelError if the trigger and the goal quantify over different processes
  */
 function subjectsOf(
-  place: string,
+  location: string,
   goal: Predicate,
   trigger: Predicate,
   view: PredicateView,
@@ -86,7 +86,7 @@ function subjectsOf(
   if (first === undefined) return [[]];
   if (second !== undefined && (second.over !== first.over || roleOf(first) !== roleOf(second)))
     throw new ModelError(
-      `${place} leads from ${describeSubject(trigger)} to ${describeSubject(goal)}. The trigger and the goal must refer to the same processes.`,
+      `${location} leads from ${describeSubject(trigger)} to ${describeSubject(goal)}. The trigger and the goal must refer to the same processes.`,
     );
   return processTuplesOf(first, view);
 }

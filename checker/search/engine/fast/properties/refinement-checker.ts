@@ -22,7 +22,7 @@ export class RefinementChecker {
   #parentId = -1;
 
   constructor(
-    place: string,
+    location: string,
     { abstract, map }: Refinement,
     view: PredicateView,
     calls: ModelCalls,
@@ -32,7 +32,7 @@ export class RefinementChecker {
     this.#parent = new Int32Array(width);
     this.#states = new AbstractStates(abstract, calls);
     const called: ModelFunction<number> = {
-      place,
+      location,
       canSpeculate: view.canSpeculate?.(map),
       keyOf: (id) => this.#states.textOf(id),
     };

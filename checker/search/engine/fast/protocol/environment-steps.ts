@@ -122,10 +122,10 @@ export class EnvironmentSteps {
     const all: Tick[] = [];
     let passes = false;
     for (let process = 0; process < this.#processes; process++) {
-      const one = ticks.of(process, state[process]!);
-      if (synchronous && one.isUrgent) return undefined;
-      passes ||= one.passes;
-      all.push(one);
+      const tick = ticks.of(process, state[process]!);
+      if (synchronous && tick.isUrgent) return undefined;
+      passes ||= tick.passes;
+      all.push(tick);
     }
     if (!passes) return undefined;
     const next = state.slice();

@@ -178,7 +178,7 @@ export const byzantineCandidates = (
 function subsetsUpTo(numbers: readonly number[], maxSize: number): readonly number[] {
   const sets = [0];
   for (let size = 1; size <= Math.min(maxSize, numbers.length); size++) {
-    for (const set of sets.filter((one) => sizeOf(one) === size - 1)) {
+    for (const set of sets.filter((subset) => sizeOf(subset) === size - 1)) {
       for (const number of numbers) if (1 << number > set) sets.push(set | (1 << number));
     }
   }

@@ -48,7 +48,7 @@ export interface Handlers {
   crash(process: number, local: number): readonly HandlerResult[];
   restart(process: number, local: number): readonly HandlerResult[];
   /** The local state of a process that has become Byzantine. */
-  turn(process: number): number;
+  byzantineState(process: number): number;
   /** The distinct envelopes that a Byzantine process may send. */
   alphabet(process: number): readonly number[];
 }
@@ -64,7 +64,7 @@ export class HandlerRunner implements Handlers {
   readonly #starts = new Map<number, readonly Step<unknown>[]>();
   readonly #formatResults = (results: readonly HandlerResult[]): string =>
     results
-      .map((one) => this.#formatResult(one))
+      .map((result) => this.#formatResult(result))
       .sort()
       .join(' or ') || 'nothing';
 
@@ -141,19 +141,19 @@ export class HandlerRunner implements Handlers {
     }));
   }
 
-  turn(process: number): number {
+  byzantineState(process: number): number {
     return this.#values.localId(this.#startsOf(process)[0]?.next, { ...UP, is: 'byzantine' });
   }
 
   alphabet(process: number): readonly number[] {
     const { alphabet } = this.#role(process);
     if (alphabet === undefined) return [];
-    const place = this.#locationOf(process, 'alphabet');
+    const location = this.#locationOf(process, 'alphabet');
     const envelopes = this.#calls.call(
-      { place, keyOf: String },
+      { location, keyOf: String },
       () =>
         alphabet(this.#values.context(process, UP)).map((message) =>
-          this.#values.envelopeOf(place, process, message),
+          this.#values.envelopeOf(location, process, message),
         ),
       () => String(this.#values.process(process).id),
     );
@@ -174,7 +174,7 @@ export class HandlerRunner implements Handlers {
   #startsOf(process: number): readonly Step<unknown>[] {
     return getOrCreate(this.#starts, process, () =>
       this.#calls.call(
-        { place: this.#locationOf(process, 'initial'), keyOf: keyOfStarts },
+        { location: this.#locationOf(process, 'initial'), keyOf: keyOfStarts },
         () => initialStepsOf(this.#role(process), this.#values.context(process, UP)),
         () => String(this.#values.process(process).id),
       ),
@@ -188,11 +188,11 @@ export class HandlerRunner implements Handlers {
     input: () => string,
     run: (value: unknown) => unknown,
   ): readonly HandlerResult[] {
-    const place = this.#locationOf(process, functionName);
+    const location = this.#locationOf(process, functionName);
     try {
       return this.#calls.call(
-        { place, keyOf: keyOfResults, textOf: this.#formatResults },
-        () => this.#resultsOf(place, process, local, run(this.#values.localInput(local))),
+        { location, keyOf: keyOfResults, textOf: this.#formatResults },
+        () => this.#resultsOf(location, process, local, run(this.#values.localInput(local))),
         () => canonicalKey(this.#values.local(local)) + input(),
       );
     } catch (error) {
@@ -202,7 +202,7 @@ export class HandlerRunner implements Handlers {
   }
 
   #resultsOf(
-    place: string,
+    location: string,
     process: number,
     before: number,
     returned: unknown,
@@ -211,20 +211,20 @@ export class HandlerRunner implements Handlers {
       checkDeadline();
       if (!(step instanceof Step)) {
         throw new ModelError(
-          `${place} returned ${describe(step)}. Return step(next, ...sends), an array of steps, or nothing.`,
+          `${location} returned ${describe(step)}. Return step(next, ...sends), an array of steps, or nothing.`,
         );
       }
-      return this.#resultOf(place, process, this.#values.conditionOf(before), step);
+      return this.#resultOf(location, process, this.#values.conditionOf(before), step);
     });
   }
 
   #resultOf(
-    place: string,
+    location: string,
     process: number,
     before: ProcessCondition,
     { next, sends, timers }: Step<unknown>,
   ): HandlerResult {
-    this.#validateTimerChanges(place, process, timers);
+    this.#validateTimerChanges(location, process, timers);
     return {
       // An unchanged condition object is interned by identity, which is faster.
       local: this.#values.localId(
@@ -233,7 +233,7 @@ export class HandlerRunner implements Handlers {
           ? before
           : { ...before, timers: afterTimerChanges(before.timers, timers) },
       ),
-      batches: this.#values.batchesOf(place, process, sends),
+      batches: this.#values.batchesOf(location, process, sends),
     };
   }
 
@@ -247,18 +247,18 @@ export class HandlerRunner implements Handlers {
   }
 
   /** @throws ModelError if a step uses an undeclared timer, or starts one with an invalid number of ticks */
-  #validateTimerChanges(place: string, process: number, changes: readonly TimerChange[]): void {
+  #validateTimerChanges(location: string, process: number, changes: readonly TimerChange[]): void {
     const { timers = {} } = this.#role(process);
     for (const { timer, ticks } of changes) {
       if (!Object.hasOwn(timers, timer)) {
         const known = Object.keys(timers).join(', ') || 'none';
         throw new ModelError(
-          `${place} starts or stops timer "${timer}", which its role does not declare in "timers". Declared timers: ${known}.`,
+          `${location} starts or stops timer "${timer}", which its role does not declare in "timers". Declared timers: ${known}.`,
         );
       }
       if (ticks !== null && !(Number.isInteger(ticks) && ticks >= 0 && ticks <= MAX_TICKS))
         throw new ModelError(
-          `${place} starts timer "${timer}" with ${ticks} ticks. Use an integer from 0 to ${MAX_TICKS}.`,
+          `${location} starts timer "${timer}" with ${ticks} ticks. Use an integer from 0 to ${MAX_TICKS}.`,
         );
     }
   }

@@ -27,8 +27,8 @@ class EventComponents implements Components {
     this.#firstSlot = firstSlot;
   }
 
-  idOf(vectors: Int32Array, at: number, component: number): number {
-    return component === 0 ? this.event : vectors[at + this.#firstSlot + component - 1]!;
+  idOf(vectors: Int32Array, index: number, component: number): number {
+    return component === 0 ? this.event : vectors[index + this.#firstSlot + component - 1]!;
   }
 
   // The slots of a history have no fields.
@@ -77,18 +77,18 @@ export class HistorySlots {
           );
     const names = fieldNames(initial[0]);
     const isDivided =
-      !layout?.whole.includes(WHOLE) && initial.every((one) => fieldNames(one) === names);
+      !layout?.whole.includes(WHOLE) && initial.every((value) => fieldNames(value) === names);
     this.#names = isDivided ? names : undefined;
-    this.#initial = initial.map((one) => (this.#isObject ? Object(one) : { [WHOLE]: one }));
+    this.#initial = initial.map((value) => (this.#isObject ? Object(value) : { [WHOLE]: value }));
     const slots = history === undefined ? undefined : new Slots(model, this.#initial, layout);
     this.#slots = slots;
     // The history follows the processes and the fault state.
     this.#firstSlot = processes.length + 1;
     this.#events = new EventComponents(this.#firstSlot);
     if (history !== undefined && slots !== undefined) {
-      const place = `${model}: history record`;
+      const location = `${model}: history record`;
       const called: ModelFunction<Writes> = {
-        place,
+        location,
         keyOf: String,
         textOf: (writes) => formatWrites(slots, writes),
         checksItself: history.checksItself,
@@ -99,7 +99,7 @@ export class HistorySlots {
           called,
           () =>
             this.#writesOf(
-              place,
+              location,
               slots,
               // Component 0 is the event.
               history.record(this.value(new RenumberedReader(reader, 1)), events.inputOf(event)),
@@ -117,8 +117,8 @@ export class HistorySlots {
   }
 
   /** The history's slots in the initial state with this index in `initialStepCombinations`. */
-  initial(at: number): readonly number[] {
-    return this.#slots?.vectorOf(this.#initial[at]!) ?? [];
+  initial(index: number): readonly number[] {
+    return this.#slots?.vectorOf(this.#initial[index]!) ?? [];
   }
 
   /** The slots of any value that the history can have. */
@@ -152,7 +152,7 @@ export class HistorySlots {
   get read(): readonly number[] {
     const components = this.#record === undefined ? [] : componentsReadBy(this.#record.tree);
     // Component 0 is the event.
-    return components.flatMap((one) => (one === 0 ? [] : one - 1));
+    return components.flatMap((component) => (component === 0 ? [] : component - 1));
   }
 
   /** The history as a read-tracking value. Component 0 of `reader` must be its first slot. */
@@ -171,8 +171,8 @@ export class HistorySlots {
   }
 
   /** @throws LayoutChange if the history stops being a plain object, or gains or loses a field */
-  #writesOf(place: string, slots: Slots, next: unknown): Writes {
-    if (this.#isObject && fieldNames(next) !== this.#names) throw toSingleSlot(place, WHOLE);
-    return writesOf(slots, place, this.#isObject ? Object(next) : { [WHOLE]: next });
+  #writesOf(location: string, slots: Slots, next: unknown): Writes {
+    if (this.#isObject && fieldNames(next) !== this.#names) throw toSingleSlot(location, WHOLE);
+    return writesOf(slots, location, this.#isObject ? Object(next) : { [WHOLE]: next });
   }
 }

@@ -34,7 +34,7 @@ export interface LocalTransition {
   /** The id of the event for the history, or -1. */
   readonly event: number;
   /** The bound that prunes the transition, or -1. One past the last bound means that a function threw. */
-  readonly cut: number;
+  readonly prunedBy: number;
 }
 
 interface Parts {
@@ -80,11 +80,11 @@ export class LocalTransitions {
     this.#hasTimers = values.processes.map(({ role }) => role.timers !== undefined);
     this.#labels = labels;
     this.#handlers = transforms.reduce<Handlers>(
-      (handlers, one) => new CheckedHandlers(handlers, values, one),
+      (handlers, group) => new CheckedHandlers(handlers, values, group),
       new HandlerRunner(values, calls),
     );
     this.#evaluator = transforms.reduce<EvaluatesSteps>(
-      (evaluator, one) => new CheckedEvaluator(evaluator, values, one, configuration),
+      (evaluator, group) => new CheckedEvaluator(evaluator, values, group, configuration),
       new StepEvaluator(configuration, values, components, calls, history),
     );
   }
@@ -149,7 +149,9 @@ export class LocalTransitions {
     const { ignored } = this.#configuration.environment;
     const results =
       ignored === 'kept'
-        ? all.filter((one) => one.failure || one.local !== local || one.batches.length > 0)
+        ? all.filter(
+            (result) => result.failure || result.local !== local || result.batches.length > 0,
+          )
         : all;
     const action = `receive ${this.#values.message(envelope).kind}`;
     const describe = this.#describeMessage('deliver', process, envelope);
@@ -238,7 +240,7 @@ export class LocalTransitions {
       process,
       local,
       0,
-      () => this.#handlers.turn(process),
+      () => this.#handlers.byzantineState(process),
       () => ({ kind: 'byzantine', process: this.#name(process) }),
     );
   }
@@ -279,7 +281,15 @@ export class LocalTransitions {
       const { roleName: role } = this.#values.process(process);
       const label = this.#labels.add(kind, describe, { message, taken: { role, sent: [] } });
       return [
-        { label, event: -1, cut: -1, local: next, own: undefined, others: NO_BATCHES, sent: 0 },
+        {
+          label,
+          event: -1,
+          prunedBy: -1,
+          local: next,
+          own: undefined,
+          others: NO_BATCHES,
+          sent: 0,
+        },
       ];
     });
     return fault!;
@@ -313,7 +323,7 @@ export class LocalTransitions {
       others: others.length === 0 ? NO_BATCHES : others,
       sent,
       event,
-      cut: prunedBy,
+      prunedBy,
     };
   }
 

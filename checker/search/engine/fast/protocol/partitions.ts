@@ -39,7 +39,10 @@ export function partitionsOf(
   return possiblePartitions(protocol, environment).map((cut) => ({
     ...cut,
     from: processes.map(({ id: to }) =>
-      processes.reduce((bits, { id }, at) => bits | (isLinkCut(cut, id, to) ? 1 << at : 0), 0),
+      processes.reduce(
+        (bits, { id }, index) => bits | (isLinkCut(cut, id, to) ? 1 << index : 0),
+        0,
+      ),
     ),
   }));
 }

@@ -56,12 +56,12 @@ export class ProtocolComponents implements Components {
     this.#fields = fields;
   }
 
-  idOf(vectors: Int32Array, at: number, component: number): number {
+  idOf(vectors: Int32Array, index: number, component: number): number {
     if (component < this.#processes)
-      return this.#processStates[component]!.localOf(vectors[at + component]!);
-    if (component < this.#inboxes) return vectors[at + component]!;
+      return this.#processStates[component]!.localOf(vectors[index + component]!);
+    if (component < this.#inboxes) return vectors[index + component]!;
     const process = component - this.#inboxes;
-    return this.#processStates[process]!.inboxOf(vectors[at + process]!);
+    return this.#processStates[process]!.inboxOf(vectors[index + process]!);
   }
 
   fieldOf(local: number, field: number): number {

@@ -96,13 +96,13 @@ export class ProtocolSteps implements Steps {
     for (let process = 0; process < count; process++) {
       const local = slots[first + 1 + process]!;
       const inbox = slots[first + 1 + process + count]!;
-      const at = 3 * process;
-      if (latest[at] !== local || latest[at + 1] !== inbox) {
-        latest[at + 2] = processStates[process]!.idOf(local, inbox);
-        latest[at] = local;
-        latest[at + 1] = inbox;
+      const index = 3 * process;
+      if (latest[index] !== local || latest[index + 1] !== inbox) {
+        latest[index + 2] = processStates[process]!.idOf(local, inbox);
+        latest[index] = local;
+        latest[index + 1] = inbox;
       }
-      state[process] = latest[at + 2]!;
+      state[process] = latest[index + 2]!;
     }
     state[count] = slots[first]!;
     for (let slot = count + 1; slot < state.length; slot++)
@@ -144,10 +144,10 @@ export class ProtocolSteps implements Steps {
   #findSteps(process: number, table: number, row: number): number {
     const memory = this.#memory;
     const { transitionLists, values } = this.#parts;
-    const at = memory.firstSlot(row) + 1 + process;
-    const inbox = memory.slots[at + this.#processes]!;
-    const runs = transitionLists.of(process, memory.slots[at]!, inbox, (one, after) =>
-      this.#encodeStep(process, one, after),
+    const index = memory.firstSlot(row) + 1 + process;
+    const inbox = memory.slots[index + this.#processes]!;
+    const runs = transitionLists.of(process, memory.slots[index]!, inbox, (transition, after) =>
+      this.#encodeStep(process, transition, after),
     );
     this.#invalidateConditions();
     return this.results.steps(table, row, runs, values.inboxes.envelopesOf(inbox).length);
@@ -155,7 +155,7 @@ export class ProtocolSteps implements Steps {
 
   #encodeStep(
     process: number,
-    { label, local, others, event, cut: prunedBy }: LocalTransition,
+    { label, local, others, event, prunedBy }: LocalTransition,
     inbox: number,
   ): number {
     if (prunedBy >= 0) return this.results.payload(label, []);
@@ -193,7 +193,7 @@ export class ProtocolSteps implements Steps {
   #record(event: number, table: number, row: number): number {
     const { history, recordTests } = this.#parts;
     const state = this.read(row);
-    for (const one of recordTests) one.test(state, event);
+    for (const check of recordTests) check.test(state, event);
     const first = this.#firstOfHistory;
     const writes = history.record(state, event).map(([slot, id]) => [first + slot, id] as const);
     const before = this.#eventSlots.size;

@@ -179,7 +179,9 @@ export class ProtocolValues {
 
   /** Whether the canonical key of any local state, message or event contains all these substrings. */
   hasKeyContaining(parts: readonly string[]): boolean {
-    return [this.locals, this.messages, this.events].some((one) => one.hasKeyContaining(parts));
+    return [this.locals, this.messages, this.events].some((interner) =>
+      interner.hasKeyContaining(parts),
+    );
   }
 
   /** See `Exploration.unsentFields`. */
@@ -199,7 +201,7 @@ export class ProtocolValues {
    * Groups sends by receiver.
    * @throws ModelError if a receiver or a message is invalid
    */
-  batchesOf(place: string, sender: number, sends: readonly Send[]): readonly MessageBatch[] {
+  batchesOf(location: string, sender: number, sends: readonly Send[]): readonly MessageBatch[] {
     if (sends.length === 0) return NO_BATCHES;
     const byReceiver = new Map<number, number[]>();
     // A broadcast sends one object to many receivers, so the last envelope is reused.
@@ -209,10 +211,10 @@ export class ProtocolValues {
       const to = this.#numbers.get(send.to);
       if (to === undefined)
         throw new ModelError(
-          `${place} sends to ${String(send.to)}, which is not a process of ${this.name}.`,
+          `${location} sends to ${String(send.to)}, which is not a process of ${this.name}.`,
         );
       if (envelope < 0 || send.message !== message)
-        envelope = this.envelopeOf(place, sender, send.message);
+        envelope = this.envelopeOf(location, sender, send.message);
       message = send.message;
       this.sent.add(message.kind, this.process(to).roleName);
       const others = byReceiver.get(to);
@@ -232,7 +234,7 @@ export class ProtocolValues {
     return batches.flatMap(({ to, envelopes }) =>
       this.batches
         .tupleOf(envelopes)
-        .map((one) => `${this.process(to).id} ← ${canonicalKey(this.message(one))}`),
+        .map((envelope) => `${this.process(to).id} ← ${canonicalKey(this.message(envelope))}`),
     );
   }
 
@@ -244,7 +246,7 @@ export class ProtocolValues {
   }
 
   /** @throws ModelError if `message` is not a plain object with a kind and without `from`. */
-  envelopeOf(place: string, sender: number, message: Message): number {
+  envelopeOf(location: string, sender: number, message: Message): number {
     if (
       typeof message !== 'object' ||
       message === null ||
@@ -252,7 +254,7 @@ export class ProtocolValues {
       'from' in message
     ) {
       throw new ModelError(
-        `${place} sends ${JSON.stringify(message)}. A message must be a plain object with a string "kind" and no "from" field.`,
+        `${location} sends ${JSON.stringify(message)}. A message must be a plain object with a string "kind" and no "from" field.`,
       );
     }
     return internPair(this.envelopes, sender, this.messages.idOf(message));

@@ -109,7 +109,7 @@ export class StepEvaluator implements EvaluatesSteps {
     keyOf: (result: Result) => string,
   ): Result {
     return this.#calls.call(
-      { place: `${this.#values.name}: ${functionName}`, keyOf },
+      { location: `${this.#values.name}: ${functionName}`, keyOf },
       () => run(locals.map((local) => this.#values.localInput(local))),
       () => locals.map((local) => canonicalKey(this.#values.local(local))).join(' then '),
     );

@@ -40,10 +40,10 @@ export class StepPredicate {
   ) {
     this.#properties = properties.flatMap(({ name, kind, predicate }, property) => {
       if (predicate.over !== 'step') return [];
-      const place = `${spec}: property "${name}"`;
+      const location = `${spec}: property "${name}"`;
       const decides = new Memo(stepComponents(components), (read) => {
         const result = calls.call(
-          { place, keyOf: String },
+          { location, keyOf: String },
           () => holds(predicate, values, components, read),
           () =>
             [BEFORE, AFTER]
@@ -66,7 +66,7 @@ export class StepPredicate {
   ): readonly number[] {
     this.#step.set([before, after, process, KINDS.indexOf(kind)]);
     return this.#properties
-      .filter((one) => one.role === role && one.decides.ask(this.#step) === 1)
+      .filter((entry) => entry.role === role && entry.decides.ask(this.#step) === 1)
       .map(({ property }) => property);
   }
 }

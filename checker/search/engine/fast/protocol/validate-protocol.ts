@@ -19,9 +19,9 @@ export function validateRoles(
 ): void {
   const named = [
     ...properties.flatMap(({ name, predicate, trigger = predicate }) =>
-      [predicate, trigger].map((one) => ({
+      [predicate, trigger].map((part) => ({
         what: `property "${name}"`,
-        role: 'role' in one ? one.role : undefined,
+        role: 'role' in part ? part.role : undefined,
       })),
     ),
     ...bounds.map((bound) => ({

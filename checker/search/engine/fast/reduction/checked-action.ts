@@ -11,14 +11,14 @@ import { SymmetryCheck, type TransformedStates } from './symmetry-check.ts';
  * @param counted see `StateFunction`
  */
 export const checkedAction = (
-  place: string,
+  location: string,
   states: TransformedStates,
   partsAfter: (transform: number) => readonly MemoisedAction[],
   mapBack: (transform: number, slot: number, id: number) => readonly [number, number | string],
   counted?: string,
 ): SymmetryCheck =>
   new SymmetryCheck(states, {
-    place,
+    location,
     counted,
     isNonEmpty: (state) => partsAfter(0).some((part) => part.ask(state).length > 0),
     result: (image, transform, note) => {

@@ -13,7 +13,7 @@ type Results = readonly HandlerResult[] | undefined;
 
 /** A call of the role function named `functionName`. `local` and `envelope` are NONE if the function does not take them. */
 interface Call {
-  readonly what: string;
+  readonly functionName: string;
   readonly process: number;
   readonly local: number;
   readonly envelope: number;
@@ -41,7 +41,7 @@ export class CheckedHandlers implements Handlers {
       {
         evaluate: ({ run, process, local, envelope }) => run(process, local, envelope),
         transformInput: (call, transform) => ({
-          what: call.what,
+          functionName: call.functionName,
           run: call.run,
           process: images.process(call.process, transform),
           local: call.local < 0 ? NONE : images.local(call.local, transform),
@@ -54,13 +54,13 @@ export class CheckedHandlers implements Handlers {
             batches: images.batches(result.batches, transform),
           })),
         areEqual,
-        locationOf: ({ what: functionName, process }) =>
+        locationOf: ({ functionName, process }) =>
           `${values.name}: ${functionName} of role ${values.process(process).roleName}`,
         formatInput: (call) => this.#inputText(call),
         formatResult: (results = []) =>
-          results.map((one) => this.#resultText(one)).join(' or ') || 'nothing',
+          results.map((result) => this.#resultText(result)).join(' or ') || 'nothing',
       },
-      ({ what: functionName, process, local, envelope }) => [
+      ({ functionName, process, local, envelope }) => [
         functionName,
         (local - NONE) * values.processes.length + process,
         envelope - NONE,
@@ -69,7 +69,7 @@ export class CheckedHandlers implements Handlers {
   }
 
   initial(process: number): readonly HandlerResult[] {
-    const initial = (one: number) => this.#handlers.initial(one);
+    const initial = (self: number) => this.#handlers.initial(self);
     return this.#keepsInitial ? this.#results('initial', initial, process, NONE) : initial(process);
   }
 
@@ -83,14 +83,14 @@ export class CheckedHandlers implements Handlers {
   }
 
   fireTimer(process: number, local: number, timer: string): readonly HandlerResult[] {
-    const serve = (one: number, state: number) => this.#handlers.fireTimer(one, state, timer);
+    const serve = (self: number, state: number) => this.#handlers.fireTimer(self, state, timer);
     return this.#results(`timer "${timer}"`, serve, process, local);
   }
 
   receive(process: number, local: number, envelope: number): Results {
     const functionName = `handler "${this.#values.message(envelope).kind}"`;
     return this.#checked.evaluate({
-      what: functionName,
+      functionName,
       run: this.#receive,
       process,
       local,
@@ -99,7 +99,7 @@ export class CheckedHandlers implements Handlers {
   }
 
   crash(process: number, local: number): readonly HandlerResult[] {
-    const crash = (one: number, state: number) => this.#handlers.crash(one, state);
+    const crash = (self: number, state: number) => this.#handlers.crash(self, state);
     // If the initial states are checked, a crash needs no check: its result follows from them and the durable fields.
     return this.#keepsInitial
       ? crash(process, local)
@@ -107,22 +107,22 @@ export class CheckedHandlers implements Handlers {
   }
 
   restart(process: number, local: number): readonly HandlerResult[] {
-    const restart = (one: number, state: number) => this.#handlers.restart(one, state);
+    const restart = (self: number, state: number) => this.#handlers.restart(self, state);
     return this.#results('recover', restart, process, local);
   }
 
-  turn(process: number): number {
+  byzantineState(process: number): number {
     // This uses the first initial state, and which one comes first may depend on ids.
-    const turn = (one: number) => [{ local: this.#handlers.turn(one), batches: [] }];
+    const turn = (self: number) => [{ local: this.#handlers.byzantineState(self), batches: [] }];
     return this.#results('the first initial state', turn, process, NONE)[0]!.local;
   }
 
   alphabet(process: number): readonly number[] {
     // Each message becomes an alternative, because their order does not matter.
-    const alphabet = (one: number) =>
-      this.#handlers.alphabet(one).map((envelope) => ({
-        local: this.#handlers.turn(one),
-        batches: [{ to: one, envelopes: this.#values.batches.idOf([envelope]) }],
+    const alphabet = (self: number) =>
+      this.#handlers.alphabet(self).map((envelope) => ({
+        local: this.#handlers.byzantineState(self),
+        batches: [{ to: self, envelopes: this.#values.batches.idOf([envelope]) }],
       }));
     this.#results('alphabet', alphabet, process, NONE);
     return this.#handlers.alphabet(process);
@@ -134,9 +134,7 @@ export class CheckedHandlers implements Handlers {
     process: number,
     local: number,
   ): readonly HandlerResult[] {
-    return (
-      this.#checked.evaluate({ what: functionName, run, process, local, envelope: NONE }) ?? []
-    );
+    return this.#checked.evaluate({ functionName, run, process, local, envelope: NONE }) ?? [];
   }
 
   #inputText({ process, local, envelope }: Call): string {
@@ -160,17 +158,17 @@ export class CheckedHandlers implements Handlers {
 }
 
 /** Results mostly come in the same order, and then need no keys. */
-const areEqual = (one: Results, other: Results): boolean =>
-  (one?.length === other?.length && one?.every((result, at) => isSame(result, other![at]!))) ||
-  keyOf(one) === keyOf(other);
+const areEqual = (a: Results, b: Results): boolean =>
+  (a?.length === b?.length && a?.every((result, index) => isSame(result, b![index]!))) ||
+  keyOf(a) === keyOf(b);
 
-const isSame = (one: HandlerResult, other: HandlerResult): boolean =>
-  one.local === other.local &&
-  one.failure === other.failure &&
-  one.batches.length === other.batches.length &&
-  one.batches.every(
-    ({ to, envelopes }, at) =>
-      to === other.batches[at]!.to && envelopes === other.batches[at]!.envelopes,
+const isSame = (a: HandlerResult, b: HandlerResult): boolean =>
+  a.local === b.local &&
+  a.failure === b.failure &&
+  a.batches.length === b.batches.length &&
+  a.batches.every(
+    ({ to, envelopes }, index) =>
+      to === b.batches[index]!.to && envelopes === b.batches[index]!.envelopes,
   );
 
 /** A key that does not depend on the order of the results. */

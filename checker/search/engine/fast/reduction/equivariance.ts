@@ -12,9 +12,9 @@ export interface Equivariant<Input, Result> {
   evaluate(input: Input): Result;
   transformInput(input: Input, transform: number): Input;
   transformResult(result: Result, transform: number): Result;
-  areEqual(one: Result, other: Result): boolean;
+  areEqual(a: Result, b: Result): boolean;
   /** Names the function, or the part of it whose results differ, such as `raft: handler "vote" of role server`. */
-  locationOf(input: Input, result: Result, other: Result): string;
+  locationOf(input: Input, result: Result, imageResult: Result): string;
   formatInput(input: Input): string;
   formatResult(result: Result, input: Input): string;
 }
@@ -31,17 +31,17 @@ export function checkEquivariance<Input, Result>(
 ): Result {
   const result = tested.evaluate(input);
   if (!areGuardsOn()) return result;
-  const transform = samples.find((one) => differs(tested, input, result, one));
+  const transform = samples.find((candidate) => differs(tested, input, result, candidate));
   if (transform === undefined) return result;
   const image = tested.transformInput(input, transform);
-  const other = runOnImage(() => tested.evaluate(image));
-  const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, (one) =>
-    differs(tested, input, result, one),
+  const imageResult = runOnImage(() => tested.evaluate(image));
+  const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, (candidate) =>
+    differs(tested, input, result, candidate),
   );
   throw new ErrorClass(
-    `${tested.locationOf(input, result, other)} ${fault}.\n` +
+    `${tested.locationOf(input, result, imageResult)} ${fault}.\n` +
       `  input: ${tested.formatInput(input)}\n  result: ${tested.formatResult(result, input)}\n` +
-      `  ${how}: ${tested.formatInput(image)}\n  result: ${tested.formatResult(other, image)}\n${remedy}`,
+      `  ${how}: ${tested.formatInput(image)}\n  result: ${tested.formatResult(imageResult, image)}\n${remedy}`,
   );
 }
 
@@ -53,8 +53,8 @@ function differs<Input, Result>(
   transform: number,
 ): boolean {
   const image = tested.transformInput(input, transform);
-  const other = runOnImage(() => tested.evaluate(image));
-  return !tested.areEqual(tested.transformResult(result, transform), other);
+  const imageResult = runOnImage(() => tested.evaluate(image));
+  return !tested.areEqual(tested.transformResult(result, transform), imageResult);
 }
 
 /** Identifies an input by a name and two non-negative integers. */

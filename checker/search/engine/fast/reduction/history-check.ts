@@ -36,7 +36,7 @@ export class HistoryCheck {
         event: transforms.images.events.image(event, transform),
       }),
       transformResult: imageOf,
-      areEqual: (one, other) => one.every((id, slot) => slot < firstSlot || id === other[slot]),
+      areEqual: (a, b) => a.every((id, slot) => slot < firstSlot || id === b[slot]),
       locationOf: () => `${values.name}: history record`,
       formatInput: ({ state, event }) =>
         `${formatHistory(state)} and ${canonicalKey(values.events.valueOf(event))}`,

@@ -55,7 +55,9 @@ export abstract class ProtocolImages<Values extends Images = Images> {
     const { batches: tuples } = this.values;
     return batches
       .map(({ to, envelopes }) => {
-        const images = tuples.tupleOf(envelopes).map((one) => this.envelope(one, transform));
+        const images = tuples
+          .tupleOf(envelopes)
+          .map((envelope) => this.envelope(envelope, transform));
         if (this.order !== 'fifo') images.sort((a, b) => a - b);
         return { to: this.process(to, transform), envelopes: tuples.idOf(images) };
       })

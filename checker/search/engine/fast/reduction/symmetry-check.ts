@@ -24,7 +24,7 @@ export interface TransformedStates {
   sourceOf(transform: number, component: number): number;
   describe(state: Int32Array): string;
   /** Chooses the states in which a function is tested. By default, it is tested in all of them. */
-  readonly sampleOf?: ((place: string) => PermutationSample) | undefined;
+  readonly sampleOf?: ((location: string) => PermutationSample) | undefined;
 }
 
 /** Applies the permutations of a declared symmetry. Inboxes, the components after the slots, move with their process's slot. */
@@ -65,8 +65,8 @@ export const shiftedStates = (
 /** A function of the whole state whose result must be invariant under transformations. */
 export interface StateFunction {
   /** Names the function, such as `raft: property "terms never fall"`. */
-  readonly place: string;
-  /** The name under which its calls are counted, if that differs from `place`. */
+  readonly location: string;
+  /** The name under which its calls are counted, if that differs from `location`. */
   readonly counted?: string | undefined;
   /** Whether its result in a state is non-empty. */
   readonly isNonEmpty?: (state: Int32Array) => boolean;
@@ -86,10 +86,10 @@ export class SymmetryCheck {
 
   constructor(
     states: TransformedStates,
-    { place, counted, isNonEmpty, result, resultOf = () => 0 }: StateFunction,
+    { location, counted, isNonEmpty, result, resultOf = () => 0 }: StateFunction,
   ) {
     this.#resultOf = resultOf;
-    this.#sample = states.sampleOf?.(counted ?? place);
+    this.#sample = states.sampleOf?.(counted ?? location);
     this.#isNonEmpty = isNonEmpty;
     const { transforms } = states;
     const image = new Int32Array(states.width);
@@ -112,8 +112,8 @@ export class SymmetryCheck {
         }),
       transformInput: (_, transform) => transform,
       transformResult: (text) => text,
-      areEqual: (one, other) => one === other,
-      locationOf: () => place,
+      areEqual: (a, b) => a === b,
+      locationOf: () => location,
       formatInput: (transform) => states.describe(imageBy(transform)),
       formatResult: (text, transform) =>
         transform === 0 ? text : `${text}${transforms.translated}`,

@@ -52,16 +52,16 @@ export class LayoutChange extends ModelError {
   /** The number of slots that each of these fields needs; infinite if it must become a single slot. */
   readonly capacities: SlotLayout['split'];
 
-  /** @param place starts the message, so that the error passes through a model call unchanged */
-  constructor(place: string, capacities: SlotLayout['split']) {
-    super(`${place} needs other slots for ${Object.keys(capacities).join(', ')}.`);
+  /** @param location starts the message, so that the error passes through a model call unchanged */
+  constructor(location: string, capacities: SlotLayout['split']) {
+    super(`${location} needs other slots for ${Object.keys(capacities).join(', ')}.`);
     this.capacities = capacities;
   }
 }
 
 /** The change that makes a field a single slot. */
-export const toSingleSlot = (place: string, field: string): LayoutChange =>
-  new LayoutChange(place, { [field]: Infinity });
+export const toSingleSlot = (location: string, field: string): LayoutChange =>
+  new LayoutChange(location, { [field]: Infinity });
 
 /** The slots of one model, and the interned values of each. */
 export class Slots {
@@ -135,11 +135,11 @@ export class Slots {
    * @throws ModelError if there is no such field
    * @throws LayoutChange if the value does not fit the field's slots
    */
-  writes(place: string, name: string, value: unknown): readonly number[] {
+  writes(location: string, name: string, value: unknown): readonly number[] {
     const field = this.fieldNamed(name);
     if (field === undefined) {
       throw new ModelError(
-        `${place} changes ${name}, which the initial state does not have. ${unknownName(
+        `${location} changes ${name}, which the initial state does not have. ${unknownName(
           'field',
           name,
           this.fields.map((known) => known.name),
@@ -148,8 +148,8 @@ export class Slots {
     }
     const { keys, slot, values, split } = field;
     if (split !== undefined) {
-      if (kindOf(value) !== split.kind) throw toSingleSlot(place, name);
-      const ids = new Map(entriesOf(value).map((entry) => writeOf(place, field, entry)));
+      if (kindOf(value) !== split.kind) throw toSingleSlot(location, name);
+      const ids = new Map(entriesOf(value).map((entry) => writeOf(location, field, entry)));
       const writes: number[] = [];
       for (let index = slot; index < slot + split.capacity; index++)
         writes.push(index, ids.get(index) ?? 0);
@@ -161,7 +161,7 @@ export class Slots {
       value.size !== keys.length ||
       !keys.every((key) => value.has(key))
     )
-      throw toSingleSlot(place, name);
+      throw toSingleSlot(location, name);
     return keys.flatMap((key, index) => [slot + index, values.idOf(value.get(key))]);
   }
 
@@ -191,15 +191,15 @@ export const widthOf = ({ keys, split }: Field): number => split?.capacity ?? ke
  * @throws LayoutChange if there is no slot for the key
  */
 export function writeOf(
-  place: string,
+  location: string,
   field: Field,
   [key, item]: CollectionEntry,
 ): [number, number] {
   const { name, slot, values } = field;
   const split = field.split!;
   const index = split.assign(key);
-  if (index === FULL) throw new LayoutChange(place, { [name]: Math.max(1, 2 * split.capacity) });
-  if (index < 0) throw toSingleSlot(place, name);
+  if (index === FULL) throw new LayoutChange(location, { [name]: Math.max(1, 2 * split.capacity) });
+  if (index < 0) throw toSingleSlot(location, name);
   return [slot + index, item === ABSENT ? 0 : values.idOf(item)];
 }
 

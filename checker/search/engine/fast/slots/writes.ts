@@ -16,35 +16,41 @@ export type Writes = readonly number[];
  * Translates new field values into writes. A keyed field that was updated key by key writes only the changed keys.
  * @throws ModelError if the initial state lacks a field
  */
-export function writesOf(slots: Slots, place: string, changes: object, reader?: Reader): Writes {
+export function writesOf(slots: Slots, location: string, changes: object, reader?: Reader): Writes {
   let writes: Writes = [];
   for (const name of Object.keys(changes)) {
     const field = slots.fieldNamed(name);
     const value: unknown = Reflect.get(changes, name);
     const ofField =
       field?.split && reader
-        ? writesOfSplit(slots, place, field, value, reader)
-        : writesOfField(slots, place, name, value);
+        ? writesOfSplit(slots, location, field, value, reader)
+        : writesOfField(slots, location, name, value);
     writes = writes.length === 0 ? ofField : writes.concat(ofField);
   }
   return writes;
 }
 
-function writesOfField(slots: Slots, place: string, name: string, value: unknown): Writes {
+function writesOfField(slots: Slots, location: string, name: string, value: unknown): Writes {
   const tracked = processMapChangesOf(value);
   // A Map that comes from another field is written as a whole.
   return tracked === undefined || tracked.field !== slots.fieldNamed(name)
-    ? slots.writes(place, name, value)
+    ? slots.writes(location, name, value)
     : tracked.writes();
 }
 
 /** Writes only the slots that change. A collection that does not derive from the field therefore reads all its slots. */
-function writesOfSplit(slots: Slots, place: string, field: Field, value: unknown, reader: Reader) {
+function writesOfSplit(
+  slots: Slots,
+  location: string,
+  field: Field,
+  value: unknown,
+  reader: Reader,
+) {
   const tracked = trackedCollectionOf(value);
   const pairs =
     tracked !== undefined && tracked.split === field.split
-      ? tracked.changes.map(([key, item]) => writeOf(place, field, [key, item]))
-      : pairsOf(slots.writes(place, field.name, value)).slice(0, field.split!.keys.length);
+      ? tracked.changes.map(([key, item]) => writeOf(location, field, [key, item]))
+      : pairsOf(slots.writes(location, field.name, value)).slice(0, field.split!.keys.length);
   return pairs
     .filter(([slot, id]) => reader.whole(slot) !== id)
     .sort(([a], [b]) => a - b)

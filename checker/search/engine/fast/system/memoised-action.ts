@@ -85,7 +85,7 @@ function memoisedParts(
 ): readonly MemoisedAction[] {
   checkDeadline();
   const { name, member, each, checksItself } = action;
-  const place = describeAction(model, action);
+  const location = describeAction(model, action);
   const label = labels.add(name, () =>
     member === undefined
       ? { kind: 'action', action: name }
@@ -93,7 +93,7 @@ function memoisedParts(
   );
   const roots = each === undefined ? [action.act] : [each.members, each.act];
   const called: ModelFunction<Alternatives> = {
-    place,
+    location,
     checksItself,
     canSpeculate: slots.hasSplitSet && allowsSpeculation(roots, [member, ...replacements]),
     keyOf: (all) => [all.length, ...all.map(String).sort()].join(';'),
@@ -105,8 +105,8 @@ function memoisedParts(
   };
   const run = (act: SystemAction['act'], reader: Reader) =>
     // The cast is safe because the tracked state stands for a state of the action's own model.
-    validateAlternatives(place, act(trackedState(slots, reader) as never)).map((changes) =>
-      writesOf(slots, place, changes, reader),
+    validateAlternatives(location, act(trackedState(slots, reader) as never)).map((changes) =>
+      writesOf(slots, location, changes, reader),
     );
   return splitAction(action, slots).map(
     (act) =>

@@ -21,7 +21,7 @@ const offsetsToConstants = (): readonly number[] =>
   );
 
 /** The offsets of a thorough test. */
-const ALL_OFFSETS = [...Array.from({ length: 128 }, (_, at) => at + 1), 1000];
+const ALL_OFFSETS = [...Array.from({ length: 128 }, (_, index) => index + 1), 1000];
 
 export class Normalisation implements Transformations {
   readonly families: readonly string[];

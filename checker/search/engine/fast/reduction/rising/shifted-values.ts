@@ -49,15 +49,15 @@ export class ShiftedValues {
   /** The minimum of a family in a value, or ABSENT. */
   least(id: number, family: number): number {
     // This call must come first, because it may replace the array.
-    const at = this.#spanOffset(id, family);
-    const known = this.#spans[at]!;
+    const index = this.#spanOffset(id, family);
+    const known = this.#spans[index]!;
     return known === 1 ? ABSENT : known - 2;
   }
 
   /** The maximum of a family in a value, or -1. */
   greatest(id: number, family: number): number {
-    const at = this.#spanOffset(id, family);
-    return this.#spans[at] === 1 ? -1 : this.#spans[at + 1]!;
+    const index = this.#spanOffset(id, family);
+    return this.#spans[index] === 1 ? -1 : this.#spans[index + 1]!;
   }
 
   image(id: number, shift: number): number {
@@ -72,12 +72,12 @@ export class ShiftedValues {
 
   /** The offset of a value's span in `#spans`, computing the span if necessary. */
   #spanOffset(id: number, family: number): number {
-    const at = 2 * (id * this.#families + family);
-    while (at + 1 >= this.#spans.length) this.#spans = enlarged(this.#spans);
-    if (this.#spans[at] !== 0) return at;
+    const index = 2 * (id * this.#families + family);
+    while (index + 1 >= this.#spans.length) this.#spans = enlarged(this.#spans);
+    if (this.#spans[index] !== 0) return index;
     const span = this.#values.spanOf(id, family);
-    this.#spans[at] = span === undefined ? 1 : span.least + 2;
-    this.#spans[at + 1] = span?.greatest ?? -1;
-    return at;
+    this.#spans[index] = span === undefined ? 1 : span.least + 2;
+    this.#spans[index + 1] = span?.greatest ?? -1;
+    return index;
   }
 }

@@ -132,13 +132,13 @@ export class Canonicalizer {
   }
 
   /** Compares two members by their signatures, first in their own slots and then in the unowned slots. */
-  compare(state: Int32Array, one: number, other: number): number {
+  compare(state: Int32Array, a: number, b: number): number {
     const { values } = this.layout;
-    const slots = this.#compared[one]!;
-    const others = this.#compared[other]!;
+    const slots = this.#compared[a]!;
+    const others = this.#compared[b]!;
     for (let row = 0; row < slots.length; row++) {
-      const first = values[slots[row]!]!.signature(state[slots[row]!]!, one);
-      const second = values[others[row]!]!.signature(state[others[row]!]!, other);
+      const first = values[slots[row]!]!.signature(state[slots[row]!]!, a);
+      const second = values[others[row]!]!.signature(state[others[row]!]!, b);
       if (first !== second) return first - second;
     }
     return 0;

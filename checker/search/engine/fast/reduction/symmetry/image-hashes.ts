@@ -62,10 +62,14 @@ export class ImageHashes {
   #combined(tag: string, parts: readonly Int32Array[], isUnordered: boolean): Int32Array {
     const all = this.#text(tag).slice();
     for (const part of parts) {
-      if (isUnordered) for (let at = 0; at < all.length; at++) all[at] = all[at]! + mix(part[at]!);
-      else for (let at = 0; at < all.length; at++) all[at] = mix(all[at]!) + part[at]!;
+      if (isUnordered)
+        for (let index = 0; index < all.length; index++)
+          all[index] = all[index]! + mix(part[index]!);
+      else
+        for (let index = 0; index < all.length; index++)
+          all[index] = mix(all[index]!) + part[index]!;
     }
-    for (let at = 0; at < all.length; at++) all[at] = mix(all[at]!);
+    for (let index = 0; index < all.length; index++) all[index] = mix(all[index]!);
     return all;
   }
 
@@ -78,11 +82,13 @@ export class ImageHashes {
     for (let lane = 0; lane < LANES; lane++) {
       let hash = mix(0x9e3779b9 + lane);
       if (member === undefined) {
-        for (let at = 0; at < text.length; at++) hash = mix(hash + text.charCodeAt(at));
+        for (let index = 0; index < text.length; index++) hash = mix(hash + text.charCodeAt(index));
         all.fill(hash, lane * group, (lane + 1) * group);
       } else
-        for (let one = 0; one < group; one++)
-          all[lane * group + one] = mix(mix(~hash) + this.#permutations.to(one, member));
+        for (let permutation = 0; permutation < group; permutation++)
+          all[lane * group + permutation] = mix(
+            mix(~hash) + this.#permutations.to(permutation, member),
+          );
     }
     this.#ofText.set(text, all);
     return all;

@@ -11,7 +11,7 @@ import type { Symmetry } from './symmetry.ts';
 export class PermutationSample {
   /** Whether any state or permutation was skipped. */
   hasGaps = false;
-  readonly #place: string;
+  readonly #location: string;
   readonly #symmetry: Symmetry;
   readonly #budget: GuardBudget;
   readonly #counts: CallCounts;
@@ -21,11 +21,11 @@ export class PermutationSample {
   /** The account of the state last passed to `has`. */
   #account = this.#others;
 
-  constructor(place: string, symmetry: Symmetry, calls: ModelCalls) {
-    this.#place = place;
+  constructor(location: string, symmetry: Symmetry, calls: ModelCalls) {
+    this.#location = location;
     this.#symmetry = symmetry;
     this.#budget = calls.budget;
-    this.#counts = calls.countsOf(place);
+    this.#counts = calls.countsOf(location);
   }
 
   /** Whether to test a state. `isNonEmpty` tells whether the action is enabled in it. */
@@ -51,7 +51,7 @@ export class PermutationSample {
   noteGap(): void {
     if (this.hasGaps) return;
     this.hasGaps = true;
-    this.#symmetry.sampled.add(this.#place);
+    this.#symmetry.sampled.add(this.#location);
     // This makes a disk search log the call, so that the gap is still known after a resume.
     internCounter.count++;
   }

@@ -61,14 +61,14 @@ export class Permutations {
   }
 
   /** The transposition of two members. */
-  exchange(one: number, other: number): number {
-    const known = this.#exchanges[one * this.#count + other]!;
+  exchange(a: number, b: number): number {
+    const known = this.#exchanges[a * this.#count + b]!;
     if (known > 0) return known;
     const order = Int32Array.from(this.members.ids.keys());
-    order[one] = other;
-    order[other] = one;
+    order[a] = b;
+    order[b] = a;
     const exchange = this.numberOf(order);
-    this.#exchanges[one * this.#count + other] = exchange;
+    this.#exchanges[a * this.#count + b] = exchange;
     return exchange;
   }
 
@@ -81,7 +81,9 @@ export class Permutations {
   /** The adjacent transpositions within each class, which generate the group. */
   get #generators(): readonly number[] {
     return this.members.ranges.flatMap(({ start, end }) =>
-      Array.from({ length: end - start - 1 }, (_, at) => this.exchange(start + at, start + at + 1)),
+      Array.from({ length: end - start - 1 }, (_, index) =>
+        this.exchange(start + index, start + index + 1),
+      ),
     );
   }
 
@@ -92,7 +94,7 @@ export class Permutations {
     for (const { start, end } of this.members.ranges)
       for (let position = start; position < end; position++)
         rotation[position] = start + ((position - start + 2) % (end - start));
-    return [...new Set([...this.#generators, this.numberOf(rotation)])].filter((one) => one > 0);
+    return [...new Set([...this.#generators, this.numberOf(rotation)])].filter((id) => id > 0);
   }
 
   /** Interns all permutations in an order that depends only on the classes, so all threads that call this first agree on the ids. */
@@ -106,14 +108,14 @@ export class Permutations {
     const number = this.size++;
     let node = 0;
     for (let position = 0; position < count; position++) {
-      const at = node * count + order[position]!;
+      const index = node * count + order[position]!;
       const isLast = position === count - 1;
-      let next = isLast ? number + 1 : this.#tree[at]!;
+      let next = isLast ? number + 1 : this.#tree[index]!;
       if (next === 0) {
         next = this.#nodes++;
         while (this.#nodes * count > this.#tree.length) this.#tree = enlarged(this.#tree);
       }
-      this.#tree[at] = next;
+      this.#tree[index] = next;
       node = next;
     }
     while (this.size * count > this.#to.length) this.#to = enlarged(this.#to);

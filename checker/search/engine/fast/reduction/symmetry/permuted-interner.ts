@@ -28,7 +28,9 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
     permutations,
     (id) => interner.valueOf(id),
     (id, permutation) =>
-      interner.idOf(rename(interner.valueOf(id), (one) => permutations.newName(permutation, one))),
+      interner.idOf(
+        rename(interner.valueOf(id), (processId) => permutations.newName(permutation, processId)),
+      ),
   );
   return new PermutedValues(permutations, {
     hasMembers: (id) => images.hasMembers(id),

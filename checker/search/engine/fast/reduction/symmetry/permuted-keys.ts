@@ -16,14 +16,14 @@ export function permutedKeys(
     rename(key, (id) => permutations.newName(permutation, id));
   const owners = fields.flatMap(({ slot, split }) => {
     if (split === undefined) return [];
-    split.orbitOf = (key) => permutations.samples.map((one) => imageOf(key, one));
+    split.orbitOf = (key) => permutations.samples.map((permutation) => imageOf(key, permutation));
     const images = new SharedImages(
       permutations,
       (index) => split.keys[index],
       (index, permutation) => split.indexOf(imageOf(split.keys[index], permutation)),
     );
     const owner = { slot, split, images };
-    return Array.from({ length: split.capacity }, (_, at) => [slot + at, owner] as const);
+    return Array.from({ length: split.capacity }, (_, index) => [slot + index, owner] as const);
   });
   const bySlot = new Map(owners);
   if (bySlot.size === 0) return undefined;

@@ -65,9 +65,9 @@ export class PermutedValues {
     if (!this.hasMembers(id)) return id;
     const image = this.#values.permuted(id, permutation);
     if (this.#dense > 0) {
-      const at = id * this.#dense + permutation;
-      ensureLength(this.#images, at + 1);
-      this.#images.data[at] = image + 1;
+      const index = id * this.#dense + permutation;
+      ensureLength(this.#images, index + 1);
+      this.#images.data[index] = image + 1;
     } else setPair(this.#sparse, id, permutation, image);
     return image;
   }
@@ -75,9 +75,9 @@ export class PermutedValues {
   #addSignature(id: number, member: number): number {
     const signature = this.#values.signature(id, member);
     internCounter.count++;
-    const at = id * this.#members + member;
-    ensureLength(this.#signatures, at + 1);
-    this.#signatures.data[at] = signature + 1;
+    const index = id * this.#members + member;
+    ensureLength(this.#signatures, index + 1);
+    this.#signatures.data[index] = signature + 1;
     return signature;
   }
 

@@ -50,7 +50,9 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolTransformation
         ...imagesBySlot(history.fields, (interner) => permutedInterner(interner, permutations)),
       ],
       columns: members.ids.map((id) => {
-        const process = values.processes.findIndex((one) => String(one.id) === String(id));
+        const process = values.processes.findIndex(
+          (candidate) => String(candidate.id) === String(id),
+        );
         const own = process < 0 ? [] : [process];
         return [...own, ...slotsOf(id, history.fields).map((slot) => firstSlot + slot)];
       }),

@@ -77,11 +77,11 @@ export class RecentOrbits {
     const smallest = this.#fingerprintOf(state);
     const recent = this.#recent;
     // The first lane is a minimum, and so not uniform.
-    const at = LANES * (smallest[1]! & (recent.length / LANES - 1));
+    const index = LANES * (smallest[1]! & (recent.length / LANES - 1));
     let isNew = false;
     for (let lane = 0; lane < LANES; lane++) {
-      isNew ||= recent[at + lane] !== smallest[lane];
-      recent[at + lane] = smallest[lane]!;
+      isNew ||= recent[index + lane] !== smallest[lane];
+      recent[index + lane] = smallest[lane]!;
     }
     return isNew;
   }
@@ -118,12 +118,12 @@ export class RecentOrbits {
     }
   }
 
-  #sumAt(at: number): number {
+  #sumAt(index: number): number {
     // With sums that start at 0, a state of empty collections would match an unused entry of `#recent`.
     let sum = 1;
-    for (const terms of this.#parentTerms) sum = (sum + terms[at]!) | 0;
+    for (const terms of this.#parentTerms) sum = (sum + terms[index]!) | 0;
     for (let change = 0; change < this.#changes; change++)
-      sum = (sum + this.#added[change]![at]! - this.#removed[change]![at]!) | 0;
+      sum = (sum + this.#added[change]![index]! - this.#removed[change]![index]!) | 0;
     return sum;
   }
 
@@ -131,8 +131,8 @@ export class RecentOrbits {
     for (let change = 0; change < this.#changes; change++) {
       const added = this.#added[change]!;
       const removed = this.#removed[change]!;
-      for (let at = 0; at < sums.length; at++)
-        sums[at] = (sums[at]! + added[at]! - removed[at]!) | 0;
+      for (let index = 0; index < sums.length; index++)
+        sums[index] = (sums[index]! + added[index]! - removed[index]!) | 0;
     }
   }
 

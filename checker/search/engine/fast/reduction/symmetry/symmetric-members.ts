@@ -16,11 +16,11 @@ export class SymmetricMembers {
   readonly #classes: readonly number[];
 
   constructor(classes: readonly (readonly ProcessId[])[]) {
-    const nontrivial = classes.filter((one) => one.length > 1);
+    const nontrivial = classes.filter((ids) => ids.length > 1);
     this.ids = nontrivial.flat();
     this.count = this.ids.length;
     this.#numbers = new Map(this.ids.map((id, number) => [String(id), number]));
-    this.#classes = nontrivial.flatMap((one, index) => one.map(() => index));
+    this.#classes = nontrivial.flatMap((ids, index) => ids.map(() => index));
     let start = 0;
     this.ranges = nontrivial.map(({ length }) => {
       start += length;

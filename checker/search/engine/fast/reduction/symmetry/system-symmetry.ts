@@ -53,7 +53,7 @@ export function testInitial(
       [...new Set(vectors.map((vector) => imageOf(vector, permutation)))].sort().join(' '),
     transformInput: (_: number, permutation: number) => permutation,
     transformResult: (states: string) => states,
-    areEqual: (one: string, other: string) => one === other,
+    areEqual: (a: string, b: string) => a === b,
     placeOf: () => `${name}: initial`,
     inputText: (permutation: number) =>
       permutation === 0 ? 'the initial states' : 'the initial states, renamed',
@@ -80,7 +80,9 @@ export function permutationChecks(
     );
   };
   return actions.map((action) => {
-    const images = new Map([0, ...samples].map((one) => [one, imageOf(action, one)]));
+    const images = new Map(
+      [0, ...samples].map((permutation) => [permutation, imageOf(action, permutation)]),
+    );
     return checkedAction(
       `${name}: action "${action.name}"`,
       transformed,

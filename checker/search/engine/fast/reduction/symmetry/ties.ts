@@ -18,7 +18,7 @@ interface TiedStates {
   /** The size of the stabilizer of the last settled state. */
   stabilizer: number;
   /** Returns 0 for members with equal signatures. */
-  compare(state: Int32Array, one: number, other: number): number;
+  compare(state: Int32Array, a: number, b: number): number;
   fixes(state: Int32Array, permutation: number): boolean;
   imageOf(state: Int32Array, permutation: number, image: Int32Array): void;
 }
@@ -89,10 +89,11 @@ export class Ties {
   }
 
   /** Tries all orderings of the ties from `index` on, keeping the current ordering of earlier ties. */
-  #try(state: Int32Array, order: Int32Array, ties: readonly Tie[], at: number): void {
-    const tie = ties[at];
+  #try(state: Int32Array, order: Int32Array, ties: readonly Tie[], index: number): void {
+    const tie = ties[index];
     if (tie === undefined) this.#compare(state, this.#states.permutations.numberOf(order));
-    else this.#arrange(tie.groups, order, tie.start, () => this.#try(state, order, ties, at + 1));
+    else
+      this.#arrange(tie.groups, order, tie.start, () => this.#try(state, order, ties, index + 1));
   }
 
   /** Calls `then` for each interleaving of the groups, which is written into `order` from `position` on. */
