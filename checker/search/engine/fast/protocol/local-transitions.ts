@@ -306,7 +306,7 @@ export class LocalTransitions {
     message = -1,
   ): LocalTransition {
     const { decides, event, prunedBy, failure } = thrown
-      ? { decides: [], event: -1, cut: this.#configuration.bounds.length, failure: thrown }
+      ? { decides: [], event: -1, prunedBy: this.#configuration.bounds.length, failure: thrown }
       : this.#evaluator.of(process, before, local, kind);
     const others = batches.filter(({ to }) => to !== process);
     let sent = 0;

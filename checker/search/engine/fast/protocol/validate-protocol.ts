@@ -12,8 +12,14 @@ import { unknownName } from '../../../../language/suggestions.ts';
 import { byzantineCandidates } from './fault-states.ts';
 import { MAX_PROCESSES } from './partitions.ts';
 
+export function validateProtocol(instance: ProtocolInstance, configuration: Configuration): void {
+  validateRoles(instance, configuration);
+  validateKinds(instance, configuration.environment);
+  validateByzantine(instance, configuration.environment);
+}
+
 /** @throws ModelError if a property, a bound, the history or the environment names a role that the protocol does not have. */
-export function validateRoles(
+function validateRoles(
   { name, roles, history }: ProtocolInstance,
   { properties, bounds, environment }: Configuration,
 ): void {
@@ -40,10 +46,7 @@ export function validateRoles(
 }
 
 /** @throws ModelError if the environment names a message kind that no role handles */
-export function validateKinds(
-  { name, roles }: ProtocolInstance,
-  { connections }: Environment,
-): void {
+function validateKinds({ name, roles }: ProtocolInstance, { connections }: Environment): void {
   if (connections === 'all') return;
   const kinds = Object.values(roles).flatMap(({ on = {} }) => Object.keys(on));
   const unknown = connections.find((kind) => !kinds.includes(kind));
@@ -54,7 +57,7 @@ export function validateKinds(
 }
 
 /** @throws ModelError if Byzantine faults are enabled, but there are too many processes or no eligible role declares an alphabet */
-export function validateByzantine(instance: ProtocolInstance, environment: Environment): void {
+function validateByzantine(instance: ProtocolInstance, environment: Environment): void {
   const { name, processes } = instance;
   const { byzantine } = environment.budget;
   if (byzantine === 0) return;

@@ -107,7 +107,7 @@ export class Representatives {
 }
 
 /** Sets up symmetry reduction and normalisation. Without `isShifting`, `shift` is undefined and `orbits` only enforces the windows. */
-export const createRepresentatives = <Shift extends Normalisation>(
+export const createReductions = <Shift extends Normalisation>(
   configuration: Configuration,
   symmetry: Symmetry | undefined,
   normalisation: Shift | undefined,
