@@ -142,6 +142,8 @@ const MARKS = [
 ] as const;
 const table = () => new Map([['docs/specs.md', ['# Room', ...MARKS, 'the end', ''].join('\n')]]);
 
+const scoped = { ...roomSpec, scopes: { three: { guests: 3 }, four: { guests: 4 } }, variants: {} };
+
 describe('the results of all specs', () => {
   test('are written to results.json and to the table in docs/specs.md', async () => {
     const { code, files } = await all('--all --update', [roomSpec], table());
@@ -167,8 +169,6 @@ describe('the results of all specs', () => {
   });
 
   test('are accepted in a table of several scopes that another version has worded', async () => {
-    const scopes = { three: { guests: 3 }, four: { guests: 4 } };
-    const scoped = { ...roomSpec, scopes, variants: {} };
     const { files } = await all('--all --update', [scoped], table());
     const earlier = (files.get('docs/specs.md') ?? '')
       .replace('| room |', '| [room](#room) |')
