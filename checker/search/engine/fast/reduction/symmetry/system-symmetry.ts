@@ -54,10 +54,10 @@ export function testInitial(
     transformInput: (_: number, permutation: number) => permutation,
     transformResult: (states: string) => states,
     areEqual: (a: string, b: string) => a === b,
-    placeOf: () => `${name}: initial`,
-    inputText: (permutation: number) =>
+    locationOf: () => `${name}: initial`,
+    formatInput: (permutation: number) =>
       permutation === 0 ? 'the initial states' : 'the initial states, renamed',
-    resultText: (_: string, permutation: number) =>
+    formatResult: (_: string, permutation: number) =>
       permutation === 0 ? initial.map(canonicalKey).join(' and ') : 'not among them',
   };
   checkEquivariance(symmetry, tested, 0);
