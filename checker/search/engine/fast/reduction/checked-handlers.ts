@@ -56,9 +56,9 @@ export class CheckedHandlers implements Handlers {
         areEqual,
         locationOf: ({ functionName, process }) =>
           `${values.name}: ${functionName} of role ${values.process(process).roleName}`,
-        formatInput: (call) => this.#inputText(call),
+        formatInput: (call) => this.#formatInput(call),
         formatResult: (results = []) =>
-          results.map((result) => this.#resultText(result)).join(' or ') || 'nothing',
+          results.map((result) => this.#formatResult(result)).join(' or ') || 'nothing',
       },
       ({ functionName, process, local, envelope }) => [
         functionName,
@@ -137,20 +137,20 @@ export class CheckedHandlers implements Handlers {
     return this.#checked.evaluate({ functionName, run, process, local, envelope: NONE }) ?? [];
   }
 
-  #inputText({ process, local, envelope }: Call): string {
+  #formatInput({ process, local, envelope }: Call): string {
     const values = this.#values;
-    const state = local < 0 ? '' : ` in ${this.#localText(local)}`;
+    const state = local < 0 ? '' : ` in ${this.#formatLocal(local)}`;
     if (envelope < 0) return `${values.process(process).id}${state}`;
     const sender = values.process(values.senderOf(envelope)).id;
     return `${values.process(process).id}${state} with ${canonicalKey(values.message(envelope))} from ${sender}`;
   }
 
-  #resultText({ local, batches, failure }: HandlerResult): string {
+  #formatResult({ local, batches, failure }: HandlerResult): string {
     if (failure) return 'an exception';
-    return [this.#localText(local), ...this.#values.describeSends(batches)].join(', ');
+    return [this.#formatLocal(local), ...this.#values.describeSends(batches)].join(', ');
   }
 
-  #localText(local: number): string {
+  #formatLocal(local: number): string {
     const { timers } = this.#values.conditionOf(local);
     const left = Object.entries(timers).map(([timer, ticks]) => `${timer} in ${ticks}`);
     return [canonicalKey(this.#values.local(local)), ...left].join(', ');
