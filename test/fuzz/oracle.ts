@@ -149,7 +149,7 @@ function cached(system: TransitionSystem): TransitionSystem {
     key,
     successors: byState((state) => system.successors(state), key),
     view: byState((state) => system.view(state), key),
-    form: byState((state) => system.form(state), key),
+    jsonOf: byState((state) => system.jsonOf(state), key),
   };
 }
 

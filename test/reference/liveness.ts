@@ -8,7 +8,7 @@ import {
 } from '../../checker/language/property/property.ts';
 import type { Configuration } from '../../checker/language/spec/configuration.ts';
 import { FAULTS } from '../../checker/language/spec/faults.ts';
-import { type Json, stringifyForm } from '../../checker/language/values/canonical.ts';
+import { type Json, stringifyJson } from '../../checker/language/values/canonical.ts';
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
 import {
   exceededBound,
@@ -167,15 +167,15 @@ function speaksOf(term: FairTerm, transition: Transition, configuration: Configu
 
 /** Whether an action is taken for a member, or by a process, given by itself or by its role. */
 function isAbout(transition: Transition, of: Json, { model }: Configuration): boolean {
-  const asked = stringifyForm(of);
-  if (transition.kind === 'action') return stringifyForm(transition.member ?? null) === asked;
+  const asked = stringifyJson(of);
+  if (transition.kind === 'action') return stringifyJson(transition.member ?? null) === asked;
   const process =
     model.kind === 'protocol' && 'process' in transition
       ? model.processes.find(({ id }) => String(id) === transition.process)
       : undefined;
   return [
-    stringifyForm(process?.roleName ?? null),
-    stringifyForm({ '#id': String(process?.id) }),
+    stringifyJson(process?.roleName ?? null),
+    stringifyJson({ '#id': String(process?.id) }),
   ].includes(asked);
 }
 
@@ -202,5 +202,5 @@ function classOf(term: FairTerm, transition: Transition): string {
   if (typeof term !== 'string' && ('oneOf' in term || 'anyStep' in term)) return name;
   return typeof term !== 'string' && 'role' in term && 'process' in transition
     ? `${name} ${transition.process}`
-    : `${name} ${stringifyForm(transition as unknown as Json)}`;
+    : `${name} ${stringifyJson(transition as unknown as Json)}`;
 }

@@ -1,6 +1,6 @@
 /** Converts live fakes and the contents of real servers to canonical JSON, for traces and for comparing the outcomes of executions. */
 
-import { canonicalForm, type Json } from '../../language/values/canonical.ts';
+import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { detailsOf, type KeyDetails } from '../servers/views.ts';
 import { messageOf } from '../tasks/status.ts';
 import { formatValue } from '../tasks/values/format-value.ts';
@@ -23,7 +23,7 @@ export const valueText = (value: unknown): string => {
 
 /** A live fake or a task's status in a trace. */
 export const serialiseLiveValue = (value: unknown): Json =>
-  canonicalForm(dataOrName(value) ?? null);
+  canonicalJson(dataOrName(value) ?? null);
 
 /** The tables or keys of a server in a trace. Rows have no order, so a table is a set, and a trace shows the rows that come and go. */
 export function serialiseServer(view: unknown, earlier?: Json): Json {
@@ -56,5 +56,5 @@ export function withKeyTraits(json: Json, view: unknown): Json {
 
 const serialisePart = (part: unknown): Json =>
   Array.isArray(part) && part.every((row) => typeof row === 'object')
-    ? { '#set': part.map(canonicalForm) }
-    : canonicalForm(part);
+    ? { '#set': part.map(canonicalJson) }
+    : canonicalJson(part);

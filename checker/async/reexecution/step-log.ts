@@ -1,6 +1,6 @@
 /** Collects a description of each step while code is re-executed. It becomes the trace if the execution decides a property. */
 
-import type { StateForm } from '../../search/semantics/transition.ts';
+import type { StateJson } from '../../search/semantics/transition.ts';
 import type { Response, ServerRequest, StatementFootprint } from '../servers/contract.ts';
 
 /** One step of a trace. */
@@ -9,7 +9,7 @@ export interface LoggedStep {
   lane: string | undefined;
   text: string;
   /** The state afterwards, if it was recorded. */
-  state?: StateForm;
+  state?: StateJson;
   /** The request of the task that takes the step, and whether that has more to do. */
   call?: string;
   isUnfinished?: boolean;

@@ -4,7 +4,7 @@
 
 import { describeValue, ModelError, thrownMessage } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
-import { stringifyForm } from '../../language/values/canonical.ts';
+import { stringifyJson } from '../../language/values/canonical.ts';
 import { isOwnServer } from '../servers/own-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
 import { driverOf } from '../tasks/driver.ts';
@@ -59,7 +59,7 @@ function asFake(name: string, member: unknown): object {
 
 /** Returns a function that rejects a later world if it has the same fake as this one, with other data. */
 export function guardAgainstReuse(first: WorldMembers): (later: WorldMembers) => void {
-  const dataOf = (fake: object) => stringifyForm(serialiseLiveValue(fake));
+  const dataOf = (fake: object) => stringifyJson(serialiseLiveValue(fake));
   const initial = new Map(Object.values(first).map((fake) => [fake, dataOf(fake)]));
   return (later) => {
     for (const [name, fake] of Object.entries(later))

@@ -7,7 +7,7 @@ import { is, mergeDeep } from 'immutable';
 import { fromKeys, getOrCreate, mapValues } from '../collections.ts';
 import { ignoringErrors } from '../errors.ts';
 import { aFunctionThatReturns, recordOf, validateArguments } from '../validators.ts';
-import { exactForm, formOfAnything, type Json, stringifyForm } from '../values/canonical.ts';
+import { exactJson, type Json, jsonOfAnything, stringifyJson } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
 import { uniqueBy } from '../values/sort-by-key.ts';
 import { markAsWrapper } from '../values/wrappers.ts';
@@ -217,7 +217,7 @@ export class RuleRecorder {
     );
     if (isNew || newArguments.length > 0)
       callers.set(caller, {
-        results: isNew ? [...results, formOfAnything(result, exactForm)] : results,
+        results: isNew ? [...results, jsonOfAnything(result, exactJson)] : results,
         keys: isNew ? [...keys, key] : keys,
         sameTypeArguments: [...sameTypeArguments, ...newArguments],
       });
@@ -228,7 +228,7 @@ export class RuleRecorder {
       Object.fromEntries(
         Array.from(this.#results.get(name) ?? [], ([caller, { results, sameTypeArguments }]) => [
           caller,
-          { results: uniqueForms(results), sameTypeArguments },
+          { results: uniqueJson(results), sameTypeArguments },
         ]),
       ),
     );
@@ -249,8 +249,8 @@ export const mergeRuleCoverage = (coverages: readonly RuleCoverage[]): RuleCover
   mergeDeep<RuleCoverage>({}, ...coverages);
 
 /** Removes duplicates from a list of canonical forms. */
-export const uniqueForms = <Form extends Json>(forms: readonly Form[]): readonly Form[] =>
-  uniqueBy(forms, stringifyForm);
+export const uniqueJson = <Form extends Json>(jsons: readonly Form[]): readonly Form[] =>
+  uniqueBy(jsons, stringifyJson);
 
 /** Replacements for rules of a model: everywhere, or only in calls from the function `within`. */
 interface ScopedReplacements {

@@ -10,7 +10,7 @@ import { isHiddenField } from '../values/shape.ts';
 import type { AnyFunction } from '../values/wrappers.ts';
 import type { LostFields, ModelInstance, SystemAction } from './instance.ts';
 import { idsOfRole } from './lookup.ts';
-import { formField } from './mutable/form.ts';
+import { jsonField } from './mutable/form.ts';
 import { initialStepsOf, NO_TIMERS, type Role } from './role.ts';
 
 /** A model without some of its actions. @throws ModelError if there is no such action */
@@ -50,7 +50,7 @@ export function withoutDurableFields(
       throw new ModelError(
         `forgets: ${name}.${notDurable} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
       );
-    const lost = [...fields, ...fields.map(formField)];
+    const lost = [...fields, ...fields.map(jsonField)];
     const remaining = allDurableFields(instance, role, name).filter(
       (field) => !lost.includes(field),
     );

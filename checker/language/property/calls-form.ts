@@ -2,14 +2,14 @@
  * The history of calls on a shared object in a trace, with the longest valid linearization. Counterexamples to `linearizable` and
  * `sequentiallyConsistent` save and draw it.
  */
-export interface CallsForm {
+export interface CallsJson {
   /** The order that the linearization preserves: real time, or only the program order of each client. */
   readonly keeps: 'real-time' | 'program';
-  readonly calls: readonly CallForm[];
+  readonly calls: readonly CallJson[];
 }
 
 /** One call of a client. */
-export interface CallForm {
+export interface CallJson {
   readonly client: string;
   /** The call with its result: `read: A`. */
   readonly text: string;

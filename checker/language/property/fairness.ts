@@ -10,8 +10,8 @@ import {
   type Validator,
   validateArguments,
 } from '../validators.ts';
-import { canonicalForm, type Json } from '../values/canonical.ts';
-import { formatForm } from '../values/format.ts';
+import { canonicalJson, type Json } from '../values/canonical.ts';
+import { formatJson } from '../values/format.ts';
 
 /** All steps of each process of a role. Made by `stepsOf`. */
 export interface RoleTerm {
@@ -113,7 +113,7 @@ export const action = (name: string, ...of: [of?: unknown]): ActionTerm => {
     throw new ModelError(
       `action "${name}": the second argument is undefined. Pass a member, a process or a role, or omit the argument to apply fairness to each one separately.`,
     );
-  return { action: name, of: canonicalForm(of[0]) };
+  return { action: name, of: canonicalJson(of[0]) };
 };
 
 /**
@@ -142,7 +142,7 @@ export function termName(term: FairTerm): string {
   if (typeof term === 'string') return term;
   if ('role' in term) return `steps of ${term.role}`;
   if ('action' in term)
-    return term.of === undefined ? term.action : `${term.action} ${formatForm(term.of)}`;
+    return term.of === undefined ? term.action : `${term.action} ${formatJson(term.of)}`;
   if ('environment' in term) return term.environment;
   return 'oneOf' in term ? term.oneOf.map(termName).join(' or ') : 'any step';
 }

@@ -21,7 +21,7 @@ import {
 import type { ProcessId } from '../values/process-id.ts';
 import { markAsWrapper } from '../values/wrappers.ts';
 import { because, type Verdict, withVerdictCheck } from './because.ts';
-import type { CallsForm } from './calls-form.ts';
+import type { CallsJson } from './calls-form.ts';
 import type { Fairness } from './fairness.ts';
 import { type Formula, predicatesIn, type StepAtom } from './formula.ts';
 
@@ -182,7 +182,7 @@ export type Predicate =
       /** The reason why the predicate does not hold after a trace, if the last state alone does not explain it. */
       readonly explain?: (past: ProcessTrace) => string;
       /** Of a predicate over the calls of a shared object: the calls in a trace. */
-      readonly calls?: (past: ProcessTrace) => CallsForm;
+      readonly calls?: (past: ProcessTrace) => CallsJson;
     }
   | Pick<StepAtom, 'over' | 'holds'>
   | EachProcess<Subject>
@@ -224,7 +224,7 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
 };
 
 /** For each predicate that `some` has made, its form in `reachable`, where the report can name the process. */
-const witnessForms = new WeakMap<object, { readonly over: 'each' }>();
+const witnessJsons = new WeakMap<object, { readonly over: 'each' }>();
 
 /**
  * A predicate that is true if it holds for at least one process of a role:
@@ -246,7 +246,7 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
       ofEach.holds(local, { self: self as ProcessId, world }) === true;
     return locals.some(isTrue) || because(`the condition is false for every ${role}`);
   };
-  witnessForms.set(ofState, ofEach);
+  witnessJsons.set(ofState, ofEach);
   return markAsWrapper(ofState, holds);
 };
 
@@ -423,7 +423,7 @@ function createProperty(
   const validator = over === 'state' ? OVER_STATE : OVER_STEP;
   const expected = { name: aString, predicate: validator, others: noExtraArguments };
   validateArguments(describeProperty(kind, name), expected, { name, predicate, others });
-  const declared = (kind === 'reachable' && witnessForms.get(predicate)) || predicate;
+  const declared = (kind === 'reachable' && witnessJsons.get(predicate)) || predicate;
   const checked =
     typeof declared === 'function' ? { over, holds: withVerdictCheck(declared) } : declared;
   return { kind, name, predicate: erase(checked), declaration: new Declaration() };

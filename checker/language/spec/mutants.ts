@@ -1,7 +1,7 @@
 /** Generates the mutants for mutation testing (`--mutate`): models in which one rule is replaced or one durable field is lost. */
 
 import type { ModelInstance } from '../model/instance.ts';
-import { type Rule, type RuleCoverage, type RuleResults, uniqueForms } from '../model/rules.ts';
+import { type Rule, type RuleCoverage, type RuleResults, uniqueJson } from '../model/rules.ts';
 import { durableFields } from '../model/transform.ts';
 import type { Json } from '../values/canonical.ts';
 import { isObject } from '../values/shape.ts';
@@ -51,14 +51,14 @@ export function mutantsOf(
 
 /** The replacements for a rule: true and false for a boolean; otherwise its observed results, and its arguments of the same type. */
 function replacementsFor(byCaller: readonly RuleResults[]): readonly MutantRule[] {
-  const results = uniqueForms(byCaller.flatMap((result) => result.results));
-  const constants = results.some((form) => typeof form === 'boolean')
+  const results = uniqueJson(byCaller.flatMap((result) => result.results));
+  const constants = results.some((json) => typeof json === 'boolean')
     ? [true, false]
     : results.filter(isPrimitive).slice(0, 2);
   const isBoolean = typeof results[0] === 'boolean';
   const positions = isBoolean
     ? []
-    : uniqueForms(byCaller.flatMap(({ sameTypeArguments }) => sameTypeArguments));
+    : uniqueJson(byCaller.flatMap(({ sameTypeArguments }) => sameTypeArguments));
   return [
     ...constants.map((answer) => ({ answer })),
     ...positions.map((argument) => ({ argument })),
@@ -70,7 +70,7 @@ const differsFrom = (
   { results, sameTypeArguments }: RuleResults,
 ): boolean =>
   'answer' in replacement
-    ? uniqueForms([replacement.answer, ...results]).length > 1
+    ? uniqueJson([replacement.answer, ...results]).length > 1
     : sameTypeArguments.includes(replacement.argument);
 
 const describeReplacement = (replacement: MutantRule): string =>
@@ -81,14 +81,14 @@ const describeReplacement = (replacement: MutantRule): string =>
 const ORDINALS = ['first', 'second', 'third'];
 
 /** Whether a form is that of a primitive value. */
-const isPrimitive = (form: Json): boolean =>
-  typeof form !== 'object' ||
-  (isObject(form) && ['#undefined', '#number'].some((tag) => tag in form));
+const isPrimitive = (json: Json): boolean =>
+  typeof json !== 'object' ||
+  (isObject(json) && ['#undefined', '#number'].some((tag) => tag in json));
 
 /** The primitive value that has a form. */
-function primitiveOf(form: Json): unknown {
-  if (!isObject(form)) return form;
-  return '#number' in form ? Number(form['#number']) : undefined;
+function primitiveOf(json: Json): unknown {
+  if (!isObject(json)) return json;
+  return '#number' in json ? Number(json['#number']) : undefined;
 }
 
 export function toModelChange(removal: ModelMutation): ModelChange {

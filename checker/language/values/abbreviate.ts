@@ -2,7 +2,7 @@
 
 import { sumOf } from '../collections.ts';
 import type { Json } from './canonical.ts';
-import { formatForm } from './format.ts';
+import { formatJson } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
 /** The minimum width of a part, in characters. */
@@ -15,11 +15,11 @@ const SUMMARY_WIDTH = 22;
  * Formats a value in one line of about `width` characters, and indicates every omission: `{log [4 entries, the last {term 1, command set}],
  * commit 0}`.
  */
-export function formatAbbreviated(form: Json, width: number): string {
-  const whole = formatForm(form);
+export function formatAbbreviated(json: Json, width: number): string {
+  const whole = formatJson(json);
   const maxWidth = Math.max(width, MIN_WIDTH);
   if (whole.length <= maxWidth) return whole;
-  const shape = shapeOf(form);
+  const shape = shapeOf(json);
   switch (shape.is) {
     case 'atom':
       return truncate(whole, maxWidth);
@@ -54,10 +54,10 @@ function summarise<Member>(
 
 /** Formats the fields of a record. The long ones share the width that the short ones leave. */
 function abbreviateFields(fields: JsonObject, width: number): string {
-  const all = Object.entries(fields).map(([name, form]) => ({
+  const all = Object.entries(fields).map(([name, json]) => ({
     name,
-    form,
-    text: formatForm(form),
+    form: json,
+    text: formatJson(json),
   }));
   const isLong = ({ text }: { readonly text: string }) => text.length > MIN_WIDTH;
   const used = sumOf(
@@ -65,7 +65,7 @@ function abbreviateFields(fields: JsonObject, width: number): string {
     (field) => field.name.length + 3 + (isLong(field) ? 0 : field.text.length),
   );
   const share = (width - used) / all.filter(isLong).length;
-  return all.map(({ name, form }) => `${name} ${formatAbbreviated(form, share)}`).join(', ');
+  return all.map(({ name, form: json }) => `${name} ${formatAbbreviated(json, share)}`).join(', ');
 }
 
 /** Shortens a string to at most this length, with an ellipsis, and without splitting a surrogate pair. */

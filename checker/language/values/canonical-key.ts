@@ -4,7 +4,7 @@
  */
 
 import { isImmutable, List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
-import { exactForm, isComparedByIdentity, stringifyForm } from './canonical.ts';
+import { exactJson, isComparedByIdentity, stringifyJson } from './canonical.ts';
 import {
   arrayProblem,
   collectionProblem,
@@ -22,7 +22,7 @@ const keys = new WeakMap<object, string>();
 /** Marks a frozen value whose key is not computed yet. No key is empty. */
 const NO_KEY = '';
 
-/** Values nested more deeply are left to `exactForm`, which detects circular ones. */
+/** Values nested more deeply are left to `exactJson`, which detects circular ones. */
 const MAX_DEPTH = 200;
 
 /** Registers a value as deeply frozen. Returns false if it already was. */
@@ -46,12 +46,12 @@ export function markFrozenAs(value: object, equal: object): void {
 }
 
 /**
- * The canonical key of a value: equal for equal values, and different for different ones. It is the JSON of the value's `exactForm`,
+ * The canonical key of a value: equal for equal values, and different for different ones. It is the JSON of the value's `exactJson`,
  * composed from the keys of its parts.
  * @throws ModelError with the path of a part that is not data
  */
 export const canonicalKey = (value: unknown): string =>
-  keyOf(value, 0) ?? stringifyForm(exactForm(value));
+  keyOf(value, 0) ?? stringifyJson(exactJson(value));
 
 /** The substring that a key contains if the value has a field with this name. */
 export const fieldInKey = (name: string): string => `${JSON.stringify(name)}:`;
@@ -63,7 +63,7 @@ export const fieldInKey = (name: string): string => `${JSON.stringify(name)}:`;
 export const isPlain = (value: unknown): value is Readonly<globalThis.Record<string, unknown>> =>
   typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype;
 
-/** The key of a value; undefined for rare values and non-data, which `exactForm` handles or rejects. */
+/** The key of a value; undefined for rare values and non-data, which `exactJson` handles or rejects. */
 function keyOf(value: unknown, depth: number): string | undefined {
   switch (typeof value) {
     case 'string':
@@ -93,7 +93,7 @@ const isUnique = (value: object): boolean => value instanceof ProcessId || isRis
 function composeKey(value: object, depth: number): string | undefined {
   if (isPlain(value)) return keyOfFields(value, depth);
   if (value instanceof ProcessId) return `{"#id":${JSON.stringify(String(value))}}`;
-  if (isRising(value)) return stringifyForm(exactForm(value));
+  if (isRising(value)) return stringifyJson(exactJson(value));
   if (Array.isArray(value))
     return arrayProblem(value) ? undefined : addTag('#array', keyOfItems(value, depth));
   if (Record.isRecord(value)) return keyOfRecord(value, depth);
@@ -124,7 +124,7 @@ function keyOfItems(
 ): string | undefined {
   const parts: string[] = [];
   for (const item of items) {
-    // `exactForm` rejects it.
+    // `exactJson` rejects it.
     if (isSet && isComparedByIdentity(item)) return undefined;
     const json = keyOf(item, depth);
     if (json === undefined) return undefined;
@@ -197,7 +197,7 @@ function fieldsOfType(type: RecordType): readonly LabelledField[] {
   return ordered;
 }
 
-/** The label of names that begin with #, which are left to `exactForm`. */
+/** The label of names that begin with #, which are left to `exactJson`. */
 const RESERVED = '';
 
 const labels = new globalThis.Map<string, string>();

@@ -40,20 +40,20 @@ const MAX_QUOTED_LENGTH = 100;
 /**
  * The canonical form of a value: JSON that is equal for equal values and different for different ones. Maps and sets are sorted by the JSON
  * of their entries, so that insertion order does not matter. Lists become arrays and records become objects; everything else has a tag that
- * starts with `#`. Rising numbers are an exception: they look like numbers (see `exactForm`).
+ * starts with `#`. Rising numbers are an exception: they look like numbers (see `exactJson`).
  * @throws ModelError with the path of a part that is not data (a function, a native Map, a Date, …)
  */
-export const canonicalForm = (value: unknown): Json =>
-  formOf(value, { path: '', isExact: false, depth: 0 });
+export const canonicalJson = (value: unknown): Json =>
+  jsonOf(value, { path: '', isExact: false, depth: 0 });
 
 /** A canonical form that also distinguishes rising numbers from numbers, and a family's `none` from 0. */
-export const exactForm = (value: unknown): Json =>
-  formOf(value, { path: '', isExact: true, depth: 0 });
+export const exactJson = (value: unknown): Json =>
+  jsonOf(value, { path: '', isExact: true, depth: 0 });
 
 /** The form of a rule's argument or result, which need not be data: it may be a lazy sequence, as long as no state contains it. */
-export function formOfAnything(value: unknown, formOf = canonicalForm): Json {
+export function jsonOfAnything(value: unknown, jsonOf = canonicalJson): Json {
   try {
-    return formOf(value);
+    return jsonOf(value);
   } catch {
     return [String(value)];
   }
@@ -72,7 +72,7 @@ const descend = ({ path, isExact, depth }: Position, step: string): Position => 
   depth: depth + 1,
 });
 
-function formOf(value: unknown, position: Position): Json {
+function jsonOf(value: unknown, position: Position): Json {
   switch (typeof value) {
     case 'string':
     case 'boolean':
@@ -85,54 +85,54 @@ function formOf(value: unknown, position: Position): Json {
     case 'bigint':
       return { '#bigint': String(value) };
     case 'object':
-      return value === null ? null : formOfObject(value, position);
+      return value === null ? null : jsonOfObject(value, position);
     default:
       throw notData(position.path, `a ${typeof value}`);
   }
 }
 
 /** Serialises a canonical form, with sorted object keys. */
-export function stringifyForm(form: Json): string {
-  const text = stringify(form);
+export function stringifyJson(json: Json): string {
+  const text = stringify(json);
   // stringify returns undefined only for undefined and functions, which Json excludes.
   if (text === undefined) throw new TypeError('a canonical form is always JSON');
   return text;
 }
 
 /** Whether two canonical forms are equal. This is much faster than comparing their serialisations. */
-export function areEqualForms(first: Json | undefined, second: Json | undefined): boolean {
+export function areEqualJson(first: Json | undefined, second: Json | undefined): boolean {
   if (typeof first !== 'object' || typeof second !== 'object' || first === null || second === null)
     return first === second;
   const names = Object.keys(first);
   return (
     Array.isArray(first) === Array.isArray(second) &&
     names.length === Object.keys(second).length &&
-    names.every((name) => areEqualForms(Reflect.get(first, name), Reflect.get(second, name)))
+    names.every((name) => areEqualJson(Reflect.get(first, name), Reflect.get(second, name)))
   );
 }
 
 /** The exact form of a rising number; that of the family's `none` has no number. */
-const exactFormOf = (rising: Rising): Json => ({
+const exactJsonOf = (rising: Rising): Json => ({
   '#rising': Number.isFinite(Rising.numberOf(rising))
     ? [rising.family, Rising.numberOf(rising)]
     : [rising.family],
 });
 
-function formOfObject(value: object, position: Position): Json {
+function jsonOfObject(value: object, position: Position): Json {
   const { path, isExact, depth } = position;
   if (depth >= MAX_DEPTH) throw notData(path.slice(0, 40), 'circular or nested too deeply');
   if (value instanceof ProcessId) return { '#id': String(value) };
-  if (isRising(value)) return isExact ? exactFormOf(value) : value.toJSON();
+  if (isRising(value)) return isExact ? exactJsonOf(value) : value.toJSON();
   const problem = problemOf(value);
   if (problem !== undefined) throw invalidValue(path, problem);
-  if (Array.isArray(value)) return { '#array': formsOf(value, position) };
+  if (Array.isArray(value)) return { '#array': jsonsOf(value, position) };
   if (Record.isRecord(value))
     return {
       '#record': isExact ? recordTypeOf(value).key : Record.getDescriptiveName(value),
-      ...formOfFields(value.toObject(), position),
+      ...jsonOfFields(value.toObject(), position),
     };
-  if (isImmutable(value)) return formOfCollection(value, position);
-  if (isLiteral(value)) return formOfFields(value, position);
+  if (isImmutable(value)) return jsonOfCollection(value, position);
+  if (isLiteral(value)) return jsonOfFields(value, position);
   throw new NotImmutable(notData(path, `an instance of ${value.constructor.name}`).message);
 }
 
@@ -144,29 +144,29 @@ function problemOf(value: object): string | undefined {
   return isLiteral(value) ? objectProblem(value, Object.keys(value).length) : undefined;
 }
 
-function formOfFields(fields: object, position: Position): { readonly [field: string]: Json } {
-  const forms = Object.entries(fields).map(([name, value]): [string, Json] => [
+function jsonOfFields(fields: object, position: Position): { readonly [field: string]: Json } {
+  const jsons = Object.entries(fields).map(([name, value]): [string, Json] => [
     escapeFieldName(name),
-    formOf(value, descend(position, `.${name}`)),
+    jsonOf(value, descend(position, `.${name}`)),
   ]);
   // An assignment would lose a field named __proto__; fromEntries keeps it.
-  return Object.fromEntries(forms);
+  return Object.fromEntries(jsons);
 }
 
-function formOfCollection(value: object, position: Position): Json {
-  if (List.isList(value)) return formsOf(value, position);
+function jsonOfCollection(value: object, position: Position): Json {
+  if (List.isList(value)) return jsonsOf(value, position);
   rejectIdentityKeys(value, position.path);
   if (OrderedMap.isOrderedMap(value)) return { '#ordered-map': entriesOf(value, position) };
-  if (Map.isMap(value)) return { '#map': sortedBy(stringifyForm, entriesOf(value, position)) };
-  if (OrderedSet.isOrderedSet(value)) return { '#ordered-set': formsOf(value, position, '{}') };
-  if (Set.isSet(value)) return { '#set': sortedBy(stringifyForm, formsOf(value, position, '{}')) };
-  if (Stack.isStack(value)) return { '#stack': formsOf(value, position, '[]') };
+  if (Map.isMap(value)) return { '#map': sortedBy(stringifyJson, entriesOf(value, position)) };
+  if (OrderedSet.isOrderedSet(value)) return { '#ordered-set': jsonsOf(value, position, '{}') };
+  if (Set.isSet(value)) return { '#set': sortedBy(stringifyJson, jsonsOf(value, position, '{}')) };
+  if (Stack.isStack(value)) return { '#stack': jsonsOf(value, position, '[]') };
   throw notData(position.path, 'a lazy sequence');
 }
 
 /** The forms of a collection's items. @param step the last segment of their path; default: their index */
-const formsOf = (items: Iterable<unknown>, position: Position, step?: string): readonly Json[] =>
-  Array.from(items, (item, index) => formOf(item, descend(position, step ?? `[${index}]`)));
+const jsonsOf = (items: Iterable<unknown>, position: Position, step?: string): readonly Json[] =>
+  Array.from(items, (item, index) => jsonOf(item, descend(position, step ?? `[${index}]`)));
 
 /** @param map the map as entries, because comparing the types of OrderedMap and Map takes the compiler 10 s */
 const entriesOf = (
@@ -174,8 +174,8 @@ const entriesOf = (
   position: Position,
 ): readonly Json[] =>
   Array.from(map, ([key, item]) => [
-    formOf(key, descend(position, ' key')),
-    formOf(item, descend(position, `{${String(key)}}`)),
+    jsonOf(key, descend(position, ' key')),
+    jsonOf(item, descend(position, `{${String(key)}}`)),
   ]);
 
 /** @throws ModelError if a set has a member, or a map a key, that Immutable.js compares by identity */
@@ -188,7 +188,7 @@ function rejectIdentityKeys(collection: object, path: string): void {
   for (const member of members)
     if (isComparedByIdentity(member))
       throw new ModelError(
-        `${describePath(path)} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${stringifyForm(canonicalForm(member)).slice(0, MAX_QUOTED_LENGTH)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
+        `${describePath(path)} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${stringifyJson(canonicalJson(member)).slice(0, MAX_QUOTED_LENGTH)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? 'get' : 'has'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
       );
 }
 

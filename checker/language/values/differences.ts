@@ -1,7 +1,7 @@
 /** Describes how a value has changed, for the steps of a trace and for error messages. */
 
-import { type Json, stringifyForm } from './canonical.ts';
-import { formatForm } from './format.ts';
+import { type Json, stringifyJson } from './canonical.ts';
+import { formatJson } from './format.ts';
 import { type JsonObject, shapeOf } from './shape.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared part by part. */
@@ -15,7 +15,7 @@ const MAX_LIST_LENGTH = 24;
  * `log [1] → [1, 2]`, `nextIndex server-2: 2 → 1`. Empty if the values are equal.
  */
 export function differences(before: Json, after: Json, path = ''): readonly string[] {
-  if (stringifyForm(before) === stringifyForm(after)) return [];
+  if (stringifyJson(before) === stringifyJson(after)) return [];
   const old = shapeOf(before);
   const current = shapeOf(after);
   if (old.is === 'record' && current.is === 'record')
@@ -37,8 +37,8 @@ function diffRecords(before: JsonObject, after: JsonObject, path: string): reado
     const [old, current] = [before[name], after[name]];
     const inner = fieldPath(path, name);
     if (old === undefined)
-      return current === undefined ? [] : [joinParts(inner, '+', formatForm(current))];
-    if (current === undefined) return [joinParts(inner, '−', formatForm(old))];
+      return current === undefined ? [] : [joinParts(inner, '+', formatJson(current))];
+    if (current === undefined) return [joinParts(inner, '−', formatJson(old))];
     return differences(old, current, inner);
   });
 }
@@ -46,16 +46,16 @@ function diffRecords(before: JsonObject, after: JsonObject, path: string): reado
 type Entries = readonly (readonly [Json, Json])[];
 
 function diffMaps(before: Entries, after: Entries, path: string): readonly string[] {
-  const old = new Map(before.map(([key, value]) => [stringifyForm(key), value]));
-  const current = new Map(after.map(([key, value]) => [stringifyForm(key), value]));
+  const old = new Map(before.map(([key, value]) => [stringifyJson(key), value]));
+  const current = new Map(after.map(([key, value]) => [stringifyJson(key), value]));
   const removed = before
-    .filter(([key]) => !current.has(stringifyForm(key)))
-    .map(([key]) => formatForm(key));
+    .filter(([key]) => !current.has(stringifyJson(key)))
+    .map(([key]) => formatJson(key));
   const added = after
-    .filter(([key]) => !old.has(stringifyForm(key)))
-    .map(([key, value]) => `${formatForm(key)}: ${formatForm(value)}`);
+    .filter(([key]) => !old.has(stringifyJson(key)))
+    .map(([key, value]) => `${formatJson(key)}: ${formatJson(value)}`);
   const changed = before.flatMap(([key, value]) => {
-    const next = current.get(stringifyForm(key));
+    const next = current.get(stringifyJson(key));
     return next === undefined ? [] : differences(value, next, keyPath(path, key));
   });
   return [...line(path, '−', removed), ...line(path, '+', added), ...changed];
@@ -88,15 +88,15 @@ function diffElement(before: Json, after: Json, path: string): readonly string[]
 }
 
 const formatChange = (path: string, before: Json, after: Json): string =>
-  joinParts(path, formatForm(before), '→', formatForm(after));
+  joinParts(path, formatJson(before), '→', formatJson(after));
 
 const formatMembership = (
   path: string,
   removed: readonly Json[],
   added: readonly Json[],
 ): readonly string[] => [
-  ...line(path, '−', removed.map(formatForm)),
-  ...line(path, '+', added.map(formatForm)),
+  ...line(path, '−', removed.map(formatJson)),
+  ...line(path, '+', added.map(formatJson)),
 ];
 
 /** The removed or added items in one line; no line if there are none. */
@@ -104,17 +104,17 @@ const line = (path: string, sign: string, items: readonly string[]): readonly st
   items.length === 0 ? [] : [joinParts(path, sign, items.join(', '))];
 
 function without(items: readonly Json[], others: readonly Json[]): readonly Json[] {
-  const keys = new Set(others.map(stringifyForm));
-  return items.filter((item) => !keys.has(stringifyForm(item)));
+  const keys = new Set(others.map(stringifyJson));
+  return items.filter((item) => !keys.has(stringifyJson(item)));
 }
 
 const same = (a: Json | undefined, b: Json | undefined): boolean =>
-  a !== undefined && b !== undefined && stringifyForm(a) === stringifyForm(b);
+  a !== undefined && b !== undefined && stringifyJson(a) === stringifyJson(b);
 
 const fieldPath = (path: string, name: string): string =>
   path === '' ? name : path.endsWith(':') ? `${path} ${name}` : `${path}.${name}`;
 
-const keyPath = (path: string, key: Json): string => `${joinParts(path, formatForm(key))}:`;
+const keyPath = (path: string, key: Json): string => `${joinParts(path, formatJson(key))}:`;
 
 const joinParts = (...parts: readonly string[]): string =>
   parts.filter((part) => part !== '').join(' ');
@@ -122,5 +122,5 @@ const joinParts = (...parts: readonly string[]): string =>
 /** The names of the fields that do not have the same value in all of some objects. */
 export const varyingFields = (all: readonly JsonObject[]): readonly string[] =>
   [...new Set(all.flatMap(Object.keys))].filter(
-    (name) => new Set(all.map((fields) => stringifyForm(fields[name] ?? null))).size > 1,
+    (name) => new Set(all.map((fields) => stringifyJson(fields[name] ?? null))).size > 1,
   );

@@ -1,6 +1,6 @@
 /** Formats the values of a model for reports and diagrams. */
 
-import { canonicalForm, type Json } from './canonical.ts';
+import { canonicalJson, type Json } from './canonical.ts';
 import { isHiddenField, type JsonObject, shapeOf } from './shape.ts';
 
 /** A longer string, such as the contents of a file, is abbreviated. */
@@ -10,30 +10,30 @@ const abbreviate = (text: string): string =>
   `${text.slice(0, 60).replace(/\p{Cs}$/u, '')}… (${text.length} characters)`;
 
 /** Formats a canonical form in one line: `{term 1, leader server-2, log [a, b]}`. */
-export function formatForm(form: Json): string {
-  const shape = shapeOf(form);
+export function formatJson(json: Json): string {
+  const shape = shapeOf(json);
   switch (shape.is) {
     case 'atom':
       return shape.text.length > MAX_STRING_LENGTH ? abbreviate(shape.text) : shape.text;
     case 'list':
-      return `[${shape.items.map(formatForm).join(', ')}]`;
+      return `[${shape.items.map(formatJson).join(', ')}]`;
     case 'set':
-      return `{${shape.items.map(formatForm).join(', ')}}`;
+      return `{${shape.items.map(formatJson).join(', ')}}`;
     case 'map':
-      return `{${shape.entries.map(([key, value]) => `${formatForm(key)}: ${formatForm(value)}`).join(', ')}}`;
+      return `{${shape.entries.map(([key, value]) => `${formatJson(key)}: ${formatJson(value)}`).join(', ')}}`;
     case 'record':
       return `{${formatRecordFields(shape.fields)}}`;
   }
 }
 
 /** Formats a value of a model by its canonical form. */
-export const formatModelValue = (value: unknown): string => formatForm(canonicalForm(value));
+export const formatModelValue = (value: unknown): string => formatJson(canonicalJson(value));
 
 /** The fields of a record, without the braces: `term 1, leader server-2`. */
 export const formatRecordFields = (fields: JsonObject): string =>
   Object.entries(fields)
     .filter(([name]) => !isHiddenField(name))
-    .map(([name, value]) => `${name} ${formatForm(value)}`)
+    .map(([name, value]) => `${name} ${formatJson(value)}`)
     .join(', ');
 
 /** Joins names as `a, b and c` or `a, b or c`. A long list ends with the number of omitted names. */

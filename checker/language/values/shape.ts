@@ -22,16 +22,16 @@ export type Shape =
 
 export type JsonObject = { readonly [key: string]: Json };
 
-export const isList = (form: Json): form is readonly Json[] => Array.isArray(form);
+export const isList = (json: Json): json is readonly Json[] => Array.isArray(json);
 
-export const isObject = (form: Json | undefined): form is JsonObject =>
-  typeof form === 'object' && form !== null && !Array.isArray(form);
+export const isObject = (json: Json | undefined): json is JsonObject =>
+  typeof json === 'object' && json !== null && !Array.isArray(json);
 
 /** Reads the tags of a canonical form. A form with unknown or malformed tags is treated as a record. */
-export function shapeOf(form: Json): Shape {
-  if (isList(form)) return { is: 'list', items: form };
-  if (!isObject(form)) return { is: 'atom', text: formatAtom(form) };
-  const [tag, content] = Object.entries(form)[0] ?? ['', null];
+export function shapeOf(json: Json): Shape {
+  if (isList(json)) return { is: 'list', items: json };
+  if (!isObject(json)) return { is: 'atom', text: formatAtom(json) };
+  const [tag, content] = Object.entries(json)[0] ?? ['', null];
   switch (tag) {
     case '#id':
     case '#bigint':
@@ -41,25 +41,25 @@ export function shapeOf(form: Json): Shape {
       return { is: 'atom', text: 'undefined' };
     case '#array':
     case '#stack':
-      return isList(content) ? { is: 'list', items: content } : { is: 'record', fields: form };
+      return isList(content) ? { is: 'list', items: content } : { is: 'record', fields: json };
     case '#set':
     case '#ordered-set':
-      return isList(content) ? { is: 'set', items: content } : { is: 'record', fields: form };
+      return isList(content) ? { is: 'set', items: content } : { is: 'record', fields: json };
     case '#map':
     case '#ordered-map':
-      return mapShape(content) ?? { is: 'record', fields: form };
+      return mapShape(content) ?? { is: 'record', fields: json };
     default:
-      return { is: 'record', fields: withoutTag(form) };
+      return { is: 'record', fields: withoutTag(json) };
   }
 }
 
 /** Strings that are printed without quotes. This excludes `1` and `true`, which would look like a number or a boolean. */
 const UNQUOTED = /^(?!(true|false|-?\d+(\.\d+)?)$)[\w.:-]+$/;
 
-function formatAtom(form: null | boolean | number | string): string {
-  if (form === null) return 'none';
-  if (typeof form !== 'string') return String(form);
-  return UNQUOTED.test(form) ? form : quoteString(form);
+function formatAtom(json: null | boolean | number | string): string {
+  if (json === null) return 'none';
+  if (typeof json !== 'string') return String(json);
+  return UNQUOTED.test(json) ? json : quoteString(json);
 }
 
 /** Quotes a string as one would in code: with single quotes if it contains double ones, as JSON does. */
@@ -89,9 +89,9 @@ export const escapeFieldName = (name: string): string => (name.startsWith('#') ?
 export const unescapeFieldName = (name: string): string =>
   name.startsWith('##') ? name.slice(1) : name;
 
-const withoutTag = (form: JsonObject): JsonObject =>
+const withoutTag = (json: JsonObject): JsonObject =>
   Object.fromEntries(
-    Object.entries(form).flatMap(([name, field]) =>
+    Object.entries(json).flatMap(([name, field]) =>
       name === '#record' || isHiddenField(name) ? [] : [[unescapeFieldName(name), field]],
     ),
   );

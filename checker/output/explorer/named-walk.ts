@@ -3,7 +3,7 @@
  * so this records them by name and finds them again.
  */
 
-import { stringifyForm } from '../../language/values/canonical.ts';
+import { stringifyJson } from '../../language/values/canonical.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
 import type { Position } from './position.ts';
 import type { WalkReplayer } from './replayed-walk.ts';
@@ -21,11 +21,11 @@ export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undef
   const steps = replayed.path.map((position) => {
     const step = position.execution.steps.at(-1);
     const name = step === undefined ? 'the initial state' : descriptionOf(step.transition);
-    const { previous, form } = position;
+    const { previous, json } = position;
     const all = previous
       ? successorsNamed(previous, name).map(([, next]) => next)
       : replayed.starts;
-    return { name, state: stringifyForm(form), rank: all.indexOf(position), total: all.length };
+    return { name, state: stringifyJson(json), rank: all.indexOf(position), total: all.length };
   });
   return { walk, steps };
 }
@@ -38,7 +38,7 @@ export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk)
   let position: Position | undefined;
   for (const { name, state, rank, total } of steps) {
     const all = position ? successorsNamed(position, name) : [...model.starts.entries()];
-    const same = all.find(([, { form }]) => stringifyForm(form) === state);
+    const same = all.find(([, { json }]) => stringifyJson(json) === state);
     const found = same ?? (all.length === total ? all[rank] : undefined);
     if (found === undefined) break;
     indices.push(found[0]);

@@ -7,7 +7,7 @@ import { isLiveness, type Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { exceededBound, isDeadlock, isFault } from '../../search/semantics/configured-system.ts';
 import { findViolation, isWitness, reasonOf } from '../../search/semantics/evaluate-predicate.ts';
-import type { StateForm } from '../../search/semantics/transition.ts';
+import type { StateJson } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { descriptionOf, formatMessage } from '../../search/semantics/transition-text.ts';
 import { NO_PROPERTY, traceOfExecution } from '../../search/trace/build-trace.ts';
@@ -44,7 +44,7 @@ export class Position {
   /** The position one step before; undefined at the start. */
   readonly previous: Position | undefined;
   readonly #next = new Map<number, Position>();
-  #form: StateForm | undefined;
+  #json: StateJson | undefined;
   #choices: readonly NextStep[] | string | undefined;
   #evaluations: readonly PropertyStatus[] | undefined;
 
@@ -54,9 +54,9 @@ export class Position {
     this.previous = previous;
   }
 
-  get form(): StateForm {
-    this.#form ??= this.execution.system.form(lastStateOf(this.execution));
-    return this.#form;
+  get json(): StateJson {
+    this.#json ??= this.execution.system.jsonOf(lastStateOf(this.execution));
+    return this.#json;
   }
 
   /** All transitions, in the order of the semantics; or the message of an exception that the model throws. */

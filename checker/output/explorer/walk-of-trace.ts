@@ -18,7 +18,9 @@ import type { Walk } from './walk.ts';
  */
 export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | undefined {
   const starts = initialExecutions(configuration);
-  const start = starts.findIndex(({ system, start }) => isSame(system.form(start), trace.initial));
+  const start = starts.findIndex(({ system, start }) =>
+    isSame(system.jsonOf(start), trace.initial),
+  );
   if (starts[start] === undefined) return undefined;
   const effects = trace.steps.map(effectOf);
   const executions = followTransitions(

@@ -1,7 +1,7 @@
 /** Draws the call history of a linearizability check beside a sequence diagram, to show which call cannot be linearized. */
 
 import { groupBy } from '../../language/collections.ts';
-import type { CallForm } from '../../language/property/calls-form.ts';
+import type { CallJson } from '../../language/property/calls-form.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
   CHANGE,
@@ -63,7 +63,7 @@ export function drawCalls(trace: Trace, timeline: Timeline): Diagram & { readonl
   };
 }
 
-function layOutLanes(calls: readonly CallForm[], start: number): readonly Lane[] {
+function layOutLanes(calls: readonly CallJson[], start: number): readonly Lane[] {
   const lanes: Lane[] = [];
   let left = start + GAP;
   for (const [client, ownCalls] of groupBy(calls, (call) => call.client)) {
@@ -78,7 +78,7 @@ function layOutLanes(calls: readonly CallForm[], start: number): readonly Lane[]
 
 const laneName = (client: string): string => `calls of ${client}`;
 
-const laneOf = ({ client }: CallForm, lanes: readonly Lane[]): Lane =>
+const laneOf = ({ client }: CallJson, lanes: readonly Lane[]): Lane =>
   // There is a lane for the client of each call.
   lanes.find((lane) => lane.client === client)!;
 
@@ -89,7 +89,7 @@ function drawHeader({ client, left, width }: Lane, index: number, { top, header 
 }
 
 /** The label of a bar: the call, and how it ended unless its response agrees with the linearization. */
-function barLabel(call: CallForm): readonly Paragraph[] {
+function barLabel(call: CallJson): readonly Paragraph[] {
   const { text, end, instead } = call;
   const title = paragraph(text, TITLE, MAX_TEXT_WIDTH);
   if (isUnlinearizable(call))
@@ -103,14 +103,14 @@ function barLabel(call: CallForm): readonly Paragraph[] {
 }
 
 /** An interrupted call may take effect later, so its linearization point may be below its bar. */
-const interruptedText = ({ place }: CallForm): string =>
+const interruptedText = ({ place }: CallJson): string =>
   place === undefined ? 'interrupted' : `interrupted, ordered at ${place}`;
 
 /** Whether a call returned, but is missing from the linearization or has a different result there. */
-export const isUnlinearizable = ({ end, place, instead }: CallForm): boolean =>
+export const isUnlinearizable = ({ end, place, instead }: CallJson): boolean =>
   end === 'answered' && (place === undefined || instead !== undefined);
 
-function drawBar(call: CallForm, index: number, { left, width }: Lane, timeline: Timeline): Box {
+function drawBar(call: CallJson, index: number, { left, width }: Lane, timeline: Timeline): Box {
   const top = startOf(call, timeline);
   const height = endOf(call, timeline) - top;
   const text = barLabel(call);
@@ -122,15 +122,15 @@ function drawBar(call: CallForm, index: number, { left, width }: Lane, timeline:
 /** Half the space between the bars of two successive calls. */
 const BAR_MARGIN = 2;
 
-const startOf = ({ from }: CallForm, { steps, bottom }: Timeline): number =>
+const startOf = ({ from }: CallJson, { steps, bottom }: Timeline): number =>
   (steps[from] ?? bottom) + BAR_MARGIN;
 
-const endOf = ({ to }: CallForm, { steps, bottom }: Timeline): number =>
+const endOf = ({ to }: CallJson, { steps, bottom }: Timeline): number =>
   ((to === undefined ? undefined : steps[to]) ?? bottom) - BAR_MARGIN;
 
 /** Lines from the chart to a bar, at the steps that invoke and end the call. */
 function drawGuides(
-  call: CallForm,
+  call: CallJson,
   index: number,
   lane: Lane,
   timeline: Timeline,
@@ -148,7 +148,7 @@ function drawGuides(
 }
 
 function drawRank(
-  { place }: CallForm,
+  { place }: CallJson,
   index: number,
   { left }: Lane,
   points: ReadonlyMap<number, number>,

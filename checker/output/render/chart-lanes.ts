@@ -5,7 +5,7 @@
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
-import type { StateForm } from '../../search/semantics/transition.ts';
+import type { StateJson } from '../../search/semantics/transition.ts';
 import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
 import { membersOf, ownFields, sharedFields } from '../../search/trace/members.ts';
@@ -103,8 +103,8 @@ function initialStateText(
 const SEVERAL_STARTS = 'one of several initial states';
 
 /** The initial state of a process, with as many fields on a line as fit. */
-function processStateText(form: Json | undefined, width: number): readonly Paragraph[] {
-  const { local, timers } = decodeProcess(form);
+function processStateText(json: Json | undefined, width: number): readonly Paragraph[] {
+  const { local, timers } = decodeProcess(json);
   const shape = shapeOf(local);
   const parts =
     shape.is === 'record'
@@ -121,15 +121,15 @@ function processStateText(form: Json | undefined, width: number): readonly Parag
 }
 
 /** Each field of an initial state, in about three lines. The fields of a record are listed one by one: `orders.settled = 0`. */
-const fieldTexts = (fields: StateForm, width: number): readonly Paragraph[] =>
+const fieldTexts = (fields: StateJson, width: number): readonly Paragraph[] =>
   Object.entries(fields)
-    .flatMap(([name, form]) => {
-      const shape = shapeOf(form);
+    .flatMap(([name, json]) => {
+      const shape = shapeOf(json);
       const parts = shape.is === 'record' ? Object.entries(shape.fields) : [];
       return parts.length === 0
-        ? [[name, form] as const]
+        ? [[name, json] as const]
         : parts.map(([part, value]) => [`${name}.${part}`, value] as const);
     })
-    .map(([name, form]) =>
-      paragraph(`${name} = ${formatAbbreviated(form, Math.max(90, width / 2))}`, CHANGE, width),
+    .map(([name, json]) =>
+      paragraph(`${name} = ${formatAbbreviated(json, Math.max(90, width / 2))}`, CHANGE, width),
     );

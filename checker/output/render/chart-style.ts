@@ -1,6 +1,6 @@
 /** The fonts, colours and box styles of all diagrams. */
 
-import type { CallForm } from '../../language/property/calls-form.ts';
+import type { CallJson } from '../../language/property/calls-form.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { AbstractDisplayStep } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -121,7 +121,7 @@ export const RANK: BoxStyle = { fill: GREEN, border: GREEN };
 export const GUIDE = { colour: '#B5B5B5', style: 'dotted', thickness: 1 } as const;
 
 /** The style of a call's bar. */
-export function callStyle(end: CallForm['end'] | 'unlinearizable'): BoxStyle {
+export function callStyle(end: CallJson['end'] | 'unlinearizable'): BoxStyle {
   switch (end) {
     case 'answered':
       return GOOD;

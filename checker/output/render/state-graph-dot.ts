@@ -2,7 +2,7 @@ import { getOrCreate } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { varyingFields } from '../../language/values/differences.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { isList } from '../../language/values/shape.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../search/trace/message-lifetimes.ts';
@@ -18,7 +18,7 @@ export function stateGraphToDot({ states, initial, steps }: StateGraph): string 
   const varying = varyingFields(states);
   const nodes = states.map((state, number) => {
     const lines = varying.flatMap((name) => partText(name, state[name] ?? null));
-    const all = Object.entries(state).map(([name, value]) => `${name} ${formatForm(value)}`);
+    const all = Object.entries(state).map(([name, value]) => `${name} ${formatJson(value)}`);
     const attributes = number < initial ? ', penwidth=2.5' : '';
     return `  s${number} [label="${labelOf(lines)}", tooltip="${labelOf(all)}"${attributes}];`;
   });
@@ -47,7 +47,7 @@ function partText(name: string, value: Json): readonly string[] {
   const isNetwork = name === 'network' && isList(value);
   const messages = messagesIn(value).map(({ to, message }) => `${message.kind} to ${to}`);
   if (isNetwork && messages.length === 0) return [];
-  const line = isNetwork ? `→ ${messages.join(', ')}` : `${name} ${formatForm(value)}`;
+  const line = isNetwork ? `→ ${messages.join(', ')}` : `${name} ${formatJson(value)}`;
   return [clip(line, MAX_LINE_LENGTH)];
 }
 

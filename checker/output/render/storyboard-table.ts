@@ -4,7 +4,7 @@
  */
 
 import { differences } from '../../language/values/differences.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { isFault } from '../../search/semantics/configured-system.ts';
 import {
   type Column,
@@ -191,7 +191,7 @@ const headerOf = ({ field, isRead }: Column): readonly Paragraph[] =>
 
 function cellOf({ values, changes, isRead }: Column, step: number): readonly Paragraph[] {
   const [before = null, value] = [values[step - 1], values[step]];
-  const text = value === undefined ? '–' : formatForm(value);
+  const text = value === undefined ? '–' : formatJson(value);
   const isDecisive = isRead && step === values.length - 1;
   if (!changes.has(step) && !isDecisive)
     return [paragraph(clip(text, MAX_VALUE_LENGTH), UNCHANGED, Infinity)];

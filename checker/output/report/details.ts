@@ -1,6 +1,6 @@
 /** Formats the sections of a text report that list properties, rules, transition counts and performance figures, mostly for `--details`. */
 
-import { uniqueForms } from '../../language/model/rules.ts';
+import { uniqueJson } from '../../language/model/rules.ts';
 import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import type { Colours } from './colours.ts';
@@ -116,7 +116,7 @@ const ruleResultCounts = ({
 }: CheckResult): readonly { readonly name: string; readonly results: number }[] =>
   Object.entries(rules).map(([name, callers]) => ({
     name,
-    results: uniqueForms(Object.values(callers).flatMap(({ results: answers }) => answers)).length,
+    results: uniqueJson(Object.values(callers).flatMap(({ results: answers }) => answers)).length,
   }));
 
 /** How often each action and fault was taken. */

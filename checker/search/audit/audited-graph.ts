@@ -4,13 +4,13 @@ import { callNamed, FunctionFailed } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { areEqualForms, stringifyForm } from '../../language/values/canonical.ts';
+import { areEqualJson, stringifyJson } from '../../language/values/canonical.ts';
 import type { SearchedState } from '../engine/engine.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { DECIDED_BY, type DecidedBy } from '../engine/reference/search.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { isWitness, type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
-import type { StateForm } from '../semantics/transition.ts';
+import type { StateJson } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
 import { executionTo, type ModelExecution, type SearchTreeNode } from '../trace/execution.ts';
 
@@ -134,7 +134,7 @@ export class AuditedGraph {
     position: number,
   ): AuditNode {
     this.#check('state', to, { state: to.view });
-    const searched = counterparts?.find(this.#system.form(to.state), position);
+    const searched = counterparts?.find(this.#system.jsonOf(to.state), position);
     if (counterparts !== undefined && searched === undefined)
       this.#disagree(to, 'a transition that the engine lacks');
     if (searched?.wasMissed()) this.#disagree(to, 'a state that the engine has not visited');
@@ -190,16 +190,16 @@ export class AuditedGraph {
 /** Finds states of the reference semantics among those of the engine, which usually lists them in the same order. */
 class Counterparts {
   readonly #states: readonly SearchedState[];
-  #byForm: ReadonlyMap<string, SearchedState> | undefined;
+  #byJson: ReadonlyMap<string, SearchedState> | undefined;
 
   constructor(states: readonly SearchedState[]) {
     this.#states = states;
   }
 
-  find(form: StateForm, position: number): SearchedState | undefined {
-    const likely = this.#byForm ? undefined : this.#states[position];
-    if (likely && areEqualForms(likely.form(), form)) return likely;
-    this.#byForm ??= new Map(this.#states.map((state) => [stringifyForm(state.form()), state]));
-    return this.#byForm.get(stringifyForm(form));
+  find(json: StateJson, position: number): SearchedState | undefined {
+    const likely = this.#byJson ? undefined : this.#states[position];
+    if (likely && areEqualJson(likely.jsonOf(), json)) return likely;
+    this.#byJson ??= new Map(this.#states.map((state) => [stringifyJson(state.jsonOf()), state]));
+    return this.#byJson.get(stringifyJson(json));
   }
 }

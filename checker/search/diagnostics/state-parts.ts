@@ -1,8 +1,8 @@
 /** Measures which parts of the state have the most values and which keep growing, so that a report can explain a state-space explosion. */
 
-import { type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { shapeOf } from '../../language/values/shape.ts';
-import type { StateForm } from '../semantics/transition.ts';
+import type { StateJson } from '../semantics/transition.ts';
 
 /** A part of the states of a search, such as a field, the members of a collection or the messages in flight. */
 export interface StatePart {
@@ -20,14 +20,14 @@ export interface StatePart {
  * Measures the parts of some states. All processes of one role count as one part.
  * @param states in the order in which a search found them
  */
-export function statePartsOf(states: readonly StateForm[]): readonly StatePart[] {
+export function statePartsOf(states: readonly StateJson[]): readonly StatePart[] {
   const seen = new Map<string, { readonly values: Set<string>; readonly most: [number, number] }>();
   for (const [index, state] of states.entries())
     for (const [slot, value] of Object.entries(state))
-      for (const { name, form, size } of flattenParts(slot.replace(/-\d+$/, ''), value)) {
+      for (const { name, json, size } of flattenParts(slot.replace(/-\d+$/, ''), value)) {
         const { values, most: maxima } = seen.get(name) ?? { values: new Set(), most: [0, 0] };
         seen.set(name, { values, most: maxima });
-        values.add(stringifyForm(form));
+        values.add(stringifyJson(json));
         if (index < states.length / 2) maxima[0] = Math.max(maxima[0], size);
         maxima[1] = Math.max(maxima[1], size);
       }
@@ -40,20 +40,20 @@ export function statePartsOf(states: readonly StateForm[]): readonly StatePart[]
 
 interface Part {
   readonly name: string;
-  readonly form: Json;
+  readonly json: Json;
   readonly size: number;
 }
 
-function flattenParts(name: string, form: Json): readonly Part[] {
-  const shape = shapeOf(form);
+function flattenParts(name: string, json: Json): readonly Part[] {
+  const shape = shapeOf(json);
   const collection = (members: readonly Json[]) => [
-    { name, form, size: members.length },
+    { name, form: json, size: members.length },
     // Messages in flight are only counted.
     ...(name === 'network' ? [] : members.flatMap((member) => flattenParts(`${name}[]`, member))),
   ];
   switch (shape.is) {
     case 'atom':
-      return [{ name, form, size: typeof form === 'number' ? form : 0 }];
+      return [{ name, json, size: typeof json === 'number' ? json : 0 }];
     case 'list':
     case 'set':
       return collection(shape.items);

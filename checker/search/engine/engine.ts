@@ -5,7 +5,7 @@ import type { Finding } from '../../language/findings/finding.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Receivers } from '../diagnostics/model/unhandled-messages.ts';
 import type { ProtocolState } from '../semantics/protocol-state.ts';
-import type { StateForm } from '../semantics/transition.ts';
+import type { StateJson } from '../semantics/transition.ts';
 import type { SearchPath } from '../trace/trace.ts';
 import type { SearchOptions, SearchStatistics, Stop } from './result.ts';
 
@@ -47,7 +47,7 @@ export interface Exploration extends SearchStatistics {
 
 /** An unreduced state as the engine has it after its search. */
 export interface SearchedState {
-  form(): StateForm;
+  jsonOf(): StateJson;
   /** The targets of its transitions that are within the bounds; undefined if the engine cannot represent them. */
   successors(): readonly SearchedState[] | undefined;
   /** Whether the search is known to have visited neither the state nor its representative. A call marks the state as visited. */

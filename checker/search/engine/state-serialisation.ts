@@ -4,15 +4,15 @@
  */
 
 import { ModelError } from '../../language/errors.ts';
-import { exactForm, type Json } from '../../language/values/canonical.ts';
+import { exactJson, type Json } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
-import { StoredForm } from './stored-form.ts';
+import { StoredJson } from './stored-form.ts';
 
 /** Serialises a state for a later process to read. Returns an empty list if reading would fail because `value` rejects a field name. */
 export function serialiseState(state: ModelState): readonly Json[] {
-  const data = exactForm(state);
+  const data = exactJson(state);
   try {
     deserialiseState(data);
     return [data];
@@ -28,10 +28,10 @@ export function deserialiseState(data: Json): ModelState {
     key === '#record' ? 'Record' : value,
   );
   // `serialiseState` wrote this form from a state.
-  return toStateValue(form.read(untyped) as ModelState);
+  return toStateValue(json.read(untyped) as ModelState);
 }
 
-const form = new StoredForm((name) => {
+const json = new StoredJson((name) => {
   const id = ProcessId.known(name);
   if (id === undefined) throw new ModelError(`there is no process ${name}.`);
   return id;

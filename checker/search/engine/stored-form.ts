@@ -7,7 +7,7 @@ import { List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable
 import { ownValue } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
-import { exactForm, type Json } from '../../language/values/canonical.ts';
+import { exactJson, type Json } from '../../language/values/canonical.ts';
 import { mapParts } from '../../language/values/map-parts.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising, Rising } from '../../language/values/rising.ts';
@@ -30,7 +30,7 @@ const BUILDERS: Readonly<globalThis.Record<string, (parts: readonly unknown[]) =
 };
 
 /** A serialiser for one model. It must know the model's processes and Record types. */
-export class StoredForm {
+export class StoredJson {
   readonly #idOf: (name: string) => ProcessId;
   /** One instance of each known Record type, which serves as a template. */
   readonly #records: AnyRecord[] = [];
@@ -55,21 +55,21 @@ export class StoredForm {
 
   /** @throws ModelError if the value is not plain data, or contains an id or a Record that could not be read back */
   write(value: unknown): Json {
-    const form = exactForm(value);
+    const json = exactJson(value);
     forEachObject(value, (part) => {
       if (part instanceof ProcessId) this.#idOf(String(part));
       if (isTyped(part) && this.#named(Record.getDescriptiveName(part)) === undefined)
         throw unknownType(Record.getDescriptiveName(part));
     });
-    return form;
+    return json;
   }
 
   /** @throws ModelError if the form contains an id or a Record type that the model does not have */
-  readonly read = (form: unknown): unknown => {
-    if (Array.isArray(form)) return List(form.map(this.read));
-    if (!isObject(form)) return form;
-    if ('#record' in form) return this.#record(form);
-    const [tag = '', content] = Object.entries(form)[0] ?? [];
+  readonly read = (json: unknown): unknown => {
+    if (Array.isArray(json)) return List(json.map(this.read));
+    if (!isObject(json)) return json;
+    if ('#record' in json) return this.#record(json);
+    const [tag = '', content] = Object.entries(json)[0] ?? [];
     // A field may have the name of a method, such as `constructor`.
     const build = ownValue(BUILDERS, tag);
     if (build !== undefined && Array.isArray(content)) return build(content.map(this.read));
@@ -78,13 +78,13 @@ export class StoredForm {
     if (tag === '#number') return Number(content);
     if (tag === '#bigint') return BigInt(String(content));
     if (tag.startsWith('#') && unescapeFieldName(tag) === tag)
-      throw new ModelError(`${JSON.stringify(form)} cannot be read.`);
-    return this.#fields(form);
+      throw new ModelError(`${JSON.stringify(json)} cannot be read.`);
+    return this.#fields(json);
   };
 
-  readonly #fields = (form: object) =>
+  readonly #fields = (json: object) =>
     Object.fromEntries(
-      Object.entries(form).map(([name, field]) => [unescapeFieldName(name), this.read(field)]),
+      Object.entries(json).map(([name, field]) => [unescapeFieldName(name), this.read(field)]),
     );
 
   #named(name: string): AnyRecord | undefined {
@@ -92,10 +92,10 @@ export class StoredForm {
   }
 
   /** Missing fields get the type's defaults, and fields that the type no longer has are dropped. */
-  #record({ '#record': type, ...form }: Readonly<globalThis.Record<string, unknown>>): unknown {
+  #record({ '#record': type, ...json }: Readonly<globalThis.Record<string, unknown>>): unknown {
     // The second element distinguishes types with the same name, but only within one process.
     const name = String(Array.isArray(type) ? type[0] : type);
-    const fields = this.#fields(form);
+    const fields = this.#fields(json);
     const named = this.#named(name);
     // This Record was created by `value`, so it needs no type.
     if (named === undefined && name === 'Record') return comparable(fields);

@@ -1,6 +1,6 @@
 /** Explains a violation of linearizability in a counterexample: which response is impossible, and how far the calls can be ordered. */
 
-import type { CallForm, CallsForm } from '../../language/property/calls-form.ts';
+import type { CallJson, CallsJson } from '../../language/property/calls-form.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { isSame } from './equality.ts';
 import { formatResult } from './format-call.ts';
@@ -31,9 +31,9 @@ export function serializeCalls(
   calls: readonly TimedCall[],
   object: AnyObject,
   keeps: Order,
-): CallsForm {
+): CallsJson {
   const order = longestLinearization(calls, object, keeps);
-  const serialize = (timed: TimedCall): CallForm => {
+  const serialize = (timed: TimedCall): CallJson => {
     const { client, call, from, to, answer } = timed;
     const index = order.findIndex((other) => other.client === client && other.from === from);
     const linearized = order[index];

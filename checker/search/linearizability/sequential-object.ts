@@ -1,6 +1,6 @@
 /** The types that linearizability checks of models and of recorded histories share: calls and sequential specifications. */
 
-import type { CallForm } from '../../language/property/calls-form.ts';
+import type { CallJson } from '../../language/property/calls-form.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 
 /** A call of a shared object: plain data with a kind, such as `{ kind: 'write', value: 'A' }`. */
@@ -45,7 +45,7 @@ export interface TimedCall<C extends Call = Call, Client = ProcessId> {
 }
 
 /** Whether a call in a model got a response, was interrupted by a crash, or is still pending. */
-export const callStatus = ({ to, answer }: TimedCall): CallForm['end'] => {
+export const callStatus = ({ to, answer }: TimedCall): CallJson['end'] => {
   if (to === undefined) return 'pending';
   return answer === undefined ? 'cut off' : 'answered';
 };

@@ -5,9 +5,9 @@
 import { type Fairness, type FairTerm, termName } from '../../language/property/fairness.ts';
 import type { Formula, StateAtom, StepAtom } from '../../language/property/formula.ts';
 import type { Refinement } from '../../language/property/property.ts';
-import { stringifyForm } from '../../language/values/canonical.ts';
+import { stringifyJson } from '../../language/values/canonical.ts';
 import {
-  abstractForm,
+  abstractJson,
   enabledAbstractSteps,
   type MappingInput,
 } from '../semantics/abstract-step.ts';
@@ -59,10 +59,10 @@ function fairnessFormula(
 ): Formula {
   /** The abstract states to which the class leads from the one that a state is mapped to. */
   const targets = (state: MappingInput): readonly string[] => {
-    const current = stringifyForm(abstractForm(refinement, state));
+    const current = stringifyJson(abstractJson(refinement, state));
     return enabledAbstractSteps(refinement, state)
       .filter(({ transition }) => includes(transition))
-      .map(({ leadsTo }) => stringifyForm(leadsTo))
+      .map(({ leadsTo }) => stringifyJson(leadsTo))
       .filter((target) => target !== current);
   };
   const isPossible: StateAtom = {
@@ -75,7 +75,7 @@ function fairnessFormula(
     name,
     holds: (before, after, worldBefore, worldAfter) =>
       targets({ view: before, world: worldBefore }).includes(
-        stringifyForm(abstractForm(refinement, { view: after, world: worldAfter })),
+        stringifyJson(abstractJson(refinement, { view: after, world: worldAfter })),
       ),
   };
   const [outer, inner] =

@@ -2,10 +2,10 @@
 
 import { filterEntries } from '../../language/collections.ts';
 import type { Refinement } from '../../language/property/property.ts';
-import { areEqualForms } from '../../language/values/canonical.ts';
-import { formatForm, joinNames } from '../../language/values/format.ts';
-import { formOfSystemState, transitionOf, validateAlternatives } from './state-machine.ts';
-import type { StateForm, Transition } from './transition.ts';
+import { areEqualJson } from '../../language/values/canonical.ts';
+import { formatJson, joinNames } from '../../language/values/format.ts';
+import { jsonOfSystemState, transitionOf, validateAlternatives } from './state-machine.ts';
+import type { StateJson, Transition } from './transition.ts';
 import { briefDescriptionOf } from './transition-text.ts';
 
 /** An action of an abstract system. */
@@ -19,7 +19,7 @@ export type AbstractStep =
   | {
       readonly transition?: AbstractAction;
       /** The fields that changed, with their new values. */
-      readonly changed: StateForm;
+      readonly changed: StateJson;
     };
 
 /** The arguments of a refinement mapping. */
@@ -32,8 +32,8 @@ export interface MappingInput {
 const MAX_LISTED = 6;
 
 /** The abstract state to which a state is mapped, as plain data. */
-export const abstractForm = ({ map }: Refinement, { view, world }: MappingInput): StateForm =>
-  formOfSystemState(map(view, world));
+export const abstractJson = ({ map }: Refinement, { view, world }: MappingInput): StateJson =>
+  jsonOfSystemState(map(view, world));
 
 /** Finds the action of the abstract system that matches a step of the model. */
 export function findAbstractStep(
@@ -41,11 +41,11 @@ export function findAbstractStep(
   before: MappingInput,
   after: MappingInput,
 ): AbstractStep {
-  const from = abstractForm(refinement, before);
-  const to = abstractForm(refinement, after);
-  if (areEqualForms(from, to)) return 'stutters';
+  const from = abstractJson(refinement, before);
+  const to = abstractJson(refinement, after);
+  if (areEqualJson(from, to)) return 'stutters';
   const taken = enabledAbstractSteps(refinement, before).find((step) =>
-    areEqualForms(step.leadsTo, to),
+    areEqualJson(step.leadsTo, to),
   );
   return {
     ...(taken === undefined ? {} : { transition: taken.transition }),
@@ -54,8 +54,8 @@ export function findAbstractStep(
 }
 
 /** The slots of a state that are new or have another value than before. */
-export const changedSlots = (before: StateForm, after: StateForm): StateForm =>
-  filterEntries(after, ([slot, form]) => !areEqualForms(before[slot], form));
+export const changedSlots = (before: StateJson, after: StateJson): StateJson =>
+  filterEntries(after, ([slot, json]) => !areEqualJson(before[slot], json));
 
 /** Why an initial state is not mapped to an initial state of the abstract system; undefined if it is. */
 export function checkInitialRefinement(
@@ -63,10 +63,10 @@ export function checkInitialRefinement(
   state: MappingInput,
 ): string | undefined {
   const { name, initial } = refinement.abstract;
-  const form = abstractForm(refinement, state);
-  const starts = initial.map(formOfSystemState);
-  if (starts.some((start) => areEqualForms(start, form))) return undefined;
-  return `${name} does not start in ${formatForm(form)}, but in ${formatAlternatives(starts.map(formatForm))}`;
+  const json = abstractJson(refinement, state);
+  const starts = initial.map(jsonOfSystemState);
+  if (starts.some((start) => areEqualJson(start, json))) return undefined;
+  return `${name} does not start in ${formatJson(json)}, but in ${formatAlternatives(starts.map(formatJson))}`;
 }
 
 /** Why the abstract system cannot take a step; undefined if it can. */
@@ -78,7 +78,7 @@ export function checkStepRefinement(
   const step = findAbstractStep(refinement, before, after);
   if (step === 'stutters' || step.transition !== undefined) return undefined;
   const { name } = refinement.abstract;
-  const [from, to] = [before, after].map((input) => formatForm(abstractForm(refinement, input)));
+  const [from, to] = [before, after].map((input) => formatJson(abstractJson(refinement, input)));
   const actions = enabledAbstractSteps(refinement, before).map(({ transition }) =>
     briefDescriptionOf(transition),
   );
@@ -91,7 +91,7 @@ export function checkStepRefinement(
 export const enabledAbstractSteps = (
   { abstract, map }: Refinement,
   { view, world }: MappingInput,
-): readonly { readonly transition: AbstractAction; readonly leadsTo: StateForm }[] => {
+): readonly { readonly transition: AbstractAction; readonly leadsTo: StateJson }[] => {
   const state = map(view, world);
   return abstract.actions.flatMap((action) =>
     validateAlternatives(
@@ -99,7 +99,7 @@ export const enabledAbstractSteps = (
       action.act(state as never),
     ).map((changes) => ({
       transition: transitionOf(action),
-      leadsTo: formOfSystemState({ ...state, ...changes }),
+      leadsTo: jsonOfSystemState({ ...state, ...changes }),
     })),
   );
 };

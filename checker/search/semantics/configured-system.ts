@@ -4,7 +4,7 @@ import { callNamed, ModelError } from '../../language/errors.ts';
 import { requireFeature } from '../../language/model/capabilities.ts';
 import type { Configuration, Limit } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { risingSpans } from '../../language/values/rising-spans.ts';
 import { protocolSystem } from './protocol-system.ts';
 import { stateMachineSystem } from './state-machine.ts';
@@ -29,7 +29,7 @@ export function validateInitialStates(configuration: Configuration): void {
     if (bound === undefined) continue;
     const { name, limit } = bound;
     throw new ModelError(
-      `${configuration.spec}: an initial state exceeds the bound ${name}=${limit}: ${formatForm(system.form(state))}. Raise the bound with --set ${name}=…, or change the initial state.`,
+      `${configuration.spec}: an initial state exceeds the bound ${name}=${limit}: ${formatJson(system.jsonOf(state))}. Raise the bound with --set ${name}=…, or change the initial state.`,
     );
   }
 }

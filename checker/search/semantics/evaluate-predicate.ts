@@ -14,7 +14,7 @@ import type {
   Refinement,
   Verdict,
 } from '../../language/property/property.ts';
-import { canonicalForm } from '../../language/values/canonical.ts';
+import { canonicalJson } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { checkInitialRefinement, checkStepRefinement } from './abstract-step.ts';
 import { describeWaiting } from './deadlock-reason.ts';
@@ -235,7 +235,7 @@ function caseOfStep(
     label: `${self}`,
     // Lazy, because it is slow.
     get detail() {
-      const changes = differences(canonicalForm(before), canonicalForm(after)).join(', ');
+      const changes = differences(canonicalJson(before), canonicalJson(after)).join(', ');
       return `${self}: ${changes}`;
     },
     verdict: holds(before, after, { self, kind }),

@@ -13,12 +13,12 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import {
-  areEqualForms,
-  canonicalForm,
+  areEqualJson,
+  canonicalJson,
   type Json,
-  stringifyForm,
+  stringifyJson,
 } from '../../language/values/canonical.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { actionNames } from './action-names.ts';
 import { isFault } from './configured-system.ts';
 import type { Transition } from './transition.ts';
@@ -60,7 +60,7 @@ export class FairTerms {
       const { member } = transition;
       return member === undefined
         ? WHOLE
-        : { key: stringifyForm(member), label: formatForm(member) };
+        : { key: stringifyJson(member), label: formatJson(member) };
     }
     // Transitions that affect all processes at once form one class.
     if (!('process' in transition)) return WHOLE;
@@ -68,7 +68,7 @@ export class FairTerms {
     if ('role' in resolved || !('message' in transition)) return { key: process, label: process };
     const { from, message } = transition;
     return {
-      key: stringifyForm([process, from, message]),
+      key: stringifyJson([process, from, message]),
       label: `${formatMessage(message)} from ${from} to ${process}`,
       isSingleMessage: true,
     };
@@ -100,10 +100,10 @@ export class FairTerms {
   /** Whether `of` is the action's member, its process, or the role of its process. */
   #belongsTo(transition: Transition, subject: Json): boolean {
     if (transition.kind === 'action')
-      return transition.member !== undefined && areEqualForms(transition.member, subject);
+      return transition.member !== undefined && areEqualJson(transition.member, subject);
     if (transition.kind !== 'act') return false;
     const { process } = transition;
-    return subject === this.#roles.get(process) || areEqualForms(subject, { '#id': process });
+    return subject === this.#roles.get(process) || areEqualJson(subject, { '#id': process });
   }
 }
 
@@ -116,11 +116,11 @@ interface NamedAction {
 const actionsOf = (model: ModelInstance): readonly NamedAction[] => [
   ...model.actions.map(({ name, member }) => ({
     name,
-    subjects: member === undefined ? [] : [canonicalForm(member)],
+    subjects: member === undefined ? [] : [canonicalJson(member)],
   })),
   ...Object.entries(model.roles).flatMap(([roleName, { actions = {} }]) => {
     const ids = model.processes.filter((process) => process.roleName === roleName);
-    const subjects = [roleName, ...ids.map(({ id }) => canonicalForm(id))];
+    const subjects = [roleName, ...ids.map(({ id }) => canonicalJson(id))];
     return Object.keys(actions).map((name) => ({ name, subjects }));
   }),
 ];
@@ -167,7 +167,7 @@ export function validateFairnessTerms(
       checkName('action', action, names) ??
       (of === undefined
         ? undefined
-        : checkName(`subject of action ${action}`, formatForm(of), subjects.map(formatForm)))
+        : checkName(`subject of action ${action}`, formatJson(of), subjects.map(formatJson)))
     );
   };
   for (const { name, fairness = [] } of properties) {

@@ -25,7 +25,7 @@ import {
 } from './process-step.ts';
 import { distinctMessages, messageTransition } from './process-transitions.ts';
 import {
-  formOfMessage,
+  jsonOfMessage,
   type ProcessState,
   type ProtocolState,
   type RunningTimers,
@@ -206,7 +206,7 @@ export function lies(context: TransitionContext): Successors {
       )
       .map((message): Successor<ProtocolState> => {
         const lie = { from, to: process.id, message };
-        const content = formOfMessage(message);
+        const content = jsonOfMessage(message);
         return {
           transition: { kind: 'lie', process: String(from), to: String(process.id), content },
           target: withProcess(context, {

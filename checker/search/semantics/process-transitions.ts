@@ -11,7 +11,7 @@ import {
   takeStepsOrStay,
   withProcess,
 } from './process-step.ts';
-import { formOfMessage, isLinkCut, type ProtocolState } from './protocol-state.ts';
+import { isLinkCut, jsonOfMessage, type ProtocolState } from './protocol-state.ts';
 import type { Transition } from './transition.ts';
 import type { Successor } from './transition-system.ts';
 
@@ -102,5 +102,5 @@ export const messageTransition = (
   kind,
   process: String(to),
   from: String(from),
-  message: formOfMessage(message),
+  message: jsonOfMessage(message),
 });

@@ -11,12 +11,12 @@ import {
   type FaultBudget,
   reportedFaultCounts,
 } from '../../language/spec/faults.ts';
-import { canonicalForm, type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { canonicalJson, type Json, stringifyJson } from '../../language/values/canonical.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { Rising } from '../../language/values/rising.ts';
 import { sortedBy } from '../../language/values/sort-by-key.ts';
 import type { Listener, StateView } from './state-view.ts';
-import type { Cut, MessageForm, StateForm } from './transition.ts';
+import type { Cut, MessageJson, StateJson } from './transition.ts';
 
 /** A state of a protocol. */
 export interface ProtocolState {
@@ -106,44 +106,44 @@ export function viewOfProtocolState(
   return { view, world, inFlight, locals, listeners };
 }
 
-/** The state as plain data: see `StateForm`. */
-export function formOfProtocolState(
+/** The state as plain data: see `StateJson`. */
+export function jsonOfProtocolState(
   { processes, history }: ProtocolInstance,
   { budget }: Environment,
   state: ProtocolState,
-): StateForm {
+): StateJson {
   const locals = state.processes.map((process, index) => [
     String(processes[index]?.id),
-    formOfProcess(process),
+    jsonOfProcess(process),
   ]);
   const network = state.processes.flatMap(({ inbox }) =>
     inbox.map(({ from, to, message }) => ({
       from: String(from),
       to: String(to),
-      message: formOfMessage(message),
+      message: jsonOfMessage(message),
     })),
   );
   const { partition } = state;
   return {
     ...Object.fromEntries(locals),
-    network: sortedBy(stringifyForm, network),
+    network: sortedBy(stringifyJson, network),
     // A record of numbers is JSON, but TypeScript does not see it of an interface with optional members.
     faults: reportedFaultCounts(state.faults, budget) as Json,
     ...(budget.partition > 0 && {
       partition: partition && { away: partition.away, links: partition.links },
     }),
-    ...(history !== undefined && { history: canonicalForm(state.history) }),
+    ...(history !== undefined && { history: canonicalJson(state.history) }),
   };
 }
 
-function formOfProcess({ local, condition, timers, ahead, clock }: ProcessState): Json {
-  const form = canonicalForm(local);
+function jsonOfProcess({ local, condition, timers, ahead, clock }: ProcessState): Json {
+  const json = canonicalJson(local);
   const isTimed = ahead !== 0 || clock !== undefined || Object.keys(timers).length > 0;
-  const clockField = clock && { clock: canonicalForm(clock) };
-  const timed = isTimed ? { '#timed': form, timers, ahead, ...clockField } : form;
+  const clockField = clock && { clock: canonicalJson(clock) };
+  const timed = isTimed ? { '#timed': json, timers, ahead, ...clockField } : json;
   return condition === 'up' ? timed : { [`#${condition}`]: timed };
 }
 
 /** The JSON form of a message. The cast is safe because the canonical form of a plain object keeps its `kind`. */
-export const formOfMessage = (message: Message): MessageForm =>
-  canonicalForm(message) as MessageForm;
+export const jsonOfMessage = (message: Message): MessageJson =>
+  canonicalJson(message) as MessageJson;

@@ -32,7 +32,7 @@ import {
 } from './process-step.ts';
 import { actions, deliveries, dueTimers } from './process-transitions.ts';
 import {
-  formOfProtocolState,
+  jsonOfProtocolState,
   type ProtocolState,
   type RunningTimers,
   viewOfProtocolState,
@@ -60,7 +60,7 @@ export function protocolSystem(
     },
     key: canonicalKey,
     view: (state) => viewOfProtocolState(protocol, state),
-    form: (state) => formOfProtocolState(protocol, environment, state),
+    jsonOf: (state) => jsonOfProtocolState(protocol, environment, state),
     copy: (state, cloner) => toStateValue(cloneState(state, initial[0]?.history, cloner)),
   };
 }

@@ -4,9 +4,9 @@ import { Map as ImmutableMap, List, Record } from 'immutable';
 import { getOrCreate } from '../../language/collections.ts';
 import { ignoringErrors } from '../../language/errors.ts';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
-import { canonicalForm, type Json } from '../../language/values/canonical.ts';
+import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatJson } from '../../language/values/format.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { isObject } from '../../language/values/shape.ts';
 import type { StateView } from './state-view.ts';
@@ -63,7 +63,7 @@ export class ReadTracker {
   paths(): readonly string[] {
     return [...this.parts].flatMap(([name, { value, read }]) => {
       if (read === undefined || read.has(ALL)) return name;
-      const fields = Object.keys(Object(canonicalForm(value)));
+      const fields = Object.keys(Object(canonicalJson(value)));
       return fields.filter((field) => read.has(field)).map((field) => `${name}.${field}`);
     });
   }
@@ -85,24 +85,24 @@ export function formatReads(
   const used = [...tracker.parts].filter(([, { read }]) => read?.size !== 0);
   if (tracker.parts.size === 0)
     for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
-  const forms = (used.length === 0 ? [...tracker.parts] : used).map(([name, { value, read }]) => ({
+  const jsons = (used.length === 0 ? [...tracker.parts] : used).map(([name, { value, read }]) => ({
     name,
-    form: pickReadFields(canonicalForm(value), read),
+    form: pickReadFields(canonicalJson(value), read),
   }));
-  const whole = forms.map(({ name, form }) => `${name} ${formatForm(form)}`);
+  const whole = jsons.map(({ name, form: json }) => `${name} ${formatJson(json)}`);
   if (whole.join(', ').length <= MAX_TOTAL_LENGTH) return whole;
-  const maxLength = Math.max(MIN_PART_LENGTH, MAX_TOTAL_LENGTH / forms.length);
+  const maxLength = Math.max(MIN_PART_LENGTH, MAX_TOTAL_LENGTH / jsons.length);
   return Array.from(
-    List(forms).groupBy(({ form }) => formatAbbreviated(form, maxLength)),
+    List(jsons).groupBy(({ form: json }) => formatAbbreviated(json, maxLength)),
     ([text, group]) => `${group.map(({ name }) => name).join(', ')} ${text}`,
   );
 }
 
 /** A record without its unread fields; the whole record if no field was read by name. */
-function pickReadFields(form: Json, read: ReadonlySet<string> | undefined): Json {
-  if (read === undefined || read.has(ALL) || !isObject(form)) return form;
-  const fields = Object.entries(form).filter(([name]) => read.has(name));
-  return fields.length === 0 ? form : Object.fromEntries(fields);
+function pickReadFields(json: Json, read: ReadonlySet<string> | undefined): Json {
+  if (read === undefined || read.has(ALL) || !isObject(json)) return json;
+  const fields = Object.entries(json).filter(([name]) => read.has(name));
+  return fields.length === 0 ? json : Object.fromEntries(fields);
 }
 
 const isRecord = (value: unknown): value is object => isPlain(value) || Record.isRecord(value);

@@ -4,8 +4,8 @@
  */
 
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { stringifyForm } from '../../language/values/canonical.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { stringifyJson } from '../../language/values/canonical.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import { exceededBound, transitionSystemOf } from './configured-system.ts';
 import { type PredicateInput, reasonOf } from './evaluate-predicate.ts';
@@ -101,14 +101,14 @@ function evaluateState(
     }
     successors = system.successors(state);
     for (const { transition, target } of successors) {
-      const form = system.form(target);
+      const json = system.jsonOf(target);
       // An action's description may contain values, whose fields are ordered differently in another run of the program.
       const hasDescription = transition.kind === 'action' && transition.words !== undefined;
       const label = hasDescription ? transition.action : descriptionOf(transition);
-      record(label, stringifyForm(form), () => formatForm(form));
+      record(label, stringifyJson(json), () => formatJson(json));
     }
   } catch (error) {
     record('an exception', String(error), () => String(error));
   }
-  return { state: () => formatForm(system.form(state)), results, successors };
+  return { state: () => formatJson(system.jsonOf(state)), results, successors };
 }

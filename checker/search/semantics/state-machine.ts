@@ -5,13 +5,13 @@ import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
 import { toAlternatives } from '../../language/model/effects.ts';
 import type { MemberChanges, SystemAction, SystemInstance } from '../../language/model/instance.ts';
 import { collectOverriddenCalls, type OverriddenCall } from '../../language/model/rules.ts';
-import { canonicalForm, type Json } from '../../language/values/canonical.ts';
+import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { cloneFields } from './clone-fields.ts';
-import type { StateForm, Transition } from './transition.ts';
+import type { StateJson, Transition } from './transition.ts';
 import type { Successor, SystemState, TransitionSystem } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 
@@ -27,7 +27,7 @@ export const stateMachineSystem = (system: SystemInstance): TransitionSystem<Sys
     locals: () => [],
     listeners: () => [],
   }),
-  form: formOfSystemState,
+  jsonOf: jsonOfSystemState,
   // The clone of a plain object is a plain object with the same fields.
   copy: (state, cloner) =>
     toStateValue(cloneFields(state, system.initial[0], cloner) as SystemState),
@@ -53,8 +53,8 @@ export const successorsOf = (
   );
 
 /** The canonical JSON form of each field of a state. */
-export const formOfSystemState = (state: object): StateForm =>
-  mapValues(Object(state), (value) => canonicalForm(value));
+export const jsonOfSystemState = (state: object): StateJson =>
+  mapValues(Object(state), (value) => canonicalJson(value));
 
 /** The changed fields, and the member of the state that the action chose. */
 interface Alternative {
@@ -84,7 +84,7 @@ function alternativesOf(
   return choices.flatMap(({ member, changes, words, reads }) =>
     validateAlternatives(`${system}: action "${action.name}"`, changes).map((alternative) => ({
       changes: alternative,
-      choice: member === undefined ? undefined : canonicalForm(member),
+      choice: member === undefined ? undefined : canonicalJson(member),
       words,
       reads,
       overruled,
@@ -120,5 +120,5 @@ export const transitionOf = ({
 }: SystemAction): Extract<Transition, { kind: 'action' }> => ({
   kind: 'action',
   action: name,
-  ...(member !== undefined && { member: canonicalForm(member) }),
+  ...(member !== undefined && { member: canonicalJson(member) }),
 });

@@ -4,7 +4,7 @@ import type { ProcessStep } from '../../language/property/property.ts';
 import type { Cloner } from '../../language/values/clones.ts';
 import type { ProtocolState } from './protocol-state.ts';
 import type { StateView } from './state-view.ts';
-import type { StateForm, Transition } from './transition.ts';
+import type { StateJson, Transition } from './transition.ts';
 
 /**
  * The reference semantics of a model, on ordinary values. It defines what Holds explores (see `docs/semantics.md`), and it confirms the
@@ -19,7 +19,7 @@ export interface TransitionSystem<State = ModelState> {
   /** The state as properties and bounds see it. */
   view(state: State): StateView;
   /** The JSON form of the state, as traces store it. */
-  form(state: State): StateForm;
+  jsonOf(state: State): StateJson;
   /** A structurally equal clone of the state. */
   copy(state: State, cloner: Cloner): State;
 }

@@ -1,22 +1,22 @@
 /** Names and descriptions of transitions, for traces, diagrams and the per-action counts of a report. */
 
 import { FAULTS } from '../../language/spec/faults.ts';
-import { stringifyForm } from '../../language/values/canonical.ts';
-import { formatForm, formatRecordFields } from '../../language/values/format.ts';
-import type { Cut, MessageForm, Transition } from './transition.ts';
+import { stringifyJson } from '../../language/values/canonical.ts';
+import { formatJson, formatRecordFields } from '../../language/values/format.ts';
+import type { Cut, MessageJson, Transition } from './transition.ts';
 
 /** A key that is equal for equal transitions, whatever the order of their fields. */
 export function transitionKey(transition: Transition): string {
-  if (transition.kind !== 'action') return stringifyForm({ ...transition });
+  if (transition.kind !== 'action') return stringifyJson({ ...transition });
   const { choice: _, words: __, ...rest } = transition;
-  return stringifyForm(rest);
+  return stringifyJson(rest);
 }
 
 /** Describes a transition in one line: `server-1: receives vote {term 1} from server-2`. */
 export function descriptionOf(transition: Transition): string {
   // An action's own description does not name its member, such as the process that runs the code.
   const hasDescription = transition.kind === 'action' && transition.words !== undefined;
-  const where = hasDescription ? formatForm(transition.member ?? '') : laneOf(transition);
+  const where = hasDescription ? formatJson(transition.member ?? '') : laneOf(transition);
   const from = 'message' in transition ? ` from ${transition.from}` : '';
   return `${where === undefined ? '' : `${where}: `}${describeEvent(transition)}${from}`;
 }
@@ -28,7 +28,7 @@ export function descriptionOf(transition: Transition): string {
 export function describeEvent(
   transition: Transition,
   isByzantine = false,
-  format: (message: MessageForm) => string = formatMessage,
+  format: (message: MessageJson) => string = formatMessage,
 ): string {
   const event = briefDescriptionOf(transition, isByzantine);
   return 'message' in transition ? `${event} ${format(transition.message)}` : event;
@@ -102,7 +102,7 @@ export function briefDescriptionOf(transition: Transition, isByzantine = false):
     case 'action': {
       const { action, member, choice = member, words } = transition;
       if (words !== undefined) return words;
-      return choice === undefined ? action : `${action} ${formatForm(choice)}`;
+      return choice === undefined ? action : `${action} ${formatJson(choice)}`;
     }
   }
 }
@@ -122,11 +122,11 @@ function describePartition({ away, links }: Cut): string {
 
 /** A message in a line: its kind, and its fields if it has any. */
 export const formatMessage = (
-  message: MessageForm,
+  message: MessageJson,
   fields = formatMessageFields(message),
 ): string => (fields === '' ? message.kind : `${message.kind} {${fields}}`);
 
 /** The fields of a message besides its kind: `term 1, granted true`. */
-export function formatMessageFields({ kind: _, ...fields }: MessageForm): string {
+export function formatMessageFields({ kind: _, ...fields }: MessageJson): string {
   return formatRecordFields(fields);
 }

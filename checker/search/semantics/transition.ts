@@ -10,7 +10,7 @@ export type Transition =
       readonly kind: 'deliver' | 'discard' | 'loss' | 'duplication';
       readonly process: string;
       readonly from: string;
-      readonly message: MessageForm;
+      readonly message: MessageJson;
     }
   | { readonly kind: 'timer'; readonly process: string; readonly timer: string }
   | {
@@ -24,7 +24,7 @@ export type Transition =
       readonly kind: 'lie';
       readonly process: string;
       readonly to: string;
-      readonly content: MessageForm;
+      readonly content: MessageJson;
     }
   | ({ readonly kind: 'partition' } & Cut)
   | { readonly kind: 'heal' | 'tick' | 'late' }
@@ -46,7 +46,7 @@ export interface Cut {
 }
 
 /** A message as plain data. */
-export type MessageForm = { readonly kind: string; readonly [field: string]: Json };
+export type MessageJson = { readonly kind: string; readonly [field: string]: Json };
 
 /**
  * A state as JSON, with one entry (slot) per component. A state-machine model has a slot for each field. A protocol has:
@@ -56,4 +56,4 @@ export type MessageForm = { readonly kind: string; readonly [field: string]: Jso
  * - `faults`: how often each fault has happened;
  * - `partition` and `history`, if the model can have them.
  */
-export type StateForm = { readonly [slot: string]: Json };
+export type StateJson = { readonly [slot: string]: Json };

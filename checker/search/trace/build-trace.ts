@@ -6,25 +6,25 @@
 import { ownValue } from '../../language/collections.ts';
 import { IMPURE_OR_BUG, ModelError } from '../../language/errors.ts';
 import type { Envelope, Subject } from '../../language/model/subject.ts';
-import type { CallsForm } from '../../language/property/calls-form.ts';
+import type { CallsJson } from '../../language/property/calls-form.ts';
 import type { Predicate, Property, Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import {
-  areEqualForms,
-  canonicalForm,
-  formOfAnything,
-  stringifyForm,
+  areEqualJson,
+  canonicalJson,
+  jsonOfAnything,
+  stringifyJson,
 } from '../../language/values/canonical.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { shapeOf } from '../../language/values/shape.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { abstractForm, changedSlots, findAbstractStep } from '../semantics/abstract-step.ts';
+import { abstractJson, changedSlots, findAbstractStep } from '../semantics/abstract-step.ts';
 import { isWitness } from '../semantics/evaluate-predicate.ts';
 import { readsOf } from '../semantics/property-reads.ts';
-import { formOfMessage } from '../semantics/protocol-state.ts';
+import { jsonOfMessage } from '../semantics/protocol-state.ts';
 import type { StateView } from '../semantics/state-view.ts';
-import type { StateForm } from '../semantics/transition.ts';
+import type { StateJson } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import {
@@ -38,7 +38,7 @@ import {
 import { varyingInitialSlots } from './initial-state.ts';
 import { readableOrder } from './step-order.ts';
 import { framesOf } from './storyboard-frames.ts';
-import type { OverruledForm, SearchPath, Trace, TraceStep } from './trace.ts';
+import type { OverruledJson, SearchPath, Trace, TraceStep } from './trace.ts';
 
 /** The property that a path violates, or is a witness of. */
 export interface TraceConclusion {
@@ -103,9 +103,9 @@ export function startsOfPaths(
   configuration: Configuration,
   paths: readonly SearchPath[],
 ): readonly ModelExecution[] {
-  const wanted = new Set(paths.map(({ initial }) => stringifyForm(initial)));
+  const wanted = new Set(paths.map(({ initial }) => stringifyJson(initial)));
   return initialExecutions(configuration).filter(({ system, start }) =>
-    wanted.has(stringifyForm(system.form(start))),
+    wanted.has(stringifyJson(system.jsonOf(start))),
   );
 }
 
@@ -120,7 +120,9 @@ export function replayPath(
   possible: readonly ModelExecution[] = startsOfPaths(configuration, [path]),
 ): readonly ModelExecution[] {
   const { initial, steps } = path;
-  const starts = possible.filter(({ system, start }) => areEqualForms(system.form(start), initial));
+  const starts = possible.filter(({ system, start }) =>
+    areEqualJson(system.jsonOf(start), initial),
+  );
   if (starts.length === 0)
     throw new ModelError(
       `${configuration.spec}: a trace starts in a state that is not an initial state.`,
@@ -130,7 +132,7 @@ export function replayPath(
     starts,
     steps.map(({ transition }) => transition),
     (execution, index) =>
-      areEqualForms(execution.system.form(lastStateOf(execution)), steps[index]?.state),
+      areEqualJson(execution.system.jsonOf(lastStateOf(execution)), steps[index]?.state),
   );
   if ('obstacle' in executions)
     throw replayError(configuration, executions, steps[executions.number - 1]);
@@ -158,12 +160,12 @@ export function traceOfExecution(
   return {
     ...headingOf(configuration, conclusion, reads),
     ...(calls && { calls }),
-    initial: system.form(start),
+    initial: system.jsonOf(start),
     ...(starts.length > 0 && { starts }),
     ...(refinement && {
       abstract: {
         system: refinement.abstract.name,
-        initial: abstractForm(refinement, system.view(start)),
+        initial: abstractJson(refinement, system.view(start)),
       },
     }),
     steps: steps.map((_, index) => traceStep(execution, index, refinement)),
@@ -209,7 +211,7 @@ function callsOf(
   configuration: Configuration,
   name: string,
   execution: ModelExecution,
-): CallsForm | undefined {
+): CallsJson | undefined {
   const predicate = predicateOf(configuration, name);
   return predicate?.over === 'state' ? predicate.calls?.(pastOf(execution)) : undefined;
 }
@@ -235,26 +237,26 @@ export function traceStep(
   const { transition, target, sent = [], taken, choice, written, reads, overruled } = steps[index]!;
   const before = steps[index - 1]?.target ?? start;
   const endsConnections = transition.kind === 'crash' || transition.kind === 'restart';
-  const rewritten = written === undefined ? [] : rewrittenFields(written, system.form(before));
-  const { network: _, ...changed } = changedSlots(system.form(before), system.form(target));
+  const rewritten = written === undefined ? [] : rewrittenFields(written, system.jsonOf(before));
+  const { network: _, ...changed } = changedSlots(system.jsonOf(before), system.jsonOf(target));
   const lost = endsConnections ? removedMessages(system.view(before), system.view(target)) : [];
   return {
     transition,
-    ...(choice !== undefined && { choice: canonicalForm(choice) }),
+    ...(choice !== undefined && { choice: canonicalJson(choice) }),
     changed,
     ...(rewritten.length > 0 && { rewritten }),
     ...(reads !== undefined && { reads }),
-    sent: sent.map(({ to, message }) => ({ to: String(to), message: formOfMessage(message) })),
+    sent: sent.map(({ to, message }) => ({ to: String(to), message: jsonOfMessage(message) })),
     ...(taken && { sentAt: findSendingStep(taken, execution, index) }),
     ...(lost.length > 0 && {
       lost: lost.map((envelope) => ({
         from: String(envelope.from),
         to: String(envelope.to),
-        message: formOfMessage(envelope.message),
+        message: jsonOfMessage(envelope.message),
         sentAt: findSendingStep(envelope, execution, index),
       })),
     }),
-    ...(overruled && { overruled: overruledForms(overruled) }),
+    ...(overruled && { overruled: overruledJsons(overruled) }),
     ...(refinement && {
       abstract: findAbstractStep(refinement, system.view(before), system.view(target)),
     }),
@@ -262,11 +264,11 @@ export function traceStep(
 }
 
 /** Computes `rewritten` of `TraceStep`. An action that returns the whole state with one change is not considered to write the rest. */
-function rewrittenFields(written: object, before: StateForm): readonly string[] {
+function rewrittenFields(written: object, before: StateJson): readonly string[] {
   const fields = Object.entries(written);
   const same = fields.flatMap(([name, value]) => {
     const old = before[name] ?? null;
-    const isSame = shapeOf(old).is === 'atom' && areEqualForms(canonicalForm(value), old);
+    const isSame = shapeOf(old).is === 'atom' && areEqualJson(canonicalJson(value), old);
     return isSame && old !== null ? [name] : [];
   });
   return same.length > 1 && fields.length === Object.keys(before).length ? [] : same;
@@ -297,20 +299,20 @@ function findSendingStep(
 }
 
 /** The overruled decisions without repetitions. Short arguments of a rule are added to its name. */
-function overruledForms(all: NonNullable<Successor['overruled']>): readonly OverruledForm[] {
-  const forms = all.map(({ rule, input, result: answer, replacement }) => {
-    const argumentForms = input.map((argument) => formOfAnything(argument));
+function overruledJsons(all: NonNullable<Successor['overruled']>): readonly OverruledJson[] {
+  const jsons = all.map(({ rule, input, result: answer, replacement }) => {
+    const argumentJsons = input.map((argument) => jsonOfAnything(argument));
     const isShort =
-      argumentForms.length > 0 &&
+      argumentJsons.length > 0 &&
       input.every((argument) => argument !== undefined) &&
-      argumentForms.every((form) => shapeOf(form).is === 'atom');
+      argumentJsons.every((json) => shapeOf(json).is === 'atom');
     return {
-      rule: isShort ? `${rule}(${argumentForms.map(formatForm).join(', ')})` : rule,
-      answer: formOfAnything(answer),
-      instead: formOfAnything(replacement),
+      rule: isShort ? `${rule}(${argumentJsons.map(formatJson).join(', ')})` : rule,
+      answer: jsonOfAnything(answer),
+      instead: jsonOfAnything(replacement),
     };
   });
-  return uniqueBy(forms, (form) => stringifyForm(form));
+  return uniqueBy(jsons, (json) => stringifyJson(json));
 }
 
 function replayError(
@@ -324,9 +326,9 @@ function replayError(
     choice === undefined || found === undefined
       ? `it is not possible, because ${obstacle}.`
       : `the model now produces a different state than it did during the search.\n${[
-          `  from: ${formatForm(choice.system.form(choice.steps.at(-2)?.target ?? choice.start))}`,
-          `  found: ${formatForm(found.state)}`,
-          `  now: ${formatForm(choice.system.form(lastStateOf(choice)))}`,
+          `  from: ${formatJson(choice.system.jsonOf(choice.steps.at(-2)?.target ?? choice.start))}`,
+          `  found: ${formatJson(found.state)}`,
+          `  now: ${formatJson(choice.system.jsonOf(lastStateOf(choice)))}`,
         ].join('\n')}`;
   return new ModelError(
     `${spec}: step ${number}${step} of a trace could not be replayed: ${why}\n${IMPURE_OR_BUG}`,

@@ -4,11 +4,11 @@
  */
 
 import { filterEntries, fromKeys } from '../../language/collections.ts';
-import { areEqualForms, type Json } from '../../language/values/canonical.ts';
+import { areEqualJson, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import { isFault } from '../semantics/configured-system.ts';
-import type { StateForm } from '../semantics/transition.ts';
+import type { StateJson } from '../semantics/transition.ts';
 import type { DisplayStep } from './display-steps.ts';
 import { membersOf, ownFields, sharedFields } from './members.ts';
 import { decodeProcess } from './process-form.ts';
@@ -58,7 +58,7 @@ export function columnsOf(trace: Trace): readonly Column[] {
   ];
 }
 
-const isSame = (a: Json = null, b: Json = null): boolean => areEqualForms(a, b);
+const isSame = (a: Json = null, b: Json = null): boolean => areEqualJson(a, b);
 
 /** How a step changes some columns: `term 1 → 2`. The owner is named unless it takes the step. */
 export const changesIn = (
@@ -80,7 +80,7 @@ const SHARED = 'state';
 /** A part of the state that has fields. */
 interface Source {
   readonly owner: string;
-  readonly fieldsIn: (state: StateForm) => JsonObject;
+  readonly fieldsIn: (state: StateJson) => JsonObject;
   readonly isRead: (field: string) => boolean;
 }
 
@@ -97,7 +97,7 @@ function sourcesOf(trace: Trace): readonly Source[] {
   if (processes.length > 0)
     return [
       ...processes.flatMap((owner) => [
-        { owner, fieldsIn: (state: StateForm) => runtimeFields(state[owner]), isRead: () => false },
+        { owner, fieldsIn: (state: StateJson) => runtimeFields(state[owner]), isRead: () => false },
         source(owner, (state) => fieldsOf(decodeProcess(state[owner]).local)),
       ]),
       // The history variable repeats what the processes did, so only the part that the property reads matters.
@@ -116,14 +116,14 @@ function sourcesOf(trace: Trace): readonly Source[] {
   ];
 }
 
-function fieldsOf(form: Json): JsonObject {
-  const shape = shapeOf(form);
-  return shape.is === 'record' ? shape.fields : { '': form };
+function fieldsOf(json: Json): JsonObject {
+  const shape = shapeOf(json);
+  return shape.is === 'record' ? shape.fields : { '': json };
 }
 
 /** The fields that the environment maintains for a process: its status, timers and clock. */
-function runtimeFields(form: Json | undefined): JsonObject {
-  const { condition = 'up', timers, ahead, clock } = decodeProcess(form);
+function runtimeFields(json: Json | undefined): JsonObject {
+  const { condition = 'up', timers, ahead, clock } = decodeProcess(json);
   const running = Object.entries(timers).map(([name, left]) => [`timer ${name}`, left || 'due']);
   return {
     '(status)': condition,

@@ -3,11 +3,11 @@
  */
 
 import { addTo, filterEntries, groupBy } from '../../language/collections.ts';
-import { areEqualForms, type Json } from '../../language/values/canonical.ts';
+import { areEqualJson, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/shape.ts';
-import type { StateForm, Transition } from '../semantics/transition.ts';
+import type { StateJson, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { localChanges } from './local-changes.ts';
 import { membersOf } from './members.ts';
@@ -79,7 +79,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
       [...lifetime.duplicatedAt, lifetime.end?.step].map((step) => [step, lifetime] as const),
     ),
   );
-  let state: StateForm = trace.initial;
+  let state: StateJson = trace.initial;
   const displaySteps = trace.steps.map((step, index) => {
     const { transition, changed, overruled = [] } = step;
     const number = index + 1;
@@ -123,12 +123,12 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
 /** Appends the choice of a process's action to its name: `add b`. */
 const withChoice = ({ transition, choice }: TraceStep): Transition =>
   transition.kind === 'act' && choice !== undefined
-    ? { ...transition, action: `${transition.action} ${formatForm(choice)}` }
+    ? { ...transition, action: `${transition.action} ${formatJson(choice)}` }
     : transition;
 
 /** Describes the choice of a step, unless its name already includes it. */
 const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
-  transition.kind === 'act' || choice === undefined ? [] : [`chooses ${formatForm(choice)}`];
+  transition.kind === 'act' || choice === undefined ? [] : [`chooses ${formatJson(choice)}`];
 
 /** The numbers of the steps that have no effect. In a cycle, and at the end, every step counts. */
 function idleSteps(
@@ -192,7 +192,7 @@ function abstractDisplaySteps({
   abstract,
   steps,
 }: Trace): readonly (AbstractDisplayStep | undefined)[] {
-  let state: StateForm = abstract?.initial ?? {};
+  let state: StateJson = abstract?.initial ?? {};
   return steps.map(({ abstract: step }) => {
     if (step === undefined) return undefined;
     if (step === 'stutters') return { kind: 'stutters', title: 'stutters', changes: [] };
@@ -212,8 +212,8 @@ function abstractDisplaySteps({
 
 /** The changes of a step of a protocol. Equal changes of several processes share a line: `server-1, server-2: timer lease is due`. */
 function changesOf(
-  before: StateForm,
-  changed: StateForm,
+  before: StateJson,
+  changed: StateJson,
   transition: Transition,
   reads: readonly string[],
 ): readonly string[] {
@@ -229,7 +229,7 @@ function changesOf(
   );
 }
 
-const describeHistoryChanges = (before: StateForm, { history }: StateForm): readonly string[] =>
+const describeHistoryChanges = (before: StateJson, { history }: StateJson): readonly string[] =>
   history === undefined ? [] : differences(before['history'] ?? null, history, 'history');
 
 function changesOfProcess(
@@ -258,9 +258,9 @@ const withSymbolFields = (local: Json): Json =>
     : local;
 
 function hasSameHiddenFields(a: Json | undefined, b: Json | undefined): boolean {
-  const hiddenIn = (form: Json | undefined): Json =>
-    filterEntries(Object(form), ([name]) => isHiddenField(name));
-  return areEqualForms(hiddenIn(a), hiddenIn(b));
+  const hiddenIn = (json: Json | undefined): Json =>
+    filterEntries(Object(json), ([name]) => isHiddenField(name));
+  return areEqualJson(hiddenIn(a), hiddenIn(b));
 }
 
 const NOT_LOCAL: ReadonlySet<string> = new Set(['network', 'faults', 'partition', 'history']);

@@ -64,8 +64,8 @@ export const pastOf = ({ system, start, steps }: ModelExecution): ProcessTrace =
 
 /** An execution in the form in which engines return it. */
 export const pathOf = ({ system, start, steps }: ModelExecution): SearchPath => ({
-  initial: system.form(start),
-  steps: steps.map(({ transition, target }) => ({ transition, state: system.form(target) })),
+  initial: system.jsonOf(start),
+  steps: steps.map(({ transition, target }) => ({ transition, state: system.jsonOf(target) })),
 });
 
 /** The executions without steps, one for each initial state. */

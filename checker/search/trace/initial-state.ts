@@ -18,7 +18,7 @@ const VARYING_SLOTS = new WeakMap<TransitionSystem, readonly string[]>();
 /** The slots in which the initial states of a system differ. The history follows from the others, so it is left out. */
 export function varyingInitialSlots(system: TransitionSystem): readonly string[] {
   return getOrCreate(VARYING_SLOTS, system, () =>
-    varyingFields(system.initial.map(system.form)).filter((slot) => slot !== 'history'),
+    varyingFields(system.initial.map(system.jsonOf)).filter((slot) => slot !== 'history'),
   );
 }
 

@@ -4,7 +4,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { HIDDEN_FIELD, isList, isObject } from '../../language/values/shape.ts';
 import { exceededBound } from '../semantics/configured-system.ts';
-import type { StateForm, Transition } from '../semantics/transition.ts';
+import type { StateJson, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import { initialExecutions, lastStateOf, type ModelExecution, withStep } from './execution.ts';
 import type { Trace } from './trace.ts';
@@ -49,13 +49,13 @@ export function* findMatches(trace: Trace, configuration: Configuration): Iterab
 
 function isMatch(
   execution: ModelExecution,
-  saved: StateForm,
+  saved: StateJson,
   configuration: Configuration,
 ): boolean {
   const { system } = execution;
   const state = lastStateOf(execution);
   return (
-    resembles(saved, system.form(state)) &&
+    resembles(saved, system.jsonOf(state)) &&
     exceededBound(configuration, state, system.view(state)) === undefined
   );
 }

@@ -1,5 +1,5 @@
 import { filterEntries } from '../../language/collections.ts';
-import { areEqualForms, type Json } from '../../language/values/canonical.ts';
+import { areEqualJson, type Json } from '../../language/values/canonical.ts';
 import { differences } from '../../language/values/differences.ts';
 import { isObject, type Shape, shapeOf } from '../../language/values/shape.ts';
 
@@ -15,7 +15,7 @@ export function localChanges(
 ): readonly string[] {
   if (!isObject(before) || !isObject(after)) return differences(before, after);
   const changed = Object.keys(after).filter(
-    (name) => !areEqualForms(before[name] ?? null, after[name] ?? null),
+    (name) => !areEqualJson(before[name] ?? null, after[name] ?? null),
   );
   const isCleared = (name: string) =>
     isEmpty(shapeOf(after[name] ?? null)) && !reads.some((path) => path.split('.').includes(name));

@@ -2,10 +2,10 @@
 
 import { filterEntries } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { isHiddenField, isObject, type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
-import type { StateForm, Transition } from '../semantics/transition.ts';
+import type { StateJson, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';
 
 /** With more members than this, no lanes are drawn, because they are probably data, such as the cells of a board. */
@@ -29,10 +29,10 @@ export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
     const states = [initial, ...steps.map(({ changed }) => changed)];
     return { field, owners: keysOf(states.map((state) => state[field] ?? null)) };
   });
-  const isActing = (form: Json) =>
-    isId(form) ||
-    keys.some(({ owners }) => owners.has(nameOf(form))) ||
-    Object.hasOwn(initial, nameOf(form));
+  const isActing = (json: Json) =>
+    isId(json) ||
+    keys.some(({ owners }) => owners.has(nameOf(json))) ||
+    Object.hasOwn(initial, nameOf(json));
   const acting = steps.flatMap(({ transition }) => {
     const member = candidatesOf(transition).find(isActing);
     return member === undefined ? [] : [nameOf(member)];
@@ -50,12 +50,12 @@ export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
 /**
  * The keys of a field's values throughout a trace, where null means unchanged. The indices of a list count only if its length is constant.
  */
-function keysOf(forms: readonly Json[]): ReadonlySet<string> {
-  const lengths = forms
+function keysOf(jsons: readonly Json[]): ReadonlySet<string> {
+  const lengths = jsons
     .map(shapeOf)
     .flatMap((shape) => (shape.is === 'list' ? shape.items.length : []));
   return new Set(
-    new Set(lengths).size > 1 ? [] : forms.flatMap((form) => [...entriesByName(form).keys()]),
+    new Set(lengths).size > 1 ? [] : jsons.flatMap((json) => [...entriesByName(json).keys()]),
   );
 }
 
@@ -66,7 +66,7 @@ export const memberIn = (transition: Transition, { names }: ActingMembers): stri
     .find((name) => names.includes(name));
 
 /** The part of the state that belongs to a member. If that is a single object, returns the object's fields. */
-export function ownFields(state: StateForm, member: string, { fields }: ActingMembers): JsonObject {
+export function ownFields(state: StateJson, member: string, { fields }: ActingMembers): JsonObject {
   const parts = [...fields].flatMap((field) => {
     const part = entriesByName(state[field] ?? null).get(member);
     return part === undefined ? [] : [[field, part] as const];
@@ -79,7 +79,7 @@ export function ownFields(state: StateForm, member: string, { fields }: ActingMe
 }
 
 /** The fields of a state that belong to no member. */
-export const sharedFields = (state: StateForm, { names, fields }: ActingMembers): StateForm =>
+export const sharedFields = (state: StateJson, { names, fields }: ActingMembers): StateJson =>
   filterEntries(
     state,
     ([field]) => !fields.has(field) && !names.includes(field) && !isHiddenField(field),
@@ -94,8 +94,8 @@ function candidatesOf(transition: Transition): readonly Json[] {
 }
 
 /** The parts of a Map, an object or a list by the names of their keys. */
-function entriesByName(form: Json): ReadonlyMap<string, Json> {
-  const shape = shapeOf(form);
+function entriesByName(json: Json): ReadonlyMap<string, Json> {
+  const shape = shapeOf(json);
   switch (shape.is) {
     case 'map':
       return new Map(shape.entries.map(([key, part]) => [nameOf(key), part]));
@@ -109,6 +109,6 @@ function entriesByName(form: Json): ReadonlyMap<string, Json> {
 }
 
 /** The name of a member, or of the key of its part. */
-export const nameOf = (form: Json): string => (typeof form === 'string' ? form : formatForm(form));
+export const nameOf = (json: Json): string => (typeof json === 'string' ? json : formatJson(json));
 
-const isId = (form: Json): boolean => isObject(form) && '#id' in form;
+const isId = (json: Json): boolean => isObject(json) && '#id' in json;

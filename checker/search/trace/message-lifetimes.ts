@@ -1,8 +1,8 @@
 /** Follows each message of a trace from its sending to its delivery or loss, so that reports and sequence diagrams can connect the two. */
 
-import { areEqualForms, type Json } from '../../language/values/canonical.ts';
+import { areEqualJson, type Json } from '../../language/values/canonical.ts';
 import { isList, isObject } from '../../language/values/shape.ts';
-import type { MessageForm } from '../semantics/transition.ts';
+import type { MessageJson } from '../semantics/transition.ts';
 import { laneOf } from '../semantics/transition-text.ts';
 import type { LostMessage, Trace, TraceStep } from './trace.ts';
 
@@ -10,7 +10,7 @@ import type { LostMessage, Trace, TraceStep } from './trace.ts';
 export interface MessageLifetime {
   readonly from: string;
   readonly to: string;
-  readonly message: MessageForm;
+  readonly message: MessageJson;
   /** The number of the step that sent the message or duplicated it; 0 if it was in flight initially. */
   readonly start: number;
   /** Whether it is a duplicate that the network created. */
@@ -104,13 +104,13 @@ const findInFlight = (
       lifetime.lostAt === undefined &&
       lifetime.from === from &&
       lifetime.to === to &&
-      areEqualForms(lifetime.message, message),
+      areEqualJson(lifetime.message, message),
   );
 
 const createLifetime = (
   from: string,
   to: string,
-  message: MessageForm,
+  message: MessageJson,
   start: number,
   isCopy: boolean,
 ): MutableLifetime => ({

@@ -1,8 +1,8 @@
 /** Compares the JSON of a saved trace with the model's, so that a failed replay can say exactly where they differ. */
 
 import { minBy } from '../../language/collections.ts';
-import { type Json, stringifyForm } from '../../language/values/canonical.ts';
-import { formatForm } from '../../language/values/format.ts';
+import { type Json, stringifyJson } from '../../language/values/canonical.ts';
+import { formatJson } from '../../language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../language/values/shape.ts';
 
 /** A path at which a trace and the model differ, with the value of each. */
@@ -14,13 +14,13 @@ export interface TraceMismatch {
 
 /** Finds the innermost paths at which two JSON values differ. */
 export function findMismatches(trace: Json, model: Json, path: string): readonly TraceMismatch[] {
-  if (stringifyForm(trace) === stringifyForm(model)) return [];
+  if (stringifyJson(trace) === stringifyJson(model)) return [];
   if (isObject(trace) && isObject(model)) return compareObjects(trace, model, path);
   if (isList(trace) && isList(model) && trace.length === model.length)
     return trace.flatMap((item, index) =>
       findMismatches(item, model[index] ?? null, `${path}[${index}]`),
     );
-  return [{ path, trace: formatForm(trace), model: formatForm(model) }];
+  return [{ path, trace: formatJson(trace), model: formatJson(model) }];
 }
 
 /** The shortest list of mismatches, which belongs to the most similar value; undefined if there are no lists. */
@@ -44,5 +44,5 @@ function compareObjects(
   });
 }
 
-const formatOrMissing = (form: Json | undefined): string =>
-  form === undefined ? 'missing' : formatForm(form);
+const formatOrMissing = (json: Json | undefined): string =>
+  json === undefined ? 'missing' : formatJson(json);

@@ -1,12 +1,12 @@
 /** The phrases about a trace that the text report and the diagrams share: its length, its cycle, its fairness and its messages. */
 
 import { differences } from '../../language/values/differences.ts';
-import { formatForm, joinNames } from '../../language/values/format.ts';
+import { formatJson, joinNames } from '../../language/values/format.ts';
 import { isHiddenField, isObject } from '../../language/values/shape.ts';
-import type { MessageForm, Transition } from '../semantics/transition.ts';
+import type { MessageJson, Transition } from '../semantics/transition.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
 import { decodeProcess } from './process-form.ts';
-import type { OverruledForm, Trace, TraceStep } from './trace.ts';
+import type { OverruledJson, Trace, TraceStep } from './trace.ts';
 
 /** A reason without the chart that may follow it after an empty line. */
 export const reasonSummary = (reason: string): string => reason.split('\n\n', 1)[0] ?? '';
@@ -66,10 +66,10 @@ export const brokenRules = ({ transition, overruled = [] }: TraceStep): readonly
  * durable`.
  */
 export function describeOverruled(
-  { rule, answer: original, instead: replacement }: OverruledForm,
+  { rule, answer: original, instead: replacement }: OverruledJson,
   { kind }: Pick<Transition, 'kind'>,
 ): string {
-  const [old, now] = [original, replacement].map(formatForm);
+  const [old, now] = [original, replacement].map(formatJson);
   const isLong = Math.max(old!.length, now!.length) > MAX_RESULT_LENGTH;
   if (kind === 'crash') return `${rule}${isLong ? '' : ` (${old})`} is lost, but should be durable`;
   return isLong
@@ -80,11 +80,11 @@ export function describeOverruled(
 const MAX_RESULT_LENGTH = 30;
 
 /** The fields of a message besides its kind, without the contents of long ones. */
-export const briefFields = ({ kind: _, ...fields }: MessageForm): string =>
+export const briefFields = ({ kind: _, ...fields }: MessageJson): string =>
   Object.entries(fields)
     .filter(([name]) => !isHiddenField(name))
     .map(([name, value]) => {
-      const text = formatForm(value);
+      const text = formatJson(value);
       if (text.length <= MAX_FIELD_LENGTH) return `${name} ${text}`;
       return `${name} ${isObject(value) ? '{…}' : '[…]'}`;
     })
@@ -93,5 +93,5 @@ export const briefFields = ({ kind: _, ...fields }: MessageForm): string =>
 const MAX_FIELD_LENGTH = 50;
 
 /** A message in a line, without the contents of long fields. */
-export const briefMessage = (message: MessageForm): string =>
+export const briefMessage = (message: MessageJson): string =>
   formatMessage(message, briefFields(message));

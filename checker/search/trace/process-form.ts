@@ -1,4 +1,4 @@
-/** Decodes the JSON form of a process in a trace (see `StateForm`), and describes its timers and clock for display. */
+/** Decodes the JSON form of a process in a trace (see `StateJson`), and describes its timers and clock for display. */
 
 import type { Json } from '../../language/values/canonical.ts';
 import { isObject, type JsonObject } from '../../language/values/shape.ts';
@@ -8,7 +8,7 @@ import type { Transition } from '../semantics/transition.ts';
 const CONDITIONS: readonly string[] = ['down', 'paused', 'byzantine'];
 
 /** The parts of a process's state in a trace. */
-interface ProcessForm {
+interface ProcessJson {
   /** Undefined if it is up. */
   readonly condition: string | undefined;
   readonly local: Json;
@@ -21,9 +21,9 @@ interface ProcessForm {
 }
 
 /** Reads a process's state from a trace. */
-export function decodeProcess(form: Json = null): ProcessForm {
-  const condition = CONDITIONS.find((name) => isObject(form) && `#${name}` in form);
-  const inner = (isObject(form) ? form[`#${condition}`] : undefined) ?? form;
+export function decodeProcess(json: Json = null): ProcessJson {
+  const condition = CONDITIONS.find((name) => isObject(json) && `#${name}` in json);
+  const inner = (isObject(json) ? json[`#${condition}`] : undefined) ?? json;
   if (!isObject(inner) || inner['#timed'] === undefined)
     return { condition, local: inner, timers: {}, ahead: 0, clock: null };
   const { '#timed': local, timers = {}, ahead = 0, clock = null } = inner;
@@ -35,8 +35,8 @@ export function decodeProcess(form: Json = null): ProcessForm {
  * listed.
  */
 export function timerChanges(
-  before: ProcessForm,
-  after: ProcessForm,
+  before: ProcessJson,
+  after: ProcessJson,
   transition: Transition,
 ): readonly string[] {
   const names = Object.keys({ ...before.timers, ...after.timers });

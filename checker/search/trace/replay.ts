@@ -5,11 +5,11 @@ import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { areEqualForms, type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { areEqualJson, type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { prunedConclusion } from '../liveness/pruned-execution.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
-import type { StateForm, Transition } from '../semantics/transition.ts';
+import type { StateJson, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';
 import {
   NO_PROPERTY,
@@ -112,19 +112,19 @@ export function executionsOfTrace(
 ): readonly ModelExecution[] | ReplayDifference {
   const all = initialExecutions(configuration);
   const initial = without(ignored, trace.initial);
-  const forms = all.map(({ system, start }) => without(ignored, system.form(start)));
-  const starts = all.filter((_, index) => areEqualForms(forms[index], initial));
+  const jsons = all.map(({ system, start }) => without(ignored, system.jsonOf(start)));
+  const starts = all.filter((_, index) => areEqualJson(jsons[index], initial));
   if (starts.length === 0)
     return differenceFrom(
       'start',
-      fewestMismatches(forms.map((form) => findMismatches(initial, form, 'initial'))),
+      fewestMismatches(jsons.map((json) => findMismatches(initial, json, 'initial'))),
     );
   const refinement = refinementOf(configuration, trace.property.name);
   const compared = (step: TraceStep): Json => {
     const changed = without(ignored, step.changed);
     return trace.outline ? changed : effectOf({ ...step, changed });
   };
-  const keyOfStep = (step: TraceStep) => stringifyForm(compared(step));
+  const keyOfStep = (step: TraceStep) => stringifyJson(compared(step));
   const stepKeys = trace.steps.map(keyOfStep);
   const executions = followTransitions(
     configuration,
@@ -137,7 +137,7 @@ export function executionsOfTrace(
     : executions;
 }
 
-const without = (slots: readonly string[], state: StateForm): StateForm =>
+const without = (slots: readonly string[], state: StateJson): StateJson =>
   filterEntries(state, ([slot]) => !slots.includes(slot));
 
 function differsInStep(

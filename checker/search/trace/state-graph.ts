@@ -1,12 +1,12 @@
 import { UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { exceededBound, transitionSystemOf } from '../semantics/configured-system.ts';
-import type { StateForm, Transition } from '../semantics/transition.ts';
+import type { StateJson, Transition } from '../semantics/transition.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 
 /** The complete state graph of a small model, for drawing with Graphviz. States within the bounds are numbered in breadth-first order. */
 export interface StateGraph {
-  readonly states: readonly StateForm[];
+  readonly states: readonly StateJson[];
   /** The number of initial states, which come first. */
   readonly initial: number;
   /** Transitions that change the state. */
@@ -47,5 +47,5 @@ export function buildStateGraph(configuration: Configuration): StateGraph {
       const to = numberOf(target);
       if (to !== from) steps.push({ from, to, transition });
     }
-  return { states: states.map((state) => system.form(state)), initial, steps };
+  return { states: states.map((state) => system.jsonOf(state)), initial, steps };
 }

@@ -1,6 +1,6 @@
 import { differences } from '../../language/values/differences.ts';
-import { formatForm } from '../../language/values/format.ts';
-import type { StateForm, Transition } from '../semantics/transition.ts';
+import { formatJson } from '../../language/values/format.ts';
+import type { StateJson, Transition } from '../semantics/transition.ts';
 import { localChanges } from './local-changes.ts';
 import { type ActingMembers, memberIn, nameOf, ownFields, sharedFields } from './members.ts';
 import type { TraceStep } from './trace.ts';
@@ -21,13 +21,13 @@ interface SystemStep {
  */
 export function describeSystemStep(
   { transition, changed, rewritten = [] }: TraceStep,
-  before: StateForm,
+  before: StateJson,
   members: ActingMembers,
   reads: readonly string[],
 ): SystemStep {
   const after = { ...before, ...changed };
   const unchangedWrites = rewritten.map(
-    (field) => `${field} stays ${formatForm(before[field] ?? null)}`,
+    (field) => `${field} stays ${formatJson(before[field] ?? null)}`,
   );
   const lane = memberIn(transition, members);
   if (lane === undefined)

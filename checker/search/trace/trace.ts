@@ -2,16 +2,16 @@
 
 import type { SourceLocation, StackFrame } from '../../language/findings/source-location.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import type { CallsForm } from '../../language/property/calls-form.ts';
+import type { CallsJson } from '../../language/property/calls-form.ts';
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { AbstractStep } from '../semantics/abstract-step.ts';
-import type { MessageForm, StateForm, Transition } from '../semantics/transition.ts';
+import type { MessageJson, StateJson, Transition } from '../semantics/transition.ts';
 
 /** A message sent in a step. */
 interface OutgoingMessage {
   readonly to: string;
-  readonly message: MessageForm;
+  readonly message: MessageJson;
 }
 
 /** A message that was in flight when a connection ended. */
@@ -25,7 +25,7 @@ export interface LostMessage extends OutgoingMessage {
  * A point at which a variant differs from the original model: a call of a rule, such as `mayBeCounted(1, 3)`, with the original result in
  * `answer`. For a crash, it is a field that should have survived, with its values before and after.
  */
-export interface OverruledForm {
+export interface OverruledJson {
   readonly rule: string;
   readonly answer: Json;
   /** The variant's result. */
@@ -38,9 +38,9 @@ export interface TraceStep {
   /** The model's label for the alternative that it chose. It is for display only, since the changes identify the step. */
   readonly choice?: Json;
   /** The slots that changed, with their new values; without `network`, which follows from the messages. */
-  readonly changed: StateForm;
+  readonly changed: StateJson;
   /** The slots that had changed before it, in steps that the trace leaves out, with their values then. */
-  readonly meanwhile?: StateForm;
+  readonly meanwhile?: StateJson;
   /** The scalar fields of a state-machine model that the action overwrites with the same value, such as a counter in a lost update. */
   readonly rewritten?: readonly string[];
   /** The field of a state-machine model that the action declares that it only reads, such as the fake that async code queries. */
@@ -51,7 +51,7 @@ export interface TraceStep {
   /** The messages that a crash or restart takes from the network, since their connections end. */
   readonly lost?: readonly LostMessage[];
   /** The decisions in which the variant differs from the model. */
-  readonly overruled?: readonly OverruledForm[];
+  readonly overruled?: readonly OverruledJson[];
   /** In the trace of a refinement: the step of the abstract system. */
   readonly abstract?: AbstractStep;
   /** With real servers: why the step matters, if it does, and the line of the user's code that has issued its statement. */
@@ -78,7 +78,7 @@ export interface Trace {
   readonly module?: string;
   readonly variant: string | null;
   readonly parameters: ParameterValues;
-  /** The spec's original values of the parameters that the variant changes, if any. (In `OverruledForm`, `instead` is the new value.) */
+  /** The spec's original values of the parameters that the variant changes, if any. (In `OverruledJson`, `instead` is the new value.) */
   readonly instead?: ParameterValues;
   /** The source comments of the rules that the variant overrules: `mayBeCounted(entry, own): Only entries of …`. */
   readonly rules?: readonly string[];
@@ -98,14 +98,14 @@ export interface Trace {
   /** Set if the time ran out before the trace was built from the model. Its steps then lack their messages; see `buildTraceOutline`. */
   readonly outline?: true;
   /** The calls, if the property is about the calls of a shared object. */
-  readonly calls?: CallsForm;
+  readonly calls?: CallsJson;
   /** The processes, in the order in which they are drawn; empty for a state-machine model. */
   readonly processes: readonly string[];
-  readonly initial: StateForm;
+  readonly initial: StateJson;
   /** If there are several initial states: the slots in which they differ. */
   readonly starts?: readonly string[];
   /** For a refinement, the name of the abstract system and its initial state. */
-  readonly abstract?: { readonly system: string; readonly initial: StateForm };
+  readonly abstract?: { readonly system: string; readonly initial: StateJson };
   /** With real servers or live fakes, the scheduling choices that repeat this execution, such as `ann` and `bob:crash`. */
   readonly schedule?: readonly string[];
   /** With real servers, the columns that identify the rows of each table, such as `db.accounts`. */
@@ -125,12 +125,12 @@ export interface Trace {
 
 /** A path as an engine returns it: an initial state, and each transition with the state after it. */
 export interface SearchPath {
-  readonly initial: StateForm;
+  readonly initial: StateJson;
   /** As in `Trace`. */
   readonly loop?: number;
   /** The number of leading steps that come from the trace that the search continued. They are never changed or reordered. */
   readonly prefix?: number;
   /** The number of steps by which it is shorter than the path that the search found, if it was shortened. */
   readonly removed?: number;
-  readonly steps: readonly { readonly transition: Transition; readonly state: StateForm }[];
+  readonly steps: readonly { readonly transition: Transition; readonly state: StateJson }[];
 }

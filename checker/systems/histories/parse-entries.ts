@@ -159,23 +159,23 @@ function* locateMaps(
   const all = parseForms(text).flatMap((topLevel) =>
     isList(topLevel) ? childForms(topLevel) : topLevel,
   );
-  for (const [index, form] of all.entries()) {
-    const isMap = form.name === 'Map';
-    gapStart ??= form.from;
+  for (const [index, json] of all.entries()) {
+    const isMap = json.name === 'Map';
+    gapStart ??= json.from;
     if (!isMap && index < all.length - 1) continue;
     // An entry that is misparsed, as after an unbalanced quote, leaves its type in the text between maps.
-    const lost = text.slice(gapStart, isMap ? form.from : form.to).search(TYPE_OUTSIDE_MAP);
+    const lost = text.slice(gapStart, isMap ? json.from : json.to).search(TYPE_OUTSIDE_MAP);
     if (lost >= 0) yield { line: lineAt(gapStart + lost + 1), read: rejectTypeOutsideMap };
     if (!isMap) continue;
     gapStart = undefined;
-    const source = text.slice(form.from, form.to);
+    const source = text.slice(json.from, json.to);
     const isTruncated =
       mayBeTruncated &&
-      isUnclosed(form) &&
+      isUnclosed(json) &&
       !TYPE_IN_MAP.test(source.slice(source.search(TYPE_IN_MAP) + 1));
     yield {
-      line: lineAt(form.from),
-      read: () => (isTruncated ? undefined : parseMapEntry(form, text)),
+      line: lineAt(json.from),
+      read: () => (isTruncated ? undefined : parseMapEntry(json, text)),
     };
   }
 }
@@ -188,12 +188,12 @@ function rejectTypeOutsideMap(): never {
 
 const isList = ({ name }: Form): boolean => name === 'Vector' || name === 'List';
 
-function parseMapEntry(form: Form, text: string): Omit<HistoryEntry, 'line'> {
-  if (isUnclosed(form)) throw new Error('it is incomplete');
-  const source = text.slice(form.from, form.to);
+function parseMapEntry(json: Form, text: string): Omit<HistoryEntry, 'line'> {
+  if (isUnclosed(json)) throw new Error('it is incomplete');
+  const source = text.slice(json.from, json.to);
   // A JSON object has only string keys.
   if (/^\{\s*"/.test(source)) return jsonEntry(parseExactJson(source) as Fields);
-  const all = mapEntries(form, text);
+  const all = mapEntries(json, text);
   const fields = FIELD_NAMES.flatMap((name) => {
     const value = all.get(name);
     return value === undefined ? [] : [[name, formToValue(value, text)]];

@@ -1,7 +1,7 @@
 import type { Envelope } from '../../language/model/subject.ts';
-import { canonicalForm } from '../../language/values/canonical.ts';
+import { canonicalJson } from '../../language/values/canonical.ts';
 import { messageTransition } from '../../search/semantics/process-transitions.ts';
-import { formOfMessage } from '../../search/semantics/protocol-state.ts';
+import { jsonOfMessage } from '../../search/semantics/protocol-state.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { LocalStep } from './process-steps.ts';
@@ -31,8 +31,8 @@ export function traceToDifference(
     const known = states.get(processIndex);
     states.set(processIndex, after);
     return {
-      changed: before === after ? {} : { [name(processIndex)]: canonicalForm(after) },
-      ...(known !== before && { meanwhile: { [name(processIndex)]: canonicalForm(before) } }),
+      changed: before === after ? {} : { [name(processIndex)]: canonicalJson(after) },
+      ...(known !== before && { meanwhile: { [name(processIndex)]: canonicalJson(before) } }),
     };
   };
   const isReceived = (sent: Envelope) => recentSteps.some(({ received }) => received === sent);
@@ -49,7 +49,7 @@ export function traceToDifference(
     },
     processes: involved.map(name),
     initial: Object.fromEntries(
-      firstSteps.map((first) => [name(first.processIndex), canonicalForm(first.before)]),
+      firstSteps.map((first) => [name(first.processIndex), canonicalJson(first.before)]),
     ),
     // Only a process that has not taken a step yet is in its initial state.
     starts: firstSteps
@@ -63,7 +63,7 @@ export function traceToDifference(
         ...changesOf(step),
         sent: step.sent
           .filter((envelope) => step === recentSteps.at(-1) || isReceived(envelope))
-          .map(({ to, message }) => ({ to: String(to), message: formOfMessage(message) })),
+          .map(({ to, message }) => ({ to: String(to), message: jsonOfMessage(message) })),
         ...(sentAt > 0 && { sentAt }),
       };
     }),

@@ -1,7 +1,7 @@
 /** Converts values of a model to the JSON that a log would contain, and matches them against logged values, for trace validation. */
 
 import { Map as ImmutableMap, List, Record, Set } from 'immutable';
-import { type Json, stringifyForm } from '../../language/values/canonical.ts';
+import { type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
@@ -31,7 +31,7 @@ const itemsOf = (value: object): readonly unknown[] | undefined =>
   Array.isArray(value) ? value : List.isList(value) ? value.toArray() : undefined;
 
 const stringify = (json: Json): string =>
-  typeof json === 'object' ? stringifyForm(json) : String(json);
+  typeof json === 'object' ? stringifyJson(json) : String(json);
 
 const compareAsStrings = (a: Json, b: Json): number => compareNaturally(stringify(a), stringify(b));
 

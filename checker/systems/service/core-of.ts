@@ -18,7 +18,7 @@ import { isObject } from '../../language/validators.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { isHiddenField } from '../../language/values/shape.ts';
 import { markAsWrapper } from '../../language/values/wrappers.ts';
-import { StoredForm } from '../../search/engine/stored-form.ts';
+import { StoredJson } from '../../search/engine/stored-form.ts';
 import type { LogMapping } from '../log/mapping.ts';
 import { type LocalStep, ProcessSteps, type ReachedState } from '../log/process-steps.ts';
 import { Projection } from '../log/projection.ts';
@@ -127,7 +127,7 @@ export function coreOf<
 
   const processSteps = new ProcessSteps(protocol);
   const {
-    form,
+    form: json,
     types,
     always: requiredFields,
   } = learnSchema(protocol, role, processSteps, records);
@@ -138,7 +138,7 @@ export function coreOf<
       from: String(from),
       to: String(to),
       // A serialized message has the same fields; see `Sendable`.
-      message: form.write(message) as Sendable<M>,
+      message: json.write(message) as Sendable<M>,
     }));
   const toPublicStep = ({ local, steps }: ReachedState, input?: unknown): Step<Local, M> => ({
     // The functions of this role return states of this role.
@@ -147,7 +147,7 @@ export function coreOf<
     timers: steps.flatMap((step) => step.timers),
     lines: projection && log ? logLinesForStep(steps, projection, log, input) : [],
   });
-  const react = createEventHandler(protocol, processIndex, processSteps, form, types);
+  const react = createEventHandler(protocol, processIndex, processSteps, json, types);
 
   const start = processSteps.starts(processIndex)[0]!;
   return {
@@ -165,9 +165,9 @@ export function coreOf<
         .filter(hasEffect)
         .map((step) => toPublicStep(step, 'act' in event ? event.input : undefined));
     },
-    write: (local) => form.write(local),
+    write: (local) => json.write(local),
     read: (stored) => {
-      const local = form.read(stored);
+      const local = json.read(stored);
       types.validate(`state of ${role}`, local);
       const missing = requiredFields.filter((name) => !fieldNames(local).includes(name));
       if (missing.length > 0)
@@ -201,13 +201,13 @@ function learnSchema(
   processSteps: ProcessSteps,
   records: readonly (() => object)[],
 ) {
-  const form = new StoredForm(processSteps.idOf);
+  const json = new StoredJson(processSteps.idOf);
   const declaredRecords = records.map((factory) => factory());
-  declaredRecords.forEach(form.registerTypes);
+  declaredRecords.forEach(json.registerTypes);
   for (const index of protocol.processes.keys())
-    for (const { local } of processSteps.starts(index)) form.registerTypes(local);
+    for (const { local } of processSteps.starts(index)) json.registerTypes(local);
   const { messages, sent, states } = sampleProtocol(protocol, role);
-  messages.forEach(form.registerTypes);
+  messages.forEach(json.registerTypes);
   [declaredRecords, states, sent].forEach(rejectMinifiedNames);
   const types = new ObservedTypes();
   for (const message of messages) types.add(`message ${message.kind}`, message);
@@ -215,7 +215,7 @@ function learnSchema(
   const requiredFields = states
     .map(fieldNames)
     .reduce((all, names) => all.filter((name) => names.includes(name)));
-  return { form, types, always: requiredFields };
+  return { form: json, types, always: requiredFields };
 }
 
 /** The names of the fields of a plain object. A Record has defaults for those that are missing. */

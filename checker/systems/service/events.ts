@@ -5,7 +5,7 @@ import type { Message } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import type { StoredForm } from '../../search/engine/stored-form.ts';
+import type { StoredJson } from '../../search/engine/stored-form.ts';
 import type { ProcessSteps, ReachedState } from '../log/process-steps.ts';
 import type { ObservedTypes } from './observed-types.ts';
 
@@ -47,13 +47,13 @@ export function createEventHandler(
   { processes, roles }: ProtocolInstance,
   processIndex: number,
   processSteps: ProcessSteps,
-  form: StoredForm,
+  json: StoredJson,
   types: ObservedTypes,
 ) {
   const { id: to, roleName, role } = processes[processIndex]!;
   const { on = {}, actions = {} } = role;
   const parseMessage = (stored: unknown): Message => {
-    const message = form.read(stored);
+    const message = json.read(stored);
     const kind = String(Reflect.get(Object(message), 'kind'));
     const path = `message ${kind}`;
     // A message for other roles has no effect.

@@ -4,7 +4,7 @@ import { ClassTable } from '../../../checker/async/tasks/values/class-table.ts';
 import { formatExactly, formatValue } from '../../../checker/async/tasks/values/format-value.ts';
 import { dataOf, restore, snapshotOf } from '../../../checker/async/tasks/values/snapshot.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
-import { formatForm } from '../../../checker/language/values/format.ts';
+import { formatJson } from '../../../checker/language/values/format.ts';
 
 function copyOf<Value>(value: Value): Value {
   const classes = new ClassTable();
@@ -117,6 +117,6 @@ test('long values are abbreviated, but can still be compared', () => {
   const [one, other] = ['a', 'b'].map((end) => 'x'.repeat(5000) + end);
   expect(formatValue(one)).toBe(`'${'x'.repeat(198)}…`);
   expect(formatExactly(one)).not.toBe(formatExactly(other));
-  expect(formatForm(one ?? '')).toBe(`${'x'.repeat(60)}… (5001 characters)`);
+  expect(formatJson(one ?? '')).toBe(`${'x'.repeat(60)}… (5001 characters)`);
   expect(canonicalKey(snapshotOf(Buffer.alloc(1e6), 'value')).length).toBeLessThan(1000);
 });

@@ -1,7 +1,7 @@
 import { List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { formatAbbreviated } from '../../../checker/language/values/abbreviate.ts';
-import { canonicalForm } from '../../../checker/language/values/canonical.ts';
+import { canonicalJson } from '../../../checker/language/values/canonical.ts';
 
 const entry = (index: number) => ({ term: 1, command: `set ${index}` });
 const ten = Array.from({ length: 10 }, (_, index) => entry(index));
@@ -27,7 +27,7 @@ test.each([
   ['a text', 'x'.repeat(100), `${'x'.repeat(59)}…`],
   ['a list with one long text', List(['x'.repeat(100)]), `[${'x'.repeat(37)}…]`],
 ])('%s', (_, value, text) => {
-  expect(formatAbbreviated(canonicalForm(value), 60)).toBe(text);
+  expect(formatAbbreviated(canonicalJson(value), 60)).toBe(text);
 });
 
 test('a character of two code units is not cut in half', () => {

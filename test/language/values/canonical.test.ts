@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { is, List, Map, OrderedMap, OrderedSet, Seq, Set, Stack } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { ModelError } from '../../../checker/language/errors.ts';
-import { canonicalForm, stringifyForm } from '../../../checker/language/values/canonical.ts';
+import { canonicalJson, stringifyJson } from '../../../checker/language/values/canonical.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
 import { toStateValue } from '../../../checker/language/values/state-value.ts';
 import { collections, ids, Pair, plain } from '../../reference/random-values.ts';
@@ -114,7 +114,7 @@ test('fields with any name give different keys, also beside values that need `ex
     { beside },
   ]);
   expect(new globalThis.Set(all.map(canonicalKey)).size).toBe(all.length);
-  expect(new globalThis.Set(all.map((one) => stringifyForm(canonicalForm(one)))).size).toBe(
+  expect(new globalThis.Set(all.map((one) => stringifyJson(canonicalJson(one)))).size).toBe(
     all.length,
   );
 });
@@ -129,7 +129,7 @@ test('the form of a state is readable plain data', () => {
     ]),
     pair: Pair({ left: [1n] }),
   };
-  expect(canonicalForm(state)).toMatchInlineSnapshot(`
+  expect(canonicalJson(state)).toMatchInlineSnapshot(`
     {
       "log": [
         {
@@ -246,7 +246,7 @@ test('the key of a value is the JSON of its canonical form, also if the keys of 
   fc.assert(
     fc.property(fc.oneof(collections, plain), fc.oneof(collections, plain), (one, other) => {
       const pair = Pair({ left: one, right: other });
-      const text = (value: unknown) => stringifyForm(canonicalForm(value));
+      const text = (value: unknown) => stringifyJson(canonicalJson(value));
       expect(canonicalKey(pair)).toBe(text(pair));
       toStateValue(one);
       expect(canonicalKey(one)).toBe(text(one));

@@ -1,14 +1,14 @@
 import { List, Map, OrderedSet, Record, Set, Stack } from 'immutable';
 import { expect, test } from 'vitest';
 import { processes } from '../../../checker/index.ts';
-import { canonicalForm } from '../../../checker/language/values/canonical.ts';
+import { canonicalJson } from '../../../checker/language/values/canonical.ts';
 import { differences } from '../../../checker/language/values/differences.ts';
-import { formatForm } from '../../../checker/language/values/format.ts';
+import { formatJson } from '../../../checker/language/values/format.ts';
 
 const [one, two, three] = processes('server', 3);
 
 const changes = (before: unknown, after: unknown): string =>
-  differences(canonicalForm(before), canonicalForm(after)).join('\n');
+  differences(canonicalJson(before), canonicalJson(after)).join('\n');
 
 const Server = Record({ role: 'follower', term: 0, votedFor: null as unknown }, 'Server');
 
@@ -84,10 +84,10 @@ test.each([
   [Map([['k', List([true])]]), '{k: [true]}'],
   [Server(), '{role follower, term 0, votedFor none}'],
 ] as const)('%s reads %s', (value, text) => {
-  expect(formatForm(canonicalForm(value))).toBe(text);
+  expect(formatJson(canonicalJson(value))).toBe(text);
 });
 
 test('malformed tags are shown unchanged', () => {
-  expect(formatForm({ '#map': 3 })).toBe('{#map 3}');
-  expect(formatForm({ '#map': [[1]] })).toBe('{#map [[1]]}');
+  expect(formatJson({ '#map': 3 })).toBe('{#map 3}');
+  expect(formatJson({ '#map': [[1]] })).toBe('{#map [[1]]}');
 });

@@ -1,7 +1,7 @@
 import { is, Map, Set } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { rising } from '../../../checker/index.ts';
-import { canonicalForm } from '../../../checker/language/values/canonical.ts';
+import { canonicalJson } from '../../../checker/language/values/canonical.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
 import { CloneCache } from '../../../checker/language/values/clones.ts';
 import { toStateValue } from '../../../checker/language/values/state-value.ts';
@@ -56,7 +56,7 @@ describe('a rising number', () => {
 
   test('is written as a plain number, and is none in keys', () => {
     expect(`${second} ${none} ${rising('ballot', { from: 1 }).none}`).toBe('1 none 0');
-    expect(canonicalForm(Map([[second, [first, none]]]))).toEqual({
+    expect(canonicalJson(Map([[second, [first, none]]]))).toEqual({
       '#map': [[1, { '#array': [0, null] }]],
     });
     const keys = [0, first, none, rising('ballot', { from: 1 }).first, [first], [0]].map(
@@ -66,7 +66,7 @@ describe('a rising number', () => {
     expect(() => rising('ballot')).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: the rising numbers ballot are declared to start at both 0 and 1; choose one start, or rename one family]`,
     );
-    // `exactForm` gives the same result as the composed key.
+    // `exactJson` gives the same result as the composed key.
     expect(canonicalKey([first, -0])).not.toBe(canonicalKey([0, -0]));
   });
 

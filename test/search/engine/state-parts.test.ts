@@ -1,13 +1,13 @@
 import { List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
-import { canonicalForm } from '../../../checker/language/values/canonical.ts';
+import { canonicalJson } from '../../../checker/language/values/canonical.ts';
 import { statePartsOf } from '../../../checker/search/diagnostics/state-parts.ts';
 
 const stateWith = (round: number) => ({
-  'client-1': { round, answers: canonicalForm(Set([1, round])) },
-  'client-2': { '#down': { round: 0, answers: canonicalForm(Set()) } },
-  log: canonicalForm(List([{ term: round }])),
-  votes: canonicalForm(Map([['a', round]])),
+  'client-1': { round, answers: canonicalJson(Set([1, round])) },
+  'client-2': { '#down': { round: 0, answers: canonicalJson(Set()) } },
+  log: canonicalJson(List([{ term: round }])),
+  votes: canonicalJson(Map([['a', round]])),
   network: Array.from({ length: round }, () => ({ from: 'a', to: 'b', message: 'm' })),
 });
 

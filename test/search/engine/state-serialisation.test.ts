@@ -1,7 +1,7 @@
 import { Record } from 'immutable';
 import { expect, test } from 'vitest';
 import { configureScopes } from '../../../checker/language/spec/configuration.ts';
-import { stringifyForm } from '../../../checker/language/values/canonical.ts';
+import { stringifyJson } from '../../../checker/language/values/canonical.ts';
 import { randomNumbers } from '../../../checker/language/values/random-numbers.ts';
 import {
   deserialiseState,
@@ -22,7 +22,7 @@ test('a state that was deserialised has the same successors', () => {
     const texts = [successors, again].map((all) =>
       // The types of Records have other names.
       all.map(({ target }) =>
-        stringifyForm(system.form(target)).replaceAll(/"#record":"\w+"/g, ''),
+        stringifyJson(system.jsonOf(target)).replaceAll(/"#record":"\w+"/g, ''),
       ),
     );
     expect(texts[1]).toEqual(texts[0]);

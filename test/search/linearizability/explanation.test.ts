@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Call } from '../../../checker/index.ts';
-import type { CallForm, CallsForm } from '../../../checker/language/property/calls-form.ts';
+import type { CallJson, CallsJson } from '../../../checker/language/property/calls-form.ts';
 import {
   drawCalls,
   isUnlinearizable,
@@ -21,7 +21,7 @@ import { canBeExplained } from './brute-force.ts';
 import { type Run, runs } from './random-runs.ts';
 
 /** Runs that are not linearizable only because of the last event, like the counterexamples of a search. */
-const gone: fc.Arbitrary<{ readonly run: Run; readonly form: CallsForm }> = runs
+const gone: fc.Arbitrary<{ readonly run: Run; readonly form: CallsJson }> = runs
   .map((run) => {
     const linearizer = new Linearizer(run.object, 'real-time');
     const isFine = (length: number) =>
@@ -42,7 +42,7 @@ const gone: fc.Arbitrary<{ readonly run: Run; readonly form: CallsForm }> = runs
 const OFTEN = { numRuns: 200 };
 const LONG = { timeout: 60_000 };
 
-const inPlace = (calls: readonly CallForm[]): readonly CallForm[] =>
+const inPlace = (calls: readonly CallJson[]): readonly CallJson[] =>
   calls
     .filter(({ place }) => place !== undefined)
     .toSorted((one, other) => one.place! - other.place!);

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { type Configuration, configure } from '../../../checker/language/spec/configuration.ts';
 import type { SpecSettings } from '../../../checker/language/spec/variant.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
-import type { StateForm } from '../../../checker/search/semantics/transition.ts';
+import type { StateJson } from '../../../checker/search/semantics/transition.ts';
 import { traceOfExecution } from '../../../checker/search/trace/build-trace.ts';
 import { type ReplayResult, replayTrace } from '../../../checker/search/trace/replay.ts';
 import type { Trace, TraceStep } from '../../../checker/search/trace/trace.ts';
@@ -89,7 +89,7 @@ const withStep = (trace: Trace, number: number, change: (step: TraceStep) => Tra
   steps: trace.steps.map((step, index) => (index + 1 === number ? change(step) : step)),
 });
 
-const changing = (step: TraceStep, changed: StateForm): TraceStep => ({
+const changing = (step: TraceStep, changed: StateJson): TraceStep => ({
   ...step,
   changed: { ...step.changed, ...changed },
 });

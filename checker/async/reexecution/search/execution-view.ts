@@ -12,7 +12,7 @@ import { Because } from '../../../language/property/because.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
-import type { StateForm } from '../../../search/semantics/transition.ts';
+import type { StateJson } from '../../../search/semantics/transition.ts';
 import { runAs } from '../../runtime/live-context.ts';
 import { abbreviate } from '../../tasks/endings.ts';
 import { isStatus, messageOf } from '../../tasks/status.ts';
@@ -49,12 +49,12 @@ export class ExecutionView {
   }
 
   /** @param earlier supplies the rows of tables that a task has locked */
-  serialise(names: readonly string[] = Object.keys(this.view), earlier?: StateForm): StateForm {
-    const formOf = (name: string) =>
+  serialise(names: readonly string[] = Object.keys(this.view), earlier?: StateJson): StateJson {
+    const jsonOf = (name: string) =>
       name in this.#servers
         ? serialiseServer(this.view[name], earlier?.[name])
         : serialiseLiveValue(this.view[name]);
-    return runAs(this.#execution.fakes.observer, () => fromKeys(names, formOf));
+    return runAs(this.#execution.fakes.observer, () => fromKeys(names, jsonOf));
   }
 
   /** Evaluates an invariant or a witness. The result is undefined if this state does not decide it. */
@@ -114,9 +114,9 @@ export class ExecutionView {
     if (verdict instanceof Because) return { reason: verdict.reason, tables };
     const names = Object.keys(this.view).filter((name) => reads.has(name));
     const maxLength = MAX_STATE_LENGTH / names.length;
-    const parts = Object.entries(this.serialise(names)).map(([name, form]) => {
-      const read = Object.entries(Object(form)).filter(([part]) => reads.has(`${name}.${part}`));
-      const included = name in this.#servers && read.length > 0 ? Object.fromEntries(read) : form;
+    const parts = Object.entries(this.serialise(names)).map(([name, json]) => {
+      const read = Object.entries(Object(json)).filter(([part]) => reads.has(`${name}.${part}`));
+      const included = name in this.#servers && read.length > 0 ? Object.fromEntries(read) : json;
       return `${name} ${formatAbbreviated(Object(included), maxLength)}`;
     });
     const reasonWith = (included: readonly string[]) =>

@@ -6,7 +6,7 @@
 import { addTo } from '../../../language/collections.ts';
 import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
-import { areEqualForms, type Json, stringifyForm } from '../../../language/values/canonical.ts';
+import { areEqualJson, type Json, stringifyJson } from '../../../language/values/canonical.ts';
 
 /** The data of the world, and the results of the tasks that have succeeded, by name. */
 export type FinalData = Readonly<Record<string, Json>>;
@@ -29,7 +29,7 @@ function contentsOf(outcome: FinalData) {
   const keys: ByPath = new Map();
 
   function visit(json: Json, path: string): void {
-    if (!isObject(json)) addTo(values, path, stringifyForm(json));
+    if (!isObject(json)) addTo(values, path, stringifyJson(json));
     else if (areRows(json)) for (const row of json) visit(row, path);
     else
       for (const [key, part] of Object.entries<Json>(json)) {
@@ -72,7 +72,7 @@ export class Mask {
     for (const [path, values] of first) {
       const others = other.get(path);
       if (others === undefined) continue;
-      if (!areEqualForms(values.sort(), others.sort())) this.#generated.add(path);
+      if (!areEqualJson(values.sort(), others.sort())) this.#generated.add(path);
       else for (const value of values) this.#stableValues.add(`${path} ${value}`);
     }
   }
@@ -94,10 +94,10 @@ export class Mask {
   apply(json: Json, path = '', within?: 'table' | 'row'): Json {
     if (!isObject(json)) {
       const isGenerated = json !== null && this.#generated.has(path);
-      return isGenerated && !this.#stableValues.has(`${path} ${stringifyForm(json)}`) ? ANY : json;
+      return isGenerated && !this.#stableValues.has(`${path} ${stringifyJson(json)}`) ? ANY : json;
     }
     if (areRows(json)) {
-      const texts = json.map((row) => stringifyForm(this.apply(row, path, within && 'row')));
+      const texts = json.map((row) => stringifyJson(this.apply(row, path, within && 'row')));
       return (within === 'row' ? texts : texts.sort()).map((text) => JSON.parse(text));
     }
     const all = Object.entries<Json>(json).filter(([key]) => !this.#ignored.has(inside(path, key)));
@@ -123,7 +123,7 @@ interface DataDifference {
 
 /** Compares two masked outcomes. Of a table, only the rows that differ are kept. */
 export function differences(actual?: Json, serial?: Json, path = ''): readonly DataDifference[] {
-  if (areEqualForms(actual, serial)) return [];
+  if (areEqualJson(actual, serial)) return [];
   if (actual === undefined || serial === undefined) return [{ path, actual, serial }];
   if (areRows(actual) && areRows(serial))
     return [{ path, actual: without(actual, serial), serial: without(serial, actual) }];
@@ -136,9 +136,9 @@ export function differences(actual?: Json, serial?: Json, path = ''): readonly D
 const isRecord = (json: Json): json is FinalData => isObject(json) && !Array.isArray(json);
 
 function without(rows: readonly Json[], others: readonly Json[]): Json[] {
-  const left = others.map(stringifyForm);
+  const left = others.map(stringifyJson);
   return rows.filter((row) => {
-    const index = left.indexOf(stringifyForm(row));
+    const index = left.indexOf(stringifyJson(row));
     if (index >= 0) left.splice(index, 1);
     return index < 0;
   });
@@ -158,7 +158,7 @@ function byColumn(difference: DataDifference): readonly DataDifference[] {
 
 export function differencesText(all: readonly DataDifference[]): string {
   const format = (json: Json | undefined) =>
-    json === undefined || areEqualForms(json, []) ? 'nothing' : formatAbbreviated(json, 120);
+    json === undefined || areEqualJson(json, []) ? 'nothing' : formatAbbreviated(json, 120);
   const texts = all
     .flatMap(byColumn)
     .map(

@@ -3,7 +3,7 @@
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import { changedSlots } from '../../../search/semantics/abstract-step.ts';
-import type { StateForm } from '../../../search/semantics/transition.ts';
+import type { StateJson } from '../../../search/semantics/transition.ts';
 import { headingOf } from '../../../search/trace/build-trace.ts';
 import type { SearchPath, Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { dataWithoutPasswords, withoutPasswords } from '../../servers/passwords.ts';
@@ -16,7 +16,7 @@ import type { PropertyDecision } from './property-evaluator.ts';
 
 /** The steps of an execution up to some point. */
 export interface Recording {
-  readonly initial: StateForm;
+  readonly initial: StateJson;
   readonly lines: readonly LoggedStep[];
   readonly schedule: readonly string[];
   readonly primaryKeys: Trace['primaryKeys'];
@@ -24,8 +24,8 @@ export interface Recording {
 
 /** Notes the state after each step of one execution. */
 export class StateRecorder {
-  #initial: StateForm | undefined;
-  #latest: StateForm | undefined;
+  #initial: StateJson | undefined;
+  #latest: StateJson | undefined;
   readonly #primaryKeys: Record<string, readonly string[]> = {};
 
   async note(execution: Execution): Promise<void> {

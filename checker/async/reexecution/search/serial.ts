@@ -1,7 +1,7 @@
 /** Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. */
 
 import { ModelError } from '../../../language/errors.ts';
-import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
+import { type Json, stringifyJson } from '../../../language/values/canonical.ts';
 import { sleep } from '../../servers/waiting.ts';
 import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import type { Execution } from '../execution.ts';
@@ -40,7 +40,7 @@ export class SerialOutcomes {
   readonly #ignore: readonly string[];
   readonly #mask: Mask;
   /** The masked outcomes, by their text. It is empty until `collect` has finished. */
-  readonly #allowed = new Map<string, { readonly order: readonly string[]; readonly form: Json }>();
+  readonly #allowed = new Map<string, { readonly order: readonly string[]; readonly json: Json }>();
   #fakes: readonly string[] = [];
 
   constructor(session: CheckSession, settings: TaskSettings, ignore: readonly string[]) {
@@ -86,17 +86,17 @@ export class SerialOutcomes {
     }
     for (const { order, outcome } of executions.flatMap(({ prefixes }) => prefixes)) {
       const json = this.#mask.apply(outcome);
-      const text = stringifyForm(json);
-      if (!this.#allowed.has(text)) this.#allowed.set(text, { order, form: json });
+      const text = stringifyJson(json);
+      if (!this.#allowed.has(text)) this.#allowed.set(text, { order, json });
     }
   }
 
   /** Returns why the end of an execution is not serializable. */
   evaluate(execution: Execution, view: ExecutionView): PropertyEvidence | undefined {
     const actual = this.#mask.apply(outcomeOf(execution, view));
-    if (this.#allowed.has(stringifyForm(actual))) return undefined;
+    if (this.#allowed.has(stringifyJson(actual))) return undefined;
     const names = (json: Json) => Object.keys(Object(json)).sort().join();
-    const [nearest] = Array.from(this.#allowed.values(), ({ order, form: json }) => ({
+    const [nearest] = Array.from(this.#allowed.values(), ({ order, json }) => ({
       order,
       all: differences(actual, json),
       hasOtherTasks: Number(names(json) !== names(actual)),

@@ -8,27 +8,27 @@ import { thrownMessage } from '../../errors.ts';
 import type { Finding } from '../../findings/finding.ts';
 import { callerLocation } from '../../findings/stack.ts';
 import { RandomChoices } from '../../sources/random-choices.ts';
-import { exactForm } from '../../values/canonical.ts';
+import { exactJson } from '../../values/canonical.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { differences } from '../../values/differences.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
 import type { CallSetup } from './call.ts';
-import { type FormFields, formatPath, reject, USE_REPLAY } from './form.ts';
+import { formatPath, type JsonFields, reject, USE_REPLAY } from './form.ts';
 import type { HandlerInput, ObjectSlot } from './storage.ts';
 
 /** A call on a copy, with its result and a function that repeats it on the object in a slot. */
 interface Edge {
   readonly setup: CallSetup;
-  readonly local: FormFields | undefined;
+  readonly local: JsonFields | undefined;
   readonly input: HandlerInput | undefined;
   /** Undefined if the call was abandoned or threw. */
-  readonly next?: FormFields | undefined;
-  readonly result: FormFields;
-  readonly repeat: (slot: ObjectSlot) => FormFields;
+  readonly next?: JsonFields | undefined;
+  readonly result: JsonFields;
+  readonly repeat: (slot: ObjectSlot) => JsonFields;
 }
 
 const nameOf = ({ input }: Edge): string => input?.[1] ?? 'initial';
-const nodeOf = ({ setup }: Edge, local: FormFields) =>
+const nodeOf = ({ setup }: Edge, local: JsonFields) =>
   `${setup.context.self} ${canonicalKey(local)}`;
 
 /** The number of calls that are recorded for each function. The walks take this many steps, and one more for each recorded call. */
@@ -61,7 +61,7 @@ export class CopyGuard {
   }
 
   /** @param run runs each repeated call @throws ModelError if an object and its copy behave differently */
-  check(role: string, run: (call: () => FormFields) => FormFields): void {
+  check(role: string, run: (call: () => JsonFields) => JsonFields): void {
     const random = randomNumbers(1);
     const anyOf = (edges: readonly Edge[]) => edges[random(edges.length)];
     const from = (node: string) => [...(this.#edges.get(node)?.values() ?? [])];
@@ -76,7 +76,7 @@ export class CopyGuard {
         const repeated = run(() => attempt(() => repeat(slot)));
         names.push(nameOf(edge));
         if (canonicalKey(repeated) !== canonicalKey(result)) {
-          const [change] = differences(exactForm(result), exactForm(repeated));
+          const [change] = differences(exactJson(result), exactJson(repeated));
           rejectLostState(role, names, change ?? 'a hidden field differs', slot);
         }
         // An abandoned call may have changed the object, so it can only come last.
@@ -97,7 +97,7 @@ export class CopyGuard {
   }
 }
 
-function attempt(run: () => FormFields): FormFields {
+function attempt(run: () => JsonFields): JsonFields {
   try {
     return run();
   } catch (error) {

@@ -5,7 +5,7 @@ import type { ProcessId } from '../../values/process-id.ts';
 import type { Rising } from '../../values/rising.ts';
 import type { Message } from '../effects.ts';
 import type { Context, Delivered, Durable, Role } from '../role.ts';
-import type { FormFields } from './form.ts';
+import type { JsonFields } from './form.ts';
 
 /** The functions that the context of a mutable role adds. They act on the running step, so an object may keep them. */
 export interface Commands<M extends Message, TimerName extends string> {
@@ -34,7 +34,7 @@ export interface MutableRole<Live, View, M extends Message, TimerName extends st
   extends Pick<Role<unknown, M, string, TimerName>, Unchanged> {
   readonly initial: (context: C) => Live;
   // The compiler checks this before it has inferred the type of the state.
-  readonly durable?: NoInfer<object extends View ? Durable<FormFields> : Durable<View>>;
+  readonly durable?: NoInfer<object extends View ? Durable<JsonFields> : Durable<View>>;
   /** Returns the data that properties, diagrams and `durable` see instead of the fields. It never merges states. */
   readonly view?: (live: Live) => View;
   /** Ignores the order of insertion of Maps, Sets and fields, on which the code must then not depend. Symmetry usually needs this. */

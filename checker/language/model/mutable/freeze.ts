@@ -9,13 +9,13 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { isHiddenField } from '../../values/shape.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { FormFields, FormPath, ObjectForm, Tagged } from './form.ts';
+import type { JsonFields, JsonPath, ObjectJson, Tagged } from './form.ts';
 import {
   defineField,
   formatPath,
-  formField,
   hasIdentity,
   isAtom,
+  jsonField,
   reject,
   USE_REPLAY,
 } from './form.ts';
@@ -30,9 +30,9 @@ const reflectable = new WeakSet<object>([Object.prototype]);
 /** Converts the live objects of one state, message or view to their forms. Only a state can refer to functions and objects of modules. */
 export class Freezer {
   /** Where each object was first met. */
-  readonly paths = new Map<object, FormPath>();
+  readonly paths = new Map<object, JsonPath>();
   /** The path in the initial state of a function that `initial` has created. */
-  closureAt?: (closure: object, path: FormPath) => FormPath | undefined;
+  closureAt?: (closure: object, path: JsonPath) => JsonPath | undefined;
   readonly #root: 'state' | 'message' | 'view';
   readonly #constants: ConstantRegistry;
   readonly #isOrdered: boolean;
@@ -49,7 +49,7 @@ export class Freezer {
    * The fields of an object as properties see them, and hidden fields with whatever that omits.
    * @param durable fields that a crash keeps. They come first, so that they never link to others.
    */
-  record(root: object, durable: readonly string[] | 'everything' = []): FormFields {
+  record(root: object, durable: readonly string[] | 'everything' = []): JsonFields {
     if (immutable.isImmutable(root) || itemsOf(root))
       reject(`a ${this.#root} must be an object with fields. Wrap the collection: { items: … }.`);
     this.#visit(root, []);
@@ -59,7 +59,7 @@ export class Freezer {
     const record: Record<string, unknown> = header ? { '~': header } : {};
     for (const name of new Set([...first, ...names.toSorted()])) {
       // A crash can keep only a field that exists.
-      if (durable === 'everything' || first.includes(name)) record[formField(name)] = null;
+      if (durable === 'everything' || first.includes(name)) record[jsonField(name)] = null;
       this.#store(record, root, name);
     }
     originalPrototypes.set(record, Object.getPrototypeOf(root));
@@ -68,22 +68,22 @@ export class Freezer {
 
   #store(record: Record<string, unknown>, root: object, name: string): void {
     this.#isPlainData = !isHiddenField(name);
-    const form = this.#field(root, name, [name]);
-    if (this.#isPlainData) return void defineField(record, name, form);
-    record[formField(name)] = [form];
+    const json = this.#field(root, name, [name]);
+    if (this.#isPlainData) return void defineField(record, name, json);
+    record[jsonField(name)] = [json];
     const value = toPlainData(Reflect.get(root, name), new Map([[root, undefined]]));
     if (value !== undefined && !isHiddenField(name)) defineField(record, name, value);
   }
 
   /** @throws ModelError with the path of a part that cannot be copied */
-  formOf(value: unknown, path: FormPath): unknown {
+  formOf(value: unknown, path: JsonPath): unknown {
     if (!hasIdentity(value)) return value;
-    const form =
+    const json =
       typeof value === 'symbol'
         ? this.#constant(value)
         : (this.#referenceTo(value, path) ?? this.#copyOf(value, path));
-    if (Object.hasOwn(form, '~') || immutable.isOrdered(form)) this.#isPlainData = false;
-    return form;
+    if (Object.hasOwn(json, '~') || immutable.isOrdered(json)) this.#isPlainData = false;
+    return json;
   }
 
   #constant(value: object | symbol): Tagged {
@@ -91,7 +91,7 @@ export class Freezer {
   }
 
   /** The form of an object that is not copied here; undefined for all others. */
-  #referenceTo(object: object, path: FormPath): Tagged | undefined {
+  #referenceTo(object: object, path: JsonPath): Tagged | undefined {
     const isState = this.#root === 'state';
     if (immutable.isImmutable(object)) return { '~': 'immutable', value: object };
     const role = processLists.get(object);
@@ -106,7 +106,7 @@ export class Freezer {
     return { '~': 'closure', path: origin };
   }
 
-  #copyOf(object: object, path: FormPath): object {
+  #copyOf(object: object, path: JsonPath): object {
     this.#visit(object, path);
     const prototype = Object.getPrototypeOf(object);
     const keys = Reflect.ownKeys(object);
@@ -125,12 +125,12 @@ export class Freezer {
     return header || names.some(isHiddenField) ? { '~': 'object', ...header, fields } : fields;
   }
 
-  #visit(object: object, path: FormPath): void {
+  #visit(object: object, path: JsonPath): void {
     if (currentInspector()?.isProxy(object)) this.#reject(path, 'is a Proxy');
     this.paths.set(object, path);
   }
 
-  #collection(all: Map<unknown, unknown> | Set<unknown>, path: FormPath): object {
+  #collection(all: Map<unknown, unknown> | Set<unknown>, path: JsonPath): object {
     const isOrdered = all.size > (this.#isOrdered ? 1 : MAX_UNORDERED);
     if (all.size === 0) return all instanceof Set ? immutable.Set() : immutable.Map();
     if (all instanceof Set) return isOrdered ? immutable.OrderedSet(all) : immutable.Set([...all]);
@@ -143,7 +143,7 @@ export class Freezer {
     return isOrdered ? immutable.OrderedMap(keys.map(entry)) : immutable.Map(keys.map(entry));
   }
 
-  #field(object: object, key: string | symbol, path: FormPath): unknown {
+  #field(object: object, key: string | symbol, path: JsonPath): unknown {
     const field = Reflect.getOwnPropertyDescriptor(object, key);
     if (field?.enumerable && 'value' in field) return this.formOf(field.value, path);
     return this.#reject(path, 'is a getter or is not enumerable');
@@ -153,8 +153,8 @@ export class Freezer {
   #headerOf(
     object: object,
     order: readonly string[],
-    path: FormPath,
-  ): Partial<ObjectForm> | undefined {
+    path: JsonPath,
+  ): Partial<ObjectJson> | undefined {
     const prototype: object | null = Object.getPrototypeOf(object);
     const items = itemsOf(object)?.map((item, index) =>
       this.formOf(item, [...path, 'items()', index]),
@@ -165,7 +165,7 @@ export class Freezer {
       const key = this.#constants.keyOf(symbol);
       return [key, this.#field(object, symbol, [...path, key])];
     });
-    const header: { -readonly [Name in keyof ObjectForm]?: ObjectForm[Name] } = {};
+    const header: { -readonly [Name in keyof ObjectJson]?: ObjectJson[Name] } = {};
     if (prototype !== Object.prototype)
       header.class = prototype && this.#constants.keyOf(prototype);
     if (items) header.items = items;
@@ -176,7 +176,7 @@ export class Freezer {
   }
 
   /** Looks for state that reflection does not reach, in one instance of each class. */
-  #rejectInternalState(object: object, hasItems: boolean, path: FormPath): void {
+  #rejectInternalState(object: object, hasItems: boolean, path: JsonPath): void {
     const isOrdinary = hasItems || Object.prototype.toString.call(object) === '[object Object]';
     const slots = currentInspector()?.hiddenSlotsOf(object);
     const hidden = isOrdinary ? slots?.find((slot) => slot.startsWith('#')) : 'internal state';
@@ -184,7 +184,7 @@ export class Freezer {
     if (slots) reflectable.add(Object.getPrototypeOf(object));
   }
 
-  #reject(path: FormPath, problem: string): never {
+  #reject(path: JsonPath, problem: string): never {
     const remedy = this.#root === 'state' ? USE_REPLAY : `A ${this.#root} must consist of data.`;
     return reject(`${this.#root}${formatPath(path)} ${problem}, so it cannot be copied. ${remedy}`);
   }

@@ -12,7 +12,7 @@ import { bindCurrentRules } from '../rules.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { CopyGuard } from './copy-guard.ts';
-import { type FormFields, formField, reject } from './form.ts';
+import { type JsonFields, jsonField, reject } from './form.ts';
 import { toPlainData } from './plain-data.ts';
 import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';
 
@@ -28,7 +28,7 @@ const definitions = new WeakMap<object, AnyMutableRole>();
 export const definitionOf = (role: Role<unknown>) => definitions.get(unwrapFunction(role.initial));
 
 /** Each function of the result restores the object from the local state, runs the user's function on it, and stores it again. */
-export function pureRole(role: AnyMutableRole, shared: ConstantRegistry): Role<FormFields> {
+export function pureRole(role: AnyMutableRole, shared: ConstantRegistry): Role<JsonFields> {
   const { view, replay, unordered, constants, durable = [], ...plain } = role;
   const { initial, recover, on = {}, actions = {}, timers, ...others } = plain;
   if (replay && !view) reject('mutableRole: replay needs a view, which is what properties read.');
@@ -36,16 +36,16 @@ export function pureRole(role: AnyMutableRole, shared: ConstantRegistry): Role<F
     reject('mutableRole: with a view, add recover(object, context, saved) for the durable fields.');
   definitions.set(initial, role);
   const storage = new Storage(role, shared);
-  const handler = (name: string) => (local: FormFields, message: object, context: AnyContext) =>
+  const handler = (name: string) => (local: JsonFields, message: object, context: AnyContext) =>
     stepsOf(storage, context, local, ['on', name, { ...message }]);
   const action =
-    (table: 'actions' | 'timers') => (name: string) => (local: FormFields, context: AnyContext) =>
+    (table: 'actions' | 'timers') => (name: string) => (local: JsonFields, context: AnyContext) =>
       stepsOf(storage, context, local, [table, name, undefined]);
-  const restart = (local: FormFields, context: AnyContext) =>
+  const restart = (local: JsonFields, context: AnyContext) =>
     stepsOf(storage, context, local, ['recover', 'recover', view && savedView(local)]);
   return {
     ...others,
-    durable: durable === 'everything' ? durable : [...durable, ...durable.map(formField), DRAWS],
+    durable: durable === 'everything' ? durable : [...durable, ...durable.map(jsonField), DRAWS],
     initial: markAsWrapper((context) => stepsOf(storage, context), initial),
     on: adaptAll(on, handler),
     actions: adaptAll(actions, action('actions')),
@@ -65,11 +65,11 @@ const adaptAll = <Pure extends object>(
   );
 
 /** A local state without the hidden fields that belong to the object, such as `~ draws`. Those of the view begin with `~ .`. */
-const savedView = (local: FormFields): FormFields =>
+const savedView = (local: JsonFields): JsonFields =>
   filterEntries(local, ([name]) => !/^~ \w/.test(name));
 
 /** The steps of a function, one for each combination of its choices. Without a local state, the function is `initial`. */
-function stepsOf(storage: Storage, context: AnyContext, state?: FormFields, input?: HandlerInput) {
+function stepsOf(storage: Storage, context: AnyContext, state?: JsonFields, input?: HandlerInput) {
   const local = toStateValue(state);
   const { guard, isService } = activeCaller;
   const options = { time: () => guard?.noteClock() ?? 0, onChoice: guard?.choices.note };
@@ -78,7 +78,7 @@ function stepsOf(storage: Storage, context: AnyContext, state?: FormFields, inpu
     : (seed: string) => new VirtualSources({ ...options, seed });
   const draws = Number(local?.[DRAWS] ?? 0);
   const { freezeMessage } = storage;
-  const steps: Step<FormFields>[] = [];
+  const steps: Step<JsonFields>[] = [];
   let picks: readonly number[] | undefined = [];
   while (picks) {
     const call = new HandlerCall({ context, picks, draws, sourcesFor, freezeMessage });
@@ -96,7 +96,7 @@ function stepsOf(storage: Storage, context: AnyContext, state?: FormFields, inpu
 }
 
 /** Runs a call, records it for the guard, and returns the next local state; undefined if the call is abandoned. */
-function nextState(storage: Storage, call: HandlerCall, local?: FormFields, input?: HandlerInput) {
+function nextState(storage: Storage, call: HandlerCall, local?: JsonFields, input?: HandlerInput) {
   const { setup } = call;
   let { draws } = setup;
   const repeat = bindCurrentRules((slot: ObjectSlot) => {
@@ -132,5 +132,5 @@ function nextPicks({ optionCounts, setup }: HandlerCall): readonly number[] | un
 /** Everything observable about a call. */
 const resultOf = (
   { sends, timers, optionCounts: choices }: HandlerCall,
-  state: FormFields | undefined,
-): FormFields => (state ? { state, sends, timers, choices } : { choices });
+  state: JsonFields | undefined,
+): JsonFields => (state ? { state, sends, timers, choices } : { choices });

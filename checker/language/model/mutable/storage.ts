@@ -8,9 +8,9 @@ import type { Message } from '../effects.ts';
 import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
-import { type FormFields, type FormPath, reject, USE_REPLAY } from './form.ts';
+import { type JsonFields, type JsonPath, reject, USE_REPLAY } from './form.ts';
 import { Freezer } from './freeze.ts';
-import { byPath, formOfRecord, type ObjectsByPath, Thawer } from './thaw.ts';
+import { byPath, jsonOfRecord, type ObjectsByPath, Thawer } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
 
@@ -18,13 +18,13 @@ export type AnyMutableRole = MutableRole<object, object, Message, string, unknow
 export type HandlerInput = readonly [
   table: 'on' | 'actions' | 'timers' | 'recover',
   name: string,
-  data: FormFields | undefined,
+  data: JsonFields | undefined,
 ];
 
 /** The object of a process. Its closures are restored by calling `initial` again with the same choices. */
 interface Instance {
   readonly live: object;
-  readonly closures: Map<object, FormPath>;
+  readonly closures: Map<object, JsonPath>;
   readonly picks: readonly number[];
 }
 
@@ -32,7 +32,7 @@ interface Instance {
 export interface ObjectSlot {
   instance?: Instance;
   /** The path of each object in it after the last call. */
-  paths?: ReadonlyMap<object, FormPath>;
+  paths?: ReadonlyMap<object, JsonPath>;
 }
 
 /** A call to replay. */
@@ -72,11 +72,11 @@ export class Storage {
   readonly freezeMessage = (live: object): Message => {
     const fields = new Freezer('message', this.#shared, !this.role.unordered).record(live);
     // It keeps the fields of the message, including `kind`.
-    return toStateValue(fields) as FormFields & Message;
+    return toStateValue(fields) as JsonFields & Message;
   };
 
   /** Runs a call on a new copy of the object. Returns the next local state; undefined if the call is abandoned. */
-  callOnCopy(call: HandlerCall, local?: FormFields, input?: HandlerInput): FormFields | undefined {
+  callOnCopy(call: HandlerCall, local?: JsonFields, input?: HandlerInput): JsonFields | undefined {
     if (this.role.replay) return this.#callAfterReplay(call, local, input);
     if (!local || !input) return this.callInPlace({}, call);
     const { instance, paths: before } = this.#thaw(local, call.setup);
@@ -97,7 +97,7 @@ export class Storage {
   }
 
   /** Like `callOnCopy`, but on the object in a slot, which is thawed only if the slot is empty. */
-  callInPlace(slot: ObjectSlot, call: HandlerCall, local?: FormFields, input?: HandlerInput) {
+  callInPlace(slot: ObjectSlot, call: HandlerCall, local?: JsonFields, input?: HandlerInput) {
     if (!local || !input) {
       const live = this.#create();
       if (call.isAbandoned) return undefined;
@@ -113,7 +113,7 @@ export class Storage {
     return frozen.local;
   }
 
-  #callAfterReplay(call: HandlerCall, local?: FormFields, input?: HandlerInput) {
+  #callAfterReplay(call: HandlerCall, local?: JsonFields, input?: HandlerInput) {
     const { context: original, sourcesFor, picks, draws } = call.setup;
     if (!sourcesFor) reject('holds/core cannot use replay, which stores every input forever.');
     // Only this method writes the field.
@@ -143,9 +143,9 @@ export class Storage {
   readonly #create = (): object => toObject(invoke(this.role.initial, CONTEXT));
 
   /** Runs a handler on a live object. Returns the objects of its input. */
-  #apply(live: object, [table, name, data]: HandlerInput): ReadonlyMap<object, FormPath> {
+  #apply(live: object, [table, name, data]: HandlerInput): ReadonlyMap<object, JsonPath> {
     const thawer = new Thawer(this.#shared, !this.role.unordered);
-    const received = thawer.thaw(data && formOfRecord(data));
+    const received = thawer.thaw(data && jsonOfRecord(data));
     const [input] = received.keys();
     const handler = Reflect.get(table === 'recover' ? this.role : this.role[table]!, name);
     if (table === 'on') invoke(handler, live, input, CONTEXT);
@@ -153,7 +153,7 @@ export class Storage {
     return received;
   }
 
-  #freezeView(live: object): FormFields {
+  #freezeView(live: object): JsonFields {
     const { unordered, view, durable } = this.role;
     return new Freezer('view', this.#shared, !unordered).record(toObject(view?.(live)), durable);
   }
@@ -189,12 +189,12 @@ export class Storage {
     return first;
   }
 
-  #thaw(local: FormFields, setup: CallSetup) {
+  #thaw(local: JsonFields, setup: CallSetup) {
     const picks = local[PICKS];
     const start = Array.isArray(picks) ? new HandlerCall({ ...setup, picks, draws: 0 }) : undefined;
     const template = start?.run(() => this.#adopt(start.setup, this.#create()));
     const thawer = new Thawer(this.#constants, !this.role.unordered, template?.parts);
-    const paths = thawer.thaw(this.role.view ? local[OBJECT] : formOfRecord(local));
+    const paths = thawer.thaw(this.role.view ? local[OBJECT] : jsonOfRecord(local));
     const [live = {}] = paths.keys();
     return { instance: { closures: new Map(), picks: [], ...template?.instance, live }, paths };
   }

@@ -4,13 +4,13 @@ import * as immutable from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';
 import { processesOf } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { FormFields, FormPath, ObjectForm, Tagged } from './form.ts';
-import { defineField, formatPath, formField, isAtom, reject } from './form.ts';
+import type { JsonFields, JsonPath, ObjectJson, Tagged } from './form.ts';
+import { defineField, formatPath, isAtom, jsonField, reject } from './form.ts';
 
-const HIDDEN = formField('');
+const HIDDEN = jsonField('');
 
 /** The form of the object behind a result of `Freezer.record`. */
-export function formOfRecord(record: FormFields): unknown {
+export function jsonOfRecord(record: JsonFields): unknown {
   const fields = {};
   for (const name of Object.keys(record)) {
     const hidden = name.startsWith(HIDDEN) && record[name];
@@ -19,19 +19,19 @@ export function formOfRecord(record: FormFields): unknown {
       defineField(fields, name, record[name]);
   }
   // `Freezer.record` has put the header there, if there is one.
-  const header = record['~'] as Partial<ObjectForm> | undefined;
+  const header = record['~'] as Partial<ObjectJson> | undefined;
   return { '~': 'object', ...header, fields };
 }
 
 /** Objects by their formatted paths. */
 export type ObjectsByPath = ReadonlyMap<string, object>;
 
-export const byPath = (paths: Iterable<readonly [object, FormPath]>): ObjectsByPath =>
+export const byPath = (paths: Iterable<readonly [object, JsonPath]>): ObjectsByPath =>
   new Map(Array.from(paths, ([object, path]) => [formatPath(path), object]));
 
 /** Builds new live objects from the form of one state or message. */
 export class Thawer {
-  readonly #paths = new Map<object, FormPath>();
+  readonly #paths = new Map<object, JsonPath>();
   readonly #constants: ConstantRegistry;
   /** If not, fields keep the order of the form, which the purity test varies. */
   readonly #isOrdered: boolean;
@@ -48,44 +48,44 @@ export class Thawer {
   }
 
   /** Returns the objects with their paths, the root first. */
-  thaw(form: unknown): ReadonlyMap<object, FormPath> {
-    this.#build(form, []);
+  thaw(json: unknown): ReadonlyMap<object, JsonPath> {
+    this.#build(json, []);
     if (!this.#hasLinks || this.#targets) return this.#paths;
     this.#targets = byPath(this.#paths);
-    return this.thaw(form);
+    return this.thaw(json);
   }
 
-  #build(form: unknown, path: FormPath): unknown {
-    if (isAtom(form)) return form;
+  #build(json: unknown, path: JsonPath): unknown {
+    if (isAtom(json)) return json;
     const child = (part: unknown, key: unknown) => this.#build(part, [...path, key]);
-    if (Array.isArray(form)) return Object.assign(this.#allocate([], path), form.map(child));
-    if (immutable.isSet(form)) return add(this.#allocate(new Set(), path), form.toArray());
-    if (immutable.isMap(form)) {
+    if (Array.isArray(json)) return Object.assign(this.#allocate([], path), json.map(child));
+    if (immutable.isSet(json)) return add(this.#allocate(new Set(), path), json.toArray());
+    if (immutable.isMap(json)) {
       const map = this.#allocate(new Map(), path);
-      form.forEach((item, key) => void add(map, [key, child(item, key)]));
+      json.forEach((item, key) => void add(map, [key, child(item, key)]));
       return map;
     }
-    if (immutable.isImmutable(form)) return form;
+    if (immutable.isImmutable(json)) return json;
     // Every other form is an object: either a tagged one, or the fields of a plain object.
-    const fields = form as FormFields;
-    const tagged: Tagged = '~' in fields ? (form as Tagged) : { '~': 'object', fields };
+    const fields = json as JsonFields;
+    const tagged: Tagged = '~' in fields ? (json as Tagged) : { '~': 'object', fields };
     return tagged['~'] === 'object' ? this.#object(tagged, path) : this.#resolve(tagged);
   }
 
-  #resolve(form: Exclude<Tagged, ObjectForm>): unknown {
-    if (form['~'] === 'immutable') return form.value;
-    if (form['~'] === 'constant') return this.#constants.get(form.key);
-    if (form['~'] === 'processes') return processesOf(form.role);
-    const path = formatPath(form.path);
-    if (form['~'] === 'closure') return this.#template?.get(path);
+  #resolve(json: Exclude<Tagged, ObjectJson>): unknown {
+    if (json['~'] === 'immutable') return json.value;
+    if (json['~'] === 'constant') return this.#constants.get(json.key);
+    if (json['~'] === 'processes') return processesOf(json.role);
+    const path = formatPath(json.path);
+    if (json['~'] === 'closure') return this.#template?.get(path);
     this.#hasLinks = true;
     if (this.#targets?.has(path) === false) reject(`a crash erases state${path}, which is in use.`);
     return this.#targets?.get(path);
   }
 
   #object(
-    { class: key, fields, items, order = [], symbols = {} }: ObjectForm,
-    path: FormPath,
+    { class: key, fields, items, order = [], symbols = {} }: ObjectJson,
+    path: JsonPath,
   ): object {
     // A class is stored as the key of its prototype.
     const prototype = typeof key === 'string' ? (this.#constants.get(key) as object) : null;
@@ -95,19 +95,19 @@ export class Thawer {
     add(object, items?.map((item, index) => this.#build(item, [...path, 'items()', index])) ?? []);
     const names = Object.keys(fields);
     for (const name of this.#isOrdered ? new Set([...order, ...names.sort()]) : names) {
-      const form = fields[name];
-      defineField(object, name, isAtom(form) ? form : this.#build(form, [...path, name]));
+      const json = fields[name];
+      defineField(object, name, isAtom(json) ? json : this.#build(json, [...path, name]));
     }
-    for (const [name, form] of Object.entries(symbols)) {
+    for (const [name, json] of Object.entries(symbols)) {
       // These names are the keys of symbols.
       const symbol = this.#constants.get(name) as symbol;
-      defineField(object, symbol, this.#build(form, [...path, name]));
+      defineField(object, symbol, this.#build(json, [...path, name]));
     }
     return object;
   }
 
   /** The object to fill: the new one, or an emptied one that something else refers to. */
-  #allocate(created: object, path: FormPath): object {
+  #allocate(created: object, path: JsonPath): object {
     const old = (this.#targets ?? this.#template)?.get(formatPath(path));
     const object = old && overwrite(old, created) ? old : created;
     this.#paths.set(object, path);

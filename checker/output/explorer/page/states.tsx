@@ -2,10 +2,10 @@
 
 import type { JSX } from 'preact';
 import { addCount, groupBy } from '../../../language/collections.ts';
-import { type Json, stringifyForm } from '../../../language/values/canonical.ts';
-import { formatForm } from '../../../language/values/format.ts';
+import { type Json, stringifyJson } from '../../../language/values/canonical.ts';
+import { formatJson } from '../../../language/values/format.ts';
 import { isObject, shapeOf } from '../../../language/values/shape.ts';
-import type { StateForm } from '../../../search/semantics/transition.ts';
+import type { StateJson } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
 import { decodeProcess } from '../../../search/trace/process-form.ts';
@@ -17,12 +17,12 @@ type Fields = ReadonlyMap<string, string>;
 /** The changes of the last step are highlighted. */
 export function States({ position }: { readonly position: Position }): JSX.Element {
   const { model } = position.configuration;
-  const { form } = position;
-  const before = position.previous?.form ?? form;
+  const { json } = position;
+  const before = position.previous?.json ?? json;
   if (model.kind === 'system')
     return (
       <section class="states" aria-label="State">
-        <Table columns={[{ name: 'state', now: fieldsOf(form), before: fieldsOf(before) }]} />
+        <Table columns={[{ name: 'state', now: fieldsOf(json), before: fieldsOf(before) }]} />
       </section>
     );
   const roles = groupBy(model.processes, ({ roleName }) => roleName);
@@ -33,14 +33,14 @@ export function States({ position }: { readonly position: Position }): JSX.Eleme
           key={role}
           columns={processes.map(({ id }) => ({
             name: String(id),
-            now: fieldsOfProcess(form[String(id)]),
+            now: fieldsOfProcess(json[String(id)]),
             before: fieldsOfProcess(before[String(id)]),
           }))}
         />
       ))}
-      <Network now={form} before={before} />
-      <Table columns={[{ name: 'faults so far', now: faultsOf(form), before: faultsOf(before) }]} />
-      <Table columns={[{ name: 'history', now: historyOf(form), before: historyOf(before) }]} />
+      <Network now={json} before={before} />
+      <Table columns={[{ name: 'faults so far', now: faultsOf(json), before: faultsOf(before) }]} />
+      <Table columns={[{ name: 'history', now: historyOf(json), before: historyOf(before) }]} />
     </section>
   );
 }
@@ -91,7 +91,7 @@ function Table({ columns }: { readonly columns: readonly Column[] }): JSX.Elemen
 }
 
 /** The messages in flight, each with the number of its copies. */
-function Network({ now, before }: Record<'now' | 'before', StateForm>): JSX.Element {
+function Network({ now, before }: Record<'now' | 'before', StateJson>): JSX.Element {
   const [messages, old] = [messagesOf(now), messagesOf(before)];
   return (
     <table>
@@ -123,7 +123,7 @@ function Network({ now, before }: Record<'now' | 'before', StateForm>): JSX.Elem
   );
 }
 
-function messagesOf({ network }: StateForm): ReadonlyMap<string, number> {
+function messagesOf({ network }: StateJson): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   for (const { from, to, message } of messagesIn(network)) {
     addCount(counts, `${from} → ${to}\n${formatMessage(message)}`);
@@ -132,34 +132,34 @@ function messagesOf({ network }: StateForm): ReadonlyMap<string, number> {
 }
 
 /** The formatted fields of a record. Any other value is a single field without a name. */
-function fieldsOf(form: Json): Fields {
-  const shape = shapeOf(form);
+function fieldsOf(json: Json): Fields {
+  const shape = shapeOf(json);
   return shape.is === 'record'
-    ? new Map(Object.entries(shape.fields).map(([name, value]) => [name, formatForm(value)]))
-    : new Map([['', formatForm(form)]]);
+    ? new Map(Object.entries(shape.fields).map(([name, value]) => [name, formatJson(value)]))
+    : new Map([['', formatJson(json)]]);
 }
 
-function fieldsOfProcess(form: Json | undefined): Fields {
-  const { condition, local, timers, ahead, clock } = decodeProcess(form);
+function fieldsOfProcess(json: Json | undefined): Fields {
+  const { condition, local, timers, ahead, clock } = decodeProcess(json);
   return new Map([
     ...(condition === undefined ? [] : [['is', condition] as const]),
     ...fieldsOf(local),
     ...Object.entries(timers).map(
-      ([name, left]) => [`timer ${name}`, stringifyForm(left)] as const,
+      ([name, left]) => [`timer ${name}`, stringifyJson(left)] as const,
     ),
-    ...(ahead === 0 ? [] : [['clock ahead', stringifyForm(ahead)] as const]),
-    ...(clock === null ? [] : [['clock', stringifyForm(clock)] as const]),
+    ...(ahead === 0 ? [] : [['clock ahead', stringifyJson(ahead)] as const]),
+    ...(clock === null ? [] : [['clock', stringifyJson(clock)] as const]),
   ]);
 }
 
 /** The faults that have happened, and the partition. */
-function faultsOf({ faults, partition }: StateForm): Fields {
+function faultsOf({ faults, partition }: StateJson): Fields {
   const counts = isObject(faults) ? Object.entries(faults).filter(([, count]) => count !== 0) : [];
   return new Map([
     ...counts.map(([fault, count]) => [fault, String(count)] as const),
-    ...(isObject(partition) ? [['partition', formatForm(partition)] as const] : []),
+    ...(isObject(partition) ? [['partition', formatJson(partition)] as const] : []),
   ]);
 }
 
-const historyOf = ({ history }: StateForm): Fields =>
+const historyOf = ({ history }: StateJson): Fields =>
   history === undefined ? new Map() : fieldsOf(history);

@@ -4,9 +4,9 @@ import { Map as ImmutableMap, Set as ImmutableSet, isSeq } from 'immutable';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { thrownMessage } from '../../../language/errors.ts';
-import { formOfAnything } from '../../../language/values/canonical.ts';
+import { jsonOfAnything } from '../../../language/values/canonical.ts';
 import { Cloner } from '../../../language/values/clones.ts';
-import { formatForm } from '../../../language/values/format.ts';
+import { formatJson } from '../../../language/values/format.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { lastStateOf } from '../../../search/trace/execution.ts';
@@ -78,7 +78,7 @@ function valueAt(position: Position, expression: string): string {
     const strict = `(function () { 'use strict'; return (${expression}\n); })()`;
     const evaluate = new Function(`with (arguments[0]) return ${strict};`);
     const value: unknown = evaluate(Object.freeze(scopeAt(position)));
-    return formatForm(formOfAnything(isSeq(value) ? value.toArray() : value));
+    return formatJson(jsonOfAnything(isSeq(value) ? value.toArray() : value));
   } catch (error) {
     return thrownMessage(error);
   }

@@ -86,18 +86,18 @@ function actionVariables(step: TraceStep | undefined, names: readonly string[]):
 const NONE: Json = { tag: 'None', value: { '#tup': [] } };
 
 /** Converts a value to an ITF expression. The format has neither null nor fractions. */
-export function toItfValue(form: Json): Json {
-  if (form === null) return NONE;
-  if (typeof form === 'string' || typeof form === 'boolean') return form;
-  if (typeof form === 'number')
-    return Number.isInteger(form)
-      ? { '#bigint': String(form) }
-      : { '#unserializable': String(form) };
-  const shape = shapeOf(form);
+export function toItfValue(json: Json): Json {
+  if (json === null) return NONE;
+  if (typeof json === 'string' || typeof json === 'boolean') return json;
+  if (typeof json === 'number')
+    return Number.isInteger(json)
+      ? { '#bigint': String(json) }
+      : { '#unserializable': String(json) };
+  const shape = shapeOf(json);
   switch (shape.is) {
     case 'atom':
-      if (isObject(form) && '#bigint' in form) return form;
-      return isObject(form) && '#id' in form ? shape.text : { '#unserializable': shape.text };
+      if (isObject(json) && '#bigint' in json) return json;
+      return isObject(json) && '#id' in json ? shape.text : { '#unserializable': shape.text };
     case 'list':
       return shape.items.map(toItfValue);
     case 'set':

@@ -4,22 +4,22 @@
  */
 
 import { mapValues } from '../../../language/collections.ts';
-import { areEqualForms } from '../../../language/values/canonical.ts';
+import { areEqualJson } from '../../../language/values/canonical.ts';
 import { differences } from '../../../language/values/differences.ts';
-import { formatForm } from '../../../language/values/format.ts';
+import { formatJson } from '../../../language/values/format.ts';
 import { isObject, type Json, shapeOf } from '../../../language/values/shape.ts';
-import type { StateForm } from '../../../search/semantics/transition.ts';
+import type { StateJson } from '../../../search/semantics/transition.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';
 
 type PrimaryKeys = NonNullable<Trace['primaryKeys']>;
 
 /** Replaces each table that has a primary key by one field for each row, such as `accounts[1]`. */
-export function keyedRows(state: StateForm, primaryKeys: PrimaryKeys): StateForm {
-  const tableFields = (server: string, [table, form]: [string, Json]): [string, Json][] => {
-    const [key, shape] = [primaryKeys[`${server}.${table}`], shapeOf(form)];
-    if (key === undefined || shape.is !== 'set') return [[table, form]];
-    const nameOf = (row: Json) => key.map((column) => formatForm(Object(row)[column] ?? null));
+export function keyedRows(state: StateJson, primaryKeys: PrimaryKeys): StateJson {
+  const tableFields = (server: string, [table, json]: [string, Json]): [string, Json][] => {
+    const [key, shape] = [primaryKeys[`${server}.${table}`], shapeOf(json)];
+    if (key === undefined || shape.is !== 'set') return [[table, json]];
+    const nameOf = (row: Json) => key.map((column) => formatJson(Object(row)[column] ?? null));
     const rest = (row: Json) =>
       Object.entries<Json>(Object(row)).filter(([name]) => !key.includes(name));
     return shape.items.map((row) => [
@@ -27,11 +27,11 @@ export function keyedRows(state: StateForm, primaryKeys: PrimaryKeys): StateForm
       Object.fromEntries(rest(row)),
     ]);
   };
-  const keyed = (server: string, form: Json) =>
-    isObject(form)
-      ? Object.fromEntries(Object.entries(form).flatMap((part) => tableFields(server, part)))
-      : form;
-  return mapValues(state, (form, name) => keyed(name, form));
+  const keyed = (server: string, json: Json) =>
+    isObject(json)
+      ? Object.fromEntries(Object.entries(json).flatMap((part) => tableFields(server, part)))
+      : json;
+  return mapValues(state, (json, name) => keyed(name, json));
 }
 
 /** A trace whose steps change single columns of rows. It is only for display. */
@@ -50,13 +50,13 @@ export const rowOf = (change: string): string => /^[^[ ]*(\[.*?\])?/.exec(change
 
 /** The changes between two keyed states, apart from the statuses of tasks. Long values are truncated. */
 export const rowChanges = (
-  before: StateForm,
-  after: StateForm,
+  before: StateJson,
+  after: StateJson,
   tasks: readonly string[],
 ): readonly string[] =>
   Object.entries(after)
-    .filter(([name, form]) => !tasks.includes(name) && !areEqualForms(before[name], form))
-    .flatMap(([name, form]) => differences(before[name] ?? null, form, name))
+    .filter(([name, json]) => !tasks.includes(name) && !areEqualJson(before[name], json))
+    .flatMap(([name, json]) => differences(before[name] ?? null, json, name))
     .map((line) =>
       line
         .split(' → ')

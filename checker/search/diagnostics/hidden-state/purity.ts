@@ -3,11 +3,11 @@
 import { callNamed, FunctionFailed, ImpurityError, ModelError } from '../../../language/errors.ts';
 import type { Predicate } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { stringifyForm } from '../../../language/values/canonical.ts';
+import { stringifyJson } from '../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { type CloneCache, type Cloner, findImpurity } from '../../../language/values/clones.ts';
 import { withCallsForbidden } from '../../../language/values/forbidden-calls.ts';
-import { formatForm } from '../../../language/values/format.ts';
+import { formatJson } from '../../../language/values/format.ts';
 import { exceededBound } from '../../semantics/configured-system.ts';
 import { casesOf, type PredicateInput } from '../../semantics/evaluate-predicate.ts';
 import type { ModelState, Successor, TransitionSystem } from '../../semantics/transition-system.ts';
@@ -41,7 +41,7 @@ export function assertPure(
   // If a step leads to other states, properties differ there, too.
   const name = names.find((candidate) => !candidate.startsWith('property ')) ?? names[0]!;
   const { message } = new ImpurityError(
-    formatForm(system.form(state)),
+    formatJson(system.jsonOf(state)),
     formatResults(results, name),
     formatResults(otherResults, name),
     impurity,
@@ -73,7 +73,7 @@ function evaluateAll(
     return '';
   });
   for (const { transition, target, step: taken } of successors) {
-    record(actionOf(transition), () => stringifyForm(system.form(target)));
+    record(actionOf(transition), () => stringifyJson(system.jsonOf(target)));
     if (system.key(target) === system.key(state)) continue;
     // In the clone, even the unchanged parts are different objects.
     const after = system.view(cloner ? system.copy(target, cloner) : target);

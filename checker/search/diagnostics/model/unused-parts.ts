@@ -2,7 +2,7 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
-import { mergeRuleCoverage, uniqueForms } from '../../../language/model/rules.ts';
+import { mergeRuleCoverage, uniqueJson } from '../../../language/model/rules.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { CheckResult } from '../../engine/result.ts';
 import { nameOfAction } from '../../semantics/transition-text.ts';
@@ -64,7 +64,7 @@ function constantRules(
 ): readonly Finding[] {
   const calls = mergeRuleCoverage(results.map((result) => result.rules ?? {}));
   return Object.entries(calls).flatMap(([name, callers]): readonly Finding[] => {
-    const values = uniqueForms(Object.values(callers).flatMap(({ results: answers }) => answers));
+    const values = uniqueJson(Object.values(callers).flatMap(({ results: answers }) => answers));
     if (values.length > 1 || replacedRules.includes(name)) return [];
     const rule = rules[name];
     const isCalled = values.length > 0;

@@ -6,7 +6,7 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
-import type { StateForm } from '../../semantics/transition.ts';
+import type { StateJson } from '../../semantics/transition.ts';
 import type { CoverageFunction } from '../coverage-items.ts';
 import type { StateParts } from './guided/state-parts.ts';
 import type { KernelMemory } from './kernel/kernel-memory.ts';
@@ -91,7 +91,7 @@ export interface CompiledModel {
   readonly labels: StepLabels;
   /** The message that the transitions with this label concern, if any. */
   messageOf(label: number): MentionedMessage | undefined;
-  formOf(state: Int32Array): StateForm;
+  formOf(state: Int32Array): StateJson;
   readonly stateParts: StateParts;
   /** Whether the canonical key of some message, or of some value in a state, contains all these parts. */
   hasKeyContaining(parts: readonly string[]): boolean;

@@ -1,6 +1,6 @@
 /** The sentences with which trace validation describes a log line that does not match the model. */
 
-import { formatForm } from '../../../language/values/format.ts';
+import { formatJson } from '../../../language/values/format.ts';
 import { clip } from '../../../output/report/layout.ts';
 import { findClosestMatch } from '../closest-match.ts';
 import type { LinePart } from '../line-matcher.ts';
@@ -22,10 +22,10 @@ export const MAX_QUOTE_LENGTH = 300;
 /** One line for each field that differs from the closest match in the model. */
 export function describeDifference(difference: LogDifference): readonly string[] {
   const { part, logged: loggedValue, expected: modelValues } = difference;
-  if (part === 'act') return [`${formatForm(loggedValue)} is not possible in this state.`];
+  if (part === 'act') return [`${formatJson(loggedValue)} is not possible in this state.`];
   if (part === 'unmatched')
     return [
-      `the model sends ${clip(modelValues.map(formatForm).join(' and '), MAX_QUOTE_LENGTH)} in the previous step. If the system does not log these messages, add their kind to unlogged.`,
+      `the model sends ${clip(modelValues.map(formatJson).join(' and '), MAX_QUOTE_LENGTH)} in the previous step. If the system does not log these messages, add their kind to unlogged.`,
     ];
   const { fields, wasReceived } = findClosestMatch(difference, part);
   if (wasReceived)
@@ -34,7 +34,7 @@ export function describeDifference(difference: LogDifference): readonly string[]
     ];
   if (fields === undefined)
     return [
-      `the log has ${clip(formatForm(loggedValue), MAX_QUOTE_LENGTH)}, but the model has no message at this point.`,
+      `the log has ${clip(formatJson(loggedValue), MAX_QUOTE_LENGTH)}, but the model has no message at this point.`,
     ];
   const modelSide = {
     unsent: 'the closest sent message has',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../../checker/language/values/canonical.ts';
-import { formatForm } from '../../../../checker/language/values/format.ts';
+import { formatJson } from '../../../../checker/language/values/format.ts';
 import { isList, isObject, type JsonObject } from '../../../../checker/language/values/shape.ts';
 import { toItfValue, traceToItf } from '../../../../checker/output/render/formats/itf.ts';
 import { committed, golden } from './committed.ts';
@@ -30,7 +30,7 @@ function read(expression: Json | undefined): Json {
 }
 
 /** A value as text, without the # in field names, which the format does not have. */
-const plain = (form: Json | undefined): string => formatForm(form ?? null).replaceAll('#', '');
+const plain = (form: Json | undefined): string => formatJson(form ?? null).replaceAll('#', '');
 
 test('every committed counterexample is read back, state by state', () => {
   for (const [path, trace] of committed) {

@@ -12,7 +12,7 @@ interface FieldValue {
   /** The number of the column, which is this field in all parts of a role. */
   readonly column: number;
   readonly content: number;
-  readonly form: Json;
+  readonly json: Json;
 }
 
 /**
@@ -53,11 +53,11 @@ export class Abstractions {
 
   #abstractionOf(part: GuidedPart, state: Int32Array): Abstraction {
     let [content, shape] = [0, 0];
-    const fields = part.fieldsIn(state).map(([name, form]) => {
+    const fields = part.fieldsIn(state).map(([name, json]) => {
       const column = this.#columnOf(`${part.role}.${name}`);
-      content += mix(hashOf(form, hashNumber, part.id), column);
-      shape += mix(hashOf(form, isPositive, part.id), column);
-      return this.#fieldValue(column, form);
+      content += mix(hashOf(json, hashNumber, part.id), column);
+      shape += mix(hashOf(json, isPositive, part.id), column);
+      return this.#fieldValue(column, json);
     });
     return { content: mix(content, 0), shape: mix(shape, 0), fields };
   }
@@ -67,22 +67,22 @@ export class Abstractions {
     return this.#columns.get(name)!;
   }
 
-  #fieldValue(column: number, form: Json): FieldValue {
-    const content = mix(hashOf(form, hashNumber), column);
+  #fieldValue(column: number, json: Json): FieldValue {
+    const content = mix(hashOf(json, hashNumber), column);
     const known = this.#fields.get(content);
     if (known?.column === column) return known;
-    const value = { column, content, form };
+    const value = { column, content, form: json };
     this.#fields.set(content, value);
     return value;
   }
 }
 
 /** A hash of some values in which each number is replaced by its rank among all their numbers. Terms 1, 1 and 3 equal terms 2, 2 and 4. */
-export function orderPatternOf(forms: readonly Json[]): number {
+export function orderPatternOf(jsons: readonly Json[]): number {
   const numbers = new Set<number>();
-  hashOf(forms, (number) => numbers.add(number).size);
+  hashOf(jsons, (number) => numbers.add(number).size);
   const ranks = new Map([...numbers].sort((a, b) => a - b).map((number, rank) => [number, rank]));
-  return hashOf(forms, (number) => hashNumber(ranks.get(number)!));
+  return hashOf(jsons, (number) => hashNumber(ranks.get(number)!));
 }
 
 const hashNumber = (number: number): number => mix(number, 0);
@@ -91,14 +91,14 @@ const isPositive = (number: number): number => Number(number > 0);
 const OTHER_ID = 2;
 const OWN_ID = 7;
 
-function hashOf(form: Json, ofNumber: (number: number) => number, ownId?: string): number {
-  if (typeof form === 'number') return ofNumber(form);
-  if (typeof form !== 'object' || form === null) return hashOfString(String(form));
-  if ('#id' in form) return form['#id'] === ownId ? OWN_ID : OTHER_ID;
+function hashOf(json: Json, ofNumber: (number: number) => number, ownId?: string): number {
+  if (typeof json === 'number') return ofNumber(json);
+  if (typeof json !== 'object' || json === null) return hashOfString(String(json));
+  if ('#id' in json) return json['#id'] === ownId ? OWN_ID : OTHER_ID;
   let sum = 3;
-  if (Array.isArray(form)) for (const item of form) sum += mix(hashOf(item, ofNumber, ownId), 0);
+  if (Array.isArray(json)) for (const item of json) sum += mix(hashOf(item, ofNumber, ownId), 0);
   else
-    for (const [name, item] of Object.entries(form))
+    for (const [name, item] of Object.entries(json))
       sum += mix(hashOf(item, ofNumber, ownId), hashOfString(name));
   return sum | 0;
 }

@@ -56,5 +56,5 @@ function columnPatterns(): Features {
 
 function patternOf(parts: readonly Abstraction[], column: number): number {
   const values = parts.flatMap(({ fields }) => fields.filter((field) => field.column === column));
-  return mix(orderPatternOf(values.map(({ form }) => form)), column);
+  return mix(orderPatternOf(values.map(({ json }) => json)), column);
 }

@@ -1,6 +1,6 @@
 /** Divides a state into the parts whose novelty a guided search measures: its processes, its shared fields and its history variable. */
 
-import { canonicalForm, type Json } from '../../../../language/values/canonical.ts';
+import { canonicalJson, type Json } from '../../../../language/values/canonical.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import type { HistorySlots } from '../protocol/history-slots.ts';
 import type { ProcessStates } from '../protocol/process-states.ts';
@@ -8,7 +8,7 @@ import type { ProtocolValues } from '../protocol/protocol-values.ts';
 import { type Field, type Slots, widthOf } from '../slots/slots.ts';
 import { mix } from './hash.ts';
 
-type NamedForm = readonly [name: string, form: Json];
+type NamedJson = readonly [name: string, form: Json];
 
 /** A process, the history, or a field of a state-machine model that belongs to no process. */
 export interface GuidedPart {
@@ -18,7 +18,7 @@ export interface GuidedPart {
   readonly id?: string;
   /** Equal values have equal keys. A rare collision affects only the order of the search. */
   keyIn(state: Int32Array): number;
-  fieldsIn(state: Int32Array): readonly NamedForm[];
+  fieldsIn(state: Int32Array): readonly NamedJson[];
 }
 
 /** The view that a guided search has of a state. It omits the messages of a protocol, which would make nearly every state look new. */
@@ -41,7 +41,7 @@ export function protocolStateParts({ values, processStates, history }: Protocol)
     const keyIn = (state: Int32Array) => processStates[index]!.localOf(state[index]!);
     const fieldsIn = (state: Int32Array) => {
       const { is, timers } = values.conditionOf(keyIn(state));
-      const local = fieldsOf(canonicalForm(values.local(keyIn(state))));
+      const local = fieldsOf(canonicalJson(values.local(keyIn(state))));
       return [...local, ['#is', is], ['#timers', timers]] as const;
     };
     return { role, id: String(id), keyIn, fieldsIn };
@@ -98,10 +98,10 @@ const sharedPart = (field: Field, slots: Slots): GuidedPart => ({
 });
 
 /** The fields of a record or an object. Any other value is a single field. */
-const fieldsOf = (form: Json, prefix = ''): readonly NamedForm[] =>
-  typeof form !== 'object' || form === null || Array.isArray(form) || '#id' in form
-    ? [[prefix, form]]
-    : Object.entries(form).flatMap(([name, item]) =>
+const fieldsOf = (json: Json, prefix = ''): readonly NamedJson[] =>
+  typeof json !== 'object' || json === null || Array.isArray(json) || '#id' in json
+    ? [[prefix, json]]
+    : Object.entries(json).flatMap(([name, item]) =>
         name === '#record' ? [] : [[`${prefix}.${name}`, item] as const],
       );
 

@@ -1,5 +1,5 @@
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
-import { stringifyForm } from '../../../../language/values/canonical.ts';
+import { stringifyJson } from '../../../../language/values/canonical.ts';
 import { describeAction, validateAlternatives } from '../../../semantics/state-machine.ts';
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
@@ -43,7 +43,7 @@ export class AbstractStates {
 
   /** Returns equal strings exactly for equal states. */
   textOf(id: number): string {
-    return stringifyForm(this.#states.formOf(id));
+    return stringifyJson(this.#states.formOf(id));
   }
 
   isInitial(id: number): boolean {

@@ -104,7 +104,7 @@ export class HistorySlots {
               // Component 0 is the event.
               history.record(this.value(new RenumberedReader(reader, 1)), events.inputOf(event)),
             ),
-          () => `a history and ${canonicalKey(events.valueOf(event))}`,
+          () => `a history and ${canonicalKey(events.function(event))}`,
         );
         return this.#writes.push(writes) - 1;
       });

@@ -261,7 +261,7 @@ export class LocalTransitions {
         kind: 'lie',
         process: this.#name(this.#values.senderOf(envelope)),
         to: this.#name(process),
-        content: this.#values.messageForm(envelope),
+        content: this.#values.messageJson(envelope),
       }),
     );
   }
@@ -382,7 +382,7 @@ export class LocalTransitions {
       kind,
       process: this.#name(process),
       from: this.#name(this.#values.senderOf(envelope)),
-      message: this.#values.messageForm(envelope),
+      message: this.#values.messageJson(envelope),
     });
     described.set(id, describe);
     return describe;

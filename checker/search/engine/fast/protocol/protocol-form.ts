@@ -2,8 +2,8 @@
 
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
-import { formOfProtocolState } from '../../../semantics/protocol-state.ts';
-import type { StateForm } from '../../../semantics/transition.ts';
+import { jsonOfProtocolState } from '../../../semantics/protocol-state.ts';
+import type { StateJson } from '../../../semantics/transition.ts';
 import type { FaultStates } from './fault-states.ts';
 import type { HistorySlots } from './history-slots.ts';
 import type { ProtocolComponents } from './protocol-components.ts';
@@ -20,12 +20,12 @@ interface Decoders {
 }
 
 /** Decodes a state vector into canonical plain data, for error messages and traces. */
-export function decodeProtocolState(parts: Decoders, state: Int32Array): StateForm {
+export function decodeProtocolState(parts: Decoders, state: Int32Array): StateJson {
   const { values, components, faultStates, instance, environment } = parts;
   const processes = instance.processes.length;
   const id = (component: number) => components.idOf(state, 0, component);
   const history = parts.history.formOf((slot) => id(processes + 1 + slot));
-  const form = formOfProtocolState({ ...instance, history: undefined }, environment, {
+  const json = jsonOfProtocolState({ ...instance, history: undefined }, environment, {
     processes: instance.processes.map(({ id: to }, process) => {
       const { is: condition, timers, ahead, clock } = values.conditionOf(id(process));
       const inbox = values.inboxes.envelopesOf(id(components.inboxOf(process)));
@@ -46,5 +46,5 @@ export function decodeProtocolState(parts: Decoders, state: Int32Array): StateFo
     partition: faultStates.partitionOf(id(processes)) ?? null,
     history: undefined,
   });
-  return history === undefined ? form : { ...form, history };
+  return history === undefined ? json : { ...json, history };
 }

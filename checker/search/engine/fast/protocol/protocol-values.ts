@@ -20,7 +20,7 @@ import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { Receivers } from '../../../diagnostics/model/unhandled-messages.ts';
 import { UnsentFields } from '../../../diagnostics/model/unsent-fields.ts';
 import { isOverConnection } from '../../../semantics/inbox.ts';
-import type { MessageForm } from '../../../semantics/transition.ts';
+import type { MessageJson } from '../../../semantics/transition.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import { Interner } from '../memo/interner.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
@@ -146,7 +146,7 @@ export class ProtocolValues {
   }
 
   local(local: number): unknown {
-    return this.locals.valueOf(this.stateOf(local));
+    return this.locals.function(this.stateOf(local));
   }
 
   localInput(local: number): unknown {
@@ -170,7 +170,7 @@ export class ProtocolValues {
 
   message(envelope: number): Message {
     // Only `envelopeOf` interns values here, and it accepts only messages.
-    return this.messages.valueOf(secondOf(this.envelopes, envelope)) as Message;
+    return this.messages.function(secondOf(this.envelopes, envelope)) as Message;
   }
 
   messageInput(envelope: number): Message {
@@ -188,13 +188,13 @@ export class ProtocolValues {
   unsentFieldFindings(): readonly Finding[] {
     const { messages } = this;
     // Only `envelopeOf` interns values here, and it accepts only messages.
-    const all = Array.from({ length: messages.size }, (_, id) => messages.valueOf(id) as Message);
+    const all = Array.from({ length: messages.size }, (_, id) => messages.function(id) as Message);
     return this.unsentFields.findingsFor(all);
   }
 
-  messageForm(envelope: number): MessageForm {
+  messageJson(envelope: number): MessageJson {
     // `envelopeOf` accepts only plain objects with a kind.
-    return this.messages.formOf(secondOf(this.envelopes, envelope)) as MessageForm;
+    return this.messages.formOf(secondOf(this.envelopes, envelope)) as MessageJson;
   }
 
   /**

@@ -1,4 +1,4 @@
-import { stringifyForm } from '../../../../language/values/canonical.ts';
+import { stringifyJson } from '../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import type { HistorySlots } from '../protocol/history-slots.ts';
 import type { ProtocolValues } from '../protocol/protocol-values.ts';
@@ -28,7 +28,7 @@ export class HistoryCheck {
       return image;
     };
     const formatHistory = (state: Int32Array) =>
-      stringifyForm(history.formOf((slot) => state[firstSlot + slot]!) ?? null);
+      stringifyJson(history.formOf((slot) => state[firstSlot + slot]!) ?? null);
     this.#tested = {
       evaluate: ({ state, event }) => history.after(state, event),
       transformInput: ({ state, event }, transform) => ({
@@ -39,7 +39,7 @@ export class HistoryCheck {
       areEqual: (a, b) => a.every((id, slot) => slot < firstSlot || id === b[slot]),
       locationOf: () => `${values.name}: history record`,
       formatInput: ({ state, event }) =>
-        `${formatHistory(state)} and ${canonicalKey(values.events.valueOf(event))}`,
+        `${formatHistory(state)} and ${canonicalKey(values.events.function(event))}`,
       formatResult: formatHistory,
     };
   }

@@ -4,7 +4,7 @@
  */
 
 import { sumOf } from '../../../../language/collections.ts';
-import { stringifyForm } from '../../../../language/values/canonical.ts';
+import { stringifyJson } from '../../../../language/values/canonical.ts';
 import type { Lasso } from '../../../liveness/decide.ts';
 import { type Graph, risesIn } from '../../../liveness/graph.ts';
 import type { Transition } from '../../../semantics/transition.ts';
@@ -139,7 +139,7 @@ function representative({ orbits }: CompiledModel, state: Int32Array): Int32Arra
 export const shapeOf = (transition: Transition | undefined): string =>
   transition === undefined
     ? ''
-    : stringifyForm({
+    : stringifyJson({
         ...transition,
         ...('message' in transition ? { message: transition.message.kind } : {}),
       });

@@ -1,7 +1,7 @@
 import { HIDDEN_STATE_REMEDY, ModelError } from '../../../../language/errors.ts';
-import { areEqualForms } from '../../../../language/values/canonical.ts';
+import { areEqualJson } from '../../../../language/values/canonical.ts';
 import { uniqueBy } from '../../../../language/values/sort-by-key.ts';
-import type { StateForm } from '../../../semantics/transition.ts';
+import type { StateJson } from '../../../semantics/transition.ts';
 import { descriptionOf, transitionKey } from '../../../semantics/transition-text.ts';
 import type { SearchPath } from '../../../trace/trace.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
@@ -18,28 +18,28 @@ export function startAfterPrefix(
   { initial, steps }: SearchPath,
 ): CompiledModel {
   const expander = separateExpander(compiled);
-  const withForm = (form: StateForm, candidates: readonly Int32Array[]) =>
+  const withJson = (json: StateJson, candidates: readonly Int32Array[]) =>
     uniqueBy(candidates, (state) => state.join()).filter((state) => {
       checkDeadline();
-      return areEqualForms(compiled.formOf(state), form);
+      return areEqualJson(compiled.formOf(state), json);
     });
-  let ends = withForm(initial, compiled.initial);
-  for (const [index, { transition, state: form }] of steps.entries()) {
+  let ends = withJson(initial, compiled.initial);
+  for (const [index, { transition, state: json }] of steps.entries()) {
     const text = transitionKey(transition);
     const successors = ends.flatMap((state) => expander.stepsFrom(state));
     const named = successors.filter(({ label }) => {
       const candidate = compiled.labels.transitionOf(label);
       return candidate?.kind === transition.kind && transitionKey(candidate) === text;
     });
-    const targets = withForm(
-      form,
+    const targets = withJson(
+      json,
       named.map(({ state }) => state),
     );
     // This engine omits some steps that change nothing, or that lead where another step does.
     ends =
       targets.length > 0
         ? targets
-        : withForm(form, [...ends, ...successors.map(({ state }) => state)]);
+        : withJson(json, [...ends, ...successors.map(({ state }) => state)]);
     if (ends.length === 0)
       throw new ModelError(
         `step ${index + 1} (${descriptionOf(transition)}) of the trace gave a different result when it was repeated.\n${HIDDEN_STATE_REMEDY}`,

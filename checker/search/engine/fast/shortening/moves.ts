@@ -3,7 +3,7 @@
  * enabled.
  */
 
-import { stringifyForm } from '../../../../language/values/canonical.ts';
+import { stringifyJson } from '../../../../language/values/canonical.ts';
 import { shapeOf } from '../search/path.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
@@ -85,7 +85,7 @@ export class MoveMatcher {
     if (known !== undefined) return known;
     const transition = this.#graph.compiled.labels.transitionOf(label);
     const fields = transition && 'message' in transition ? Object.entries(transition.message) : [];
-    const content = fields.map((field) => stringifyForm(field));
+    const content = fields.map((field) => stringifyJson(field));
     this.#contents.set(label, content);
     return content;
   }

@@ -6,7 +6,7 @@
 import { Map as ImmutableMap, isOrdered } from 'immutable';
 import { ModelError } from '../../../../language/errors.ts';
 import { unknownName } from '../../../../language/suggestions.ts';
-import { canonicalForm, type Json, stringifyForm } from '../../../../language/values/canonical.ts';
+import { canonicalJson, type Json, stringifyJson } from '../../../../language/values/canonical.ts';
 import { canonicalKey, fieldInKey } from '../../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
@@ -171,16 +171,16 @@ export class Slots {
     if (split !== undefined) {
       const entries = split.keys.flatMap((key, index): CollectionEntry[] => {
         const id = idOf(slot + index);
-        return id === 0 ? [] : [[key, values.valueOf(id)]];
+        return id === 0 ? [] : [[key, values.function(id)]];
       });
-      return canonicalForm(split.kind.make(entries));
+      return canonicalJson(split.kind.make(entries));
     }
     if (keys === undefined) return values.formOf(idOf(slot));
     const entries = keys.map((key, index): [Json, Json] => [
-      canonicalForm(key),
+      canonicalJson(key),
       values.formOf(idOf(slot + index)),
     ]);
-    return { '#map': entries.sort(([a], [b]) => (stringifyForm(a) < stringifyForm(b) ? -1 : 1)) };
+    return { '#map': entries.sort(([a], [b]) => (stringifyJson(a) < stringifyJson(b) ? -1 : 1)) };
   }
 }
 

@@ -3,7 +3,7 @@
  * of interned values. The search memoises these writes, and applies them without calling the action again.
  */
 
-import { canonicalForm } from '../../../../language/values/canonical.ts';
+import { canonicalJson } from '../../../../language/values/canonical.ts';
 import type { Reader } from '../memo/components.ts';
 import { type Field, type Slots, writeOf } from './slots.ts';
 import { trackedCollectionOf } from './tracked-collection.ts';
@@ -71,7 +71,7 @@ export const formatWrites = (slots: Slots, writes: Writes): string =>
       // Every slot belongs to a field.
       const field = slots.fields.findLast((candidate) => candidate.slot <= slot)!;
       if (field.split !== undefined) {
-        const key = JSON.stringify(canonicalForm(field.split.keys[slot - field.slot]));
+        const key = JSON.stringify(canonicalJson(field.split.keys[slot - field.slot]));
         return `${field.name} of ${key} = ${id === 0 ? 'nothing' : JSON.stringify(field.values.formOf(id))}`;
       }
       return `${field.name}${field.keys === undefined ? '' : ` of ${field.keys[slot - field.slot]}`} = ${JSON.stringify(field.values.formOf(id))}`;

@@ -4,7 +4,7 @@
  */
 
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
-import { canonicalForm } from '../../../../language/values/canonical.ts';
+import { canonicalJson } from '../../../../language/values/canonical.ts';
 import { formatModelValue } from '../../../../language/values/format.ts';
 import { describeAction, validateAlternatives } from '../../../semantics/state-machine.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
@@ -89,7 +89,7 @@ function memoisedParts(
   const label = labels.add(name, () =>
     member === undefined
       ? { kind: 'action', action: name }
-      : { kind: 'action', action: name, member: canonicalForm(member) },
+      : { kind: 'action', action: name, member: canonicalJson(member) },
   );
   const roots = each === undefined ? [action.act] : [each.members, each.act];
   const called: ModelFunction<Alternatives> = {

@@ -31,7 +31,7 @@ export class ImageHashes {
 
   /** The hashes of the images of a sequence of values, indexed by lane and then by permutation. */
   of(...values: readonly unknown[]): Int32Array {
-    return this.#ofForm(values.map((value): Json => JSON.parse(canonicalKey(value))));
+    return this.#ofJson(values.map((value): Json => JSON.parse(canonicalKey(value))));
   }
 
   /** The number of integers that are cached. */
@@ -43,18 +43,18 @@ export class ImageHashes {
     this.#ofText.clear();
   }
 
-  #ofForm(form: Json, isUnordered = false): Int32Array {
-    if (typeof form !== 'object' || form === null) return this.#text(JSON.stringify(form));
-    if (isList(form)) {
-      const items = form.map((item) => this.#ofForm(item));
+  #ofJson(json: Json, isUnordered = false): Int32Array {
+    if (typeof json !== 'object' || json === null) return this.#text(JSON.stringify(json));
+    if (isList(json)) {
+      const items = json.map((item) => this.#ofJson(item));
       return this.#combined('[', items, isUnordered);
     }
-    const id = form['#id'];
+    const id = json['#id'];
     if (typeof id === 'string')
       return this.#text(`<${id}`, this.#permutations.members.numberOf(id));
-    const names = Object.keys(form);
+    const names = Object.keys(json);
     const fields = names.map((name) =>
-      this.#ofForm(form[name]!, name === '#map' || name === '#set'),
+      this.#ofJson(json[name]!, name === '#map' || name === '#set'),
     );
     return this.#combined(`{${JSON.stringify(names)}`, fields, false);
   }

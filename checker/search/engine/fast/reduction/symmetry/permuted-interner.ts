@@ -15,21 +15,21 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
   const { members } = permutations;
   const signatures = new Map<string, number>();
   /** The last parsed value is cached, because the signatures of a value are requested consecutively. */
-  let last: { readonly id: number; readonly form: Json } | undefined;
+  let last: { readonly id: number; readonly json: Json } | undefined;
   /** Serialises a value with every member replaced by the result of `nameOf`. */
   const serialiseWith = (id: number, nameOf: (member: number) => string): string => {
-    if (last?.id !== id) last = { id, form: JSON.parse(canonicalKey(interner.valueOf(id))) };
-    return permutedKey(last.form, (name) => {
+    if (last?.id !== id) last = { id, json: JSON.parse(canonicalKey(interner.function(id))) };
+    return permutedKey(last.json, (name) => {
       const member = members.numberOf(name);
       return member === undefined ? undefined : nameOf(member);
     });
   };
   const images = new SharedImages(
     permutations,
-    (id) => interner.valueOf(id),
+    (id) => interner.function(id),
     (id, permutation) =>
       interner.idOf(
-        rename(interner.valueOf(id), (processId) => permutations.newName(permutation, processId)),
+        rename(interner.function(id), (processId) => permutations.newName(permutation, processId)),
       ),
   );
   return new PermutedValues(permutations, {

@@ -17,23 +17,23 @@ export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): u
 
 /**
  * Serialises a canonical form with its ids replaced. Maps and sets are sorted again, so the original ids do not affect the order.
- * @param form must have its fields sorted by name, as in a canonical key
+ * @param json must have its fields sorted by name, as in a canonical key
  * @param newName returns undefined for an id that stays unchanged
  */
 export function permutedKey(
-  form: Json,
+  json: Json,
   newName: (id: string) => string | undefined,
   isUnordered = false,
 ): string {
-  if (typeof form !== 'object' || form === null) return JSON.stringify(form);
-  if (isList(form)) {
-    const items = form.map((item) => permutedKey(item, newName));
+  if (typeof json !== 'object' || json === null) return JSON.stringify(json);
+  if (isList(json)) {
+    const items = json.map((item) => permutedKey(item, newName));
     return `[${isUnordered ? items.sort() : items}]`;
   }
-  const id = form['#id'];
+  const id = json['#id'];
   if (typeof id === 'string') return `<${newName(id) ?? id}>`;
   let text = '{';
-  for (const name of Object.keys(form))
-    text += `${name}:${permutedKey(form[name]!, newName, name === '#map' || name === '#set')},`;
+  for (const name of Object.keys(json))
+    text += `${name}:${permutedKey(json[name]!, newName, name === '#map' || name === '#set')},`;
   return `${text}}`;
 }
