@@ -47,7 +47,7 @@ interface Part {
 function flattenParts(name: string, json: Json): readonly Part[] {
   const shape = shapeOf(json);
   const collection = (members: readonly Json[]) => [
-    { name, form: json, size: members.length },
+    { name, json, size: members.length },
     // Messages in flight are only counted.
     ...(name === 'network' ? [] : members.flatMap((member) => flattenParts(`${name}[]`, member))),
   ];

@@ -90,7 +90,7 @@ function viewsOf(
         sets
           .nodesOf(product![process]!)
           .map((node) => values.local(graph.localOf(group.nodes.of(node, permutation))));
-      const seen = slots.fields[0]?.values.function(image.at(-1)!);
+      const seen = slots.fields[0]?.values.valueOf(image.at(-1)!);
       for (const locals of combinationsOf(from.map(localsOf)))
         views.add(viewOf(locals, seen && { seen }));
     }

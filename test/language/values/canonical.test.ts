@@ -102,7 +102,7 @@ describe('equal values have equal keys, and different ones different keys', () =
   });
 });
 
-test('fields with any name give different keys, also beside values that need `exactForm`', () => {
+test('fields with any name give different keys, also beside values that need `exactJson`', () => {
   const withProto = (value: number, beside: number) =>
     Object.fromEntries([
       ['__proto__', value],

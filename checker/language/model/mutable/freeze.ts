@@ -76,7 +76,7 @@ export class Freezer {
   }
 
   /** @throws ModelError with the path of a part that cannot be copied */
-  formOf(value: unknown, path: JsonPath): unknown {
+  jsonOf(value: unknown, path: JsonPath): unknown {
     if (!hasIdentity(value)) return value;
     const json =
       typeof value === 'symbol'
@@ -112,7 +112,7 @@ export class Freezer {
     const keys = Reflect.ownKeys(object);
     const isList = Array.isArray(object) && prototype === Array.prototype;
     if (isList && keys.length === object.length + 1 && keys.at(-1) === 'length')
-      return object.map((item, index) => this.formOf(item, [...path, index]));
+      return object.map((item, index) => this.jsonOf(item, [...path, index]));
     const isBare = keys.length === 0 && [Map.prototype, Set.prototype].includes(prototype);
     const isCollection = isBare && (object instanceof Map || object instanceof Set);
     if (isCollection && [...object.keys()].every(isAtom)) return this.#collection(object, path);
@@ -138,14 +138,14 @@ export class Freezer {
     const keys = isOrdered ? [...all.keys()] : sortedBy(canonicalKey, [...all.keys()]);
     const entry = (key: unknown): [unknown, unknown] => [
       key,
-      this.formOf(all.get(key), [...path, key]),
+      this.jsonOf(all.get(key), [...path, key]),
     ];
     return isOrdered ? immutable.OrderedMap(keys.map(entry)) : immutable.Map(keys.map(entry));
   }
 
   #field(object: object, key: string | symbol, path: JsonPath): unknown {
     const field = Reflect.getOwnPropertyDescriptor(object, key);
-    if (field?.enumerable && 'value' in field) return this.formOf(field.value, path);
+    if (field?.enumerable && 'value' in field) return this.jsonOf(field.value, path);
     return this.#reject(path, 'is a getter or is not enumerable');
   }
 
@@ -157,7 +157,7 @@ export class Freezer {
   ): Partial<ObjectJson> | undefined {
     const prototype: object | null = Object.getPrototypeOf(object);
     const items = itemsOf(object)?.map((item, index) =>
-      this.formOf(item, [...path, 'items()', index]),
+      this.jsonOf(item, [...path, 'items()', index]),
     );
     if (prototype && !reflectable.has(prototype))
       this.#rejectInternalState(object, items !== undefined, path);

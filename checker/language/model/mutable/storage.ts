@@ -166,7 +166,7 @@ export class Storage {
       return closures.get(closure);
     };
     const local = this.role.view
-      ? { [OBJECT]: freezer.formOf(live, []), ...this.#freezeView(live) }
+      ? { [OBJECT]: freezer.jsonOf(live, []), ...this.#freezeView(live) }
       : freezer.record(live, this.role.durable);
     if (closures.size > 0) Object.assign(local, { [PICKS]: picks });
     return { local, paths: freezer.paths };

@@ -63,7 +63,7 @@ export interface EngineConfiguration extends Configuration {
 
 /**
  * A model that is ready to be searched. The search never sees the model's values: a state is a state vector, an array of the ids of interned
- * values, and `formOf` converts it back.
+ * values, and `jsonOf` converts it back.
  */
 export interface CompiledModel {
   /** The length of a state vector, and the number of slots (ids) in a row, which is a state as the WebAssembly kernel stores it. */
@@ -91,7 +91,7 @@ export interface CompiledModel {
   readonly labels: StepLabels;
   /** The message that the transitions with this label concern, if any. */
   messageOf(label: number): MentionedMessage | undefined;
-  formOf(state: Int32Array): StateJson;
+  jsonOf(state: Int32Array): StateJson;
   readonly stateParts: StateParts;
   /** Whether the canonical key of some message, or of some value in a state, contains all these parts. */
   hasKeyContaining(parts: readonly string[]): boolean;

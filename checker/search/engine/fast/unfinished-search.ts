@@ -24,7 +24,7 @@ export function unfinishedStatistics(
 /** The parts of a sample of the states. A field whose values the engine has counted gets that count instead of the sample's. */
 function measureStateParts({ compiled, samples, states }: Search): readonly StatePart[] {
   const sample = thinSample(compiled, samples.states.slice(0, Math.ceil(states / samples.stride)));
-  const parts = statePartsOf(sample.map((state) => compiled.formOf(state)));
+  const parts = statePartsOf(sample.map((state) => compiled.jsonOf(state)));
   if (sample.length === states) return parts;
   const fields = compiled.slotLayout?.fields ?? [];
   const varying = fields.filter((field) => !isSingleSlot(field) || field.values.size > 1);
@@ -48,7 +48,7 @@ const MAX_SAMPLE_SIZE = 2 ** 19;
 function thinSample(compiled: CompiledModel, states: readonly Int32Array[]): readonly Int32Array[] {
   const last = states.at(-1);
   if (last === undefined) return states;
-  const size = states.length * JSON.stringify(compiled.formOf(last)).length;
+  const size = states.length * JSON.stringify(compiled.jsonOf(last)).length;
   const stride = Math.ceil(size / MAX_SAMPLE_SIZE);
   return states.filter((_, index) => index % stride === 0);
 }

@@ -71,7 +71,7 @@ export class Abstractions {
     const content = mix(hashOf(json, hashNumber), column);
     const known = this.#fields.get(content);
     if (known?.column === column) return known;
-    const value = { column, content, form: json };
+    const value = { column, content, json };
     this.#fields.set(content, value);
     return value;
   }

@@ -56,7 +56,7 @@ export function protocolStateParts({ values, processStates, history }: Protocol)
     history: {
       role: '',
       keyIn: (state) => hashOfSlots(state, first, state.length),
-      fieldsIn: (state) => fieldsOf(history.formOf((slot) => state[first + slot]!) ?? null),
+      fieldsIn: (state) => fieldsOf(history.jsonOf((slot) => state[first + slot]!) ?? null),
     },
     parts: processes,
     inFlightIn,
@@ -87,14 +87,14 @@ function processOf(id: ProcessId, all: readonly Field[]): GuidedPart {
     id: String(id),
     keyIn: (state) => own.reduce((hash, { slot }) => mix(hash, state[slot]!), 0),
     fieldsIn: (state) =>
-      own.flatMap(({ field, slot }) => fieldsOf(field.values.formOf(state[slot]!), field.name)),
+      own.flatMap(({ field, slot }) => fieldsOf(field.values.jsonOf(state[slot]!), field.name)),
   };
 }
 
 const sharedPart = (field: Field, slots: Slots): GuidedPart => ({
   role: field.name,
   keyIn: (state) => hashOfSlots(state, field.slot, field.slot + widthOf(field)),
-  fieldsIn: (state) => fieldsOf(slots.formOf(field, (slot) => state[slot]!)),
+  fieldsIn: (state) => fieldsOf(slots.jsonOf(field, (slot) => state[slot]!)),
 });
 
 /** The fields of a record or an object. Any other value is a single field. */

@@ -43,7 +43,7 @@ export class FieldIds {
   /** Interns the value of a field in a local state. */
   fill(local: number, field: number): void {
     if (this.valueIn(local, field) >= 0) return;
-    const state = this.#locals.function(local);
+    const state = this.#locals.valueOf(local);
     const name = this.#names[field - 1]!;
     const values = this.#values[field - 1]!;
     const table = this.#tables[field - 1]!;

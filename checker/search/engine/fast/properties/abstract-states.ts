@@ -43,7 +43,7 @@ export class AbstractStates {
 
   /** Returns equal strings exactly for equal states. */
   textOf(id: number): string {
-    return stringifyJson(this.#states.formOf(id));
+    return stringifyJson(this.#states.jsonOf(id));
   }
 
   isInitial(id: number): boolean {

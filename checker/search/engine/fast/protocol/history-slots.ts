@@ -104,7 +104,7 @@ export class HistorySlots {
               // Component 0 is the event.
               history.record(this.value(new RenumberedReader(reader, 1)), events.inputOf(event)),
             ),
-          () => `a history and ${canonicalKey(events.function(event))}`,
+          () => `a history and ${canonicalKey(events.valueOf(event))}`,
         );
         return this.#writes.push(writes) - 1;
       });
@@ -162,9 +162,9 @@ export class HistorySlots {
     return this.#isObject ? state : Reflect.get(state, WHOLE);
   }
 
-  formOf(idOf: (slot: number) => number): Json | undefined {
+  jsonOf(idOf: (slot: number) => number): Json | undefined {
     const fields = (this.#slots?.fields ?? []).map(
-      (field) => [field.name, this.#slots?.formOf(field, idOf) ?? null] as const,
+      (field) => [field.name, this.#slots?.jsonOf(field, idOf) ?? null] as const,
     );
     if (this.#isObject) return Object.fromEntries(fields);
     return fields[0]?.[1];

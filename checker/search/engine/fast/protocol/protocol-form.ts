@@ -24,7 +24,7 @@ export function decodeProtocolState(parts: Decoders, state: Int32Array): StateJs
   const { values, components, faultStates, instance, environment } = parts;
   const processes = instance.processes.length;
   const id = (component: number) => components.idOf(state, 0, component);
-  const history = parts.history.formOf((slot) => id(processes + 1 + slot));
+  const history = parts.history.jsonOf((slot) => id(processes + 1 + slot));
   const json = jsonOfProtocolState({ ...instance, history: undefined }, environment, {
     processes: instance.processes.map(({ id: to }, process) => {
       const { is: condition, timers, ahead, clock } = values.conditionOf(id(process));

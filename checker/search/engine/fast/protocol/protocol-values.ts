@@ -146,7 +146,7 @@ export class ProtocolValues {
   }
 
   local(local: number): unknown {
-    return this.locals.function(this.stateOf(local));
+    return this.locals.valueOf(this.stateOf(local));
   }
 
   localInput(local: number): unknown {
@@ -170,7 +170,7 @@ export class ProtocolValues {
 
   message(envelope: number): Message {
     // Only `envelopeOf` interns values here, and it accepts only messages.
-    return this.messages.function(secondOf(this.envelopes, envelope)) as Message;
+    return this.messages.valueOf(secondOf(this.envelopes, envelope)) as Message;
   }
 
   messageInput(envelope: number): Message {
@@ -188,13 +188,13 @@ export class ProtocolValues {
   unsentFieldFindings(): readonly Finding[] {
     const { messages } = this;
     // Only `envelopeOf` interns values here, and it accepts only messages.
-    const all = Array.from({ length: messages.size }, (_, id) => messages.function(id) as Message);
+    const all = Array.from({ length: messages.size }, (_, id) => messages.valueOf(id) as Message);
     return this.unsentFields.findingsFor(all);
   }
 
   messageJson(envelope: number): MessageJson {
     // `envelopeOf` accepts only plain objects with a kind.
-    return this.messages.formOf(secondOf(this.envelopes, envelope)) as MessageJson;
+    return this.messages.jsonOf(secondOf(this.envelopes, envelope)) as MessageJson;
   }
 
   /**

@@ -28,7 +28,7 @@ export class HistoryCheck {
       return image;
     };
     const formatHistory = (state: Int32Array) =>
-      stringifyJson(history.formOf((slot) => state[firstSlot + slot]!) ?? null);
+      stringifyJson(history.jsonOf((slot) => state[firstSlot + slot]!) ?? null);
     this.#tested = {
       evaluate: ({ state, event }) => history.after(state, event),
       transformInput: ({ state, event }, transform) => ({
@@ -39,7 +39,7 @@ export class HistoryCheck {
       areEqual: (a, b) => a.every((id, slot) => slot < firstSlot || id === b[slot]),
       locationOf: () => `${values.name}: history record`,
       formatInput: ({ state, event }) =>
-        `${formatHistory(state)} and ${canonicalKey(values.events.function(event))}`,
+        `${formatHistory(state)} and ${canonicalKey(values.events.valueOf(event))}`,
       formatResult: formatHistory,
     };
   }

@@ -86,10 +86,10 @@ export function lassoPathOf(
 }
 
 export const walkToPath = (compiled: CompiledModel, { start, steps }: StateWalk): SearchPath => ({
-  initial: compiled.formOf(start),
+  initial: compiled.jsonOf(start),
   steps: steps.flatMap(({ label, state }) => {
     const transition = compiled.labels.transitionOf(label);
-    return transition === undefined ? [] : [{ transition, state: compiled.formOf(state) }];
+    return transition === undefined ? [] : [{ transition, state: compiled.jsonOf(state) }];
   }),
 });
 

@@ -12,7 +12,7 @@ import type { Search } from './search.ts';
 export function searchedStates(search: Search, hasVisitedSet: boolean): readonly SearchedState[] {
   const { compiled, expander } = search;
   const stateOf = (vector: Int32Array): SearchedState => ({
-    jsonOf: () => compiled.formOf(vector),
+    jsonOf: () => compiled.jsonOf(vector),
     successors: () =>
       unlessOverflow(() => expander.stepsFrom(vector).map(({ state }) => stateOf(state))),
     wasMissed: () =>

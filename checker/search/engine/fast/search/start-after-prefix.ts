@@ -21,7 +21,7 @@ export function startAfterPrefix(
   const withJson = (json: StateJson, candidates: readonly Int32Array[]) =>
     uniqueBy(candidates, (state) => state.join()).filter((state) => {
       checkDeadline();
-      return areEqualJson(compiled.formOf(state), json);
+      return areEqualJson(compiled.jsonOf(state), json);
     });
   let ends = withJson(initial, compiled.initial);
   for (const [index, { transition, state: json }] of steps.entries()) {

@@ -166,19 +166,19 @@ export class Slots {
   }
 
   /** The canonical form of a field, given the id of each slot. */
-  formOf(field: Field, idOf: (slot: number) => number): Json {
+  jsonOf(field: Field, idOf: (slot: number) => number): Json {
     const { keys, slot, values, split } = field;
     if (split !== undefined) {
       const entries = split.keys.flatMap((key, index): CollectionEntry[] => {
         const id = idOf(slot + index);
-        return id === 0 ? [] : [[key, values.function(id)]];
+        return id === 0 ? [] : [[key, values.valueOf(id)]];
       });
       return canonicalJson(split.kind.make(entries));
     }
-    if (keys === undefined) return values.formOf(idOf(slot));
+    if (keys === undefined) return values.jsonOf(idOf(slot));
     const entries = keys.map((key, index): [Json, Json] => [
       canonicalJson(key),
-      values.formOf(idOf(slot + index)),
+      values.jsonOf(idOf(slot + index)),
     ]);
     return { '#map': entries.sort(([a], [b]) => (stringifyJson(a) < stringifyJson(b) ? -1 : 1)) };
   }

@@ -136,7 +136,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
     if (index < changes.length && changes[index] !== UNCHANGED) return changes[index];
     const { field, reader, copies } = this.#source;
     const id = reader.whole(field.slot + index);
-    if (currentCopier() === undefined) return field.values.function(id);
+    if (currentCopier() === undefined) return field.values.valueOf(id);
     copies[index] ??= field.values.inputOf(id);
     return copies[index];
   }

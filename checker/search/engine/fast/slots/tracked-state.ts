@@ -49,7 +49,7 @@ class TrackedState extends TrackedObject {
     const copier = currentCopier();
     if (keys === undefined) {
       const id = reader.whole(slot);
-      return copier ? this.cached(name, () => values.inputOf(id)) : values.function(id);
+      return copier ? this.cached(name, () => values.inputOf(id)) : values.valueOf(id);
     }
     return this.cached(name, () => {
       const map = reader.objectOf(name, slot, keys.length, () =>

@@ -72,8 +72,8 @@ export const formatWrites = (slots: Slots, writes: Writes): string =>
       const field = slots.fields.findLast((candidate) => candidate.slot <= slot)!;
       if (field.split !== undefined) {
         const key = JSON.stringify(canonicalJson(field.split.keys[slot - field.slot]));
-        return `${field.name} of ${key} = ${id === 0 ? 'nothing' : JSON.stringify(field.values.formOf(id))}`;
+        return `${field.name} of ${key} = ${id === 0 ? 'nothing' : JSON.stringify(field.values.jsonOf(id))}`;
       }
-      return `${field.name}${field.keys === undefined ? '' : ` of ${field.keys[slot - field.slot]}`} = ${JSON.stringify(field.values.formOf(id))}`;
+      return `${field.name}${field.keys === undefined ? '' : ` of ${field.keys[slot - field.slot]}`} = ${JSON.stringify(field.values.jsonOf(id))}`;
     })
     .join(', ');

@@ -70,11 +70,11 @@ export const shiftedInterner = (families: readonly string[], interner: Interner)
   const spans: ReturnType<typeof risingSpans>[] = [];
   return new ShiftedValues(families.length, {
     spanOf: (id, family) => {
-      spans[id] ??= risingSpans(interner.function(id));
+      spans[id] ??= risingSpans(interner.valueOf(id));
       return spans[id].get(families[family]!);
     },
     shifted: (id, family, by) =>
-      interner.idOf(shiftRising(interner.function(id), new Map([[families[family]!, by]]))),
+      interner.idOf(shiftRising(interner.valueOf(id), new Map([[families[family]!, by]]))),
   });
 };
 

@@ -18,7 +18,7 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
   let last: { readonly id: number; readonly json: Json } | undefined;
   /** Serialises a value with every member replaced by the result of `nameOf`. */
   const serialiseWith = (id: number, nameOf: (member: number) => string): string => {
-    if (last?.id !== id) last = { id, json: JSON.parse(canonicalKey(interner.function(id))) };
+    if (last?.id !== id) last = { id, json: JSON.parse(canonicalKey(interner.valueOf(id))) };
     return permutedKey(last.json, (name) => {
       const member = members.numberOf(name);
       return member === undefined ? undefined : nameOf(member);
@@ -26,10 +26,10 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
   };
   const images = new SharedImages(
     permutations,
-    (id) => interner.function(id),
+    (id) => interner.valueOf(id),
     (id, permutation) =>
       interner.idOf(
-        rename(interner.function(id), (processId) => permutations.newName(permutation, processId)),
+        rename(interner.valueOf(id), (processId) => permutations.newName(permutation, processId)),
       ),
   );
   return new PermutedValues(permutations, {

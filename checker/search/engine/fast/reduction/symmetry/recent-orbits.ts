@@ -152,11 +152,7 @@ export class RecentOrbits {
     if (id < 0 || (id === 0 && split !== undefined)) return this.#zeros;
     const known = this.#terms[slot]![id];
     if (known !== undefined) return known;
-    const terms = this.#hashes.of(
-      first,
-      (split?.keys ?? keys)?.[slot - first],
-      values.function(id),
-    );
+    const terms = this.#hashes.of(first, (split?.keys ?? keys)?.[slot - first], values.valueOf(id));
     this.#terms[slot]![id] = terms;
     this.#termInts += terms.length;
     return terms;
