@@ -27,7 +27,7 @@ import { type ProtocolInstance, type ProtocolProcess, rejectSharedIds } from './
 import type { Model } from './model.ts';
 import { ConstantRegistry } from './mutable/constants.ts';
 import type { Data, MutableContext, MutableRole } from './mutable/definition.ts';
-import { hasIdentity } from './mutable/form.ts';
+import { hasIdentity } from './mutable/frozen-json.ts';
 import { pureRole } from './mutable/pure-role.ts';
 import type { ParameterDeclarations, ParameterValues, ValuesOf } from './parameters.ts';
 import { asyncRejection } from './rejections.ts';

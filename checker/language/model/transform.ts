@@ -10,7 +10,7 @@ import { isHiddenField } from '../values/shape.ts';
 import type { AnyFunction } from '../values/wrappers.ts';
 import type { LostFields, ModelInstance, SystemAction } from './instance.ts';
 import { idsOfRole } from './lookup.ts';
-import { jsonField } from './mutable/form.ts';
+import { jsonField } from './mutable/frozen-json.ts';
 import { initialStepsOf, NO_TIMERS, type Role } from './role.ts';
 
 /** A model without some of its actions. @throws ModelError if there is no such action */

@@ -21,7 +21,7 @@ import {
 import type { ProcessId } from '../values/process-id.ts';
 import { markAsWrapper } from '../values/wrappers.ts';
 import { because, type Verdict, withVerdictCheck } from './because.ts';
-import type { CallsJson } from './calls-form.ts';
+import type { CallsJson } from './calls-json.ts';
 import type { Fairness } from './fairness.ts';
 import { type Formula, predicatesIn, type StepAtom } from './formula.ts';
 

@@ -1,7 +1,7 @@
 /** Draws the call history of a linearizability check beside a sequence diagram, to show which call cannot be linearized. */
 
 import { groupBy } from '../../language/collections.ts';
-import type { CallJson } from '../../language/property/calls-form.ts';
+import type { CallJson } from '../../language/property/calls-json.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
   CHANGE,

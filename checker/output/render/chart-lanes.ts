@@ -10,7 +10,7 @@ import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
 import { membersOf, ownFields, sharedFields } from '../../search/trace/members.ts';
 import { reasonTokens } from '../../search/trace/phrases.ts';
-import { decodeProcess, describeTimers } from '../../search/trace/process-form.ts';
+import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { ASIDE, CHANGE, LANE_NAME } from './chart-style.ts';
 import { type Paragraph, paragraph, widthOf } from './text.ts';

@@ -1,6 +1,6 @@
 /** The fonts, colours and box styles of all diagrams. */
 
-import type { CallJson } from '../../language/property/calls-form.ts';
+import type { CallJson } from '../../language/property/calls-json.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { AbstractDisplayStep } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';

@@ -8,7 +8,7 @@ import { exactJson, type Json } from '../../language/values/canonical.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
-import { StoredJson } from './stored-form.ts';
+import { StoredJson } from './stored-json.ts';
 
 /** Serialises a state for a later process to read. Returns an empty list if reading would fail because `value` rejects a field name. */
 export function serialiseState(state: ModelState): readonly Json[] {

@@ -1,6 +1,6 @@
 /** Explains a violation of linearizability in a counterexample: which response is impossible, and how far the calls can be ordered. */
 
-import type { CallJson, CallsJson } from '../../language/property/calls-form.ts';
+import type { CallJson, CallsJson } from '../../language/property/calls-json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { isSame } from './equality.ts';
 import { formatResult } from './format-call.ts';

@@ -1,6 +1,6 @@
 /** The types that linearizability checks of models and of recorded histories share: calls and sequential specifications. */
 
-import type { CallJson } from '../../language/property/calls-form.ts';
+import type { CallJson } from '../../language/property/calls-json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 
 /** A call of a shared object: plain data with a kind, such as `{ kind: 'write', value: 'A' }`. */

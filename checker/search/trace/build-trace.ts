@@ -6,7 +6,7 @@
 import { ownValue } from '../../language/collections.ts';
 import { IMPURE_OR_BUG, ModelError } from '../../language/errors.ts';
 import type { Envelope, Subject } from '../../language/model/subject.ts';
-import type { CallsJson } from '../../language/property/calls-form.ts';
+import type { CallsJson } from '../../language/property/calls-json.ts';
 import type { Predicate, Property, Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import {

@@ -11,7 +11,7 @@ import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import type { DisplayStep } from './display-steps.ts';
 import { membersOf, ownFields, sharedFields } from './members.ts';
-import { decodeProcess } from './process-form.ts';
+import { decodeProcess } from './process-json.ts';
 import type { Trace } from './trace.ts';
 
 /** One field throughout a trace. */

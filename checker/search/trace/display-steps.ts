@@ -13,7 +13,7 @@ import { localChanges } from './local-changes.ts';
 import { membersOf } from './members.ts';
 import { type MessageLifetime, messageLifetimes } from './message-lifetimes.ts';
 import { describeOverruled } from './phrases.ts';
-import { decodeProcess, timerChanges } from './process-form.ts';
+import { decodeProcess, timerChanges } from './process-json.ts';
 import { describeSystemStep } from './system-step.ts';
 import type { Trace, TraceStep } from './trace.ts';
 

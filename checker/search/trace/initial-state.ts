@@ -6,7 +6,7 @@ import { varyingFields } from '../../language/values/differences.ts';
 import type { TransitionSystem } from '../semantics/transition-system.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
 import { messageLifetimes } from './message-lifetimes.ts';
-import { decodeProcess, describeTimers } from './process-form.ts';
+import { decodeProcess, describeTimers } from './process-json.ts';
 import type { Trace } from './trace.ts';
 
 /** The maximum length of a displayed value. */

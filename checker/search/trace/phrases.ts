@@ -5,7 +5,7 @@ import { formatJson, joinNames } from '../../language/values/format.ts';
 import { isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { MessageJson, Transition } from '../semantics/transition.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
-import { decodeProcess } from './process-form.ts';
+import { decodeProcess } from './process-json.ts';
 import type { OverruledJson, Trace, TraceStep } from './trace.ts';
 
 /** A reason without the chart that may follow it after an empty line. */

@@ -2,7 +2,7 @@
 
 import type { SourceLocation, StackFrame } from '../../language/findings/source-location.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import type { CallsJson } from '../../language/property/calls-form.ts';
+import type { CallsJson } from '../../language/property/calls-json.ts';
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { AbstractStep } from '../semantics/abstract-step.ts';

@@ -18,7 +18,7 @@ import { isObject } from '../../language/validators.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { isHiddenField } from '../../language/values/shape.ts';
 import { markAsWrapper } from '../../language/values/wrappers.ts';
-import { StoredJson } from '../../search/engine/stored-form.ts';
+import { StoredJson } from '../../search/engine/stored-json.ts';
 import type { LogMapping } from '../log/mapping.ts';
 import { type LocalStep, ProcessSteps, type ReachedState } from '../log/process-steps.ts';
 import { Projection } from '../log/projection.ts';

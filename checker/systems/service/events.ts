@@ -5,7 +5,7 @@ import type { Message } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import type { StoredJson } from '../../search/engine/stored-form.ts';
+import type { StoredJson } from '../../search/engine/stored-json.ts';
 import type { ProcessSteps, ReachedState } from '../log/process-steps.ts';
 import type { ObservedTypes } from './observed-types.ts';
 

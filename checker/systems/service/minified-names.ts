@@ -4,7 +4,7 @@
 
 import { Record } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
-import { forEachObject, isTyped } from '../../search/engine/stored-form.ts';
+import { forEachObject, isTyped } from '../../search/engine/stored-json.ts';
 
 /** Matches the minified source of a Record class or factory: it has no spaces, and short names for everything except fields. */
 const MINIFIED =

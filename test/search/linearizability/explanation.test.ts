@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Call } from '../../../checker/index.ts';
-import type { CallJson, CallsJson } from '../../../checker/language/property/calls-form.ts';
+import type { CallJson, CallsJson } from '../../../checker/language/property/calls-json.ts';
 import {
   drawCalls,
   isUnlinearizable,

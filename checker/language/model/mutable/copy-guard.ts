@@ -13,7 +13,7 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { differences } from '../../values/differences.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
 import type { CallSetup } from './call.ts';
-import { formatPath, type JsonFields, reject, USE_REPLAY } from './form.ts';
+import { formatPath, type JsonFields, reject, USE_REPLAY } from './frozen-json.ts';
 import type { HandlerInput, ObjectSlot } from './storage.ts';
 
 /** A call on a copy, with its result and a function that repeats it on the object in a slot. */

@@ -1,5 +1,5 @@
 /**
- * Serialises the objects of a mutable role to immutable forms (see `form.ts`), which the search can store and compare. It rejects objects
+ * Serialises the objects of a mutable role to immutable forms (see `frozen-json.ts`), which the search can store and compare. It rejects objects
  * that cannot be copied.
  */
 
@@ -9,7 +9,7 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { isHiddenField } from '../../values/shape.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { JsonFields, JsonPath, ObjectJson, Tagged } from './form.ts';
+import type { JsonFields, JsonPath, ObjectJson, Tagged } from './frozen-json.ts';
 import {
   defineField,
   formatPath,
@@ -18,7 +18,7 @@ import {
   jsonField,
   reject,
   USE_REPLAY,
-} from './form.ts';
+} from './frozen-json.ts';
 import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-data.ts';
 
 /** Immutable.js orders larger collections by hash, so the purity test could not try other orders. */

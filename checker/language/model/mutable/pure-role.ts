@@ -12,7 +12,7 @@ import { bindCurrentRules } from '../rules.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { CopyGuard } from './copy-guard.ts';
-import { type JsonFields, jsonField, reject } from './form.ts';
+import { type JsonFields, jsonField, reject } from './frozen-json.ts';
 import { toPlainData } from './plain-data.ts';
 import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';
 

@@ -8,8 +8,8 @@ import type { Message } from '../effects.ts';
 import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
-import { type JsonFields, type JsonPath, reject, USE_REPLAY } from './form.ts';
 import { Freezer } from './freeze.ts';
+import { type JsonFields, type JsonPath, reject, USE_REPLAY } from './frozen-json.ts';
 import { byPath, jsonOfRecord, type ObjectsByPath, Thawer } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;

@@ -1,11 +1,11 @@
-/** Deserialises the forms of a mutable role (see `form.ts`) to new objects, on which a handler can run. */
+/** Deserialises the forms of a mutable role (see `frozen-json.ts`) to new objects, on which a handler can run. */
 
 import * as immutable from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';
 import { processesOf } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { JsonFields, JsonPath, ObjectJson, Tagged } from './form.ts';
-import { defineField, formatPath, isAtom, jsonField, reject } from './form.ts';
+import type { JsonFields, JsonPath, ObjectJson, Tagged } from './frozen-json.ts';
+import { defineField, formatPath, isAtom, jsonField, reject } from './frozen-json.ts';
 
 const HIDDEN = jsonField('');
 

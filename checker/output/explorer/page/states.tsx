@@ -8,7 +8,7 @@ import { isObject, shapeOf } from '../../../language/values/shape.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
-import { decodeProcess } from '../../../search/trace/process-form.ts';
+import { decodeProcess } from '../../../search/trace/process-json.ts';
 import type { Position } from '../position.ts';
 
 /** Formatted values, by field name. */
