@@ -53,7 +53,7 @@ export function findAbstractStep(
   };
 }
 
-/** The slots of a state that are new or have another value than before. */
+/** The top-level entries (slots) of a state that are new or have another value than before. */
 export const changedSlots = (before: StateJson, after: StateJson): StateJson =>
   filterEntries(after, ([slot, json]) => !areEqualJson(before[slot], json));
 

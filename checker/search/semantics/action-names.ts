@@ -4,7 +4,8 @@ import { nameOfAction } from './transition-text.ts';
 
 /**
  * Lists the names of all transitions that a configured model could take (see `actionOf`), so that a report can show which ones a search
- * never took. Discards are left out, because many models never send a message to a crashed process.
+ * never took. `lie` is the sending of a Byzantine message. Discards are left out, because many models never send a message to a crashed
+ * process.
  */
 export function actionNames({
   model,

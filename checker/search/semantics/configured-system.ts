@@ -34,7 +34,10 @@ export function validateInitialStates(configuration: Configuration): void {
   }
 }
 
-/** The first bound that a state exceeds. Bounds are checked in this order: per process, on messages, on the state, on rising numbers. */
+/**
+ * The first bound that a state exceeds. Bounds are checked in this order: per process, on messages, on the state, on the range (`spread`)
+ * of each family of rising numbers.
+ */
 export const exceededBound = (
   { spec, bounds }: Configuration,
   state: ModelState,

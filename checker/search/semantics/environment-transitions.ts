@@ -92,7 +92,7 @@ export function partitions(
   }));
 }
 
-/** Every possible partition. Of several that cut the same links, only the first is included. */
+/** Every possible partition. Each isolates the processes in `away`. Of several that cut the same links, only the first is included. */
 export function possiblePartitions(
   { processes }: ProtocolInstance,
   { partitioning, partitions }: Environment,

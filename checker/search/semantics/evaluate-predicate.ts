@@ -1,4 +1,7 @@
-/** Evaluates a property's predicate on a state or a step in the reference semantics, and explains the verdict for a trace. */
+/**
+ * Evaluates a property's predicate on a state or a step in the reference semantics, and explains the verdict for a trace. A verdict is a
+ * boolean, or a `Because`, which is false with the author's reason.
+ */
 
 import type { Subject } from '../../language/model/subject.ts';
 import { Because, because } from '../../language/property/because.ts';
@@ -86,7 +89,7 @@ const formatDeadlock = (reason: string, waiting: readonly string[]): string =>
 
 /**
  * The parts of the state that a violated predicate read, if `reasonOf` returns the author's own reason. Otherwise undefined, because the
- * reason already lists them.
+ * reason already lists them, or the predicate is built into Holds (`checksItself`).
  */
 export function formatViolatingState(
   { predicate }: Property<Subject>,
@@ -123,7 +126,10 @@ function firstCase(
   return undefined;
 }
 
-/** The cases of a predicate; none for a temporal formula. Most are evaluated lazily, so the caller can stop at the decisive one. */
+/**
+ * The cases of a predicate; none for a temporal formula (`over: 'run'`). Most are evaluated lazily, so the caller can stop at the decisive
+ * one.
+ */
 export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<PredicateCase> {
   const { state, before, step } = input;
   switch (predicate.over) {

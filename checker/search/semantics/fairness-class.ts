@@ -1,6 +1,6 @@
 /**
  * Interprets the terms of fairness assumptions, such as action names and roles. A term divides its transitions into fairness classes, and a
- * fair execution must be fair to each class separately.
+ * fair execution must be fair to each class separately. The `member` of an action is its parameter, such as the thread that takes it.
  */
 
 import { ModelError } from '../../language/errors.ts';

@@ -32,7 +32,7 @@ import {
 } from './protocol-state.ts';
 import type { Successor } from './transition-system.ts';
 
-/** The network loses a message. */
+/** The network loses a message. `taken` is the message that a transition acts on. */
 export const losses = (context: TransitionContext): Successors =>
   distinctInFlight(context).map((taken) => {
     const inbox = context.processState.inbox.filter((envelope) => envelope !== taken);
@@ -54,7 +54,7 @@ export const duplications = (context: TransitionContext): Successors =>
       return { transition: messageTransition('duplication', taken), target, taken };
     });
 
-/** The messages that the network may lose or duplicate. In a FIFO network equal neighbours of a channel count once. */
+/** The messages that the network may lose or duplicate. In a FIFO network equal consecutive messages of a channel count once. */
 const distinctInFlight = ({
   processState: { inbox },
   environment,
@@ -101,7 +101,7 @@ const withoutConnections = (
   })),
 });
 
-/** The fields that a variant loses in a crash although they are durable in the original model, with both values. */
+/** The durable fields that a variant loses in a crash (its option `forgets`), with both values. Traces list them as `overruled`. */
 const lostDurableFields = (
   { processState, process, protocol }: TransitionContext,
   next: unknown,
@@ -164,11 +164,11 @@ export function drifts(context: TransitionContext): Successors {
   const isTimed = Object.keys(process.role.timers ?? {}).length > 0;
   if (!isRunning(processState) || !isTimed) return [];
   return [1, -1]
-    .map((by) => ({ by, ahead: processState.ahead + by }))
-    .filter(({ ahead }) => Math.abs(ahead) <= environment.drift)
-    .map(({ by, ahead }) => ({
+    .map((by) => ({ by, skew: processState.ahead + by }))
+    .filter(({ skew }) => Math.abs(skew) <= environment.drift)
+    .map(({ by, skew }) => ({
       transition: { kind: 'drift', process: String(process.id), by },
-      target: withProcess(context, { ahead, timers: afterTicks(processState.timers, by) }),
+      target: withProcess(context, { ahead: skew, timers: afterTicks(processState.timers, by) }),
     }));
 }
 
@@ -178,9 +178,9 @@ export const afterTicks = (timers: RunningTimers, ticks: number): RunningTimers 
     .map((left) => (left === 0 ? 0 : Math.max(0, left - ticks)))
     .toObject();
 
-const NO_CLOCK = { timers: {}, ahead: 0, clock: undefined };
+const NO_CLOCK = { timers: {}, timeSkew: 0, clock: undefined };
 
-/** A process stops following the protocol, forever. */
+/** A process stops following the protocol, forever. The option `lying` lists the roles that may. */
 export function byzantine(context: TransitionContext): Successors {
   const { processState, process, protocol, index, environment } = context;
   if (processState.condition !== 'up' || process.role.alphabet === undefined) return [];
@@ -191,7 +191,7 @@ export function byzantine(context: TransitionContext): Successors {
   return [{ transition, target }];
 }
 
-/** Each Byzantine process may send this process any message of its alphabet that is not already in the inbox. */
+/** Each Byzantine process may forge any message for this process that is not already in the inbox. The transition's kind is `lie`. */
 export function lies(context: TransitionContext): Successors {
   const { processState, protocol, process, state } = context;
   if (processState.condition === 'byzantine') return [];
@@ -218,7 +218,7 @@ export function lies(context: TransitionContext): Successors {
   });
 }
 
-/** Every message that a Byzantine process may send, once. */
+/** The distinct messages that a Byzantine process may send, which its role lists in `alphabet`. */
 function alphabetOf({ protocol }: TransitionContext, sender: number): readonly Message[] {
   const alphabet =
     protocol.processes[sender]?.role.alphabet?.(contextOf(protocol, sender, NO_TIME)) ?? [];
@@ -226,7 +226,7 @@ function alphabetOf({ protocol }: TransitionContext, sender: number): readonly M
 }
 
 /** Whether a process is neither down nor Byzantine. */
-export const isRunning = ({ condition }: Pick<ProcessState, 'condition'>): boolean =>
+export const isRunning = ({ condition }: Pick<ProcessState, 'status'>): boolean =>
   condition === 'up' || condition === 'paused';
 
 /** The local state after a crash: the initial state, with the values of the durable fields preserved. */

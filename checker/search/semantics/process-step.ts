@@ -98,7 +98,8 @@ export const isWithinBudget = (
 ): boolean => FAULTS.every((fault) => fault !== kind || faults[fault] < budget[fault]);
 
 /**
- * The successors of a transition in which a function of the process is run: one for each step that it returns.
+ * The successors of a transition in which a function of the process is run: one for each step that it returns. `overruled` lists the calls
+ * of rules whose results a variant replaced.
  * @param from the state after all other effects of the transition
  * @throws ModelError if the function returned anything but steps or nothing, or threw an exception
  */
@@ -170,7 +171,7 @@ export function takeStep(
   };
 }
 
-/** The history after a step that changed a local state. */
+/** The history after a step that changed a local state. `note` has each role's observer, which maps a step to an event. */
 export function historyAfter(
   { history }: ProtocolInstance,
   before: unknown,

@@ -70,7 +70,7 @@ function delivery(context: TransitionContext, taken: Envelope): Successors {
     .map((successor) => ({ ...successor, taken }));
 }
 
-/** Whether a delivery does more than remove the message. */
+/** Whether a delivery does more than remove the message. If not, it happens only under the option `ignored: 'received'`. */
 const hasEffect = (
   { processState, index }: TransitionContext,
   { target, sent = [], step }: Successor<ProtocolState>,

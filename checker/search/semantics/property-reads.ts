@@ -11,7 +11,7 @@ export function readsOf(
   property: Property<Subject>,
   { state, before = state, step }: PredicateInput,
 ): readonly string[] {
-  // Such a predicate reads a history variable that only it understands.
+  // A built-in predicate (`checksItself`) reads a history variable that only it understands.
   if (property.predicate.over === 'state' && property.predicate.checksItself) return [];
   const tracker = new ReadTracker();
   const { track } = tracker;

@@ -1,4 +1,4 @@
-/** The global state of a protocol in the reference semantics, with its view for properties and its JSON form for traces. */
+/** The global state of a protocol in the reference semantics, with its view for properties and its JSON for traces. */
 
 import { List, Map } from 'immutable';
 import { describeValue, ModelError } from '../../language/errors.ts';
@@ -32,10 +32,10 @@ export interface ProtocolState {
 /** The state of one process, and the messages in flight to it. */
 export interface ProcessState {
   readonly local: unknown;
-  readonly condition: Listener['condition'];
+  readonly condition: Listener['status'];
   /** For each running timer the ticks that are left; 0 if it is due. */
   readonly timers: RunningTimers;
-  /** By how many ticks its clock is ahead of true time. */
+  /** By how many ticks its clock is ahead of true time. Traces store it as `ahead`. */
   readonly ahead: number;
   /** The value of its clock, if its role can read the clock. */
   readonly clock?: Rising | undefined;
@@ -45,7 +45,7 @@ export interface ProcessState {
 
 export type RunningTimers = Readonly<Record<string, number>>;
 
-/** Whether a link is cut by a partition, if there is one. */
+/** Whether a partition, if there is one, separates two processes. `away` is the isolated side. */
 export function isLinkCut(partition: Cut | null, from: ProcessId, to: ProcessId): boolean {
   if (partition === null) return false;
   const isFromAway = partition.away.includes(String(from));
@@ -136,14 +136,14 @@ export function jsonOfProtocolState(
   };
 }
 
-function jsonOfProcess({ local, condition, timers, ahead, clock }: ProcessState): Json {
+function jsonOfProcess({ local, condition, timers, ahead: skew, clock }: ProcessState): Json {
   const json = canonicalJson(local);
-  const isTimed = ahead !== 0 || clock !== undefined || Object.keys(timers).length > 0;
+  const isTimed = skew !== 0 || clock !== undefined || Object.keys(timers).length > 0;
   const clockField = clock && { clock: canonicalJson(clock) };
-  const timed = isTimed ? { '#timed': json, timers, ahead, ...clockField } : json;
+  const timed = isTimed ? { '#timed': json, timers, ahead: skew, ...clockField } : json;
   return condition === 'up' ? timed : { [`#${condition}`]: timed };
 }
 
-/** The JSON form of a message. The cast is safe because the canonical form of a plain object keeps its `kind`. */
+/** A message as JSON. The cast is safe because the canonical JSON of a plain object keeps its `kind`. */
 export const jsonOfMessage = (message: Message): MessageJson =>
   canonicalJson(message) as MessageJson;

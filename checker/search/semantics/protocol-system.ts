@@ -88,13 +88,16 @@ const cloneState = (state: ProtocolState, history: unknown, cloner: Cloner): Pro
   history: cloneFields(state.history, history, cloner),
 });
 
-/** The transitions of state-machine models, those that affect all processes at once, and discards, which `deliveries` generates. */
+/**
+ * The transitions of state-machine models, those that affect all processes at once (`late` is a tick that overtakes messages), and
+ * discards, which `deliveries` generates.
+ */
 type OtherKind = 'action' | 'tick' | 'late' | 'clock tick' | 'partition' | 'heal' | 'discard';
 
 /** The kinds of transitions that affect a single process. */
 export type ProcessTransitionKind = Exclude<Transition['kind'], OtherKind>;
 
-/** The generator of each kind of transition of a single process, in the order of exploration. */
+/** The generator of each kind of transition of a single process, in the order of exploration. A `lie` is a Byzantine message. */
 const PROCESS_TRANSITIONS = {
   act: actions,
   timer: dueTimers,
@@ -111,7 +114,7 @@ const PROCESS_TRANSITIONS = {
   lie: lies,
 } satisfies Record<ProcessTransitionKind, (context: TransitionContext) => Successors>;
 
-/** The transitions of each process in turn, followed by those that affect all processes. */
+/** The transitions of each process, followed by those that affect all processes. */
 function successorsOf(
   protocol: ProtocolInstance,
   environment: Environment,

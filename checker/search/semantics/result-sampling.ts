@@ -14,7 +14,7 @@ import { descriptionOf } from './transition-text.ts';
 
 /** The result of a transition or a property in one state. */
 export interface SampledResult {
-  /** Equal exactly for equal results, also across programs. Instances of different classes with the same name and form count as equal. */
+  /** Equal exactly for equal results, also across programs. Instances of different classes with the same name and fields count as equal. */
   readonly key: string;
   readonly text: () => string;
 }
@@ -102,7 +102,7 @@ function evaluateState(
     successors = system.successors(state);
     for (const { transition, target } of successors) {
       const json = system.jsonOf(target);
-      // An action's description may contain values, whose fields are ordered differently in another run of the program.
+      // An action's description (`words`) may contain values, whose fields are ordered differently in another run of the program.
       const hasDescription = transition.kind === 'action' && transition.words !== undefined;
       const label = hasDescription ? transition.action : descriptionOf(transition);
       record(label, stringifyJson(json), () => formatJson(json));

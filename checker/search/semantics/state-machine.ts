@@ -52,11 +52,14 @@ export const successorsOf = (
     })),
   );
 
-/** The canonical JSON form of each field of a state. */
+/** The canonical JSON of each field of a state. */
 export const jsonOfSystemState = (state: object): StateJson =>
   mapValues(Object(state), (value) => canonicalJson(value));
 
-/** The changed fields, and the member of the state that the action chose. */
+/**
+ * One outcome of an action: the changed fields, the element that it chose, its description (`words`), the field that it only reads, and the
+ * calls of rules whose results a variant replaced (`overruled`).
+ */
 interface Alternative {
   readonly changes: object;
   readonly choice: Json | undefined;
@@ -105,7 +108,10 @@ export function validateAlternatives(location: string, changes: unknown): readon
   );
 }
 
-/** Names an action in error messages: `door: action "open" for {lamp 1}`. In async code, an action named after its member is a task. */
+/**
+ * Names an action in error messages: `door: action "open" for {lamp 1}`. `member` is the action's parameter. In async code, whose actions
+ * Holds generates (`checksItself`), an action named after its member is a task.
+ */
 export function describeAction(
   system: string,
   { name, member, checksItself }: SystemAction,

@@ -18,7 +18,7 @@ export interface TransitionSystem<State = ModelState> {
   key(state: State): string;
   /** The state as properties and bounds see it. */
   view(state: State): StateView;
-  /** The JSON form of the state, as traces store it. */
+  /** The canonical JSON of the state, as traces store it. */
   jsonOf(state: State): StateJson;
   /** A structurally equal clone of the state. */
   copy(state: State, cloner: Cloner): State;
@@ -36,7 +36,7 @@ export interface Successor<State = ModelState> {
   readonly taken?: Envelope;
   /** The fields that an action of a state-machine model returned, with their values. */
   readonly written?: object;
-  /** As in `Choice`. */
+  /** The field that an action declares that it only reads. */
   readonly reads?: string;
   /** The model's label for the alternative that it chose among several steps. */
   readonly choice?: unknown;

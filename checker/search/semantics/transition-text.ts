@@ -1,4 +1,7 @@
-/** Names and descriptions of transitions, for traces, diagrams and the per-action counts of a report. */
+/**
+ * Names and descriptions of transitions, for traces, diagrams and the per-action counts of a report. The `member` of an action is its
+ * parameter, such as the thread that takes it.
+ */
 
 import { FAULTS } from '../../language/spec/faults.ts';
 import { stringifyJson } from '../../language/values/canonical.ts';
@@ -14,7 +17,7 @@ export function transitionKey(transition: Transition): string {
 
 /** Describes a transition in one line: `server-1: receives vote {term 1} from server-2`. */
 export function descriptionOf(transition: Transition): string {
-  // An action's own description does not name its member, such as the process that runs the code.
+  // An action's own description (`words`) does not name its member, such as the process that runs the code.
   const hasDescription = transition.kind === 'action' && transition.words !== undefined;
   const where = hasDescription ? formatJson(transition.member ?? '') : laneOf(transition);
   const from = 'message' in transition ? ` from ${transition.from}` : '';
@@ -48,7 +51,7 @@ export const nameOfAction = (action: string): string =>
     ? `action ${action}`
     : action;
 
-/** The names of the environment's transitions, which run no function of a role. */
+/** The names of the environment's transitions, which run no function of a role. `lie` is the sending of a Byzantine message. */
 export const ENVIRONMENT_TRANSITIONS: ReadonlySet<string> = new Set([
   ...FAULTS,
   ...['discard', 'resume', 'heal', 'lie', 'drift', 'tick', 'clock tick'],
@@ -107,9 +110,9 @@ export function briefDescriptionOf(transition: Transition, isByzantine = false):
   }
 }
 
-function describePartition({ away, links }: Cut): string {
-  const names = away.join(' and ');
-  const is = away.length === 1 ? 'is' : 'are';
+function describePartition({ away: isolated, links }: Cut): string {
+  const names = isolated.join(' and ');
+  const is = isolated.length === 1 ? 'is' : 'are';
   switch (links) {
     case 'both':
       return `${names} ${is} cut off`;

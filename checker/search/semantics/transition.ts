@@ -19,7 +19,7 @@ export type Transition =
     }
   /** A clock jumps ahead by some ticks, or gains or loses one. */
   | { readonly kind: 'jump' | 'drift'; readonly process: string; readonly by: number }
-  /** A Byzantine process sends a message of its alphabet. */
+  /** A Byzantine process sends any message of its role's `alphabet`, the list of messages that it may forge. */
   | {
       readonly kind: 'lie';
       readonly process: string;
@@ -27,8 +27,9 @@ export type Transition =
       readonly content: MessageJson;
     }
   | ({ readonly kind: 'partition' } & Cut)
+  /** `late` is a tick that passes although a synchronous network still has messages to deliver. */
   | { readonly kind: 'heal' | 'tick' | 'late' }
-  /** An action of a state-machine model. */
+  /** An action of a state-machine model. `member` is its parameter, such as the thread that `forEach` declares it for. */
   | {
       readonly kind: 'action';
       readonly action: string;
@@ -50,8 +51,9 @@ export type MessageJson = { readonly kind: string; readonly [field: string]: Jso
 
 /**
  * A state as JSON, with one entry (slot) per component. A state-machine model has a slot for each field. A protocol has:
- * - each process's local state, by id. It is wrapped as `{"#timed": state, "timers": …, "ahead": …, "clock": …}` while a timer is running
- *   or its clock deviates or can be read, and then as `{"#down": state}`, `#paused` or `#byzantine` unless the process is up;
+ * - each process's local state, by id. It is wrapped, with its clock skew in `ahead`, as `{"#timed": state, "timers": …, "ahead": …,
+ *   "clock": …}` while a timer is running or its clock deviates or can be read, and then as `{"#down": state}`, `#paused` or `#byzantine`
+ *   unless the process is up;
  * - `network`: the messages in flight, sorted;
  * - `faults`: how often each fault has happened;
  * - `partition` and `history`, if the model can have them.

@@ -29,7 +29,7 @@ type PropertyFinding =
   | { readonly line: number; readonly reason: string }
   | { readonly unchecked: string };
 
-const RUNNING = { condition: 'up', timers: {}, ahead: 0, inbox: [] } as const;
+const RUNNING = { status: 'up', timers: {}, timeSkew: 0, inbox: [] } as const;
 
 /** Thrown when a property reads something that a log does not contain. */
 class NotInLog extends Error {}
