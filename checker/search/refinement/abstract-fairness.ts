@@ -62,7 +62,7 @@ function fairnessFormula(
     const current = stringifyJson(abstractJson(refinement, state));
     return enabledAbstractSteps(refinement, state)
       .filter(({ transition }) => includes(transition))
-      .map(({ leadsTo }) => stringifyJson(leadsTo))
+      .map(({ target: leadsTo }) => stringifyJson(leadsTo))
       .filter((target) => target !== current);
   };
   const isPossible: StateAtom = {

@@ -44,11 +44,11 @@ export function findAbstractStep(
   const from = abstractJson(refinement, before);
   const to = abstractJson(refinement, after);
   if (areEqualJson(from, to)) return 'stutters';
-  const taken = enabledAbstractSteps(refinement, before).find((step) =>
-    areEqualJson(step.leadsTo, to),
+  const match = enabledAbstractSteps(refinement, before).find((step) =>
+    areEqualJson(step.target, to),
   );
   return {
-    ...(taken === undefined ? {} : { transition: taken.transition }),
+    ...(match === undefined ? {} : { transition: match.transition }),
     changed: changedSlots(from, to),
   };
 }
@@ -91,7 +91,7 @@ export function checkStepRefinement(
 export const enabledAbstractSteps = (
   { abstract, map }: Refinement,
   { view, world }: MappingInput,
-): readonly { readonly transition: AbstractAction; readonly leadsTo: StateJson }[] => {
+): readonly { readonly transition: AbstractAction; readonly target: StateJson }[] => {
   const state = map(view, world);
   return abstract.actions.flatMap((action) =>
     validateAlternatives(

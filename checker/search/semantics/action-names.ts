@@ -20,8 +20,8 @@ export function actionNames({
   const kinds = processes.flatMap(({ role }) =>
     Object.keys(role.on ?? {}).map((kind) => `receive ${kind}`),
   );
-  const recovers = processes.some(({ role }) => role.recover);
-  const faults = FAULTS.filter((fault) => budget[fault] > 0 || (fault === 'restart' && recovers));
+  const canRecover = processes.some(({ role }) => role.recover);
+  const faults = FAULTS.filter((fault) => budget[fault] > 0 || (fault === 'restart' && canRecover));
   const environmentSteps = {
     heal: budget.partition > 0,
     resume: budget.pause > 0,

@@ -9,8 +9,8 @@ export const describeWaiting = ({ listeners }: StateView): readonly string[] =>
     ([wait, group]) => `${group.map(({ process }) => `${process}`).join(', ')}: ${wait}`,
   );
 
-function describeListener({ condition, kinds }: Listener): string {
-  if (condition !== 'up') return condition;
+function describeListener({ status, kinds }: Listener): string {
+  if (status !== 'up') return status;
   return kinds.length === 0
     ? 'nothing left to do'
     : `waiting for ${joinNames(kinds, 'disjunction', Infinity)}`;

@@ -12,7 +12,7 @@ import {
 } from './process-step.ts';
 import { deliverable } from './process-transitions.ts';
 import { isLinkCut, type ProcessState, type ProtocolState } from './protocol-state.ts';
-import type { Cut } from './transition.ts';
+import type { NetworkPartition } from './transition.ts';
 
 /**
  * A tick passes for all processes, if a timer is running. In a synchronous network a tick is possible only when no timer is due and no
@@ -40,13 +40,11 @@ export function ticks(
   });
   if (!environment.synchronous)
     return [{ transition: { kind: 'tick' }, target: advance(({ inbox }) => inbox) }];
-  const up = contexts.filter(({ processState }) => processState.condition === 'up');
+  const up = contexts.filter(({ processState }) => processState.status === 'up');
   if (up.some(({ processState }) => Object.values(processState.timers).includes(0))) return [];
   if (!up.some((context) => deliverable(context).length > 0)) {
-    const target = advance(({ condition, inbox }) =>
-      inbox.filter(
-        ({ from, to }) => condition === 'paused' && !isLinkCut(state.partition, from, to),
-      ),
+    const target = advance(({ status, inbox }) =>
+      inbox.filter(({ from, to }) => status === 'paused' && !isLinkCut(state.partition, from, to)),
     );
     return [{ transition: { kind: 'tick' }, target }];
   }
@@ -96,12 +94,12 @@ export function partitions(
 export function possiblePartitions(
   { processes }: ProtocolInstance,
   { partitioning, partitions }: Environment,
-): readonly Cut[] {
+): readonly NetworkPartition[] {
   const names = processes
     .filter(({ roleName }) => isAmong(roleName, partitioning))
     .map(({ id }) => String(id));
-  const twoSided = subsetsOf(names).map((away): Cut => ({ away, links: 'both' }));
-  const oneSided = names.flatMap((name): Cut[] => [
+  const twoSided = subsetsOf(names).map((away): NetworkPartition => ({ away, links: 'both' }));
+  const oneSided = names.flatMap((name): NetworkPartition[] => [
     { away: [name], links: 'out' },
     { away: [name], links: 'in' },
   ]);
@@ -109,7 +107,7 @@ export function possiblePartitions(
     ...(partitions === 'one-way' ? [] : twoSided),
     ...(partitions === 'symmetric' ? [] : oneSided),
   ];
-  const byLinks = new Map<string, Cut>();
+  const byLinks = new Map<string, NetworkPartition>();
   for (const candidate of candidates) {
     const links = processes.flatMap(({ id: from }) =>
       processes.flatMap(({ id: to }) => (isLinkCut(candidate, from, to) ? [`${from}>${to}`] : [])),

@@ -112,16 +112,16 @@ export interface PredicateCase {
 function firstCase(
   predicate: Predicate,
   input: PredicateInput,
-  wanted: boolean,
+  expected: boolean,
 ): string | undefined {
   for (const result of casesOf(predicate, input)) {
     const { verdict } = result;
-    if ((verdict === true) !== wanted) continue;
+    if ((verdict === true) !== expected) continue;
     const { label } = result;
     if (verdict instanceof Because)
       return label === '' ? verdict.reason : `${label}: ${verdict.reason}`;
     if (label !== '') return result.detail;
-    return `the condition is ${wanted} with ${result.detail}`;
+    return `the condition is ${expected} with ${result.detail}`;
   }
   return undefined;
 }
@@ -185,10 +185,10 @@ function casesOfRefinement(
 const withExplanation = (
   verdict: Verdict,
   { explain }: Extract<Predicate, { readonly over: 'state' }>,
-  past: ProcessTrace | undefined,
+  execution: ProcessTrace | undefined,
 ): Verdict =>
-  verdict === false && explain !== undefined && past !== undefined
-    ? new Because(explain(past))
+  verdict === false && explain !== undefined && execution !== undefined
+    ? new Because(explain(execution))
     : verdict;
 
 function* casesOfEach({ role, holds }: EachProcess<Subject>, state: StateView) {

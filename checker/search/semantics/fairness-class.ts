@@ -25,7 +25,7 @@ import type { Transition } from './transition.ts';
 import { formatMessage, nameOfAction } from './transition-text.ts';
 
 /** A fairness class: a key that is unique within its term, and a label that names its process, message or member. */
-interface FairClass {
+interface FairnessClass {
   readonly key: string;
   readonly label: string;
   /** Whether the class consists of the deliveries of a single message. */
@@ -33,7 +33,7 @@ interface FairClass {
 }
 
 /** The class of all transitions of a term that is fair as a whole. */
-const WHOLE: FairClass = { key: '', label: '' };
+const SINGLE_CLASS: FairnessClass = { key: '', label: '' };
 
 /** Resolves fairness terms against the actions and roles of a model. */
 export class FairTerms {
@@ -52,18 +52,18 @@ export class FairTerms {
   }
 
   /** The fairness class of a transition under a term; undefined if the term does not include the transition. */
-  classOf(term: FairTerm, transition: Transition): FairClass | undefined {
+  classOf(term: FairTerm, transition: Transition): FairnessClass | undefined {
     const resolved = this.resolve(term);
     if (!this.#includes(resolved, transition)) return undefined;
-    if ('oneOf' in resolved || 'anyStep' in resolved) return WHOLE;
+    if ('oneOf' in resolved || 'anyStep' in resolved) return SINGLE_CLASS;
     if (transition.kind === 'action') {
       const { member } = transition;
       return member === undefined
-        ? WHOLE
+        ? SINGLE_CLASS
         : { key: stringifyJson(member), label: formatJson(member) };
     }
     // Transitions that affect all processes at once form one class.
-    if (!('process' in transition)) return WHOLE;
+    if (!('process' in transition)) return SINGLE_CLASS;
     const { process } = transition;
     if ('role' in resolved || !('message' in transition)) return { key: process, label: process };
     const { from, message } = transition;

@@ -16,7 +16,7 @@ import { isFull, isOverConnection, sortInbox } from './inbox.ts';
 import {
   contextOf,
   initialStepsOfProcess,
-  NO_TIME,
+  NO_TIMER_STATE,
   type Successors,
   type TransitionContext,
   takeStep,
@@ -73,15 +73,15 @@ export function crash(context: TransitionContext): Successors {
     return [];
   const { durable = [], durableTimers = [] } = process.role;
   const timers = filterEntries(processState.timers, ([timer]) => durableTimers.includes(timer));
-  const down = withoutConnections(context, withProcess(context, { condition: 'down', timers }));
+  const down = withoutConnections(context, withProcess(context, { status: 'down', timers }));
   const transition = { kind: 'crash', process: String(process.id) } as const;
   return initialStepsOfProcess(protocol, index).map((start) => {
     const next = afterCrash(processState.local, start.next, durable);
-    const overruled = lostDurableFields(context, next);
+    const lostFields = lostDurableFields(context, next);
     return {
       transition,
       ...takeStep(context, 'crash', down, new Step(next, [])),
-      ...(overruled.length > 0 && { overruled }),
+      ...(lostFields.length > 0 && { overruled: lostFields }),
     };
   });
 }
@@ -116,8 +116,8 @@ const lostDurableFields = (
 /** A crashed process is up again, and recovers. */
 export function restart(context: TransitionContext): Successors {
   const { processState, process, protocol, index } = context;
-  if (processState.condition !== 'down') return [];
-  const up = withoutConnections(context, withProcess(context, { condition: 'up' }));
+  if (processState.status !== 'down') return [];
+  const up = withoutConnections(context, withProcess(context, { status: 'up' }));
   const invoke = () =>
     process.role.recover?.(processState.local, contextOf(protocol, index, processState));
   const transition = { kind: 'restart', process: String(process.id) } as const;
@@ -126,23 +126,23 @@ export function restart(context: TransitionContext): Successors {
 
 /** A process is paused: it neither acts nor receives, but its timers keep running. */
 export const pause = (context: TransitionContext): Successors =>
-  context.processState.condition === 'up' &&
+  context.processState.status === 'up' &&
   isAmong(context.process.roleName, context.environment.pausing)
     ? [
         {
           transition: { kind: 'pause', process: String(context.process.id) },
-          target: withProcess(context, { condition: 'paused' }),
+          target: withProcess(context, { status: 'paused' }),
         },
       ]
     : [];
 
 /** A paused process resumes. */
 export const resume = (context: TransitionContext): Successors =>
-  context.processState.condition === 'paused'
+  context.processState.status === 'paused'
     ? [
         {
           transition: { kind: 'resume', process: String(context.process.id) },
-          target: withProcess(context, { condition: 'up' }),
+          target: withProcess(context, { status: 'up' }),
         },
       ]
     : [];
@@ -161,8 +161,8 @@ export function jumps(context: TransitionContext): Successors {
 /** A clock gains or loses a tick, as long as it deviates by no more than `drift`. */
 export function drifts(context: TransitionContext): Successors {
   const { processState, process, environment } = context;
-  const isTimed = Object.keys(process.role.timers ?? {}).length > 0;
-  if (!isRunning(processState) || !isTimed) return [];
+  const hasTimers = Object.keys(process.role.timers ?? {}).length > 0;
+  if (!isRunning(processState) || !hasTimers) return [];
   return [1, -1]
     .map((by) => ({ by, skew: processState.ahead + by }))
     .filter(({ skew }) => Math.abs(skew) <= environment.drift)
@@ -183,36 +183,36 @@ const NO_CLOCK = { timers: {}, timeSkew: 0, clock: undefined };
 /** A process stops following the protocol, forever. The option `lying` lists the roles that may. */
 export function byzantine(context: TransitionContext): Successors {
   const { processState, process, protocol, index, environment } = context;
-  if (processState.condition !== 'up' || process.role.alphabet === undefined) return [];
+  if (processState.status !== 'up' || process.role.alphabet === undefined) return [];
   if (!isAmong(process.roleName, environment.lying)) return [];
   const local = initialStepsOfProcess(protocol, index)[0]?.next;
-  const target = withProcess(context, { condition: 'byzantine', local, ...NO_CLOCK });
+  const target = withProcess(context, { status: 'byzantine', local, ...NO_CLOCK });
   const transition = { kind: 'byzantine', process: String(process.id) } as const;
   return [{ transition, target }];
 }
 
-/** Each Byzantine process may forge any message for this process that is not already in the inbox. The transition's kind is `lie`. */
-export function lies(context: TransitionContext): Successors {
+/** Each Byzantine process may forge any message for this process that is not already in the inbox. The transition's kind is `forged`. */
+export function byzantineSends(context: TransitionContext): Successors {
   const { processState, protocol, process, state } = context;
-  if (processState.condition === 'byzantine') return [];
+  if (processState.status === 'byzantine') return [];
   return protocol.processes.flatMap(({ id: from }, sender) => {
-    if (state.processes[sender]?.condition !== 'byzantine') return [];
-    const known = processState.inbox
+    if (state.processes[sender]?.status !== 'byzantine') return [];
+    const queued = processState.inbox
       .filter((envelope) => envelope.from === from)
       .map(({ message }) => message);
     return alphabetOf(context, sender)
       .filter(
-        (message) => !known.some((existing) => canonicalKey(existing) === canonicalKey(message)),
+        (message) => !queued.some((existing) => canonicalKey(existing) === canonicalKey(message)),
       )
       .map((message): Successor<ProtocolState> => {
-        const lie = { from, to: process.id, message };
+        const forged = { from, to: process.id, message };
         const content = jsonOfMessage(message);
         return {
           transition: { kind: 'lie', process: String(from), to: String(process.id), content },
           target: withProcess(context, {
-            inbox: sortInbox(context.environment, [...processState.inbox, lie]),
+            inbox: sortInbox(context.environment, [...processState.inbox, forged]),
           }),
-          sent: [lie],
+          sent: [forged],
         };
       });
   });
@@ -221,13 +221,13 @@ export function lies(context: TransitionContext): Successors {
 /** The distinct messages that a Byzantine process may send, which its role lists in `alphabet`. */
 function alphabetOf({ protocol }: TransitionContext, sender: number): readonly Message[] {
   const alphabet =
-    protocol.processes[sender]?.role.alphabet?.(contextOf(protocol, sender, NO_TIME)) ?? [];
+    protocol.processes[sender]?.role.alphabet?.(contextOf(protocol, sender, NO_TIMER_STATE)) ?? [];
   return uniqueBy(alphabet, canonicalKey);
 }
 
 /** Whether a process is neither down nor Byzantine. */
-export const isRunning = ({ condition }: Pick<ProcessState, 'status'>): boolean =>
-  condition === 'up' || condition === 'paused';
+export const isRunning = ({ condition: status }: Pick<ProcessState, 'status'>): boolean =>
+  status === 'up' || status === 'paused';
 
 /** The local state after a crash: the initial state, with the values of the durable fields preserved. */
 export function afterCrash(local: unknown, initial: unknown, durable: Durable<unknown>): unknown {

@@ -42,7 +42,7 @@ export type Successors = readonly Successor<ProtocolState>[];
 type StepEffect = Omit<Successor<ProtocolState>, 'transition'>;
 
 /** For functions that can read neither timers nor a clock. */
-export const NO_TIME = { timers: {} } as const;
+export const NO_TIMER_STATE = { timers: {} } as const;
 
 /** The context argument for functions of a role. */
 export function contextOf(
@@ -71,7 +71,7 @@ export function initialStepsOfProcess(
   const { role, roleName } = protocol.processes[index]!;
   return callNamed(
     () => `${protocol.name}: initial of role ${roleName}`,
-    () => initialStepsOf(role, contextOf(protocol, index, NO_TIME)).map(withStateValues),
+    () => initialStepsOf(role, contextOf(protocol, index, NO_TIMER_STATE)).map(withStateValues),
   );
 }
 

@@ -18,7 +18,7 @@ import type { Successor } from './transition-system.ts';
 /** Each action of a process that is up, for each step that it returns. */
 export const actions = (context: TransitionContext): Successors =>
   Object.entries(
-    context.processState.condition === 'up' ? (context.process.role.actions ?? {}) : {},
+    context.processState.status === 'up' ? (context.process.role.actions ?? {}) : {},
   ).flatMap(([action, act]) => {
     const invoke = () =>
       act(
@@ -32,7 +32,7 @@ export const actions = (context: TransitionContext): Successors =>
 /** Each due timer of a process that is up. It is stopped before its handler runs. */
 export const dueTimers = (context: TransitionContext): Successors =>
   Object.entries(
-    context.processState.condition === 'up' ? (context.process.role.timers ?? {}) : {},
+    context.processState.status === 'up' ? (context.process.role.timers ?? {}) : {},
   ).flatMap(([timer, handler]) => {
     if (context.processState.timers[timer] !== 0) return [];
     const { [timer]: _, ...timers } = context.processState.timers;
@@ -47,27 +47,27 @@ export const dueTimers = (context: TransitionContext): Successors =>
 
 /** Each message that may be received next. A process that is down or Byzantine discards it. */
 export const deliveries = (context: TransitionContext): Successors =>
-  context.processState.condition === 'paused'
+  context.processState.status === 'paused'
     ? []
     : deliverable(context).flatMap((envelope) => delivery(context, envelope));
 
-function delivery(context: TransitionContext, taken: Envelope): Successors {
+function delivery(context: TransitionContext, consumed: Envelope): Successors {
   const { processState, process, protocol, index } = context;
   const rest = withProcess(context, {
-    inbox: processState.inbox.filter((envelope) => envelope !== taken),
+    inbox: processState.inbox.filter((envelope) => envelope !== consumed),
   });
-  if (processState.condition !== 'up')
-    return [{ transition: messageTransition('discard', taken), target: rest, taken }];
-  const { from, message } = taken;
+  if (processState.status !== 'up')
+    return [{ transition: messageTransition('discard', consumed), target: rest, taken: consumed }];
+  const { from, message } = consumed;
   const handler = process.role.on?.[message.kind];
   const invoke = () =>
     handler?.(processState.local, { ...message, from }, contextOf(protocol, index, processState));
-  const transition = messageTransition('deliver', taken);
+  const transition = messageTransition('deliver', consumed);
   return takeStepsOrStay(context, transition, 'deliver', rest, invoke)
     .filter(
       (successor) => context.environment.ignored === 'received' || hasEffect(context, successor),
     )
-    .map((successor) => ({ ...successor, taken }));
+    .map((successor) => ({ ...successor, taken: consumed }));
 }
 
 /** Whether a delivery does more than remove the message. If not, it happens only under the option `ignored: 'received'`. */
@@ -85,9 +85,13 @@ export function deliverable({
   environment,
   state,
 }: TransitionContext): readonly Envelope[] {
-  const open = processState.inbox.filter(({ from, to }) => !isLinkCut(state.partition, from, to));
-  if (environment.network !== 'fifo') return distinctMessages(open);
-  return open.filter((envelope) => open.find(({ from }) => from === envelope.from) === envelope);
+  const unblocked = processState.inbox.filter(
+    ({ from, to }) => !isLinkCut(state.partition, from, to),
+  );
+  if (environment.network !== 'fifo') return distinctMessages(unblocked);
+  return unblocked.filter(
+    (envelope) => unblocked.find(({ from }) => from === envelope.from) === envelope,
+  );
 }
 
 /** The oldest of each set of equal messages. */

@@ -16,7 +16,7 @@ import type { ProcessId } from '../../language/values/process-id.ts';
 import type { Rising } from '../../language/values/rising.ts';
 import { sortedBy } from '../../language/values/sort-by-key.ts';
 import type { Listener, StateView } from './state-view.ts';
-import type { Cut, MessageJson, StateJson } from './transition.ts';
+import type { MessageJson, NetworkPartition, StateJson } from './transition.ts';
 
 /** A state of a protocol. */
 export interface ProtocolState {
@@ -24,7 +24,7 @@ export interface ProtocolState {
   readonly processes: readonly ProcessState[];
   /** How often each fault has happened. */
   readonly faults: FaultBudget;
-  readonly partition: Cut | null;
+  readonly partition: NetworkPartition | null;
   /** The value of the history variable; undefined where the protocol is not observed. */
   readonly history: unknown;
 }
@@ -32,7 +32,7 @@ export interface ProtocolState {
 /** The state of one process, and the messages in flight to it. */
 export interface ProcessState {
   readonly local: unknown;
-  readonly condition: Listener['status'];
+  readonly status: Listener['status'];
   /** For each running timer the ticks that are left; 0 if it is due. */
   readonly timers: RunningTimers;
   /** By how many ticks its clock is ahead of true time. Traces store it as `ahead`. */
@@ -46,7 +46,11 @@ export interface ProcessState {
 export type RunningTimers = Readonly<Record<string, number>>;
 
 /** Whether a partition, if there is one, separates two processes. `away` is the isolated side. */
-export function isLinkCut(partition: Cut | null, from: ProcessId, to: ProcessId): boolean {
+export function isLinkCut(
+  partition: NetworkPartition | null,
+  from: ProcessId,
+  to: ProcessId,
+): boolean {
   if (partition === null) return false;
   const isFromAway = partition.away.includes(String(from));
   const isToAway = partition.away.includes(String(to));
@@ -62,8 +66,8 @@ export function indexOfProcess(
   processes: ProtocolInstance['processes'],
   candidate: unknown,
 ): number {
-  const number = processes.findIndex(({ id }) => id === candidate);
-  if (number >= 0 || candidate === null || candidate === undefined) return number;
+  const index = processes.findIndex(({ id }) => id === candidate);
+  if (index >= 0 || candidate === null || candidate === undefined) return index;
   throw new ModelError(
     `isUp, isCut, remaining or a similar function was called with ${describeValue(candidate)}, which is not a process of this protocol. Pass a process id, such as a key of a role's map.`,
   );
@@ -85,9 +89,9 @@ export function viewOfProtocolState(
     history: state.history,
     inFlight: List<Envelope>(inFlight),
     faults: state.faults,
-    isUp: (process) => (stateOf(process)?.condition ?? 'down') !== 'down',
-    isPaused: (process) => stateOf(process)?.condition === 'paused',
-    isByzantine: (process) => stateOf(process)?.condition === 'byzantine',
+    isUp: (process) => (stateOf(process)?.status ?? 'down') !== 'down',
+    isPaused: (process) => stateOf(process)?.status === 'paused',
+    isByzantine: (process) => stateOf(process)?.status === 'byzantine',
     isCut: (from, to) =>
       stateOf(from) !== undefined &&
       stateOf(to) !== undefined &&
@@ -100,7 +104,7 @@ export function viewOfProtocolState(
   const listeners = () =>
     protocol.processes.map(({ id, role }, index) => ({
       process: id,
-      condition: state.processes[index]!.condition,
+      condition: state.processes[index]!.status,
       kinds: Object.keys(role.on ?? {}),
     }));
   return { view, world, inFlight, locals, listeners };
@@ -136,12 +140,12 @@ export function jsonOfProtocolState(
   };
 }
 
-function jsonOfProcess({ local, condition, timers, ahead: skew, clock }: ProcessState): Json {
+function jsonOfProcess({ local, status, timers, ahead: skew, clock }: ProcessState): Json {
   const json = canonicalJson(local);
   const isTimed = skew !== 0 || clock !== undefined || Object.keys(timers).length > 0;
   const clockField = clock && { clock: canonicalJson(clock) };
   const timed = isTimed ? { '#timed': json, timers, ahead: skew, ...clockField } : json;
-  return condition === 'up' ? timed : { [`#${condition}`]: timed };
+  return status === 'up' ? timed : { [`#${status}`]: timed };
 }
 
 /** A message as JSON. The cast is safe because the canonical JSON of a plain object keeps its `kind`. */

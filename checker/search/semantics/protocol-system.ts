@@ -11,11 +11,11 @@ import { cloneFields } from './clone-fields.ts';
 import { clockTicks, partitions, ticks } from './environment-transitions.ts';
 import {
   byzantine,
+  byzantineSends,
   crash,
   drifts,
   duplications,
   jumps,
-  lies,
   losses,
   pause,
   restart,
@@ -111,7 +111,7 @@ const PROCESS_TRANSITIONS = {
   jump: jumps,
   drift: drifts,
   byzantine,
-  lie: lies,
+  lie: byzantineSends,
 } satisfies Record<ProcessTransitionKind, (context: TransitionContext) => Successors>;
 
 /** The transitions of each process, followed by those that affect all processes. */

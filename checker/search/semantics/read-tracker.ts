@@ -56,15 +56,15 @@ export class ReadTracker {
   }
 
   reset(): void {
-    for (const { read } of this.parts.values()) read?.clear();
+    for (const { read: readFields } of this.parts.values()) readFields?.clear();
   }
 
   /** The paths that were read: `server-1.term`, or the name of a part that was read as a whole. */
   paths(): readonly string[] {
-    return [...this.parts].flatMap(([name, { value, read }]) => {
-      if (read === undefined || read.has(ALL)) return name;
+    return [...this.parts].flatMap(([name, { value, read: readFields }]) => {
+      if (readFields === undefined || readFields.has(ALL)) return name;
       const fields = Object.keys(Object(canonicalJson(value)));
-      return fields.filter((field) => read.has(field)).map((field) => `${name}.${field}`);
+      return fields.filter((field) => readFields.has(field)).map((field) => `${name}.${field}`);
     });
   }
 }
@@ -82,15 +82,17 @@ export function formatReads(
   const { view, world } = tracker.trackState(state);
   // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
   ignoringErrors(() => evaluate(view, world, tracker.track));
-  const used = [...tracker.parts].filter(([, { read }]) => read?.size !== 0);
+  const readParts = [...tracker.parts].filter(([, { read: readFields }]) => readFields?.size !== 0);
   if (tracker.parts.size === 0)
     for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
-  const jsons = (used.length === 0 ? [...tracker.parts] : used).map(([name, { value, read }]) => ({
-    name,
-    form: pickReadFields(canonicalJson(value), read),
-  }));
-  const whole = jsons.map(({ name, form: json }) => `${name} ${formatJson(json)}`);
-  if (whole.join(', ').length <= MAX_TOTAL_LENGTH) return whole;
+  const jsons = (readParts.length === 0 ? [...tracker.parts] : readParts).map(
+    ([name, { value, read: readFields }]) => ({
+      name,
+      form: pickReadFields(canonicalJson(value), readFields),
+    }),
+  );
+  const unabridged = jsons.map(({ name, form: json }) => `${name} ${formatJson(json)}`);
+  if (unabridged.join(', ').length <= MAX_TOTAL_LENGTH) return unabridged;
   const maxLength = Math.max(MIN_PART_LENGTH, MAX_TOTAL_LENGTH / jsons.length);
   return Array.from(
     List(jsons).groupBy(({ form: json }) => formatAbbreviated(json, maxLength)),
@@ -99,22 +101,22 @@ export function formatReads(
 }
 
 /** A record without its unread fields; the whole record if no field was read by name. */
-function pickReadFields(json: Json, read: ReadonlySet<string> | undefined): Json {
-  if (read === undefined || read.has(ALL) || !isObject(json)) return json;
-  const fields = Object.entries(json).filter(([name]) => read.has(name));
+function pickReadFields(json: Json, readFields: ReadonlySet<string> | undefined): Json {
+  if (readFields === undefined || readFields.has(ALL) || !isObject(json)) return json;
+  const fields = Object.entries(json).filter(([name]) => readFields.has(name));
   return fields.length === 0 ? json : Object.fromEntries(fields);
 }
 
 const isRecord = (value: unknown): value is object => isPlain(value) || Record.isRecord(value);
 
 /** A proxy that adds the name of each field that is read to `read`. */
-const recordReads = (value: object, read: Set<string>): unknown =>
+const recordReads = (value: object, readFields: Set<string>): unknown =>
   new Proxy(value, {
     get(target, name) {
       const member: unknown = Reflect.get(target, name);
       if (name === 'get' && Record.isRecord(target))
-        return (field: string) => Reflect.get(Object(recordReads(target, read)), field);
-      if (typeof name === 'string') read.add(typeof member === 'function' ? ALL : name);
+        return (field: string) => Reflect.get(Object(recordReads(target, readFields)), field);
+      if (typeof name === 'string') readFields.add(typeof member === 'function' ? ALL : name);
       return member;
     },
   });

@@ -86,11 +86,11 @@ function evaluateState(
 ): StateResults & { readonly successors: readonly Successor[] } {
   const results = new Map<string, SampledResult>();
   let successors: readonly Successor[] = [];
-  const record = (label: string, key: string, text: () => string) => {
+  const record = (label: string, key: string, format: () => string) => {
     const previous = results.get(label);
     results.set(label, {
       key: previous === undefined ? key : `${previous.key} ${key}`,
-      text: previous === undefined ? text : () => `${previous.text()} or ${text()}`,
+      text: previous === undefined ? format : () => `${previous.text()} or ${format()}`,
     });
   };
   try {

@@ -16,6 +16,6 @@ export interface StateView {
 /** A process, and the messages that it handles. */
 export interface Listener {
   readonly process: ProcessId;
-  readonly condition: 'up' | 'paused' | 'down' | 'byzantine';
+  readonly status: 'up' | 'paused' | 'down' | 'byzantine';
   readonly kinds: readonly string[];
 }

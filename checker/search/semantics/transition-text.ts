@@ -6,7 +6,7 @@
 import { FAULTS } from '../../language/spec/faults.ts';
 import { stringifyJson } from '../../language/values/canonical.ts';
 import { formatJson, formatRecordFields } from '../../language/values/format.ts';
-import type { Cut, MessageJson, Transition } from './transition.ts';
+import type { MessageJson, NetworkPartition, Transition } from './transition.ts';
 
 /** A key that is equal for equal transitions, whatever the order of their fields. */
 export function transitionKey(transition: Transition): string {
@@ -19,9 +19,9 @@ export function transitionKey(transition: Transition): string {
 export function descriptionOf(transition: Transition): string {
   // An action's own description (`words`) does not name its member, such as the process that runs the code.
   const hasDescription = transition.kind === 'action' && transition.words !== undefined;
-  const where = hasDescription ? formatJson(transition.member ?? '') : laneOf(transition);
+  const actor = hasDescription ? formatJson(transition.member ?? '') : laneOf(transition);
   const from = 'message' in transition ? ` from ${transition.from}` : '';
-  return `${where === undefined ? '' : `${where}: `}${describeEvent(transition)}${from}`;
+  return `${actor === undefined ? '' : `${actor}: `}${describeEvent(transition)}${from}`;
 }
 
 /**
@@ -110,12 +110,12 @@ export function briefDescriptionOf(transition: Transition, isByzantine = false):
   }
 }
 
-function describePartition({ away: isolated, links }: Cut): string {
+function describePartition({ away: isolated, links }: NetworkPartition): string {
   const names = isolated.join(' and ');
-  const is = isolated.length === 1 ? 'is' : 'are';
+  const verb = isolated.length === 1 ? 'is' : 'are';
   switch (links) {
     case 'both':
-      return `${names} ${is} cut off`;
+      return `${names} ${verb} cut off`;
     case 'out':
       return `messages from ${names} are blocked`;
     case 'in':

@@ -26,7 +26,7 @@ export type Transition =
       readonly to: string;
       readonly content: MessageJson;
     }
-  | ({ readonly kind: 'partition' } & Cut)
+  | ({ readonly kind: 'partition' } & NetworkPartition)
   /** `late` is a tick that passes although a synchronous network still has messages to deliver. */
   | { readonly kind: 'heal' | 'tick' | 'late' }
   /** An action of a state-machine model. `member` is its parameter, such as the thread that `forEach` declares it for. */
@@ -41,7 +41,7 @@ export type Transition =
     };
 
 /** A network partition: it cuts all links between the processes in `away` and the rest, or only their outgoing or incoming links. */
-export interface Cut {
+export interface NetworkPartition {
   readonly away: readonly string[];
   readonly links: 'both' | 'out' | 'in';
 }

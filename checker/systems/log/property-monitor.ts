@@ -72,7 +72,7 @@ export class PropertyMonitor {
     this.seen.add(stepKindName(localStep));
     const { kind, processIndex, line, before, after } = localStep;
     const condition = kind === 'crash' ? 'down' : 'up';
-    const isSwitched = condition !== this.#state.processes[processIndex]!.condition;
+    const isSwitched = condition !== this.#state.processes[processIndex]!.status;
     if (before === after && !isSwitched) return;
     this.changes++;
     if (this.#work > MAX_WORK) return;
@@ -85,7 +85,7 @@ export class PropertyMonitor {
     const changed = processes.with(processIndex, {
       ...processes[processIndex]!,
       local: after,
-      condition,
+      status: condition,
     });
     this.#state = { ...this.#state, processes: changed, history };
     this.#work += weightedLength(this.#state) ** 2;

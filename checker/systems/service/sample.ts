@@ -9,7 +9,7 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
-import { contextOf, NO_TIME } from '../../search/semantics/process-step.ts';
+import { contextOf, NO_TIMER_STATE } from '../../search/semantics/process-step.ts';
 import { ProcessSteps, type ReachedState, stepsOrNone } from '../log/process-steps.ts';
 import { typesByPath } from './observed-types.ts';
 
@@ -89,7 +89,7 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
 /** The messages that Byzantine processes may send. */
 const alphabets = (protocol: ProtocolInstance): readonly Envelope[] =>
   protocol.processes.flatMap(({ id: from, role }, processIndex) =>
-    (role.alphabet?.(contextOf(protocol, processIndex, NO_TIME)) ?? []).flatMap((message) =>
+    (role.alphabet?.(contextOf(protocol, processIndex, NO_TIMER_STATE)) ?? []).flatMap((message) =>
       protocol.processes.map(({ id: to }) => ({ from, to, message })),
     ),
   );

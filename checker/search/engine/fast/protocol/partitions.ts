@@ -5,10 +5,10 @@ import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import { type Environment, isAmong } from '../../../../language/spec/faults.ts';
 import { possiblePartitions } from '../../../semantics/environment-transitions.ts';
 import { isLinkCut } from '../../../semantics/protocol-state.ts';
-import type { Cut } from '../../../semantics/transition.ts';
+import type { NetworkPartition } from '../../../semantics/transition.ts';
 
 /** A set of links that a partition cuts. */
-export interface Partition extends Cut {
+export interface Partition extends NetworkPartition {
   /** For each receiver, the senders whose messages cannot reach it, as a bit mask. */
   readonly from: readonly number[];
 }
