@@ -69,7 +69,7 @@ export const stackOf = ({ cause }: Error): readonly StackFrame[] =>
 export const messageWithStack = (error: Error): string =>
   [error.message, ...stackOf(error).map(formatFrame)].join('\n  ');
 
-/** Matches a call of a missing context function. A bundler may have appended a number to its name. */
+/** Matches a failed call of a function from a handler's context parameter. A bundler may have appended a number to its name. */
 const MISSING_CONTEXT_FUNCTION = /^(all|remaining|isRunning)\d* is not a function$/;
 
 /** Adds a hint if a handler has looked for a context function in its message parameter. */
@@ -123,7 +123,7 @@ export class ImpurityError extends ModelError {
 export const HIDDEN_STATE_REMEDY =
   'A model must be pure: look for hidden mutable state outside the function, such as a variable, a cache or a clock. A cache key must include everything that the result depends on.';
 
-/** The possible causes if the fast engine and the reference semantics disagree. */
+/** The possible causes if the optimised search (the fast engine) and the plain reference implementation disagree. */
 export const IMPURE_OR_BUG =
   'There are two possible causes. The model may be impure: look for hidden mutable state, such as a variable, a cache or a clock, and for objects that are compared with ===. Otherwise this is a bug in Holds, so please report it. To check a small scope without the fast engine, add --engine reference, or in a test the option engine: "reference".';
 

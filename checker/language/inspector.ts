@@ -2,7 +2,7 @@ import type { SourceLocation } from './findings/source-location.ts';
 
 /**
  * Reveals closure variables, private fields and other things that JavaScript hides from reflection, so that hidden state can be detected.
- * It is injected, because it needs Node.js and the explorer also runs in a browser.
+ * It is injected, because it needs Node.js and this layer also runs in a browser.
  */
 export interface Inspector {
   /** The names of an object's private fields and internal slots. */
@@ -10,7 +10,7 @@ export interface Inspector {
   /** The variables that a function uses from enclosing scopes, or the private fields of an object. */
   hiddenVariablesOf(holder: object): readonly HiddenVariable[];
   isProxy(object: object): boolean;
-  /** Where a function of the user begins, if that is known. */
+  /** The source location of a user's function, if it is known. */
   locationOf(run: object): SourceLocation | undefined;
   /** Watches synchronous code until the returned function is called, which describes any timer or callback that the code has scheduled. */
   watchPendingWork(): () => string | undefined;

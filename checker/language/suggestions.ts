@@ -21,7 +21,7 @@ export function suggestion(name: string, candidates: readonly string[]): string 
 /** The maximum number of names that an error message lists. */
 const MAX_LISTED = 20;
 
-/** The error message for an unknown name, with the most similar known name, or else all of them. @param what the kind of name: `spec` */
+/** The error message for an unknown name, with the most similar known name, or else all of them. @param kind such as `spec` */
 export function unknownName(what: string, name: string, known: readonly string[]): string {
   const listed = known.length > MAX_LISTED ? [...known.slice(0, MAX_LISTED), '…'] : known;
   const list = known.length === 0 ? ' None are available.' : ` Choose from: ${listed.join(', ')}.`;

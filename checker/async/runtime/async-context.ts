@@ -13,8 +13,8 @@ export function inCurrentContext<Result>(callback: () => Result): () => Result {
 }
 
 /**
- * Before version 24, Node.js visits every `AsyncLocalStorage` that was ever used whenever a promise is created. Code that creates one in
- * each replay would become ever slower, so a storage that a process enables is disabled when the process is discarded.
+ * Before version 24, Node.js visits every `AsyncLocalStorage` that was ever used whenever a promise is created. The search reruns the code
+ * many times, so a storage that a simulated process enables is disabled when that process is discarded.
  */
 export function releaseStorages(): void {
   if (hooks === undefined) return;

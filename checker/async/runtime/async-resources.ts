@@ -1,8 +1,8 @@
 import { watchOperation } from './real-operations.ts';
 import { builtIn, shared } from './shared.ts';
 
-// Detects real I/O in replayed code, which Holds could not schedule. Node.js announces every promise and every real operation as an async
-// resource with an increasing id, and this module watches the resources that the running code creates.
+// Detects real I/O in the code under test, which the search reruns (replays) synchronously and so cannot wait for. Node.js announces every
+// promise and real operation as an async resource with an increasing id, and this module watches those that the code creates.
 
 const hooks = builtIn?.('node:async_hooks');
 
@@ -16,7 +16,7 @@ interface Segment {
   exempt?: Set<number>;
 }
 
-/** Enough segments to cover all replays of the event log that is being examined. */
+/** Enough segments to cover the replays of the current execution. */
 const RECENT_SEGMENTS = 64;
 
 let running: Segment | undefined;
@@ -91,8 +91,8 @@ const abandoned = shared('holds.abandoned', () => ({
 }));
 
 /**
- * A real operation finishes after the search has ended, and resumes the code that waits for it. This keeps that code in its runtime, where
- * it can reach neither the network nor the real objects that fakes replace.
+ * Marks the recent code as abandoned: its real operation will finish and resume it after the search has ended. Such code stays in its
+ * sandbox (runtime), where it can reach neither the network nor the real objects that fakes replace.
  */
 export function abandonRecentCode(): void {
   if (abandoned.segments.size === 0)

@@ -33,7 +33,7 @@ export function blockIo(): void {
 const REPLACE_FETCH =
   'Add a fake with a method fetch to the world, as in world: { net }, and write replaces: { net: globalThis }.';
 
-/** Re-executed code keeps the original functions. Its sockets are tapped, and its file operations are awaited. */
+/** Re-executed code (`runtime.live`) keeps the original functions. Its sockets are intercepted, and its file operations are awaited. */
 function replaceUnlessLive(object: object, replacements: Patches): void {
   for (const [name, replacement] of Object.entries(replacements))
     wrapMethod(object, name, (runtime, { args, original }) =>
@@ -49,7 +49,7 @@ function silence(object: object, name: string, silent: Patch): void {
   );
 }
 
-/** Rejects `fetch` in replayed code, and passes the requests of re-executed code to its executor. */
+/** Rejects `fetch`, except in re-executed code, whose requests go to the scheduler. */
 export function replaceFetch(): void {
   wrapMethod(globalThis, 'fetch', (runtime, { args, original }) => {
     const { live } = runtime;

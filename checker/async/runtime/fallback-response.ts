@@ -1,6 +1,6 @@
 /**
- * A `Response` for running async code under Holds in a browser. The native one reads its body in a later task, so a replay would never
- * receive it.
+ * A `Response` for running async code under Holds in a browser. The native one reads its body in a later macrotask, for which Holds cannot
+ * wait, because it runs the code synchronously.
  */
 
 /** The bodies that were passed as strings. */

@@ -47,7 +47,7 @@ function compileWasmSynchronously(): void {
   });
 }
 
-// Mutable roles also replace `Date`, but none of the other globals, so `Date` alone proves nothing.
+// `mutableRole` also replaces `Date`, but none of the other globals, so `Date` alone proves nothing.
 const installed = shared('holds.globals', () => ({ isComplete: false }));
 
 const areReplaced = (): boolean =>

@@ -13,7 +13,7 @@ interface Wait {
   readonly locate: ReturnType<typeof callerLocation>;
 }
 
-/** The waits that are left after a replay, oldest first. This captures a stack for each promise, so it is slow. */
+/** The waits that are left after `replay` has rerun the task, oldest first. This captures a stack for each promise, so it is slow. */
 function waitsAfter(replay: () => unknown): readonly Wait[] {
   const created = new WeakSet<object>();
   const waits = new Map<object, Wait>();

@@ -14,13 +14,13 @@ const events = shared('holds.processEvents', () => ({
   /** The location in the user's code at which each listener of the real process was added, if any. It is resolved only when needed. */
   origins: new WeakMap<object, ReturnType<typeof callerLocation>>(),
   isWatching: false,
-  /** Each virtual process has its own listeners. */
+  /** Each simulated process has its own listeners. */
   emitters: new WeakMap<Runtime, EventEmitter>(),
   /** The error whose listeners are running. */
   handling: new WeakMap<Runtime, { readonly error: unknown }>(),
 }));
 
-/** From now on, listeners that the user's code adds to the real process also apply to every virtual one. */
+/** From now on, listeners that the user's code adds to the real process also apply to every simulated one. */
 export function watchListeners(): void {
   if (builtIn === undefined || events.isWatching) return;
   events.isWatching = true;
@@ -99,7 +99,7 @@ const LISTENER_METHODS = [
   ...['off', 'removeListener', 'removeAllListeners', 'listeners', 'listenerCount'],
 ];
 
-/** Gives each virtual process its own events. */
+/** Gives each simulated process its own events. */
 export function replaceProcessEvents(): void {
   if (builtIn === undefined) return;
   replaceIn(process, { emit, exit });

@@ -28,7 +28,7 @@ const USE_SYNC =
   'Use its synchronous form, such as scryptSync, createHash or gzipSync, or pass the code a fake instead.';
 
 /** Types of async resources, with their descriptions for the user and the remedy. */
-const OPERATIONS: readonly (readonly [types: RegExp, what: string, remedy?: string])[] = [
+const OPERATIONS: readonly (readonly [types: RegExp, description: string, remedy?: string])[] = [
   [/^(Timeout|Immediate)$/, 'a real Node.js timer', IMPORT_HOLDS_FIRST],
   [/^RANDOM(BYTES|PRIME)REQUEST$/, 'real random numbers', IMPORT_HOLDS_FIRST],
   // A module loader such as tsx runs in another thread.

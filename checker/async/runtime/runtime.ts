@@ -27,7 +27,7 @@ export interface Runtime {
   readonly host: VirtualHost;
   /** Calls a method of a fake. */
   callFake(fake: string, method: string, args: readonly unknown[]): unknown;
-  /** The client of the fake that replaces an imported object, if there is one. */
+  /** The proxy for the fake that replaces an imported object, if there is one. */
   replacementFor(object: object): object | undefined;
   /** The task that is running, or that has called the fake that is running. */
   caller(): string;
@@ -37,7 +37,7 @@ export interface Runtime {
   readonly live?: LiveHooks;
 }
 
-/** The callbacks through which the runtime notifies the executor of code that runs on the real event loop. */
+/** The callbacks through which the runtime notifies the scheduler of re-executed code, which runs on the real event loop. */
 export interface LiveHooks {
   /** Whether the code's output is hidden. */
   readonly isSilent: boolean;

@@ -9,7 +9,7 @@ export interface HostOptions extends SourceOptions {
 }
 
 /**
- * The timers, clock and random numbers of one simulated process, which make async code deterministic. It is independent of the executor
+ * The timers, clock and random numbers of one simulated process, which make async code deterministic. It is independent of the scheduler
  * that drives it.
  */
 export class VirtualHost extends VirtualSources {

@@ -9,13 +9,13 @@ export type TimerKind = 'timeout' | 'interval' | 'immediate' | 'transaction';
 /** A timer or an immediate that has not fired yet. */
 export interface PendingTimer {
   readonly kind: TimerKind;
-  /** The milliseconds that the code asked for. */
+  /** The requested delay, in milliseconds. */
   readonly wait: number;
   /** The virtual time at which it is due. An immediate is always due. */
   readonly due: number;
   /** False after `unref()`: the process may then end before the timer fires. */
   readonly hasRef: boolean;
-  /** The label that the executor gave it when it was started. */
+  /** The label that the scheduler gave it when it was started. */
   readonly call: string;
   /** Whether Node.js may fire it before all other pending timers of its process. */
   readonly isNext: boolean;
@@ -29,8 +29,8 @@ interface Entry {
   readonly callback: () => void;
   due: number;
   hasRef: boolean;
-  /** The first turn of the event loop in which it can fire. */
-  turn: number;
+  /** The first iteration of the event loop in which it can fire. */
+  iteration: number;
 }
 
 /** The clock and the timer ids that a process provides to its timers. */
@@ -49,7 +49,7 @@ const MAX_DELAY = 2 ** 31 - 1;
 const delayOf = (wait: number): number => Math.max(1, Math.trunc(wait));
 
 /**
- * The timers and immediates of one simulated process. Nothing fires by itself: the executor chooses among the timers that could fire next.
+ * The timers and immediates of one simulated process. Nothing fires by itself: the scheduler chooses among the timers that could fire next.
  */
 export class VirtualTimers {
   readonly #owner: TimerOwner;
@@ -57,9 +57,9 @@ export class VirtualTimers {
   readonly #entries = new Map<number, Entry>();
   /** In the order in which they were started or refreshed. */
   readonly #pending = new Map<number, Entry>();
-  /** A turn of the event loop runs timers, then I/O callbacks, then the immediates that were queued so far. */
-  #turn = 0;
-  /** Whether the running callback belongs to a timer or to I/O, so that immediates run before the next turn's timers. */
+  /** An iteration of the event loop runs timers, then I/O callbacks, then the immediates that were queued so far. */
+  #iteration = 0;
+  /** Whether the running callback belongs to a timer or to I/O, so that immediates run before the next iteration's timers. */
   #isBeforeImmediates = false;
 
   constructor(owner: TimerOwner) {
@@ -70,7 +70,7 @@ export class VirtualTimers {
   start(kind: TimerKind, callback: () => void, milliseconds = 0): number {
     const [id, call] = this.#owner.identify(kind);
     const wait = milliseconds > MAX_DELAY ? 1 : Math.max(0, milliseconds || 0);
-    this.#entries.set(id, { kind, wait, call, callback, due: 0, hasRef: true, turn: 0 });
+    this.#entries.set(id, { kind, wait, call, callback, due: 0, hasRef: true, iteration: 0 });
     this.refresh(id);
     return id;
   }
@@ -87,7 +87,7 @@ export class VirtualTimers {
     if (entry === undefined) return;
     const isImmediate = entry.kind === 'immediate';
     entry.due = isImmediate ? 0 : this.#owner.elapsed() + delayOf(entry.wait);
-    entry.turn = this.#turn + (!isImmediate && this.#isBeforeImmediates ? 1 : 0);
+    entry.iteration = this.#iteration + (!isImmediate && this.#isBeforeImmediates ? 1 : 0);
     this.#pending.delete(id);
     this.#pending.set(id, entry);
   }
@@ -107,7 +107,7 @@ export class VirtualTimers {
     const entry = this.#pending.get(id);
     if (entry === undefined) return;
     if (entry.kind === 'immediate') {
-      this.#turn = Math.max(this.#turn, entry.turn + 1);
+      this.#iteration = Math.max(this.#iteration, entry.iteration + 1);
       this.#isBeforeImmediates = false;
     } else {
       this.beginCallback(true);
@@ -127,7 +127,7 @@ export class VirtualTimers {
    */
   beginCallback(isIo: boolean): void {
     this.#isBeforeImmediates = isIo;
-    if (this.#firstImmediate() === undefined) this.#turn++;
+    if (this.#firstImmediate() === undefined) this.#iteration++;
   }
 
   /** The pending timers by id, as plain data. */
@@ -158,8 +158,9 @@ export class VirtualTimers {
         heads.set(delayOf(entry.wait), entry);
     const earliest = Math.min(...Array.from(heads.values(), ({ due }) => due));
     const timers = [...heads.values()].filter(
-      ({ due, turn }) =>
-        due === earliest && Math.max(turn, this.#turn) <= (immediate?.turn ?? Infinity),
+      ({ due, iteration }) =>
+        due === earliest &&
+        Math.max(iteration, this.#iteration) <= (immediate?.iteration ?? Infinity),
     );
     return new Set(immediate === undefined ? timers : [immediate, ...timers]);
   }

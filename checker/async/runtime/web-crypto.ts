@@ -4,8 +4,8 @@ import { blockedMessage } from './real-operations.ts';
 import { abortSearch, runAsChecker } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
-// Makes `crypto.subtle` usable in the code under test. Web Crypto works in the thread pool, for which a replay cannot wait. Its results
-// depend only on its arguments, so another thread computes them while this one blocks.
+// Makes `crypto.subtle` usable in the code under test. Web Crypto works in the thread pool, but Holds runs code synchronously and cannot
+// wait for it. Its results depend only on its arguments, so another thread computes them while this one blocks.
 
 /** The methods that use the thread pool, with the index of the argument that names the algorithm. */
 const METHODS = {
@@ -22,7 +22,7 @@ const METHODS = {
   unwrapKey: 3,
 };
 
-/** These operations draw random numbers inside OpenSSL, so each replay would get another result. */
+/** These operations draw random numbers inside OpenSSL, so each execution would get another result. */
 const RANDOMISED = /^(generateKey |sign (ECDSA|RSA-PSS|ML-DSA)|(encrypt|wrapKey) RSA-OAEP)/i;
 
 const WORKER_SOURCE = `

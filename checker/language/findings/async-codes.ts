@@ -1,6 +1,9 @@
 import { type FindingKind, note, warning } from './finding-kind.ts';
 
-/** The diagnostic codes for async code, with the severity and the title of each. They are part of `CODES`. */
+/**
+ * The diagnostic codes for async code, which are part of `CODES`. Each has a severity, a title, and a rule for specs with several scopes:
+ * it is reported if it applies in one scope, in every scope, or unless a scope disproves ("refutes") it.
+ */
 export const ASYNC_CODES = {
   'no-task-succeeds': {
     severity: 'untested',

@@ -3,7 +3,8 @@ import { type FindingKind, note, warning } from './finding-kind.ts';
 
 /**
  * Every kind of warning or note that a check can report, by its diagnostic code. Users name codes in `accept` and in CI, so a released code
- * never changes.
+ * never changes. The first argument says when a spec with several scopes reports it: if it applies in one scope, in every scope, or unless
+ * a scope disproves ("refutes") it.
  */
 export const CODES = {
   'action-never-taken': warning(

@@ -1,7 +1,7 @@
 /** The attributes that all warnings with one diagnostic code share. */
 export interface FindingKind {
   /**
-   * A `note` only informs. A `warning` changes the headline and fails a strict check. `untested` is a warning that also turns HOLDS into
+   * A `note` only informs. A `warning` changes the verdict line and fails a strict check. `untested` is a warning that also turns HOLDS into
    * UNTESTED.
    */
   readonly severity: 'note' | 'warning' | 'untested';

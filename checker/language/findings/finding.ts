@@ -14,7 +14,7 @@ export interface Finding {
   readonly property?: string | undefined;
   /** Where to look. If this is unknown, the finding is reported at the declaration of the property or the spec. */
   readonly location?: SourceLocation | undefined;
-  /** The observation, in complete sentences. */
+  /** What the check has observed, in complete sentences. */
   readonly seen: string;
   /** Why it matters. */
   readonly why: string;

@@ -1,14 +1,14 @@
 /**
- * Finds the user's own code in stack traces, so that errors and warnings can name a file and a line. It works in the command's bundle,
- * under test runners and in browsers.
+ * Finds the user's own code in stack traces, so that errors and warnings can name a file and a line. It works under test runners, in
+ * browsers, and in the CLI, which bundles Holds with the user's files.
  */
 
 import type { SourceLocation, StackFrame } from './source-location.ts';
 
-/** Finds the source of a position in the command's bundle, counted from 1. It returns undefined outside the user's code. */
+/** Finds the source of a position in the CLI's bundle, counted from 1. It returns undefined outside the user's code. */
 type Locate = (line: number, column: number) => SourceLocation | undefined;
 
-/** Undefined outside the command, where a test runner or tsx has already mapped the stacks. */
+/** Undefined outside the CLI, where a test runner or tsx has already mapped the stacks. */
 let locate: Locate | undefined;
 
 /** Declares that this program is a bundle. */
@@ -16,7 +16,7 @@ export function useSourceMap(inBundle: Locate): void {
   locate = inBundle;
 }
 
-/** The bundles of `freshModules`, by their names in stacks. */
+/** The bundles of the modules that each task loads separately (`freshModules`), by their names in stacks. */
 const otherBundles = new Map<string, Locate>();
 
 export function useSourceMapOf(script: string, inBundle: Locate): void {

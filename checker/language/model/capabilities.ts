@@ -3,7 +3,7 @@
 import { UsageError } from '../errors.ts';
 
 export type Feature =
-  /** States can be stored and listed, as engines, depth limits, graphs and the explorer need. */
+  /** States can be stored and listed, as engines, depth limits, graphs and `holds explore` need. */
   | 'states'
   /** The user may choose the search strategy. */
   | 'strategies'
@@ -11,7 +11,7 @@ export type Feature =
   | 'parallelism'
   /** A check should reach every branch of the code, so branches that never ran are reported. */
   | 'coverage'
-  /** A single schedule can be run on its own. */
+  /** A single interleaving can be run on its own. */
   | 'schedules'
   /** Executions have an end, at which `atEnd` properties are evaluated. */
   | 'atEnd';

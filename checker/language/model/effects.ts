@@ -42,7 +42,7 @@ export class Step<Local, M extends Message = Message> {
 
   /**
    * Labels the step with the value that it chooses, when a function returns several steps: `items.map((item) => step(…).withChoice(item))`.
-   * Traces show the value, and drivers of an implementation receive it. The model itself cannot read it.
+   * Traces show the value, and tests that drive an implementation receive it. The model itself cannot read it.
    */
   withChoice(choice: unknown): Step<Local, M> {
     const chosen = new Step(this.next, this.sends, this.timers, choice);
@@ -54,8 +54,8 @@ export class Step<Local, M extends Message = Message> {
 /** Tracks the steps and messages that model functions create, so that those which are never returned can be reported. */
 export const createdEffects: {
   count: number;
-  /** Called with each new step or message. @param by the vocabulary function that created it, such as `step` */
-  note: ((effect: Step<unknown> | Send, by: object) => void) | undefined;
+  /** Called with each new step or message. @param creator the API function that created it, such as `step` */
+  note: ((effect: Step<unknown> | Send, creator: object) => void) | undefined;
 } = { count: 0, note: undefined };
 
 /** Registers a new step or message with `createdEffects`, and returns it. */
@@ -74,7 +74,7 @@ export function recordEffect<Effect extends Step<unknown> | Send>(
  * - One step (made by `step`): the process takes it.
  * - An array of steps: a nondeterministic choice, each of them is explored.
  * - `false`, `null` or `undefined`: an action is not enabled; a message is ignored, that is received without
- *   effect, unless the spec says `ignored: 'kept'`; a timer handler has no effect.
+ *   effect, unless the spec leaves it in flight (`ignored: 'kept'`); a timer handler has no effect.
  */
 export type Outcome<Local, M extends Message = Message> =
   | Step<Local, M>

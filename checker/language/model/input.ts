@@ -6,7 +6,7 @@ export type InputProvider = (() => unknown) | undefined;
 let current: InputProvider;
 
 /**
- * The values that an action may receive from outside, such as a client's command. A search tries each of them. In a service the
+ * The values that an action may receive from outside, such as a client's command. A search tries each of them. In production (`holds/core`) the
  * application supplies the value instead, and in log validation the log does:
  *
  * ```ts

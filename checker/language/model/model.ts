@@ -8,7 +8,7 @@ import type { Rules } from './rules.ts';
 import type { Subject } from './subject.ts';
 
 /**
- * The type parameter for properties and bounds that several specs of a model share:
+ * The types of a model's state (its `Subject`), for properties and bounds that several specs share:
  * `const safety: readonly Property<SubjectOf<typeof raft>>[] = […]`.
  */
 export type SubjectOf<M extends { readonly types?: { readonly subject: Subject } }> = NonNullable<
@@ -20,7 +20,7 @@ export interface BuiltInBound {
   readonly limit: number;
   /** The measure of a state. */
   readonly of: (view: unknown) => number;
-  /** The extent of the search, if the bound pruned it: `every interleaving with up to 2 preemptions per process`. */
+  /** Describes the limit for reports, if the bound has pruned the search: `every interleaving with up to 2 preemptions per process`. */
   readonly words: (limit: number) => string;
 }
 

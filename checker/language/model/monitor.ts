@@ -29,8 +29,8 @@ export interface SearchSummary {
 /** Watches one search of a model that has its own rules for a verdict. */
 export interface Monitor {
   /**
-   * Observes a reachable state in which the search computes an action. The call is memoised with the action, so what it records and reads
-   * next must depend only on what it has read of the state.
+   * Observes a reachable state in which the search computes an action, with the action's parameter (`member`). The call is memoised with
+   * the action, so its effects must depend only on the fields of the state that it reads.
    */
   observe(action: { readonly name: string; readonly member: unknown }, state: never): void;
   /** Pure predicates, each of which marks possible violations. The search finds the first state that each of them marks. */
@@ -38,6 +38,6 @@ export interface Monitor {
   /** Why a state that a probe has marked is a violation; undefined if the properties have turned out to expect it. */
   violationIn(state: never): string | undefined;
   findings(search: SearchSummary): readonly Finding[];
-  /** The findings of other scopes that this search makes obsolete. */
+  /** The findings of other scopes that this search disproves, such as "this timer never fires". */
   readonly refuted: readonly Pick<Finding, 'code' | 'subject'>[];
 }

@@ -74,7 +74,7 @@ export interface ProtocolDefinition<
   readonly roles: (values: ValuesOf<D>) => {
     readonly [Name in keyof Locals]: Population<Locals[Name], M, RoleName>;
   };
-  /** Families of interchangeable values that are not processes. Each family is made by `processes`. */
+  /** Groups of interchangeable values that are not processes. Each group is made by `processes`. */
   readonly symmetricValues?: (values: ValuesOf<D>) => readonly (readonly ProcessId[])[];
 }
 

@@ -11,7 +11,7 @@ import { canonicalKey } from '../values/canonical-key.ts';
 export const USE_MUTABLE_ROLE =
   'To keep classes, native collections and mutation, declare the role with mutableRole instead of role.';
 
-/** A line for the end of a message that says where a function of the user begins; empty if that is unknown. */
+/** A line with the source location of a user's function, for the end of a message; empty if it is unknown. */
 export function definedAt(run: object): string {
   const location = currentInspector()?.locationOf(run);
   return location === undefined ? '' : `\n  at ${formatLocation(location)}`;

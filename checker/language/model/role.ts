@@ -39,7 +39,7 @@ export interface Clock<Time extends Rising> {
 
 export type ClockOf<Time extends Rising> = [Time] extends [never] ? unknown : Clock<Time>;
 
-/** The context of any role, as the checker makes it. A role knows the family of its own clock; the checker does not. */
+/** The context of any role, with the type of its clock erased. */
 export type AnyContext = Context<string, string> & Clock<never>;
 
 /**
@@ -129,7 +129,7 @@ export interface Role<
     context: Context<RoleName, TimerName> & Reads,
   ) => Outcome<Local, M>;
   /**
-   * Gives each process a clock, whose time is a number of this family. All functions but `initial` and `alphabet` read it as `now`. It
+   * Gives each process a clock, whose time is a rising number of this family. All functions but `initial` and `alphabet` read it as `now`. It
    * keeps running while the process is down. The spec bounds it with `rising`, and sets its accuracy with `drift`.
    */
   readonly clock?: { readonly first: Rising };

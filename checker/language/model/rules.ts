@@ -81,7 +81,7 @@ export function abandonSpeculation(): void {
   if (isSpeculating) throw ABANDONED;
 }
 
-/** Runs a call that may not occur in any state. It throws on reaching a rule whose results are recorded, since they must not count. */
+/** Runs a call speculatively, on an input that may not occur in any state. It throws on reaching a rule whose results are recorded. */
 export function runSpeculatively<Result>(run: () => Result): Result {
   const before = isSpeculating;
   isSpeculating = true;
@@ -157,7 +157,7 @@ function recordIfOverridden(
 
 /** The results that a rule has returned to one model function. */
 export interface RuleResults {
-  /** The exact forms of the first few distinct results. */
+  /** The first few distinct results, as canonical JSON. */
   readonly results: readonly Json[];
   /** The indices of the arguments that have the type of the result, but did not always equal it. */
   readonly sameTypeArguments: readonly number[];
@@ -169,11 +169,9 @@ export interface RuleResults {
  */
 export type RuleCoverage = Readonly<Record<string, Readonly<Record<string, RuleResults>>>>;
 
-/**
- * `RuleResults` during recording. An object is converted to its form at once, because it may be a proxy that is valid only during the call.
- */
+/** `RuleResults` during recording. An object is converted to JSON at once, because it may be a proxy that is valid only during the call. */
 interface RecordedResults extends RuleResults {
-  /** For each result, the value itself, or the canonical key of an object. */
+  /** For each result, the value itself, or the canonical JSON string of an object. */
   readonly keys: readonly unknown[];
 }
 
@@ -235,7 +233,7 @@ export class RuleRecorder {
   }
 }
 
-/** A rule may return something that has no canonical key, such as a lazy sequence. */
+/** A rule may return something that has no canonical JSON, such as a lazy sequence. */
 function keyOfAnything(value: unknown): string {
   return ignoringErrors(() => canonicalKey(value)) ?? String(value);
 }
@@ -248,7 +246,7 @@ const typeOf = (value: unknown): unknown =>
 export const mergeRuleCoverage = (coverages: readonly RuleCoverage[]): RuleCoverage =>
   mergeDeep<RuleCoverage>({}, ...coverages);
 
-/** Removes duplicates from a list of canonical forms. */
+/** Removes duplicates from a list of JSON values. */
 export const uniqueJson = <Form extends Json>(jsons: readonly Form[]): readonly Form[] =>
   uniqueBy(jsons, stringifyJson);
 

@@ -30,7 +30,9 @@ export interface FaultsSoFar {
   readonly restart: number;
   readonly partition: number;
   readonly pause: number;
+  /** Jumps of a clock. */
   readonly jump: number;
+  /** Timers that were handled late. */
   readonly late: number;
   readonly byzantine: number;
 }

@@ -33,7 +33,7 @@ export function withoutActions(instance: ModelInstance, names: readonly string[]
   }));
 }
 
-/** A model in which a crash also erases some of the durable fields. @throws ModelError if a field is not durable */
+/** A model in which a crash also erases some durable fields (a variant's `forgets`). @throws ModelError if a field is not durable */
 export function withoutDurableFields(
   instance: ModelInstance,
   lostFields: LostFields,
@@ -67,7 +67,7 @@ export const durableFields = (
 ): readonly string[] =>
   allDurableFields(model, role, name).filter((field) => !isHiddenField(field));
 
-/** Like `durableFields`, but includes the hidden fields of a mutable role. */
+/** Like `durableFields`, but includes the internal fields in which `mutableRole` stores its object. */
 function allDurableFields(
   model: ModelInstance,
   role: Role<unknown>,
@@ -109,7 +109,7 @@ export type Wrap = <F extends AnyFunction>(
   role?: string,
 ) => F;
 
-/** A model with each of its functions wrapped, except actions that belong to the checker. */
+/** A model with each of its functions wrapped, except the checker's own actions (`checksItself`). */
 export function wrapModelFunctions(instance: ModelInstance, wrap: Wrap): ModelInstance {
   const actions = instance.actions.map(
     (action): SystemAction =>

@@ -12,7 +12,7 @@ export class Because {
   }
 }
 
-/** The result of a predicate: true if it holds; false, or a reason, if it does not. */
+/** The result of a predicate, unlike the verdict of a whole check: true if it holds; false, or a reason, if it does not. */
 export type Verdict = boolean | Because;
 
 /** The number of calls of `because` so far, and the last reason. */

@@ -10,16 +10,17 @@ import { isRising, Rising } from '../values/rising.ts';
  * parameter of the spec, so `--set maxTerm=3` changes it.
  */
 export interface Bound<S extends Subject> {
+  /** Never set. It only carries the types of the model. */
   readonly subject?: (subject: S) => void;
   readonly limit: number;
   readonly measure: Measure;
-  /** For a `BuiltInBound`, its description. */
+  /** For a bound that is built into the model, describes the limit for reports. */
   readonly words?: (limit: number) => string;
 }
 
 /**
- * The quantity that a bound limits: a measure of each local state of a role or of the whole state, the messages in flight, or the spread of
- * rising numbers.
+ * The quantity that a bound limits: a measure of each local state of a role or of the whole state, the messages in flight, or the range
+ * (`spread`) of a family of rising numbers. `over` says which, and `of` computes the measure.
  */
 export type Measure =
   | { readonly over: 'each'; readonly role: string; readonly of: (local: unknown) => number }

@@ -1,4 +1,4 @@
-/** The API for the fairness assumptions of liveness properties, and for the terms that select their transitions. */
+/** The API for the fairness assumptions of liveness properties, and for the selectors (terms) of the transitions that they apply to. */
 
 import { ModelError } from '../errors.ts';
 import {
@@ -21,7 +21,7 @@ export interface RoleTerm {
 /** An action of the model. Made by `action`. */
 export interface ActionTerm {
   readonly action: string;
-  /** The only member, process or role that it is about. */
+  /** The only `forEach` member, process or role that it applies to. */
   readonly of?: Json;
 }
 

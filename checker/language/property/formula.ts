@@ -27,6 +27,7 @@ export interface StepAtom {
  * about steps ignore those that change nothing.
  */
 export type Formula =
+  /** The predicate has the truth value `wanted` in the current state. `is` is the tag of a node, and `of` its operands. */
   | { readonly is: 'now'; readonly predicate: StateAtom; readonly wanted: boolean }
   /** The predicate has the value `wanted` for each later step that changes the state: `[][A]_vars` in TLA+. */
   | { readonly is: 'every step'; readonly predicate: StepAtom; readonly wanted: boolean }

@@ -8,7 +8,7 @@ import type { Rising } from '../values/rising.ts';
 import { because, type Verdict } from './because.ts';
 
 /**
- * Whether no two different facts have the same key, such as two leaders of one term. A key may have several parts: `[term, index]`.
+ * Whether no two different items (facts) have the same key, such as two leaders of one term. A key may have several parts: `[term, index]`.
  * `invariant('at most one leader is elected in a term', (_, { history }) => onePer(history.elected, ({ term }) => term))`.
  * @param explain says in the counterexample what is wrong with two such facts. Default: both are printed
  */
@@ -29,8 +29,7 @@ export function onePer<Fact>(
 }
 
 /**
- * Receives each call of `onePer` that found no duplicate key, so that one that cannot fail is reported. @param all the same facts, in an
- * array that can be read again
+ * Receives each call of `onePer` that found no duplicate key, so that one that cannot fail is reported. @param all the facts as an array
  */
 export type OnePerListener = (
   facts: Iterable<unknown>,
@@ -78,7 +77,7 @@ export function noTwo<Key, Value>(
   all: { entries(): Iterable<readonly [Key, Value]> },
   is: (value: Value, key: Key) => boolean,
 ): Verdict {
-  validateArguments('noTwo', NO_TWO, { all, is });
+  validateArguments('noTwo', NO_TWO, { all, is: is });
   const found = Array.from(all.entries()).filter(([key, value]) => {
     const result: unknown = is(value, key);
     if (result === undefined)

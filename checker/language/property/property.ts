@@ -108,7 +108,7 @@ export interface Property<S extends Subject> extends OfSubject<S> {
   readonly fairness?: readonly Fairness[];
   /** Of `atEnd`: the function that checks the end of an execution. */
   readonly atEnd?: (view: unknown) => unknown;
-  /** Of `serializable`, which the executor decides itself. */
+  /** Of `serializable`, which the search decides itself: the paths that may differ from a serial execution. */
   readonly serial?: { readonly ignore: readonly string[] };
   readonly declaration?: Declaration;
 }
@@ -172,7 +172,7 @@ interface PastStep extends ProcessStep {
   readonly number: number;
 }
 
-/** A predicate with the types of its model erased. */
+/** A predicate with the types of its model erased. `over` is its domain: one state, two consecutive states, each process, and so on. */
 export type Predicate =
   | {
       readonly over: 'state';
@@ -191,7 +191,7 @@ export type Predicate =
   | Refinement
   | FormulaPredicate;
 
-/** A predicate over infinite executions. Made by `formula`. */
+/** A predicate over infinite executions (`run`). Made by `formula`. */
 export interface FormulaPredicate {
   readonly over: 'run';
   readonly formula: Formula;
@@ -223,7 +223,7 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
   return { over: 'each', role, holds: erase(withVerdictCheck(holds)) };
 };
 
-/** For each predicate that `some` has made, its form in `reachable`, where the report can name the process. */
+/** For each predicate that `some` has made, its equivalent in `reachable`, where the report can name the process. */
 const witnessJsons = new WeakMap<object, { readonly over: 'each' }>();
 
 /**

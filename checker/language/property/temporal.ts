@@ -83,10 +83,12 @@ const OPERAND: Validator = a(
   (value) => typeof value === 'function' || (isObject(value) && 'is' in value),
 );
 
-/** The predicate of each function, so that a function is one predicate wherever it occurs. */
+/** The atomic proposition for each function, so that a function is the same one wherever it occurs. */
 const atoms = new WeakMap<object, StateAtom>();
 
-/** Erases the types of a model: a spec only accepts formulas about its own model. */
+/**
+ * A function becomes an atom that must be true (`wanted`) in the current state. The model's types are erased: a spec has only one model.
+ */
 function toFormula<S extends Subject>(part: Operand<S>): Formula {
   if (typeof part !== 'function') return part;
   const holds = withVerdictCheck(part) as Erased;

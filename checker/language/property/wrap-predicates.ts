@@ -8,7 +8,9 @@ import type { Predicate, Property } from './property.ts';
 
 type Wrap = <Run extends AnyFunction>(run: Run) => Run;
 
-/** A predicate with its function wrapped, unless that is the checker's. A formula stays as it is. */
+/**
+ * A predicate with its function wrapped, unless that is the checker's (`checksItself`). A temporal formula (`over: 'run'`) is unchanged.
+ */
 export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
   if (predicate.over === 'run' || ('checksItself' in predicate && predicate.checksItself))
     return predicate;
@@ -19,10 +21,7 @@ export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
   return 'map' in predicate ? { ...predicate, map: wrap(predicate.map) } : withHolds(predicate);
 }
 
-/**
- * A formula with the functions of its predicates wrapped. @param known the wrapped predicates, so that one that occurs twice stays one
- * object
- */
+/** A formula with the functions of its predicates wrapped. @param cache keeps a predicate that occurs twice one object */
 function wrapFormula(formula: Formula, wrap: Wrap, known = new Map<object, object>()): Formula {
   if ('predicate' in formula) {
     const { predicate } = formula;

@@ -4,8 +4,8 @@ import { replaceRandomFunctions } from './random-functions.ts';
 import { providers, type VirtualSources } from './sources.ts';
 
 /**
- * Makes a step of a mutable role deterministic, by giving it a virtual clock and seeded random numbers. The globals are patched on first
- * use, because a service under `holds/core` must keep the real ones.
+ * Makes a step of a `mutableRole` deterministic, by giving it virtual sources of time and random numbers. The globals are patched on first
+ * use, because a model that runs in production (`holds/core`) must keep the real ones.
  */
 export function fixSources(sources: () => VirtualSources): void {
   providers.ofStep = sources;

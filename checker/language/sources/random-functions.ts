@@ -1,4 +1,7 @@
-/** Patches `Math.random` and `crypto`, so that the code under test draws seeded random numbers and a check is deterministic. */
+/**
+ * Patches `Math.random` and `crypto`, so that a check is deterministic. The code under test draws from the seeded generator of its
+ * `VirtualSources`, whose `choose` also records that the code may branch on the number.
+ */
 
 import { node } from './node-globals.ts';
 import type { GlobalReplacement } from './patch.ts';

@@ -1,6 +1,6 @@
 /**
- * The virtual clock and the seeded random numbers that replace the real ones in async code and in mutable roles, so that every execution
- * can be repeated.
+ * Virtual sources of time and random numbers, which replace the real ones in async code and in a `mutableRole`, so that every execution can
+ * be repeated.
  */
 
 import { patcherFor } from './patch.ts';
@@ -15,7 +15,7 @@ const BUSY_READS = 1000;
 export interface SourceOptions {
   /** Determines the random numbers and the process id. */
   readonly seed: string;
-  /** The virtual time of the executor. It is called only when the code depends on the clock. */
+  /** The virtual time of the scheduler. It is called only when the code depends on the clock. */
   readonly time: () => number;
   /** The date at the virtual time 0. Default: `START`. Code that talks to a real server needs a clock that agrees with the server's. */
   readonly origin?: number | undefined;
@@ -26,7 +26,7 @@ export interface SourceOptions {
 /** The virtual clock and the fixed random numbers of one process. */
 export class VirtualSources {
   readonly pid: number;
-  /** Whether the code has depended on the clock. The executor may reset it. */
+  /** Whether the code has depended on the clock. The scheduler may reset it. */
   hasReadClock = false;
   /** Whether it has done so other than by starting a timer. */
   hasReadDate = false;
@@ -45,7 +45,7 @@ export class VirtualSources {
     this.pid = 2 + ((this.#random >>> 0) % 4_194_301);
   }
 
-  /** The time to which timers and busy waiting have moved this clock. If the executor's time is earlier, it should catch up. */
+  /** The time to which timers and busy waiting have moved this clock. If the scheduler's time is earlier, it should catch up. */
   get reached(): number {
     return this.#reached;
   }

@@ -50,6 +50,7 @@ export function validateAnyNetwork(
     );
   };
   for (const { roleName, role } of model.processes) {
+    // With `replay`, a `mutableRole` stores all its inputs instead of its object.
     if (definitionOf(role)?.replay)
       reject(`role ${roleName} has replay, so each repeated message would lead to a new state`);
     if (role.clock !== undefined)

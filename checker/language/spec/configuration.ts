@@ -37,7 +37,7 @@ export interface Limit {
   readonly label: string;
   readonly limit: number;
   readonly measure: Measure;
-  /** For a `BuiltInBound`, its description. */
+  /** For a bound that is built into the model, its description for reports. */
   readonly words?: string;
 }
 
@@ -82,13 +82,13 @@ export interface Configuration extends Selection {
  */
 export function configure(spec: Spec, selection: Partial<Selection> = {}): Configuration {
   const { name: specName, variants, scopes } = spec;
-  const { scope, removal } = selection;
+  const { scope, removal: mutation } = selection;
   const overrides = selection.set && withFormerNames(spec, selection.set);
   const variant =
     selection.variant === undefined
       ? undefined
       : lookUp(`variant of ${specName}`, selection.variant, variants);
-  const change = removal === undefined ? variant : toModelChange(removal);
+  const change = mutation === undefined ? variant : toModelChange(mutation);
   const assigned: Record<string, ParameterValue> = {};
   for (const [name, parameter] of Object.entries(spec.parameters))
     assigned[name] = parameter.default;
@@ -154,7 +154,7 @@ function parseSetting(spec: Spec, name: string, value: ParameterValue): Paramete
 
 /**
  * One configuration for each scope of a spec, or only for the chosen scope.
- * @param withDeep whether to include the scope `deep`
+ * @param withDeep whether to include the large scope named `deep`
  */
 export const configureScopes = (
   spec: Spec,
@@ -222,7 +222,7 @@ const overriddenDefaults = (
 const isRising = ({ rising }: Spec, values: ParameterValues): boolean =>
   rising.length > 0 && values['rising'] === true;
 
-/** The bounds with their limits; the windows of rising numbers come last. */
+/** The bounds with their limits. Last come those on the range (`spread`) of each family of rising numbers. */
 function boundsOf(spec: Spec, values: ParameterValues): readonly Limit[] {
   const fromFirst = !isRising(spec, values);
   const measures = [
@@ -266,7 +266,9 @@ const rejectMisspeltReads = (values: ParameterValues): ParameterValues =>
     if (intendedName(name, names)) throw new ModelError(unknownName('parameter', name, names));
   });
 
-/** The model with these parameters, as the spec and its variant change it. */
+/**
+ * The model with these parameters, after the spec and its variant have replaced rules and removed actions and durable fields (`forgets`).
+ */
 function modelOf(
   { model, replaces, without: omitted }: Spec,
   change: ModelChange | undefined,

@@ -23,9 +23,9 @@ import {
 export interface EnvironmentDefinition<RoleName extends string> {
   /** The order of messages between two processes, or 'any' for a network with unlimited faults. Default: 'unordered'. */
   readonly network?: NetworkKind;
-  /** The treatment of a message that its receiver ignores. Default: 'received'. */
+  /** Whether a message that its receiver ignores is consumed ('received', the default) or stays in flight ('kept'). */
   readonly ignored?: Ignored;
-  /** The treatment of a message that is sent while an equal one is in flight. Default: 'kept'. */
+  /** Whether a message that equals one in flight is added to it ('kept', the default) or is 'merged' with it. */
   readonly equalMessages?: EqualMessages;
   /**
    * The maximum number of messages in flight from one process to another. A message that is sent into a full channel is lost. Only

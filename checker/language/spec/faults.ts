@@ -27,7 +27,10 @@ export type EqualMessages = 'kept' | 'merged';
 /** The faults whose budgets are parameters of every protocol's spec. */
 export const COMMON_FAULTS = ['loss', 'duplication', 'crash', 'restart'] as const;
 
-/** All faults that have a budget. Those that are not common are parameters only of specs that name them. */
+/**
+ * All faults that have a budget; `jump` moves a clock, and `late` delays a timer. The uncommon ones are parameters only if a spec names
+ * them.
+ */
 export const FAULTS = [
   ...COMMON_FAULTS,
   'partition',
@@ -86,6 +89,7 @@ export interface Environment {
   /** The kinds of messages that are lost in a crash of their sender or receiver. */
   readonly connections: NamesOrAll;
   readonly budget: FaultBudget;
+  /** The roles that may crash, pause, have clock jumps, be partitioned, or become Byzantine (`lying`). */
   readonly crashing: NamesOrAll;
   readonly pausing: NamesOrAll;
   readonly jumping: NamesOrAll;

@@ -15,6 +15,7 @@ export interface Mutant {
   readonly within: string | undefined;
   /** A description of the replacement. */
   readonly by: string;
+  /** The change to the model. */
   readonly removal: ModelMutation;
   /** Whether the rule's result ever differed from that of its replacement. Otherwise the mutant is equivalent in these scopes. */
   readonly changes: boolean;
@@ -49,7 +50,7 @@ export function mutantsOf(
   return [...rules, ...(crashes ? lostFieldMutants(model) : [])];
 }
 
-/** The replacements for a rule: true and false for a boolean; otherwise its observed results, and its arguments of the same type. */
+/** A rule's replacements: true and false for a boolean; otherwise its observed results (`answer`), and its arguments of the same type. */
 function replacementsFor(byCaller: readonly RuleResults[]): readonly MutantRule[] {
   const results = uniqueJson(byCaller.flatMap((result) => result.results));
   const constants = results.some((json) => typeof json === 'boolean')
@@ -80,17 +81,18 @@ const describeReplacement = (replacement: MutantRule): string =>
 
 const ORDINALS = ['first', 'second', 'third'];
 
-/** Whether a form is that of a primitive value. */
+/** Whether canonical JSON represents a primitive value. */
 const isPrimitive = (json: Json): boolean =>
   typeof json !== 'object' ||
   (isObject(json) && ['#undefined', '#number'].some((tag) => tag in json));
 
-/** The primitive value that has a form. */
+/** The primitive value that canonical JSON represents. */
 function primitiveOf(json: Json): unknown {
   if (!isObject(json)) return json;
   return '#number' in json ? Number(json['#number']) : undefined;
 }
 
+/** Expresses a mutation as a variant would: as replaced rules, or as durable fields that a crash erases (`forgets`). */
 export function toModelChange(removal: ModelMutation): ModelChange {
   const unchanged = { set: {}, replaces: {}, forgets: {} };
   if ('field' in removal) return { ...unchanged, forgets: { [removal.role]: [removal.field] } };

@@ -19,7 +19,7 @@ type All<S extends Subject, Parameters> = readonly Declared<S, Parameters>[];
 
 /**
  * The properties of a spec. If a function returns them, it is called with the default parameters for their names, and again for each
- * choice of parameters.
+ * choice of parameters, through the `at` method of each property.
  * @throws ModelError if the function returns something else
  */
 export function propertiesOf<S extends Subject, Parameters>(
@@ -64,7 +64,7 @@ export function propertiesOf<S extends Subject, Parameters>(
   }));
 }
 
-/** Arrays may be nested more deeply than their type says. */
+/** Arrays may be nested more deeply than their type says. A property may bring a companion (`also`). */
 const flatten = <S extends Subject, Parameters>(
   declared: DeclaredProperties<S, Parameters>,
 ): All<S, Parameters> =>

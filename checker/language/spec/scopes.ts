@@ -2,7 +2,7 @@
 
 import type { Spec } from './spec.ts';
 
-/** Whether a scope is searched only with `--all` and `--scope`. */
+/** Whether a scope is deep: so large that it is searched only with `--all` and `--scope`. */
 export const isDeep = (scope: string | undefined): boolean =>
   scope === 'deep' || scope === 'deep any network';
 

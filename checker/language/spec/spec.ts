@@ -74,9 +74,9 @@ interface SpecDefinition<
   /** State constraints, by name: `{ maxTerm: atMost(3, 'server', ({ term }) => term) }`. Each is a parameter. */
   readonly bounds?: { readonly [Name in BoundName]: Bound<S> };
   /**
-   * The model's families of rising numbers, each with its window: the greatest difference between two numbers in
-   * one state. `{ term: 2 }` declares the parameter `termSpread`. States that differ only by a shift of all numbers
-   * of a family are explored once. With `--set rising=false` they are not, and the window begins at 0.
+   * The model's families of rising numbers, each with its spread: the greatest difference between two numbers in one state. `{ term: 2 }`
+   * declares the parameter `termSpread`. States that differ only by a shift of all numbers of a family are explored once. With `--set
+   * rising=false` they are not, and the spread is measured from 0.
    */
   readonly rising?: { readonly [Family in F]: number };
   /** The name of a witness whose trace is drawn beside the counterexamples, to show the protocol's normal operation. */
@@ -276,7 +276,7 @@ function withFault(
     : parameter;
 }
 
-/** The model's built-in bounds, and those of the spec. */
+/** The model's built-in bounds, with their descriptions (`words`), and those of the spec. */
 const boundsOf = <S extends Subject>(
   { bounds = {} }: { readonly bounds?: Model<S, unknown>['bounds'] },
   own: Readonly<Record<string, Bound<S>>> = {},
@@ -331,7 +331,7 @@ function validateNormalRun(
     );
 }
 
-/** The name of the parameter for the window of a family of rising numbers. */
+/** The name of the parameter for the spread of a family of rising numbers. */
 export const spreadName = (family: string): string => `${family}Spread`;
 
 const limitOf = (limit: number): Parameter =>
@@ -340,7 +340,7 @@ const limitOf = (limit: number): Parameter =>
     to: Number.isSafeInteger(limit) ? Math.max(MAX_LIMIT, limit) : MAX_LIMIT,
   });
 
-/** @param names of the model's parameters, the bounds and the windows of rising numbers */
+/** @param names of the model's parameters, the bounds and the spreads of rising numbers */
 function validateParameterNames(
   spec: string,
   settings: readonly string[],

@@ -34,7 +34,9 @@ export interface Storyboard {
   >;
 }
 
-/** A part of a process as a diagram shows it. */
+/**
+ * A part of a process as a diagram shows it: a badge, a value, a row of cells with `framed` highlighted ones, or a timer's ticks `left`.
+ */
 export type StoryboardPart =
   | { readonly badge: string }
   | { readonly name: string; readonly value: string }

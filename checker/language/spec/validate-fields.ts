@@ -98,18 +98,21 @@ const COMMON: Readonly<Record<string, Validator>> = {
           createdWith('each', 'over', 'holds'),
         ),
       ),
+      // For each role, the parts of its state to display.
       shows: recordOf(optional(aFunction)),
     }),
   ),
   rules: optional(recordOf(anything)),
   without: optional(listOf(aString)),
   scopes: optional(recordOf(SETTINGS)),
+  // The rules whose mutants may survive.
   spare: optional(recordOf(aString)),
   accept: optional(recordOf(aString)),
   variants: optional(
     recordOf(
       fields({
         set: optional(recordOf(anything)),
+        // The durable fields that a crash erases.
         forgets: optional(recordOf(optional(listOf(aString)))),
         violates: aString,
         search: optional(aSearch),
@@ -149,6 +152,7 @@ const ENVIRONMENT: Readonly<Record<keyof EnvironmentDefinition<string>, Validato
   pausing: ROLES,
   jumping: ROLES,
   partitioning: ROLES,
+  // The roles that may become Byzantine.
   lying: ROLES,
   jumpBy: optional(aNumber),
   synchronous: optional(aBoolean),

@@ -19,6 +19,7 @@ export interface ModelChange {
   readonly replaces: Readonly<Record<string, Rule>>;
   /** The only function of the model for which rules are replaced, such as `server voteReply`. Default: all. */
   readonly within?: string | undefined;
+  /** The durable fields that a crash erases nevertheless. */
   readonly forgets: LostFields;
 }
 
@@ -43,7 +44,7 @@ export interface Variant extends ModelChange {
   readonly search?: VariantSearch | undefined;
 }
 
-/** A mutant's replacement for a rule: a constant result in its exact form, or the index of an argument to return. */
+/** A mutant's replacement for a rule: a constant result as canonical JSON (`answer`), or the index of an argument to return. */
 export type MutantRule = { readonly answer: Json } | { readonly argument: number };
 
 /** A mutant's change to the model, as plain data for other processes. */

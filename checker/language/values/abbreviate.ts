@@ -1,4 +1,4 @@
-/** Formats large values within a width, for diagrams and other places with little space. */
+/** Formats large values within a width, for diagrams. A value arrives as canonical JSON, whose kind and parts `shapeOf` decodes. */
 
 import { sumOf } from '../collections.ts';
 import type { Json } from './canonical.ts';

@@ -1,6 +1,6 @@
 /**
- * Converts the values of a model to canonical JSON, the form in which states are compared, saved in traces and displayed. It rejects values
- * that are not immutable data.
+ * Converts the values of a model to canonical JSON, in which states are compared, saved in traces and displayed. It rejects values that are
+ * not immutable data.
  */
 
 import {
@@ -38,7 +38,7 @@ const MAX_DEPTH = 500;
 const MAX_QUOTED_LENGTH = 100;
 
 /**
- * The canonical form of a value: JSON that is equal for equal values and different for different ones. Maps and sets are sorted by the JSON
+ * The canonical JSON of a value, which is equal for equal values and different for different ones. Maps and sets are sorted by the JSON
  * of their entries, so that insertion order does not matter. Lists become arrays and records become objects; everything else has a tag that
  * starts with `#`. Rising numbers are an exception: they look like numbers (see `exactJson`).
  * @throws ModelError with the path of a part that is not data (a function, a native Map, a Date, …)
@@ -46,11 +46,11 @@ const MAX_QUOTED_LENGTH = 100;
 export const canonicalJson = (value: unknown): Json =>
   jsonOf(value, { path: '', isExact: false, depth: 0 });
 
-/** A canonical form that also distinguishes rising numbers from numbers, and a family's `none` from 0. */
+/** Canonical JSON that is exact: it also distinguishes rising numbers from numbers, and their "no value yet" (`none`) from 0. */
 export const exactJson = (value: unknown): Json =>
   jsonOf(value, { path: '', isExact: true, depth: 0 });
 
-/** The form of a rule's argument or result, which need not be data: it may be a lazy sequence, as long as no state contains it. */
+/** The JSON of a rule's argument or result, which need not be data: it may be a lazy sequence, as long as no state contains it. */
 export function jsonOfAnything(value: unknown, jsonOf = canonicalJson): Json {
   try {
     return jsonOf(value);
@@ -59,7 +59,7 @@ export function jsonOfAnything(value: unknown, jsonOf = canonicalJson): Json {
   }
 }
 
-/** The position of a part in a value, and whether its form is exact. */
+/** The position of a part in a value, and whether its JSON is exact. */
 interface Position {
   readonly path: string;
   readonly isExact: boolean;
@@ -91,7 +91,7 @@ function jsonOf(value: unknown, position: Position): Json {
   }
 }
 
-/** Serialises a canonical form, with sorted object keys. */
+/** Serialises canonical JSON, with sorted object keys. */
 export function stringifyJson(json: Json): string {
   const text = stringify(json);
   // stringify returns undefined only for undefined and functions, which Json excludes.
@@ -99,7 +99,7 @@ export function stringifyJson(json: Json): string {
   return text;
 }
 
-/** Whether two canonical forms are equal. This is much faster than comparing their serialisations. */
+/** Whether two JSON values are equal. This is much faster than comparing their serialisations. */
 export function areEqualJson(first: Json | undefined, second: Json | undefined): boolean {
   if (typeof first !== 'object' || typeof second !== 'object' || first === null || second === null)
     return first === second;
@@ -111,7 +111,7 @@ export function areEqualJson(first: Json | undefined, second: Json | undefined):
   );
 }
 
-/** The exact form of a rising number; that of the family's `none` has no number. */
+/** The exact JSON of a rising number; that of the family's `none` has no number. */
 const exactJsonOf = (rising: Rising): Json => ({
   '#rising': Number.isFinite(Rising.numberOf(rising))
     ? [rising.family, Rising.numberOf(rising)]
@@ -164,7 +164,7 @@ function jsonOfCollection(value: object, position: Position): Json {
   throw notData(position.path, 'a lazy sequence');
 }
 
-/** The forms of a collection's items. @param step the last segment of their path; default: their index */
+/** The JSON of a collection's items. @param step the last segment of their path; default: their index */
 const jsonsOf = (items: Iterable<unknown>, position: Position, step?: string): readonly Json[] =>
   Array.from(items, (item, index) => jsonOf(item, descend(position, step ?? `[${index}]`)));
 

@@ -17,7 +17,7 @@ const keepOrder: Reorder = (items) => items;
 /** Immutable.js orders larger collections by hash, not by insertion. */
 const MAX_INSERTION_ORDERED = 8;
 
-/** The objects that a model holds outside its functions, by their canonical keys. */
+/** The constants of a model: the objects that it holds outside its functions, by their canonical keys (strings that identify a value). */
 export type ModelConstants = ReadonlyMap<string, readonly object[]>;
 
 /** Creates deeply frozen clones of values, in which no two parts are the same object. */
@@ -75,7 +75,7 @@ export class Cloner {
 
 /** A `Cloner` that caches the clone of each frozen value for later calls. */
 class CachingCloner extends Cloner {
-  readonly #cache = new WeakMap<object, readonly [copy: unknown, by: Cloner]>();
+  readonly #cache = new WeakMap<object, readonly [copy: unknown, cloner: Cloner]>();
 
   override readonly copyOf = <Value>(value: Value): Value => {
     if (typeof value !== 'object' || value === null) return value;
@@ -86,9 +86,9 @@ class CachingCloner extends Cloner {
     return copy as Value;
   };
 
-  #clone(value: object): readonly [copy: unknown, by: Cloner] {
-    const by = new Cloner(this.order, this.allConstants);
-    const entry = [by.copyOf(value), by] as const;
+  #clone(value: object): readonly [copy: unknown, cloner: Cloner] {
+    const cloner = new Cloner(this.order, this.allConstants);
+    const entry = [cloner.copyOf(value), cloner] as const;
     // An unfrozen value may still change.
     if (isMarkedFrozen(value)) this.#cache.set(value, entry);
     return entry;

@@ -1,4 +1,4 @@
-/** Describes how a value has changed, for the steps of a trace and for error messages. */
+/** Describes how a value has changed, for traces and error messages. Values are canonical JSON, whose kind and parts `shapeOf` decodes. */
 
 import { type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';

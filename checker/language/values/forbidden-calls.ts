@@ -48,7 +48,7 @@ export function withCallsAllowed<Result>(run: () => Result): Result {
 }
 
 function rejectCall(what: string): void {
-  // A step of a mutable role has a fixed clock and fixed random numbers.
+  // A step of a `mutableRole` has a virtual clock and seeded random numbers.
   if (running === undefined || providers.ofStep !== undefined) return;
   running.rejection ??= new ModelError(
     `${running.functionName} uses ${what}. A model must be pure: the same input must always produce the same result.`,

@@ -9,7 +9,7 @@ const MAX_STRING_LENGTH = 1000;
 const abbreviate = (text: string): string =>
   `${text.slice(0, 60).replace(/\p{Cs}$/u, '')}… (${text.length} characters)`;
 
-/** Formats a canonical form in one line: `{term 1, leader server-2, log [a, b]}`. */
+/** Formats canonical JSON, whose kind and parts `shapeOf` decodes, in one line: `{term 1, leader server-2, log [a, b]}`. */
 export function formatJson(json: Json): string {
   const shape = shapeOf(json);
   switch (shape.is) {
@@ -26,10 +26,10 @@ export function formatJson(json: Json): string {
   }
 }
 
-/** Formats a value of a model by its canonical form. */
+/** Formats a value of a model by its canonical JSON. */
 export const formatModelValue = (value: unknown): string => formatJson(canonicalJson(value));
 
-/** The fields of a record, without the braces: `term 1, leader server-2`. */
+/** The fields of a record, without the braces and the search's internal (hidden) fields: `term 1, leader server-2`. */
 export const formatRecordFields = (fields: JsonObject): string =>
   Object.entries(fields)
     .filter(([name]) => !isHiddenField(name))

@@ -1,5 +1,5 @@
 /**
- * Detects malformed values of supported types: those with parts that the canonical key would miss, or that can still be mutated. Either
+ * Detects malformed values of supported types: those with parts that a state's serialisation would miss, or that can still be mutated. Either
  * would let the search merge different states. Each function returns the problem with its remedy, or undefined. They run for every new
  * value, so they only count fields.
  */

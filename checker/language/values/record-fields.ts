@@ -1,4 +1,4 @@
-/** Reflection on Immutable.js Records: their fields, and an identity of their class for canonical keys. */
+/** Reflection on Immutable.js Records: their fields, and an id of their class for the strings that identify states (canonical keys). */
 
 import { Record } from 'immutable';
 import { ModelError } from '../errors.ts';

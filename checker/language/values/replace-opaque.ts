@@ -5,7 +5,7 @@ import { isRising, type Rising } from './rising.ts';
 type Replacer = (opaque: ProcessId | Rising) => unknown;
 
 /**
- * Replaces every process id and rising number in a value, at any depth and also in map keys. Symmetry reduction uses this to permute ids
+ * Replaces every opaque value (process id or rising number) in a value, at any depth and also in map keys. Symmetry reduction uses this to permute ids
  * and to shift numbers.
  */
 export function replaceOpaqueValues(value: unknown, replacer: Replacer): unknown {

@@ -12,7 +12,7 @@ interface RisingSpan {
   readonly greatest: number;
 }
 
-/** The span of each family of rising numbers in some values. A family's `none` does not count. */
+/** The range of each family of rising numbers in some values. A family's placeholder for "no value yet" (`none`) does not count. */
 export function risingSpans(...values: readonly unknown[]): ReadonlyMap<string, RisingSpan> {
   const spans = new Map<string, RisingSpan>();
   for (const value of values)

@@ -17,7 +17,7 @@ const NUMBER = Symbol('number');
  */
 export class Rising<Family extends string = string> {
   readonly family: Family;
-  /** Minus infinity for the family's `none`. */
+  /** Minus infinity for `none`, the family's placeholder for "no value yet". */
   readonly [NUMBER]: number;
 
   private constructor(family: Family, number: number) {
@@ -28,7 +28,7 @@ export class Rising<Family extends string = string> {
 
   /** The small numbers of each family, which searches use repeatedly. */
   static readonly #small = new Map<string, Map<number, Rising>>();
-  /** The larger numbers are held weakly, because those of a service keep rising for years. */
+  /** The larger numbers are held weakly, because in production they keep rising for years. */
   static readonly #large = new Map<string, WeakRef<Rising>>();
   static readonly #unused = new FinalizationRegistry<string>((key) => {
     if (Rising.#large.get(key)?.deref() === undefined) Rising.#large.delete(key);

@@ -1,9 +1,8 @@
 /**
- * Decodes the tags of a canonical form (see `canonical.ts`) into lists, sets, maps and records, for code that displays or compares saved
- * values.
+ * Decodes the tags of canonical JSON (see `canonical.ts`) into lists, sets, maps and records, for code that displays or compares values.
  */
 
-/** JSON data, the form of values in keys, traces and files. */
+/** JSON data, as which values are compared and saved. */
 export type Json =
   | null
   | boolean
@@ -12,7 +11,7 @@ export type Json =
   | readonly Json[]
   | { readonly [key: string]: Json };
 
-/** The kind of value that a canonical form represents, and its parts. */
+/** The shape of a value: its kind (`is`) and its parts. An atom is a value without parts, already formatted. */
 export type Shape =
   | { readonly is: 'atom'; readonly text: string }
   | { readonly is: 'list'; readonly items: readonly Json[] }
@@ -27,7 +26,7 @@ export const isList = (json: Json): json is readonly Json[] => Array.isArray(jso
 export const isObject = (json: Json | undefined): json is JsonObject =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
 
-/** Reads the tags of a canonical form. A form with unknown or malformed tags is treated as a record. */
+/** Reads the tags of canonical JSON. An object with unknown or malformed tags is treated as a record. */
 export function shapeOf(json: Json): Shape {
   if (isList(json)) return { is: 'list', items: json };
   if (!isObject(json)) return { is: 'atom', text: formatAtom(json) };
@@ -83,7 +82,7 @@ export const HIDDEN_FIELD = '~';
 export const isHiddenField = (name: string): boolean =>
   name === HIDDEN_FIELD || name.startsWith(`${HIDDEN_FIELD} `);
 
-/** The name of a field in a canonical form. Tags start with `#`, so a name that does gets a second one. */
+/** The name of a field in canonical JSON. Tags start with `#`, so a name that does gets a second one. */
 export const escapeFieldName = (name: string): string => (name.startsWith('#') ? `#${name}` : name);
 
 export const unescapeFieldName = (name: string): string =>

@@ -1,4 +1,4 @@
-/** Normalises and freezes the values that enter a state, so that values with the same canonical key behave identically. */
+/** Normalises and freezes the values that enter a state, so that values with the same serialisation (canonical key) behave identically. */
 
 import { isCollection, Record } from 'immutable';
 import { canonicalKey, isPlain, markFrozen, unmarkFrozen } from './canonical-key.ts';
@@ -8,11 +8,11 @@ import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
 
-/** The property by which a tracking proxy (see `engine/fast/memo/`) returns its target. */
+/** The property by which a proxy that tracks reads (see `engine/fast/memo/`) returns its target. */
 export const PROXY_TARGET: unique symbol = Symbol('real');
 
 /**
- * Converts a value to the form in which states hold it. `-0` becomes 0, a getter becomes its value, an object without a prototype or from
+ * Converts a value to the representation in which states hold it. `-0` becomes 0, a getter becomes its value, an object without a prototype or from
  * another realm becomes a plain one, and a tracking proxy becomes its target. The result is deeply frozen, also inside Immutable.js
  * collections. A value that needs no change is returned as it is.
  * @throws ModelError if a value that needs a change has no canonical key

@@ -15,6 +15,7 @@ import { PROXY_TARGET } from './state-value.ts';
 /** An access to a field that an object lacks, or a misuse of one that it has. */
 export interface UnknownField {
   readonly name: string;
+  /** The object that is accessed. */
   readonly of: object;
   /** Whether the function only asks if there is such a field: `'term' in state`. */
   readonly isAsked?: boolean;
@@ -35,8 +36,8 @@ const PROBED_ON_OBJECTS = /^(size|length)$/;
 
 /**
  * Returns a function that wraps a value and all its parts in proxies.
- * @param note is called for each unknown field that is read, and returns its value
- * @param read is called for all other fields
+ * @param report is called for each unknown field that is read, and returns its value
+ * @param onRead is called for all other fields
  */
 export function createFieldWatcher(
   note: (field: UnknownField) => unknown,
