@@ -19,8 +19,8 @@ export function getOrCreate<Key, Value>(
   key: Key,
   create: () => NoInfer<Value>,
 ): Value {
-  const known = map.get(key);
-  if (known !== undefined) return known;
+  const existing = map.get(key);
+  if (existing !== undefined) return existing;
   const value = create();
   map.set(key, value);
   return value;

@@ -4,17 +4,17 @@
 export const parseExactNumber = (text: string): number | string =>
   /^-?\d+$/.test(text) && !Number.isSafeInteger(Number(text)) ? text : Number(text);
 
-/** Parses JSON. A number for which `staysNumber` is false becomes a string. By default, numbers are as `parseExactNumber` reads them. */
+/** Parses JSON. A number for which `isSafe` is false becomes a string. By default, numbers are as `parseExactNumber` reads them. */
 export function parseExactJson(
   text: string,
-  staysNumber = (token: string) => typeof parseExactNumber(token) === 'number',
+  isSafe = (token: string) => typeof parseExactNumber(token) === 'number',
 ): unknown {
   let isQuoted = false;
-  const exact = text.replace(/\\.|"|-?\d[\d.eE+-]*/g, (token) => {
+  const quoted = text.replace(/\\.|"|-?\d[\d.eE+-]*/g, (token) => {
     if (token === '"') isQuoted = !isQuoted;
-    return isQuoted || staysNumber(token) ? token : `"${token}"`;
+    return isQuoted || isSafe(token) ? token : `"${token}"`;
   });
-  return JSON.parse(exact);
+  return JSON.parse(quoted);
 }
 
 /**

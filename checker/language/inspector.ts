@@ -25,12 +25,12 @@ export interface HiddenVariable {
   readonly compared: readonly unknown[];
 }
 
-let provided: Inspector | undefined;
+let current: Inspector | undefined;
 
 /** Called by the search, which runs only in Node.js. */
 export function provideInspector(inspector: Inspector): void {
-  provided = inspector;
+  current = inspector;
 }
 
 /** Undefined in a browser. */
-export const currentInspector = (): Inspector | undefined => provided;
+export const currentInspector = (): Inspector | undefined => current;

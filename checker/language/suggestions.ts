@@ -5,10 +5,10 @@ import { closest, distance } from 'fastest-levenshtein';
 /** The candidate most similar to a mistyped name, ignoring case; undefined if more than half of the letters differ. */
 export function nearestName(name: string, candidates: readonly string[]): string | undefined {
   if (candidates.length === 0) return undefined;
-  const typed = name.toLowerCase();
+  const input = name.toLowerCase();
   const known = candidates.map((candidate) => candidate.toLowerCase());
-  const best = closest(typed, known);
-  const isSimilar = distance(typed, best) <= Math.max(typed.length, best.length) / 2;
+  const best = closest(input, known);
+  const isSimilar = distance(input, best) <= Math.max(input.length, best.length) / 2;
   return isSimilar ? candidates[known.indexOf(best)] : undefined;
 }
 
@@ -22,10 +22,11 @@ export function suggestion(name: string, candidates: readonly string[]): string 
 const MAX_LISTED = 20;
 
 /** The error message for an unknown name, with the most similar known name, or else all of them. @param kind such as `spec` */
-export function unknownName(what: string, name: string, known: readonly string[]): string {
-  const listed = known.length > MAX_LISTED ? [...known.slice(0, MAX_LISTED), '…'] : known;
-  const list = known.length === 0 ? ' None are available.' : ` Choose from: ${listed.join(', ')}.`;
-  return `There is no ${what} named "${name}".${suggestion(name, known) || list}`;
+export function unknownName(kind: string, name: string, known: readonly string[]): string {
+  const shownNames = known.length > MAX_LISTED ? [...known.slice(0, MAX_LISTED), '…'] : known;
+  const list =
+    known.length === 0 ? ' None are available.' : ` Choose from: ${shownNames.join(', ')}.`;
+  return `There is no ${kind} named "${name}".${suggestion(name, known) || list}`;
 }
 
 /**
@@ -33,13 +34,13 @@ export function unknownName(what: string, name: string, known: readonly string[]
  * of one or two letters, and names that end with a digit, may differ only by case.
  */
 export const intendedName = (name: string, known: readonly string[]): string | undefined => {
-  const typed = name.toLowerCase();
+  const input = name.toLowerCase();
   const mayDiffer = name.length > 2 && !/\d$/.test(name);
   return known.find((candidate) => {
     const lowerCase = candidate.toLowerCase();
-    if (typed === lowerCase || !mayDiffer) return typed === lowerCase;
+    if (input === lowerCase || !mayDiffer) return input === lowerCase;
     return (
-      distance(typed, lowerCase) <= 1 || [...typed].sort().join() === [...lowerCase].sort().join()
+      distance(input, lowerCase) <= 1 || [...input].sort().join() === [...lowerCase].sort().join()
     );
   });
 };

@@ -107,22 +107,24 @@ export const recordOf =
 
 /** An object with these fields, and any others. */
 export const havingFields =
-  (known: Readonly<Record<string, Validator>>): Validator =>
+  (validators: Readonly<Record<string, Validator>>): Validator =>
   (value, path) =>
     aPlainObject(value, path) ??
-    firstProblem(Object.entries(known), ([name, field]) =>
+    firstProblem(Object.entries(validators), ([name, field]) =>
       field(Reflect.get(Object(value), name), `${path}.${name}`),
     );
 
 /** An object with these fields and no others. */
 export const fields =
-  (known: Readonly<Record<string, Validator>>): Validator =>
+  (validators: Readonly<Record<string, Validator>>): Validator =>
   (value, path) => {
-    const unknown = Object.keys(Object(value)).find((name) => !Object.hasOwn(known, name));
+    const unknownField = Object.keys(Object(value)).find(
+      (name) => !Object.hasOwn(validators, name),
+    );
     return (
       aPlainObject(value, path) ??
-      (unknown && unknownName(`field of ${path}`, unknown, Object.keys(known))) ??
-      havingFields(known)(value, path)
+      (unknownField && unknownName(`field of ${path}`, unknownField, Object.keys(validators))) ??
+      havingFields(validators)(value, path)
     );
   };
 

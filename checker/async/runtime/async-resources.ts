@@ -19,20 +19,20 @@ interface Segment {
 /** Enough segments to cover the replays of the current execution. */
 const RECENT_SEGMENTS = 64;
 
-let running: Segment | undefined;
-const recent: Segment[] = [];
+let activeSegment: Segment | undefined;
+const recentSegments: Segment[] = [];
 let count = 0;
 let isPaused = false;
 
 const watcher = hooks?.createHook({
   init(id, type, _, resource) {
-    if (running === undefined) return;
-    if (running.first > id) running.first = id;
-    running.last = id;
-    if (isUnwatched()) running.exempt = (running.exempt ?? new Set()).add(id);
+    if (activeSegment === undefined) return;
+    if (activeSegment.first > id) activeSegment.first = id;
+    activeSegment.last = id;
+    if (isUnwatched()) activeSegment.exempt = (activeSegment.exempt ?? new Set()).add(id);
     else if (type === 'TickObject') catchInTick(resource);
     else if (type !== 'PROMISE' && !(resource instanceof hooks.AsyncResource))
-      watchOperation(type, resource, running.report);
+      watchOperation(type, resource, activeSegment.report);
   },
 });
 
@@ -43,7 +43,7 @@ function catchInTick(tick: object): void {
     try {
       callback(...args);
     } catch (error) {
-      if (running === undefined) throw error;
+      if (activeSegment === undefined) throw error;
       Reflect.apply(process.emit, process, ['uncaughtException', error]);
     }
   });
@@ -58,14 +58,14 @@ export function runWatchingResources<Result>(
   run: () => Result,
   report: Segment['report'],
 ): Result {
-  const outer = running;
-  running = { runtime, report, first: Infinity, last: 0 };
-  recent[count++ % RECENT_SEGMENTS] = running;
+  const outer = activeSegment;
+  activeSegment = { runtime, report, first: Infinity, last: 0 };
+  recentSegments[count++ % RECENT_SEGMENTS] = activeSegment;
   watcher?.enable();
   try {
     return run();
   } finally {
-    running = outer;
+    activeSegment = outer;
     if (outer === undefined) watcher?.disable();
   }
 }
@@ -82,7 +82,7 @@ export function runUnwatched<Result>(run: () => Result): Result {
 }
 
 export const isUnwatched = (): boolean =>
-  isPaused || running?.exempt?.has(hooks?.executionAsyncId() ?? 0) === true;
+  isPaused || activeSegment?.exempt?.has(hooks?.executionAsyncId() ?? 0) === true;
 
 const abandoned = shared('holds.abandoned', () => ({
   segments: new Set<Segment>(),
@@ -104,7 +104,7 @@ export function abandonRecentCode(): void {
         },
       })
       .enable();
-  for (const segment of recent) abandoned.segments.add(segment);
+  for (const segment of recentSegments) abandoned.segments.add(segment);
 }
 
 /** The runtime of the abandoned code that is running now, if any. */

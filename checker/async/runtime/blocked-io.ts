@@ -41,11 +41,11 @@ function replaceUnlessLive(object: object, replacements: Patches): void {
     );
 }
 
-function silence(object: object, name: string, silent: Patch): void {
+function silence(object: object, name: string, stub: Patch): void {
   wrapMethod(object, name, (runtime, { args, original }) =>
     runtime.live?.isSilent === false
       ? runAsChecker(() => original(...args))
-      : silent(runtime, ...args),
+      : stub(runtime, ...args),
   );
 }
 
@@ -65,13 +65,13 @@ const blockedFunction =
     abortSearch(runAsChecker(() => blockedMessage(description, remedy)));
 
 /** Synchronous reads give the same result each time, and Node.js loads modules with them. */
-const READS = /^(read|l?stat|fstat|exists|access|realpath|open|close)\w*Sync$/;
+const SYNC_READS = /^(read|l?stat|fstat|exists|access|realpath|open|close)\w*Sync$/;
 
 /** Blocks the functions of a module, but not its classes. */
 const blockModule = (module: object, moduleName: string): Patches =>
   Object.fromEntries(
     Object.entries(module).flatMap(([name, member]) =>
-      typeof member === 'function' && /^[a-z]/.test(name) && !READS.test(name)
+      typeof member === 'function' && /^[a-z]/.test(name) && !SYNC_READS.test(name)
         ? [[name, blockedFunction(`${moduleName}.${name}`)]]
         : [],
     ),
@@ -127,8 +127,8 @@ function watchOtherThreads(): void {
 function withoutProxies(value: unknown, copies = new Map<unknown, object>()): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) return value;
-  const known = copies.get(value);
-  if (known !== undefined) return known;
+  const cached = copies.get(value);
+  if (cached !== undefined) return cached;
   const copy = Array.isArray(value) ? [] : {};
   copies.set(value, copy);
   for (const [key, part] of Object.entries(value))

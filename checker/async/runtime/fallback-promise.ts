@@ -8,7 +8,7 @@ type Settle = (value?: unknown) => void;
 const jobs: Job[] = [];
 
 /** The rejected promises that have no handler yet. */
-const unhandled = new Map<FallbackPromise, unknown>();
+const rejections = new Map<FallbackPromise, unknown>();
 
 /**
  * A promise whose jobs Holds runs itself. For a browser, `async` functions are compiled to use the global `Promise`, which this class
@@ -62,17 +62,17 @@ class FallbackPromise {
   #settle(state: 'fulfilled' | 'rejected', value: unknown): void {
     this.#state = state;
     this.#value = value;
-    if (state === 'rejected' && this.#reactions.length === 0) unhandled.set(this, value);
+    if (state === 'rejected' && this.#reactions.length === 0) rejections.set(this, value);
     jobs.push(...this.#reactions);
   }
 
   // biome-ignore lint/suspicious/noThenProperty: it is a promise.
-  then(fulfilled?: unknown, rejected?: unknown): FallbackPromise {
-    unhandled.delete(this);
+  then(onFulfilled?: unknown, onRejected?: unknown): FallbackPromise {
+    rejections.delete(this);
     return new FallbackPromise((resolve, reject) => {
       const react = () => {
         const isFulfilled = this.#state === 'fulfilled';
-        const handler = isFulfilled ? fulfilled : rejected;
+        const handler = isFulfilled ? onFulfilled : onRejected;
         if (typeof handler !== 'function') return (isFulfilled ? resolve : reject)(this.#value);
         try {
           resolve(handler(this.#value));
@@ -84,8 +84,8 @@ class FallbackPromise {
     });
   }
 
-  catch(rejected: unknown): FallbackPromise {
-    return this.then(undefined, rejected);
+  catch(onRejected: unknown): FallbackPromise {
+    return this.then(undefined, onRejected);
   }
 
   finally(onFinally: () => unknown): FallbackPromise {
@@ -128,6 +128,6 @@ export function runJobs(onError: (error: unknown) => void): void {
       onError(error);
     }
   }
-  for (const reason of unhandled.values()) onError(reason);
-  unhandled.clear();
+  for (const reason of rejections.values()) onError(reason);
+  rejections.clear();
 }

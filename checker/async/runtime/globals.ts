@@ -48,10 +48,10 @@ function compileWasmSynchronously(): void {
 }
 
 // `mutableRole` also replaces `Date`, but none of the other globals, so `Date` alone proves nothing.
-const installed = shared('holds.globals', () => ({ isComplete: false }));
+const installation = shared('holds.globals', () => ({ isComplete: false }));
 
 const areReplaced = (): boolean =>
-  installed.isComplete && isReplaced(setTimeout) && isReplaced(Date);
+  installation.isComplete && isReplaced(setTimeout) && isReplaced(Date);
 
 /** Replaces all globals that belong to the runtime. While a test's fake timers are installed, this is left to `requireGlobals`. */
 export function replaceGlobals(): void {
@@ -64,7 +64,7 @@ export function replaceGlobals(): void {
   replaceWebCrypto();
   if (builtIn !== undefined) replaceProperty(process, 'pid', ({ host }) => host.pid);
   replaceSavedFunctions();
-  installed.isComplete = true;
+  installation.isComplete = true;
 }
 
 /**

@@ -4,7 +4,7 @@ import { builtIn, shared } from './shared.ts';
 // Tracks who owns the running code: a task, or Holds itself. Re-executed code runs on the real event loop, so only its async context can
 // identify the owner, and with it the runtime whose timers and clock apply.
 
-const live = shared('holds.live', () => ({
+const tracker = shared('holds.live', () => ({
   storage: undefined as AsyncLocalStorage<unknown> | undefined,
   resolve: undefined as ((owner: unknown) => unknown) | undefined,
 }));
@@ -15,21 +15,21 @@ export const HOLDS = Symbol.for('holds.owner');
 /** Runs code, and all that it starts, on behalf of an owner. */
 export function runAs<Result>(owner: unknown, code: () => Result): Result {
   if (builtIn === undefined) return code();
-  live.storage ??= new (builtIn('node:async_hooks').AsyncLocalStorage)();
-  return live.storage.run(owner, code);
+  tracker.storage ??= new (builtIn('node:async_hooks').AsyncLocalStorage)();
+  return tracker.storage.run(owner, code);
 }
 
 /** The owner of the running code; undefined for code that Holds has not started, such as a test runner. */
-export const currentOwner = (): unknown => live.storage?.getStore();
+export const currentOwner = (): unknown => tracker.storage?.getStore();
 
 /** Decides which runtime the code of each owner gets. Without a function, all code gets the real one. */
-export function resolveOwnersWith(resolve: typeof live.resolve): void {
-  live.resolve = resolve;
+export function resolveOwnersWith(resolve: typeof tracker.resolve): void {
+  tracker.resolve = resolve;
 }
 
 /** The runtime of the re-executed code that is running. This module only passes on what the resolver returns. */
 export const liveRuntime = <Runtime>(): Runtime | undefined =>
-  live.resolve?.(live.storage?.getStore()) as Runtime | undefined;
+  tracker.resolve?.(tracker.storage?.getStore()) as Runtime | undefined;
 
 /** Stops tracking contexts, which slows down every promise in the process. */
-export const endLiveContexts = (): void => live.storage?.disable();
+export const endLiveContexts = (): void => tracker.storage?.disable();

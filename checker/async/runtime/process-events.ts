@@ -33,8 +33,8 @@ export function watchListeners(): void {
 export const disownListener = (listener: object): void => void events.origins.delete(listener);
 
 function emitterOf(runtime: Runtime): EventEmitter {
-  const known = events.emitters.get(runtime);
-  if (known !== undefined) return known;
+  const cached = events.emitters.get(runtime);
+  if (cached !== undefined) return cached;
   const { EventEmitter: Emitter } = process.getBuiltinModule('node:events');
   const emitter = new Emitter();
   const { eventNames, listeners } = Emitter.prototype;

@@ -20,7 +20,7 @@ export const blockedMessage = (description: string, remedy = USE_A_FAKE): string
 const IMPORT_HOLDS_FIRST =
   'A module saved the original function before Holds was loaded, as in const sleep = promisify(setTimeout). Import Holds first, or load that module with freshModules.';
 
-const INSTEAD_OF_CHANNEL =
+const CHANNEL_REMEDY =
   'Use setImmediate to yield, a fake to send messages, or a static import to load a module.';
 
 const THREAD_POOL = 'a function that runs in another thread';
@@ -32,14 +32,14 @@ const OPERATIONS: readonly (readonly [types: RegExp, description: string, remedy
   [/^(Timeout|Immediate)$/, 'a real Node.js timer', IMPORT_HOLDS_FIRST],
   [/^RANDOM(BYTES|PRIME)REQUEST$/, 'real random numbers', IMPORT_HOLDS_FIRST],
   // A module loader such as tsx runs in another thread.
-  [/^MESSAGEPORT$/, 'a MessageChannel or import()', INSTEAD_OF_CHANNEL],
+  [/^MESSAGEPORT$/, 'a MessageChannel or import()', CHANNEL_REMEDY],
   [/^(FS|FILE|DIRHANDLE|STATWATCHER)/, 'the file system'],
   [/^(TCP|TLS|UDP|PIPE|GETADDRINFO|GETNAMEINFO|QUERY|HTTPCLIENT|HTTP2)/, 'the network'],
   [/^(PROCESSWRAP|WORKER)$/, 'another process or thread'],
 ];
 
 /** Resources that no code waits for. A blob in memory is read at once. */
-const PASSIVE = ['BLOBREADER', 'DNSCHANNEL', 'ELDHISTOGRAM'];
+const IGNORED_TYPES = ['BLOBREADER', 'DNSCHANNEL', 'ELDHISTOGRAM'];
 
 /** Reports an async resource unless it is known to finish synchronously. So the operations of native add-ons are reported, too. */
 export function watchOperation(
@@ -47,7 +47,7 @@ export function watchOperation(
   resource: object,
   report: (message: () => string) => void,
 ): void {
-  if (type === 'Timeout' && isHousekeeping(resource)) return;
+  if (type === 'Timeout' && isInternalTimer(resource)) return;
   const [, description, remedy] = OPERATIONS.find(([types]) => types.test(type)) ?? [];
   const inThreadPool = () => report(() => blockedMessage(THREAD_POOL, USE_SYNC));
   if (description !== undefined) report(() => blockedMessage(description, remedy));
@@ -56,11 +56,12 @@ export function watchOperation(
   // A job of `node:crypto` returns its error and its result if it is synchronous.
   else if (type.endsWith('REQUEST') && 'run' in resource)
     afterCall(resource, 'run', (result) => Array.isArray(result) || inThreadPool());
-  else if (!PASSIVE.includes(type)) report(() => blockedMessage(`a native operation (${type})`));
+  else if (!IGNORED_TYPES.includes(type))
+    report(() => blockedMessage(`a native operation (${type})`));
 }
 
 /** Only the timers of Node.js itself start unreferenced and without arguments, such as the one that expires the cached `Date` header. */
-const isHousekeeping = (timer: object): boolean =>
+const isInternalTimer = (timer: object): boolean =>
   Reflect.get(timer, '_timerArgs') === undefined &&
   Reflect.apply(Reflect.get(timer, 'hasRef'), timer, []) === false;
 

@@ -19,7 +19,7 @@ class Handle {
     { host }: Runtime,
     kind: TimerKind,
     callback: unknown,
-    wait: unknown,
+    delay: unknown,
     args: readonly unknown[] = [],
   ) {
     if (typeof callback !== 'function')
@@ -28,7 +28,7 @@ class Handle {
       });
     const fire = inCurrentContext(() => Reflect.apply(callback, this, args));
     this.#timers = host.timers;
-    this.#id = host.timers.start(kind, fire, Number(wait));
+    this.#id = host.timers.start(kind, fire, Number(delay));
   }
 
   ref(): this {
@@ -78,10 +78,10 @@ class Timeout extends Handle {
 }
 
 const CALLBACK_TIMERS: Patches = {
-  setTimeout: (runtime, callback, wait, ...args) =>
-    new Timeout(runtime, 'timeout', callback, wait, args),
-  setInterval: (runtime, callback, wait, ...args) =>
-    new Timeout(runtime, 'interval', callback, wait, args),
+  setTimeout: (runtime, callback, delay, ...args) =>
+    new Timeout(runtime, 'timeout', callback, delay, args),
+  setInterval: (runtime, callback, delay, ...args) =>
+    new Timeout(runtime, 'interval', callback, delay, args),
   setImmediate: (runtime, callback, ...args) => new Handle(runtime, 'immediate', callback, 0, args),
 };
 
@@ -118,12 +118,18 @@ const abortError = (signal: AbortSignal | undefined): Error =>
     code: 'ABORT_ERR',
   });
 
-function sleep(runtime: Runtime, kind: TimerKind, wait: unknown, value: unknown, options: unknown) {
+function sleep(
+  runtime: Runtime,
+  kind: TimerKind,
+  delay: unknown,
+  value: unknown,
+  options: unknown,
+) {
   const { signal, ref = true }: Options = Object(options);
   if (signal?.aborted) return Promise.reject(abortError(signal));
   let abort = (): void => {};
   const promise = new Promise((resolve, reject) => {
-    const timer = new Timeout(runtime, kind, resolve, wait, [value]);
+    const timer = new Timeout(runtime, kind, resolve, delay, [value]);
     if (!ref) timer.unref();
     abort = () => {
       timer.close();
@@ -135,22 +141,22 @@ function sleep(runtime: Runtime, kind: TimerKind, wait: unknown, value: unknown,
 }
 
 /** Yields once for each time that the interval has fired, including the times at which the consumer was busy. */
-async function* ticks(runtime: Runtime, wait: unknown, value: unknown, options: unknown) {
+async function* ticks(runtime: Runtime, delay: unknown, value: unknown, options: unknown) {
   const { signal, ref = true }: Options = Object(options);
   if (signal?.aborted) throw abortError(signal);
-  let missed = 0;
+  let pendingTicks = 0;
   let wake = (_?: unknown): void => {};
-  const timer = new Timeout(runtime, 'interval', () => wake(missed++), wait);
+  const timer = new Timeout(runtime, 'interval', () => wake(pendingTicks++), delay);
   if (!ref) timer.unref();
   const abort = () => wake(timer.close());
   signal?.addEventListener('abort', abort);
   try {
     while (!signal?.aborted) {
-      if (missed === 0)
+      if (pendingTicks === 0)
         await new Promise((resolve) => {
           wake = resolve;
         });
-      for (; missed > 0; missed--) yield value;
+      for (; pendingTicks > 0; pendingTicks--) yield value;
     }
     throw abortError(signal);
   } finally {
@@ -160,11 +166,11 @@ async function* ticks(runtime: Runtime, wait: unknown, value: unknown, options: 
 }
 
 /** `AbortSignal.timeout`, which keeps no process alive. */
-const abortAfter: Patch = (runtime, wait) => {
+const abortAfter: Patch = (runtime, delay) => {
   const controller = new AbortController();
   const abort = () =>
     controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));
-  new Timeout(runtime, 'timeout', abort, wait).unref();
+  new Timeout(runtime, 'timeout', abort, delay).unref();
   return controller.signal;
 };
 
@@ -179,12 +185,13 @@ export function replaceTimers(): void {
   // `promisify(setTimeout)` returns the function of this module, too.
   const promises = builtIn('node:timers/promises');
   replaceIn(promises, {
-    setTimeout: (runtime, wait, value, options) => sleep(runtime, 'timeout', wait, value, options),
+    setTimeout: (runtime, delay, value, options) =>
+      sleep(runtime, 'timeout', delay, value, options),
     setImmediate: (runtime, value, options) => sleep(runtime, 'immediate', 0, value, options),
     setInterval: ticks,
   });
   replaceIn(promises.scheduler, {
-    wait: (runtime, wait, options) => sleep(runtime, 'timeout', wait, undefined, options),
+    wait: (runtime, delay, options) => sleep(runtime, 'timeout', delay, undefined, options),
     yield: (runtime) => sleep(runtime, 'immediate', 0, undefined, undefined),
   });
 }

@@ -55,13 +55,13 @@ export function replaceWebCrypto(): void {
       const operation = `${method} ${Object(args[algorithmIndex]).name ?? args[algorithmIndex]}`;
       if (RANDOMISED.test(operation))
         abortSearch(
-          runAsChecker(() => blockedMessage(`crypto.subtle with ${operation}`, IS_RANDOM)),
+          runAsChecker(() => blockedMessage(`crypto.subtle with ${operation}`, RANDOM_REMEDY)),
         );
       return resultOf(method, args);
     });
 }
 
-const IS_RANDOM =
+const RANDOM_REMEDY =
   'Its result is random. Use a fixed key and a deterministic algorithm such as HMAC or Ed25519, or pass the code a fake instead.';
 
 async function resultOf(method: string, args: readonly unknown[]): Promise<unknown> {

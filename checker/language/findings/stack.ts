@@ -12,15 +12,15 @@ type Locate = (line: number, column: number) => SourceLocation | undefined;
 let locate: Locate | undefined;
 
 /** Declares that this program is a bundle. */
-export function useSourceMap(inBundle: Locate): void {
-  locate = inBundle;
+export function useSourceMap(locator: Locate): void {
+  locate = locator;
 }
 
 /** The bundles of the modules that each task loads separately (`freshModules`), by their names in stacks. */
 const otherBundles = new Map<string, Locate>();
 
-export function useSourceMapOf(script: string, inBundle: Locate): void {
-  otherBundles.set(script, inBundle);
+export function useSourceMapOf(script: string, locator: Locate): void {
+  otherBundles.set(script, locator);
 }
 
 /** Returns undefined also if this program is not a bundle. */
@@ -55,11 +55,11 @@ export function callerLocation(): () => SourceLocation | undefined {
  * Captures the call of a running function, and returns a function that tells whether the user's own code made it, and not Holds, a package or
  * Node.js. Only that function is expensive.
  */
-export function isCalledByUser(called: (...args: never[]) => unknown): () => boolean {
+export function isCalledByUser(callee: (...args: never[]) => unknown): () => boolean {
   const { stackTraceLimit } = Error;
   const call = {};
   Error.stackTraceLimit = 1;
-  Error.captureStackTrace(call, called);
+  Error.captureStackTrace(call, callee);
   Error.stackTraceLimit = stackTraceLimit;
   // Code made by `eval` or `new Function` has no file.
   return () => framesOf(call).some((frame) => frame.name === 'eval' || locationOf(frame));
@@ -110,8 +110,8 @@ function ownScript(): string {
 }
 
 function locationOf(frame: Frame): SourceLocation | undefined {
-  const inOther = otherBundles.get(frame.script);
-  if (inOther !== undefined) return inOther(frame.line, frame.column);
+  const locator = otherBundles.get(frame.script);
+  if (locator !== undefined) return locator(frame.line, frame.column);
   return locate === undefined ? locationInModule(frame) : locationInScript(frame);
 }
 
@@ -140,7 +140,9 @@ function relativePath(path: string): string {
   const folder = globalThis.process?.cwd?.() ?? '/';
   const from = pathOf(folder).replace(/\/$/, '').split('/');
   const to = path.split('/');
-  const differing = from.findIndex((name, index) => name !== to[index]);
-  const shared = differing < 0 ? from.length : differing;
-  return shared === 0 ? path : [...from.slice(shared).fill('..'), ...to.slice(shared)].join('/');
+  const mismatch = from.findIndex((name, index) => name !== to[index]);
+  const prefixLength = mismatch < 0 ? from.length : mismatch;
+  return prefixLength === 0
+    ? path
+    : [...from.slice(prefixLength).fill('..'), ...to.slice(prefixLength)].join('/');
 }

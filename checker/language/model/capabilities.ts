@@ -23,7 +23,7 @@ export interface Capabilities {
 }
 
 /** A model or a configuration. */
-interface Capable {
+interface HasCapabilities {
   readonly capabilities?: Capabilities | undefined;
 }
 
@@ -32,13 +32,13 @@ const DEFAULT: Capabilities = {
   reason: 'has neither real servers nor live fakes. Replay its traces with holds replay.',
 };
 
-export const supports = ({ capabilities = DEFAULT }: Capable, feature: Feature): boolean =>
+export const supports = ({ capabilities = DEFAULT }: HasCapabilities, feature: Feature): boolean =>
   capabilities.features.includes(feature);
 
 /** @throws UsageError if the model lacks the feature that an option needs */
 export function requireFeature(
   spec: string,
-  model: Capable,
+  model: HasCapabilities,
   feature: Feature,
   option: string,
 ): void {

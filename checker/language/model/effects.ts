@@ -45,9 +45,9 @@ export class Step<Local, M extends Message = Message> {
    * Traces show the value, and tests that drive an implementation receive it. The model itself cannot read it.
    */
   withChoice(choice: unknown): Step<Local, M> {
-    const chosen = new Step(this.next, this.sends, this.timers, choice);
-    createdEffects.note?.(chosen, this.withChoice);
-    return chosen;
+    const labelled = new Step(this.next, this.sends, this.timers, choice);
+    createdEffects.note?.(labelled, this.withChoice);
+    return labelled;
   }
 }
 
@@ -61,10 +61,10 @@ export const createdEffects: {
 /** Registers a new step or message with `createdEffects`, and returns it. */
 export function recordEffect<Effect extends Step<unknown> | Send>(
   effect: Effect,
-  by: object,
+  creator: object,
 ): Effect {
   createdEffects.count++;
-  createdEffects.note?.(effect, by);
+  createdEffects.note?.(effect, creator);
   return effect;
 }
 
@@ -84,7 +84,7 @@ export type Outcome<Local, M extends Message = Message> =
   | undefined;
 
 /** Normalises the result of a model function to an array of alternatives, without `undefined`, `null` and `false`. */
-export const toAlternatives = (returned: unknown): readonly unknown[] => {
-  const all: readonly unknown[] = Array.isArray(returned) ? returned : [returned];
+export const toAlternatives = (result: unknown): readonly unknown[] => {
+  const all: readonly unknown[] = Array.isArray(result) ? result : [result];
   return all.filter((item) => item !== undefined && item !== null && item !== false);
 };

@@ -61,11 +61,11 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
 ): Protocol<Locals, Parameters, Readonly<F>, R> {
   validateArguments('remember', ARGUMENTS, { protocol, definition });
   const { facts, by } = definition;
-  type Establishes = (...step: StepArguments) => object;
+  type FactFunction = (...step: StepArguments) => object;
   const toEventFunction =
-    (establishes: Establishes) =>
+    (getFacts: FactFunction) =>
     (...step: StepArguments) => {
-      const established = Object.entries(establishes(...step)).flatMap(([kind, result]) => {
+      const newFacts = Object.entries(getFacts(...step)).flatMap(([kind, result]) => {
         if (!Object.hasOwn(facts, kind))
           throw new ModelError(unknownName('fact kind', kind, Object.keys(facts)));
         return toFacts(result).map((fact) => ({
@@ -73,22 +73,22 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
           fact: isPlain(fact) ? value(fact) : fact,
         }));
       });
-      return established.length === 0 ? undefined : established;
+      return newFacts.length === 0 ? undefined : newFacts;
     };
-  const notes = Object.entries(by).map(([role, establishes]) => [
+  const eventFunctions = Object.entries(by).map(([role, getFacts]) => [
     role,
     // It is only called with local states of its own role.
-    toEventFunction(establishes as Establishes),
+    toEventFunction(getFacts as FactFunction),
   ]);
   return addHistory<Locals, Parameters, F, readonly { kind: string; fact: unknown }[], R>(
     protocol,
     {
       initial: facts,
-      note: Object.fromEntries(notes),
-      record: (history, established) =>
+      note: Object.fromEntries(eventFunctions),
+      record: (history, newFacts) =>
         // The kinds are those of `facts`.
-        mapValues(history, (known, kind) =>
-          known.union(established.flatMap((entry) => (entry.kind === kind ? [entry.fact] : []))),
+        mapValues(history, (oldFacts, kind) =>
+          oldFacts.union(newFacts.flatMap((entry) => (entry.kind === kind ? [entry.fact] : []))),
         ) as F,
       isMonotonic: true,
     },

@@ -18,7 +18,9 @@ import type { Protocol } from './protocol.ts';
 import type { Rules } from './rules.ts';
 
 /** The initial local states: for each role, a map from process to local state. */
-export type Start<Locals> = { readonly [Name in keyof Locals]: Map<ProcessId, Locals[Name]> };
+export type InitialLocals<Locals> = {
+  readonly [Name in keyof Locals]: Map<ProcessId, Locals[Name]>;
+};
 
 /**
  * A history variable: information about the execution so far that no process stores (Abadi and Lamport, "The
@@ -26,7 +28,7 @@ export type Start<Locals> = { readonly [Name in keyof Locals]: Map<ProcessId, Lo
  */
 export interface HistoryDefinition<Locals, History, Event> {
   /** The initial history, or a function that computes it from the initial local states. */
-  readonly initial: History | ((start: Start<Locals>) => History);
+  readonly initial: History | ((start: InitialLocals<Locals>) => History);
   /** For each role, a function that returns the event that a step stands for, or undefined if the history does not change. */
   readonly note: {
     readonly [Name in keyof Locals]?: (
@@ -110,7 +112,7 @@ const ARGUMENTS = {
 const groupByRole = (
   { roles, processes }: ProtocolInstance,
   locals: readonly unknown[],
-): Start<Record<string, unknown>> =>
+): InitialLocals<Record<string, unknown>> =>
   fromKeys(Object.keys(roles), (role) =>
     Map(
       processes.flatMap(({ id, roleName }, index): [ProcessId, unknown][] =>

@@ -19,11 +19,11 @@ export const input = <Value>(values: readonly Value[]): readonly Value[] =>
 
 /** Runs a model function, in which `input` returns only the provider's value. */
 export function withInput<Result>(provider: InputProvider, run: () => Result): Result {
-  const before = current;
+  const previous = current;
   current = provider;
   try {
     return run();
   } finally {
-    current = before;
+    current = previous;
   }
 }

@@ -30,9 +30,9 @@ export function ticksOf(
   timer: string,
 ): number | undefined {
   if (Object.hasOwn(running, timer)) return running[timer];
-  const all = Object.values(roles).map(({ timers = {} }) => timers);
-  if (all.some((declared) => Object.hasOwn(declared, timer))) return undefined;
-  const intended = intendedName(String(timer), all.flatMap(Object.keys));
+  const timerTables = Object.values(roles).map(({ timers = {} }) => timers);
+  if (timerTables.some((table) => Object.hasOwn(table, timer))) return undefined;
+  const intended = intendedName(String(timer), timerTables.flatMap(Object.keys));
   if (intended === undefined) return undefined;
   throw new ModelError(`There is no timer named "${timer}". Did you mean ${intended}?`);
 }

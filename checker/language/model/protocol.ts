@@ -180,10 +180,10 @@ export function vocabulary<
         rules: rulesOf(definition.rules),
         instantiate: (values) => {
           // The values were read by these declarations, so they have the declared types.
-          const typed = values as Parameters<typeof definition.roles>[0];
-          const populations = populationsOf(definition.roles(typed));
+          const typedValues = values as Parameters<typeof definition.roles>[0];
+          const populations = populationsOf(definition.roles(typedValues));
           const processes = populations.flatMap(createProcesses);
-          const symmetricValues = definition.symmetricValues?.(typed) ?? [];
+          const symmetricValues = definition.symmetricValues?.(typedValues) ?? [];
           rejectSharedIds([processes.map(({ id }) => id), ...symmetricValues]);
           return {
             kind: 'protocol',
@@ -208,11 +208,11 @@ const PROTOCOL = fields({
 
 /**
  * Models call this in every step, so it validates only the receiver, without which the message would be silently lost.
- * @param by the function that the model called
+ * @param creator the function that the model called
  */
-function sendTo<M extends Message>(to: ProcessId, message: M, by: object = sendTo): Send<M> {
+function sendTo<M extends Message>(to: ProcessId, message: M, creator: object = sendTo): Send<M> {
   if (!(to instanceof ProcessId)) throw invalidReceiver(to);
-  return recordEffect({ to, message }, by);
+  return recordEffect({ to, message }, creator);
 }
 
 const invalidReceiver = (receiver: unknown): ModelError =>
@@ -291,10 +291,10 @@ function populationsOf(roles: Readonly<Record<string, unknown>>): readonly Named
       for (const [key, run] of Object.entries(table ?? {}))
         if (run && Reflect.get(unwrapFunction(run), Symbol.toStringTag) === 'AsyncFunction')
           throw asyncRejection(`the function "${key}" of ${path}`, run);
-    const unknown = durableTimers.find((timer) => !Object.hasOwn(timers, timer));
-    if (unknown !== undefined)
+    const unknownTimer = durableTimers.find((timer) => !Object.hasOwn(timers, timer));
+    if (unknownTimer !== undefined)
       throw new ModelError(
-        `durableTimers of ${path}: ${unknownName('timer', unknown, Object.keys(timers))}`,
+        `durableTimers of ${path}: ${unknownName('timer', unknownTimer, Object.keys(timers))}`,
       );
     return { name, ...population };
   });

@@ -12,21 +12,17 @@ export const USE_MUTABLE_ROLE =
   'To keep classes, native collections and mutation, declare the role with mutableRole instead of role.';
 
 /** A line with the source location of a user's function, for the end of a message; empty if it is unknown. */
-export function definedAt(run: object): string {
-  const location = currentInspector()?.locationOf(run);
+export function definedAt(fn: object): string {
+  const location = currentInspector()?.locationOf(fn);
   return location === undefined ? '' : `\n  at ${formatLocation(location)}`;
 }
 
 /** The error for an async handler. @param result the promise that it has returned, whose rejection no longer matters */
-export function asyncRejection(
-  subject: string,
-  run: object,
-  result?: Promise<unknown>,
-): ModelError {
+export function asyncRejection(subject: string, fn: object, result?: Promise<unknown>): ModelError {
   result?.catch(() => {});
   const remedy =
     'Remove async, and make each reply a message of its own. To check async code, use inEveryOrder.';
-  return new ModelError(`${subject} is async, but a step is atomic. ${remedy}${definedAt(run)}`);
+  return new ModelError(`${subject} is async, but a step is atomic. ${remedy}${definedAt(fn)}`);
 }
 
 /** The message about a class instance or a native collection in a value, if there is one. */

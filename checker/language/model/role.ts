@@ -46,13 +46,13 @@ export type AnyContext = Context<string, string> & Clock<never>;
  * Adds the current time of a process. Without a clock, reading it is an error, because undefined would be neither before nor after any
  * time.
  */
-export function withClock<Known extends object>(
-  context: Known,
+export function withClock<Base extends object>(
+  context: Base,
   now: Rising | undefined,
-): Known & Clock<never> {
+): Base & Clock<never> {
   const clock = now === undefined ? { get: rejectMissingClock } : { value: now, enumerable: true };
   // See `AnyContext`.
-  return Object.defineProperty(context, 'now', clock) as Known & Clock<never>;
+  return Object.defineProperty(context, 'now', clock) as Base & Clock<never>;
 }
 
 function rejectMissingClock(): never {
@@ -86,14 +86,14 @@ export interface Role<
   M extends Message = Message,
   RoleName extends string = string,
   TimerName extends string = string,
-  Reads = Clock<never>,
+  Extra = Clock<never>,
 > {
   /**
    * The initial local state; or a step to it, which can also send messages; or an array of steps, one of which the process
    * starts with: `initial: () => [step('on'), step('off')]`.
    */
   readonly initial: (
-    context: Context<RoleName, TimerName> & Reads,
+    context: Context<RoleName, TimerName> & Extra,
   ) => Local | Step<Local, M> | readonly Step<Local, M>[];
   /** The part of the local state that survives a crash. The rest is reset to its initial value. Default: nothing. */
   readonly durable?: Durable<Local>;
@@ -102,21 +102,21 @@ export interface Role<
     readonly [Kind in M['kind']]?: (
       local: Local,
       message: Delivered<M, Kind>,
-      context: Context<RoleName, TimerName> & Reads,
+      context: Context<RoleName, TimerName> & Extra,
     ) => Outcome<Local, M>;
   };
   /** Steps that a process can take at any time without a message, such as requests, timeouts or elections. */
   readonly actions?: {
     readonly [name: string]: (
       local: Local,
-      context: Context<RoleName, TimerName> & Reads,
+      context: Context<RoleName, TimerName> & Extra,
     ) => Outcome<Local, M>;
   };
   /** Timer handlers, called when a timer is due. The timer is stopped first, whatever the handler returns. */
   readonly timers?: {
     readonly [Name in TimerName]?: (
       local: Local,
-      context: Context<RoleName, TimerName> & Reads,
+      context: Context<RoleName, TimerName> & Extra,
     ) => Outcome<Local, M>;
   };
   /** The timers that run initially, with the ticks until they are due. */
@@ -126,7 +126,7 @@ export interface Role<
   /** Called in a restart, with the recovered local state. */
   readonly recover?: (
     local: Local,
-    context: Context<RoleName, TimerName> & Reads,
+    context: Context<RoleName, TimerName> & Extra,
   ) => Outcome<Local, M>;
   /**
    * Gives each process a clock, whose time is a rising number of this family. All functions but `initial` and `alphabet` read it as `now`. It

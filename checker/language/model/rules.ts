@@ -62,7 +62,7 @@ function makeReplaceable(name: string, original: Rule): Rule {
   const rule: Rule = (...input) => {
     if (context === undefined) return original(...input);
     const { replaced, note } = context;
-    if (note !== undefined) abandonSpeculation();
+    if (note !== undefined) abortSpeculation();
     const replacement = replaced.get(rule);
     const result =
       replacement === undefined ? original(...input) : callUnreplaced(replacement, input);
@@ -74,21 +74,21 @@ function makeReplaceable(name: string, original: Rule): Rule {
 }
 
 let isSpeculating = false;
-const ABANDONED = new Error('a speculative call reached code that is being recorded');
+const ABORTED = new Error('a speculative call reached code that is being recorded');
 
 /** Ends the running call if it is speculative, because what it is about to do must count only in a real state. */
-export function abandonSpeculation(): void {
-  if (isSpeculating) throw ABANDONED;
+export function abortSpeculation(): void {
+  if (isSpeculating) throw ABORTED;
 }
 
 /** Runs a call speculatively, on an input that may not occur in any state. It throws on reaching a rule whose results are recorded. */
 export function runSpeculatively<Result>(run: () => Result): Result {
-  const before = isSpeculating;
+  const previous = isSpeculating;
   isSpeculating = true;
   try {
     return run();
   } finally {
-    isSpeculating = before;
+    isSpeculating = previous;
   }
 }
 
@@ -97,12 +97,12 @@ const callUnreplaced = (rule: Rule, input: never[]): unknown =>
   withContext(undefined, () => rule(...input));
 
 function withContext<Result>(next: RuleContext | undefined, run: () => Result): Result {
-  const before = context;
+  const previous = context;
   context = next;
   try {
     return run();
   } finally {
-    context = before;
+    context = previous;
   }
 }
 
@@ -130,13 +130,13 @@ let overriddenCalls: OverriddenCall[] | undefined;
 export function collectOverriddenCalls<Result>(
   run: () => Result,
 ): readonly [Result, readonly OverriddenCall[]] {
-  const before = overriddenCalls;
-  const here: OverriddenCall[] = [];
-  overriddenCalls = here;
+  const previous = overriddenCalls;
+  const matches: OverriddenCall[] = [];
+  overriddenCalls = matches;
   try {
-    return [run(), here];
+    return [run(), matches];
   } finally {
-    overriddenCalls = before;
+    overriddenCalls = previous;
   }
 }
 
@@ -262,8 +262,8 @@ export const withRules = (
   all: readonly ScopedReplacements[],
 ): ModelInstance => ({
   ...wrapInContexts(instance, (caller) => {
-    const here = all.filter(({ within = caller }) => within === caller);
-    return { replaced: new Map(here.flatMap(({ rules }) => [...rules])) };
+    const matches = all.filter(({ within = caller }) => within === caller);
+    return { replaced: new Map(matches.flatMap(({ rules }) => [...rules])) };
   }),
   ...(instance.kind === 'system' && {
     replacements: all.flatMap(({ rules }) => [...rules.values()]),

@@ -16,14 +16,14 @@ import { initialStepsOf, NO_TIMERS, type Role } from './role.ts';
 /** A model without some of its actions. @throws ModelError if there is no such action */
 export function withoutActions(instance: ModelInstance, names: readonly string[]): ModelInstance {
   if (names.length === 0) return instance;
-  const known = [
+  const actionNames = [
     ...instance.actions.map(({ name }) => name),
     ...Object.values(instance.roles).flatMap(({ actions = {} }) => Object.keys(actions)),
   ];
-  const unknown = names.find((name) => !known.includes(name));
+  const unknown = names.find((name) => !actionNames.includes(name));
   if (unknown !== undefined)
     throw new ModelError(
-      `without: there is no action named ${unknown}. Choose from: ${[...new Set(known)].join(', ')}.`,
+      `without: there is no action named ${unknown}. Choose from: ${[...new Set(actionNames)].join(', ')}.`,
     );
   const isIncluded = (name: string) => !names.includes(name);
   const actions = instance.actions.filter(({ name }) => isIncluded(name));
@@ -45,10 +45,10 @@ export function withoutDurableFields(
     const fields = lostFields[name] ?? [];
     if (fields.length === 0) return role;
     const durable = durableFields(instance, role, name);
-    const notDurable = fields.find((field: string) => !durable.includes(field));
-    if (notDurable !== undefined)
+    const volatileField = fields.find((field: string) => !durable.includes(field));
+    if (volatileField !== undefined)
       throw new ModelError(
-        `forgets: ${name}.${notDurable} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
+        `forgets: ${name}.${volatileField} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
       );
     const lost = [...fields, ...fields.map(jsonField)];
     const remaining = allDurableFields(instance, role, name).filter(
@@ -77,7 +77,7 @@ function allDurableFields(
   if (durable !== 'everything') return durable;
   const self = model.processes.find(({ roleName }) => roleName === name)?.id;
   if (self === undefined) return [];
-  const ids = (of: string) => idsOfRole(model, of);
+  const ids = (roleName: string) => idsOfRole(model, roleName);
   const peers = ids(name).filter((id) => id !== self);
   const local = initialStepsOf(role, { ...NO_TIMERS, self, peers, all: ids })[0].next;
   if (isRecord(local)) return Object.keys(local.toObject());

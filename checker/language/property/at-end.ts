@@ -11,13 +11,13 @@ import type { Property } from './property.ts';
 export function atEnd<S extends Subject>(
   name: string,
   test: (view: S['view']) => unknown,
-  ...others: readonly never[]
+  ...extraArgs: readonly never[]
 ): Property<S> {
   const expected = { name: aString, test: aFunction, others: noExtraArguments };
   validateArguments(`atEnd ${JSON.stringify(name) ?? 'without a name'}`, expected, {
     name,
     test,
-    others,
+    others: extraArgs,
   });
   // No single state violates it.
   const predicate = { over: 'state', holds: () => true } as const;

@@ -40,11 +40,11 @@ export function because(reason: string): Because {
  * @throws ModelError when the wrapped predicate is called
  */
 export const withVerdictCheck = <Arguments extends readonly unknown[]>(
-  holds: (...args: Arguments) => Verdict,
+  predicate: (...args: Arguments) => Verdict,
 ) =>
   markAsWrapper((...args: Arguments): Verdict => {
     const callsBefore = calls;
-    const verdict = holds(...args);
+    const verdict = predicate(...args);
     if (typeof verdict !== 'boolean' && !(verdict instanceof Because))
       throw new ModelError(describeInvalidVerdict(verdict));
     if (verdict === true && calls !== callsBefore)
@@ -52,7 +52,7 @@ export const withVerdictCheck = <Arguments extends readonly unknown[]>(
         `the predicate returned true although it called because(${JSON.stringify(lastReason)}). Inside every, some, && and !, the result of because counts as true. Return it directly from the predicate (if (…) return because(…)), and use true or false elsewhere.`,
       );
     return verdict;
-  }, holds);
+  }, predicate);
 
 /** The error message for a result that is not a verdict. */
 function describeInvalidVerdict(result: unknown): string {

@@ -17,14 +17,14 @@ export function onePer<Fact>(
   keyOf: (fact: Fact) => unknown,
   explain = (one: Fact, other: Fact): string => `${formatPair(one, other)} have the same key`,
 ): Verdict {
-  const known = new globalThis.Map<string, Fact>();
+  const factsByKey = new globalThis.Map<string, Fact>();
   for (const one of facts) {
     const key = canonicalKey(keyOf(one));
-    const other = known.get(key);
+    const other = factsByKey.get(key);
     if (other !== undefined) return because(explain(other, one));
-    known.set(key, one);
+    factsByKey.set(key, one);
   }
-  currentListener?.(facts, [...known.values()], keyOf);
+  currentListener?.(facts, [...factsByKey.values()], keyOf);
   return true;
 }
 
@@ -42,12 +42,12 @@ let currentListener: OnePerListener | undefined;
 
 /** Runs a function, and reports its calls of `onePer` to a listener. */
 export function withOnePerListener<Result>(listener: OnePerListener, run: () => Result): Result {
-  const before = currentListener;
+  const previous = currentListener;
   currentListener = listener;
   try {
     return run();
   } finally {
-    currentListener = before;
+    currentListener = previous;
   }
 }
 
@@ -75,13 +75,17 @@ export function everyPair<One, Other>(
  */
 export function noTwo<Key, Value>(
   all: { entries(): Iterable<readonly [Key, Value]> },
-  is: (value: Value, key: Key) => boolean,
+  predicate: (value: Value, key: Key) => boolean,
 ): Verdict {
-  validateArguments('noTwo', NO_TWO, { all, is: is });
+  validateArguments('noTwo', NO_TWO, { all, is: predicate });
   const found = Array.from(all.entries()).filter(([key, value]) => {
-    const result: unknown = is(value, key);
+    const result: unknown = predicate(value, key);
     if (result === undefined)
-      validateArguments('noTwo', { is: aFunctionThatReturns('Return true or false') }, { is });
+      validateArguments(
+        'noTwo',
+        { is: aFunctionThatReturns('Return true or false') },
+        { is: predicate },
+      );
     return result;
   });
   const names = found.map(([key]) => formatModelValue(key));
@@ -100,5 +104,5 @@ const formatPair = (one: unknown, other: unknown): string =>
   `${formatModelValue(one)} and ${formatModelValue(other)}`;
 
 /** Whether a number or a rising number is as high after a step as before. */
-export const neverFalls = <Value extends number | Rising>(before: Value, after: Value): Verdict =>
-  after >= before || because(`it went from ${before} back to ${after}`);
+export const neverFalls = <Value extends number | Rising>(previous: Value, after: Value): Verdict =>
+  after >= previous || because(`it went from ${previous} back to ${after}`);

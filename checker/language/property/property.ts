@@ -219,7 +219,7 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
   holds: (local: S['locals'][R], about: About<S['world']>) => Verdict,
   ...others: readonly never[]
 ): EachProcess<S> => {
-  validateArguments('each', OF_ROLE, { role, holds, others });
+  validateArguments('each', ROLE_ARGUMENTS, { role, holds, others });
   return { over: 'each', role, holds: erase(withVerdictCheck(holds)) };
 };
 
@@ -235,19 +235,19 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
   holds: (local: S['locals'][R], about: About<S['world']>) => Verdict,
   ...others: readonly never[]
 ): SomeProcess<S> => {
-  validateArguments('some', OF_ROLE, { role, holds, others });
-  const ofEach = each<S, R>(role, holds);
-  const ofState = (view: unknown, world: unknown): Verdict => {
+  validateArguments('some', ROLE_ARGUMENTS, { role, holds, others });
+  const perProcess = each<S, R>(role, holds);
+  const predicate = (view: unknown, world: unknown): Verdict => {
     const locals: unknown = Reflect.get(Object(view), role);
     if (!isMap(locals))
       throw new ModelError(`some('${role}', …): the model has no role named ${role}.`);
     // The view of a protocol maps the processes of each role to their local states.
     const isTrue = (local: unknown, self: unknown) =>
-      ofEach.holds(local, { self: self as ProcessId, world }) === true;
+      perProcess.holds(local, { self: self as ProcessId, world }) === true;
     return locals.some(isTrue) || because(`the condition is false for every ${role}`);
   };
-  witnessJsons.set(ofState, ofEach);
-  return markAsWrapper(ofState, holds);
+  witnessJsons.set(predicate, perProcess);
+  return markAsWrapper(predicate, holds);
 };
 
 /**
@@ -259,7 +259,7 @@ export const eachPair = <S extends Subject, R extends RoleOf<S>>(
   holds: (first: S['locals'][R], second: S['locals'][R], about: AboutPair<S['world']>) => Verdict,
   ...others: readonly never[]
 ): EachPair<S> => {
-  validateArguments('eachPair', OF_ROLE, { role, holds, others });
+  validateArguments('eachPair', ROLE_ARGUMENTS, { role, holds, others });
   return { over: 'pair', role, holds: erase(withVerdictCheck(holds)) };
 };
 
@@ -272,11 +272,11 @@ export const eachStep = <S extends Subject, R extends RoleOf<S>>(
   holds: (before: S['locals'][R], after: S['locals'][R], about: AboutStep) => Verdict,
   ...others: readonly never[]
 ): EachStep<S> => {
-  validateArguments('eachStep', OF_ROLE, { role, holds, others });
+  validateArguments('eachStep', ROLE_ARGUMENTS, { role, holds, others });
   return { over: 'step', role, holds: erase(withVerdictCheck(holds)) };
 };
 
-const OF_ROLE = { role: aString, holds: aFunction, others: noExtraArguments };
+const ROLE_ARGUMENTS = { role: aString, holds: aFunction, others: noExtraArguments };
 
 /**
  * The predicate holds in every reachable state:
@@ -338,9 +338,9 @@ export const leadsTo = <S extends Subject>(
   name: string,
   trigger: OverState<S>,
   predicate: OverState<S>,
-  assuming: LivenessOptions = {},
+  options: LivenessOptions = {},
 ): Property<S> => ({
-  ...livenessPropertyFunction('leads-to')(name, predicate, assuming),
+  ...livenessPropertyFunction('leads-to')(name, predicate, options),
   trigger: createProperty('leads-to', name, 'state', trigger).predicate,
 });
 
@@ -365,10 +365,10 @@ function livenessPropertyFunction(kind: LivenessKind) {
   return <S extends Subject>(
     name: string,
     predicate: OverState<S>,
-    assuming: LivenessOptions = {},
+    options: LivenessOptions = {},
   ): Property<S> => ({
     ...createProperty(kind, name, 'state', predicate),
-    fairness: fairnessOf(kind, name, assuming),
+    fairness: fairnessOf(kind, name, options),
   });
 }
 
@@ -376,14 +376,10 @@ function livenessPropertyFunction(kind: LivenessKind) {
 export const fairnessOf = (
   kind: string,
   name: string,
-  assuming: LivenessOptions,
+  options: LivenessOptions,
 ): readonly Fairness[] => {
-  validateArguments(
-    describeProperty(kind, name),
-    { options: LIVENESS_OPTIONS },
-    { options: assuming },
-  );
-  const { fairness = [] } = assuming;
+  validateArguments(describeProperty(kind, name), { options: LIVENESS_OPTIONS }, { options });
+  const { fairness = [] } = options;
   return 'strength' in fairness ? [fairness] : fairness;
 };
 

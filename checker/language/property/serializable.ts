@@ -18,13 +18,13 @@ import type { Property } from './property.ts';
  */
 export function serializable<S extends Subject>(
   options: { readonly ignore?: readonly string[] } = {},
-  ...others: readonly never[]
+  ...extraArgs: readonly never[]
 ): Property<S> {
   const expected = {
     options: fields({ ignore: optional(listOf(aString)) }),
     others: noExtraArguments,
   };
-  validateArguments('serializable', expected, { options, others });
+  validateArguments('serializable', expected, { options, others: extraArgs });
   const property = atEnd<S>('the outcome is serializable', () => true);
   return { ...property, serial: { ignore: options.ignore ?? [] } };
 }

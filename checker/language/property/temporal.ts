@@ -54,24 +54,24 @@ interface Operators<S extends Subject> {
 export const formula = <S extends Subject>(
   name: string,
   build: (operators: Operators<S>) => Operand<S>,
-  assuming: LivenessOptions = {},
+  options: LivenessOptions = {},
 ): ParameterisedProperty<S, unknown> => {
   validateArguments(
     `formula ${JSON.stringify(name) ?? ''}`,
     { name: aString, build: aFunction },
     { name, build },
   );
-  const fairness = fairnessOf('formula', name, assuming);
+  const fairness = fairnessOf('formula', name, options);
   return {
     kind: 'formula',
     name,
     at: (_, model) => {
-      const built = build(createOperators(model));
-      validateArguments('formula', { result: OPERAND }, { result: built });
+      const result = build(createOperators(model));
+      validateArguments('formula', { result: OPERAND }, { result });
       return {
         kind: 'formula',
         name,
-        predicate: { over: 'run', formula: toFormula(built) },
+        predicate: { over: 'run', formula: toFormula(result) },
         fairness,
       };
     },
@@ -91,13 +91,13 @@ const atoms = new WeakMap<object, StateAtom>();
  */
 function toFormula<S extends Subject>(part: Operand<S>): Formula {
   if (typeof part !== 'function') return part;
-  const holds = withVerdictCheck(part) as Erased;
+  const holds = withVerdictCheck(part) as ErasedPredicate;
   const predicate = atoms.get(part) ?? { over: 'state', name: part.name, holds };
   atoms.set(part, predicate);
   return { is: 'now', predicate, wanted: true };
 }
 
-type Erased = (one: unknown, other: unknown) => Verdict;
+type ErasedPredicate = (one: unknown, other: unknown) => Verdict;
 
 function createOperators<S extends Subject>(model: ModelInstance): Operators<S> {
   const toFormulas = (operator: string, parts: readonly Operand<S>[]): readonly Formula[] => {
@@ -108,7 +108,7 @@ function createOperators<S extends Subject>(model: ModelInstance): Operators<S> 
     toFormulas(operator, [part])[0]!;
   const toStepAtom = (operator: string, is: StepPredicate<S>) => {
     validateArguments(operator, { is: aFunction }, { is });
-    const holds = withVerdictCheck(is) as Erased;
+    const holds = withVerdictCheck(is) as ErasedPredicate;
     return { predicate: { over: 'states', name: is.name, holds }, wanted: true } as const;
   };
   return {

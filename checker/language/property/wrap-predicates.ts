@@ -22,10 +22,10 @@ export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
 }
 
 /** A formula with the functions of its predicates wrapped. @param cache keeps a predicate that occurs twice one object */
-function wrapFormula(formula: Formula, wrap: Wrap, known = new Map<object, object>()): Formula {
+function wrapFormula(formula: Formula, wrap: Wrap, cache = new Map<object, object>()): Formula {
   if ('predicate' in formula) {
     const { predicate } = formula;
-    const wrapped = getOrCreate(known, predicate, () => ({
+    const wrapped = getOrCreate(cache, predicate, () => ({
       ...predicate,
       holds: wrap<AnyFunction>(predicate.holds),
     }));
@@ -35,9 +35,9 @@ function wrapFormula(formula: Formula, wrap: Wrap, known = new Map<object, objec
   switch (formula.is) {
     case 'always':
     case 'eventually':
-      return { ...formula, of: wrapFormula(formula.of, wrap, known) };
+      return { ...formula, of: wrapFormula(formula.of, wrap, cache) };
     default:
-      return { ...formula, of: formula.of.map((operand) => wrapFormula(operand, wrap, known)) };
+      return { ...formula, of: formula.of.map((operand) => wrapFormula(operand, wrap, cache)) };
   }
 }
 

@@ -19,11 +19,11 @@ const STARTUP = 1000;
 
 const uptime = (sources: VirtualSources): number => STARTUP + sources.elapsed();
 
-function hrtime(sources: VirtualSources, earlier: unknown): readonly [number, number] {
-  const [seconds, nanoseconds] = Array.isArray(earlier) ? earlier : [0, 0];
+function hrtime(sources: VirtualSources, previous: unknown): readonly [number, number] {
+  const [seconds, nanoseconds] = Array.isArray(previous) ? previous : [0, 0];
   const difference = uptime(sources) * 1e6 - (seconds * 1e9 + nanoseconds);
-  const whole = Math.floor(difference / 1e9);
-  return [whole, difference - whole * 1e9];
+  const wholeSeconds = Math.floor(difference / 1e9);
+  return [wholeSeconds, difference - wholeSeconds * 1e9];
 }
 
 /** Makes the functions that read a clock use the virtual clock of the running code. */

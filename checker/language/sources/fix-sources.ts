@@ -7,7 +7,7 @@ import { providers, type VirtualSources } from './sources.ts';
  * Makes a step of a `mutableRole` deterministic, by giving it virtual sources of time and random numbers. The globals are patched on first
  * use, because a model that runs in production (`holds/core`) must keep the real ones.
  */
-export function fixSources(sources: () => VirtualSources): void {
+export function useVirtualSources(sources: () => VirtualSources): void {
   providers.ofStep = sources;
   if (isReplaced(Date)) return;
   replaceClockFunctions();

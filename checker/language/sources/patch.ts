@@ -24,8 +24,8 @@ export const REPLACED = shared('holds.replaced', () => Symbol('replaced'));
 const ORIGINAL = Symbol.for('holds.original');
 
 /** Jest gives each test file its own global object and its own Holds, but all share the modules of Node.js. Each takes them over in turn. */
-const originalOf = <Found>(found: Found): Found =>
-  Object.hasOwn(Object(found), ORIGINAL) ? Reflect.get(Object(found), ORIGINAL) : found;
+const originalOf = <Value>(current: Value): Value =>
+  Object.hasOwn(Object(current), ORIGINAL) ? Reflect.get(Object(current), ORIGINAL) : current;
 
 export const isReplaced = (value: unknown): boolean =>
   typeof value === 'function' && REPLACED in value;
@@ -43,12 +43,12 @@ export function patcherFor<Runtime>(currentRuntime: () => Runtime | undefined) {
 
   /** Wraps one method of an object while Holds runs code. Wrapping it again has no effect. */
   function wrapMethod(object: object, name: string, wrapper: Wrapper<Runtime>): void {
-    const found: unknown = Reflect.get(object, name);
-    if (isReplaced(found)) return;
-    const real = originalOf(found);
+    const current: unknown = Reflect.get(object, name);
+    if (isReplaced(current)) return;
+    const real = originalOf(current);
     const value = function (this: unknown, ...args: readonly unknown[]) {
-      const original = (...passed: readonly unknown[]) =>
-        typeof real === 'function' ? Reflect.apply(real, this, passed) : undefined;
+      const original = (...forwardedArgs: readonly unknown[]) =>
+        typeof real === 'function' ? Reflect.apply(real, this, forwardedArgs) : undefined;
       const runtime = currentRuntime();
       return runtime ? wrapper(runtime, { self: this, args, original }) : original(...args);
     };

@@ -33,7 +33,7 @@ export class VirtualSources {
   /** Whether the code has drawn a random value of any kind. */
   hasDrawn = false;
   readonly #options: SourceOptions;
-  #reached = 0;
+  #minTime = 0;
   #reads = 0;
   #random = 17;
 
@@ -47,13 +47,13 @@ export class VirtualSources {
 
   /** The time to which timers and busy waiting have moved this clock. If the scheduler's time is earlier, it should catch up. */
   get reached(): number {
-    return this.#reached;
+    return this.#minTime;
   }
 
   /** The milliseconds since `START`, as the code reads them. The clock moves ever faster while the code spins on it. */
   elapsed(): number {
     this.hasReadDate = true;
-    if (++this.#reads % BUSY_READS === 0) this.#reached = this.time() + this.#reads / BUSY_READS;
+    if (++this.#reads % BUSY_READS === 0) this.#minTime = this.time() + this.#reads / BUSY_READS;
     return this.time();
   }
 
@@ -78,12 +78,12 @@ export class VirtualSources {
   /** Begins a callback, which runs no earlier than `due`. */
   protected advanceTo(due: number): void {
     this.#reads = 0;
-    this.#reached = Math.max(this.#reached, due);
+    this.#minTime = Math.max(this.#minTime, due);
   }
 
   protected time(): number {
     this.hasReadClock = true;
-    return Math.max(this.#options.time(), this.#reached);
+    return Math.max(this.#options.time(), this.#minTime);
   }
 }
 

@@ -7,15 +7,15 @@ import type { Spec } from './spec.ts';
  */
 export function checkAssumption({ assume }: Spec, values: ParameterValues): string | undefined {
   if (assume === undefined) return undefined;
-  const read = new Set<string>();
-  const observed = new Proxy(values, {
-    get(all, name) {
-      if (typeof name === 'string') read.add(name);
-      return Reflect.get(all, name);
+  const readNames = new Set<string>();
+  const proxy = new Proxy(values, {
+    get(target, name) {
+      if (typeof name === 'string') readNames.add(name);
+      return Reflect.get(target, name);
     },
   });
-  if (assume(observed)) return undefined;
-  const chosen = [...read].map((name) => `${name}=${values[name]}`).join(' ');
+  if (assume(proxy)) return undefined;
+  const settings = [...readNames].map((name) => `${name}=${values[name]}`).join(' ');
   const condition = String(assume).replaceAll(/\s+/g, ' ');
-  return `${chosen} violates the spec's assumption ${condition}. Choose other values.`;
+  return `${settings} violates the spec's assumption ${condition}. Choose other values.`;
 }

@@ -89,27 +89,27 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
       ? undefined
       : lookUp(`variant of ${specName}`, selection.variant, variants);
   const change = mutation === undefined ? variant : toModelChange(mutation);
-  const assigned: Record<string, ParameterValue> = {};
+  const chosenValues: Record<string, ParameterValue> = {};
   for (const [name, parameter] of Object.entries(spec.parameters))
-    assigned[name] = parameter.default;
+    chosenValues[name] = parameter.default;
   const set = (settings: SpecSettings = {}) => {
     for (const [name, value] of Object.entries(settings))
-      assigned[name] = parseSetting(spec, name, value);
+      chosenValues[name] = parseSetting(spec, name, value);
   };
   if (scope !== undefined) set(lookUp(`scope of ${specName}`, scope, scopes));
   set(change?.set);
-  const declared = withAnyNetwork(spec, { ...assigned });
+  const declared = withAnyNetwork(spec, { ...chosenValues });
   set(overrides);
-  const values = withAnyNetwork(spec, assigned);
+  const values = withAnyNetwork(spec, chosenValues);
   // The functions of a spec may read a setting under either name.
-  const all = { ...assigned, ...values, ...withCurrentNames(spec, values) };
+  const all = { ...chosenValues, ...values, ...withCurrentNames(spec, values) };
   // A variant may break the assumption on purpose.
-  const excluded =
+  const problem =
     variant === undefined && build(`${specName}: assume`, () => checkAssumption(spec, all));
-  if (excluded) throw new ModelError(`${specName}: ${excluded}`);
-  const guarded = rejectMisspeltReads(all);
+  if (problem) throw new ModelError(`${specName}: ${problem}`);
+  const checkedValues = rejectMisspeltReads(all);
   const model = build(`${specName}: the model`, () =>
-    modelOf(spec, change, rejectMisspeltReads({ ...assigned, ...values })),
+    modelOf(spec, change, rejectMisspeltReads({ ...chosenValues, ...values })),
   );
   // The parameters of a state-machine model may be named like faults.
   const environment = environmentOf(spec, model.kind === 'system' ? {} : values);
@@ -117,7 +117,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   validateClocks(spec, model, environment);
   const properties = spec.properties.map((property) =>
     'at' in property
-      ? build(`${spec.name}: property "${property.name}"`, () => property.at(guarded, model))
+      ? build(`${spec.name}: property "${property.name}"`, () => property.at(checkedValues, model))
       : property,
   );
   if (model.kind === 'system') rejectRolePredicates(specName, properties);
@@ -199,9 +199,9 @@ function rejectAtEnd({ name, model }: Spec, properties: readonly Property<Subjec
   const remedy = model.isAsync
     ? "Write world: () => ({ … }), or use an invariant that tests for the end, as in ann.at !== 'done' || …"
     : 'Use an invariant, or deadlockFree with final';
-  const what = property.serial ? 'serializable' : `atEnd "${property.name}"`;
+  const kind = property.serial ? 'serializable' : `atEnd "${property.name}"`;
   throw new ModelError(
-    `${name}: ${what} works only in inEveryOrder with real servers or live fakes. ${remedy}.`,
+    `${name}: ${kind} works only in inEveryOrder with real servers or live fakes. ${remedy}.`,
   );
 }
 
@@ -214,8 +214,10 @@ const overriddenDefaults = (
     Object.keys(change?.set ?? {}).flatMap((name) => {
       // A variant that changes the model raises a bound only to make room for its counterexample.
       if (change && changesModel(change) && Object.hasOwn(bounds, name)) return [];
-      const own = parameters[name]?.default;
-      return own === undefined || own === values[name] ? [] : [[name, own]];
+      const defaultValue = parameters[name]?.default;
+      return defaultValue === undefined || defaultValue === values[name]
+        ? []
+        : [[name, defaultValue]];
     }),
   );
 
@@ -275,19 +277,20 @@ function modelOf(
   values: ParameterValues,
 ): ModelInstance {
   const { rules } = model;
-  const whole = withoutActions(model.instantiate(values), omitted);
-  const changedModel = change === undefined ? whole : withoutDurableFields(whole, change.forgets);
+  const baseModel = withoutActions(model.instantiate(values), omitted);
+  const changedModel =
+    change === undefined ? baseModel : withoutDurableFields(baseModel, change.forgets);
   if (Object.keys(rules).length === 0) return changedModel;
   const byRule = (byName: Readonly<Record<string, Rule>> = {}): ReadonlyMap<Rule, Rule> =>
     new Map(Object.entries(byName).map(([name, other]) => [lookUp('rule', name, rules), other]));
-  const changed = { rules: byRule(change?.replaces), within: change?.within };
-  return withRules(changedModel, [{ rules: byRule(replaces) }, changed]);
+  const overrides = { rules: byRule(change?.replaces), within: change?.within };
+  return withRules(changedModel, [{ rules: byRule(replaces) }, overrides]);
 }
 
 /** @throws UsageError if there is no member of this name */
-function lookUp<T>(what: string, name: string, members: Readonly<Record<string, T>>): T {
+function lookUp<T>(kind: string, name: string, members: Readonly<Record<string, T>>): T {
   const member = ownMember(members, name);
-  if (member === undefined) throw unknownMember(what, name, members);
+  if (member === undefined) throw unknownMember(kind, name, members);
   return member;
 }
 
@@ -312,5 +315,5 @@ function unknownParameter({ name: spec, model, parameters }: Spec, name: string)
       );
 }
 
-const unknownMember = (what: string, name: string, members: object): UsageError =>
-  new UsageError(unknownName(what, name, Object.keys(members)));
+const unknownMember = (kind: string, name: string, members: object): UsageError =>
+  new UsageError(unknownName(kind, name, Object.keys(members)));

@@ -7,14 +7,14 @@ import type { Spec } from './spec.ts';
  */
 export function exportedSpecs(modules: Readonly<Record<string, object>>): readonly Spec[] {
   const files = new Map<Spec, string>();
-  const add = (file: string, exported: readonly unknown[]) => {
-    for (const value of exported) if (isSpec(value) && !files.has(value)) files.set(value, file);
+  const add = (file: string, values: readonly unknown[]) => {
+    for (const value of values) if (isSpec(value) && !files.has(value)) files.set(value, file);
   };
   const all = Object.entries(modules).map(
-    ([file, exported]) => [file, Object.values(exported)] as const,
+    ([file, values]) => [file, Object.values(values)] as const,
   );
-  for (const [file, exported] of all) add(file, exported);
-  for (const [file, exported] of all) add(file, exported.filter(Array.isArray).flat());
+  for (const [file, values] of all) add(file, values);
+  for (const [file, values] of all) add(file, values.filter(Array.isArray).flat());
   return [...files].map(([spec, file]) => ({ ...spec, file }));
 }
 

@@ -24,30 +24,30 @@ export interface Mutant {
 /**
  * All mutants of a model: each rule is replaced everywhere, and for each function that calls it; each durable field is removed.
  * @param coverage the results of the rules in the unchanged model
- * @param crashes whether processes can crash
+ * @param canCrash whether processes can crash
  */
 export function mutantsOf(
   model: ModelInstance,
   coverage: RuleCoverage,
-  crashes: boolean,
+  canCrash: boolean,
 ): readonly Mutant[] {
   const rules = Object.entries(coverage).flatMap(([name, callers]) => {
     const all = Object.entries(callers);
     const sites = all.length > 1 ? [undefined, ...Object.keys(callers)] : [undefined];
     return replacementsFor(all.map(([, byCaller]) => byCaller)).flatMap((replacement) =>
       sites.map((within) => {
-        const relevant = all.filter(([caller]) => caller === (within ?? caller));
+        const siteResults = all.filter(([caller]) => caller === (within ?? caller));
         return {
           subject: name,
           within,
           by: describeReplacement(replacement),
           removal: { rule: name, within, replacement },
-          changes: relevant.some(([, byCaller]) => differsFrom(replacement, byCaller)),
+          changes: siteResults.some(([, byCaller]) => differsFrom(replacement, byCaller)),
         };
       }),
     );
   });
-  return [...rules, ...(crashes ? lostFieldMutants(model) : [])];
+  return [...rules, ...(canCrash ? lostFieldMutants(model) : [])];
 }
 
 /** A rule's replacements: true and false for a boolean; otherwise its observed results (`answer`), and its arguments of the same type. */
@@ -93,10 +93,10 @@ function primitiveOf(json: Json): unknown {
 }
 
 /** Expresses a mutation as a variant would: as replaced rules, or as durable fields that a crash erases (`forgets`). */
-export function toModelChange(removal: ModelMutation): ModelChange {
+export function toModelChange(mutation: ModelMutation): ModelChange {
   const unchanged = { set: {}, replaces: {}, forgets: {} };
-  if ('field' in removal) return { ...unchanged, forgets: { [removal.role]: [removal.field] } };
-  const { rule, within, replacement } = removal;
+  if ('field' in mutation) return { ...unchanged, forgets: { [mutation.role]: [mutation.field] } };
+  const { rule, within, replacement } = mutation;
   return { ...unchanged, replaces: { [rule]: ruleOf(replacement) }, within };
 }
 

@@ -15,7 +15,7 @@ export type DeclaredProperties<S extends Subject, Parameters> = readonly (
   | readonly Declared<S, Parameters>[]
 )[];
 
-type All<S extends Subject, Parameters> = readonly Declared<S, Parameters>[];
+type PropertyList<S extends Subject, Parameters> = readonly Declared<S, Parameters>[];
 
 /**
  * The properties of a spec. If a function returns them, it is called with the default parameters for their names, and again for each
@@ -28,10 +28,10 @@ export function propertiesOf<S extends Subject, Parameters>(
   declared:
     | DeclaredProperties<S, Parameters>
     | ((parameters: Parameters) => DeclaredProperties<S, Parameters>),
-): All<S, Parameters> {
+): PropertyList<S, Parameters> {
   if (typeof declared !== 'function') return flatten(declared);
-  const cache = new WeakMap<object, All<S, Parameters>>();
-  const at = (values: Parameters): All<S, Parameters> => {
+  const cache = new WeakMap<object, PropertyList<S, Parameters>>();
+  const at = (values: Parameters): PropertyList<S, Parameters> => {
     const cached = cache.get(Object(values));
     if (cached !== undefined) return cached;
     const result = declared(values);
@@ -67,8 +67,8 @@ export function propertiesOf<S extends Subject, Parameters>(
 /** Arrays may be nested more deeply than their type says. A property may bring a companion (`also`). */
 const flatten = <S extends Subject, Parameters>(
   declared: DeclaredProperties<S, Parameters>,
-): All<S, Parameters> =>
-  (declared.flat(Number.POSITIVE_INFINITY) as All<S, Parameters>).flatMap((declaration) =>
+): PropertyList<S, Parameters> =>
+  (declared.flat(Number.POSITIVE_INFINITY) as PropertyList<S, Parameters>).flatMap((declaration) =>
     'also' in declaration && declaration.also !== undefined
       ? [declaration, declaration.also]
       : [declaration],

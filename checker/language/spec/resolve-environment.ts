@@ -65,8 +65,8 @@ export function validateClocks(
   for (const [role, { clock }] of Object.entries(model.roles)) {
     if (clock === undefined) continue;
     const { family } = clock.first;
-    const reject = (why: string) => {
-      throw new ModelError(`${name}: role ${role} has a clock, ${why}`);
+    const reject = (reason: string) => {
+      throw new ModelError(`${name}: role ${role} has a clock, ${reason}`);
     };
     if (!rising.includes(family))
       reject(

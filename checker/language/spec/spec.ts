@@ -279,13 +279,13 @@ function withFault(
 /** The model's built-in bounds, with their descriptions (`words`), and those of the spec. */
 const boundsOf = <S extends Subject>(
   { bounds = {} }: { readonly bounds?: Model<S, unknown>['bounds'] },
-  own: Readonly<Record<string, Bound<S>>> = {},
+  declared: Readonly<Record<string, Bound<S>>> = {},
 ): readonly (readonly [name: string, Bound<S>])[] => [
   ...Object.entries(bounds).map(
     ([name, { limit, of, words }]) =>
       [name, { limit, words, measure: { over: 'state', of } }] as const,
   ),
-  ...Object.entries(own),
+  ...Object.entries(declared),
 ];
 
 function validateVariants(

@@ -164,27 +164,31 @@ const ALL: Readonly<Record<string, Validator>> = { ...ENVIRONMENT, ...COMMON };
 /** @throws ModelError for an unknown field, fault or option, and if a state-machine model declares an environment */
 export function validateSpecFields(
   spec: string,
-  { kind, parameters, faults: own }: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'faults'>,
+  {
+    kind,
+    parameters,
+    faults: modelFaults,
+  }: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'faults'>,
   definition: EnvironmentDefinition<string>,
 ): void {
-  const rejectUnknown = (what: string, name: string, known: readonly string[]) => {
-    if (!known.includes(name)) throw new ModelError(`${spec}: ${unknownName(what, name, known)}`);
+  const rejectUnknown = (kind: string, name: string, names: readonly string[]) => {
+    if (!names.includes(name)) throw new ModelError(`${spec}: ${unknownName(kind, name, names)}`);
   };
-  const declared = Object.keys(definition);
-  for (const field of declared) rejectUnknown('spec field', field, Object.keys(ALL));
+  const fieldNames = Object.keys(definition);
+  for (const field of fieldNames) rejectUnknown('spec field', field, Object.keys(ALL));
   const { faults = {} } = definition;
   const isAllowed = (field: string) =>
     Object.hasOwn(COMMON, field) ||
     (field === 'faults' && Object.keys(faults).every((fault) => Object.hasOwn(parameters, fault)));
-  if (own?.includes('delay') === false && 'delay' in faults)
+  if (modelFaults?.includes('delay') === false && 'delay' in faults)
     throw new ModelError(
       `${spec}: the fault delay needs real servers or live fakes. With snapshots, late responses are explored within the bound preemptions.`,
     );
-  if (kind === 'system' && !declared.every(isAllowed))
+  if (kind === 'system' && !fieldNames.every(isAllowed))
     throw new ModelError(
       `${spec}: a state-machine model has no network and no processes that could crash. Remove faults from the spec.`,
     );
   for (const fault of Object.keys(faults))
-    rejectUnknown('fault', fault, [...new Set([...FAULTS, ...(own ?? [])])]);
+    rejectUnknown('fault', fault, [...new Set([...FAULTS, ...(modelFaults ?? [])])]);
   validateArguments(spec, ALL, { ...definition });
 }

@@ -19,23 +19,23 @@ export function formatAbbreviated(json: Json, width: number): string {
   const whole = formatJson(json);
   const maxWidth = Math.max(width, MIN_WIDTH);
   if (whole.length <= maxWidth) return whole;
-  const shape = shapeOf(json);
-  switch (shape.is) {
+  const node = shapeOf(json);
+  switch (node.is) {
     case 'atom':
       return truncate(whole, maxWidth);
     case 'list':
-      return `[${summarise(shape.items, 'entries, the last', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}]`;
+      return `[${summarise(node.items, 'entries, the last', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}]`;
     case 'set':
-      return `{${summarise(shape.items, 'members, such as', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}}`;
+      return `{${summarise(node.items, 'members, such as', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}}`;
     case 'map':
       return `{${summarise(
-        shape.entries,
+        node.entries,
         'entries, such as',
         ([key, value]) =>
           `${formatAbbreviated(key, maxWidth / 3)}: ${formatAbbreviated(value, maxWidth / 2)}`,
       )}}`;
     case 'record':
-      return `{${abbreviateFields(shape.fields, maxWidth)}}`;
+      return `{${abbreviateFields(node.fields, maxWidth)}}`;
   }
 }
 
@@ -60,12 +60,14 @@ function abbreviateFields(fields: JsonObject, width: number): string {
     text: formatJson(json),
   }));
   const isLong = ({ text }: { readonly text: string }) => text.length > MIN_WIDTH;
-  const used = sumOf(
+  const usedWidth = sumOf(
     all,
     (field) => field.name.length + 3 + (isLong(field) ? 0 : field.text.length),
   );
-  const share = (width - used) / all.filter(isLong).length;
-  return all.map(({ name, form: json }) => `${name} ${formatAbbreviated(json, share)}`).join(', ');
+  const fieldWidth = (width - usedWidth) / all.filter(isLong).length;
+  return all
+    .map(({ name, form: json }) => `${name} ${formatAbbreviated(json, fieldWidth)}`)
+    .join(', ');
 }
 
 /** Shortens a string to at most this length, with an ellipsis, and without splitting a surrogate pair. */

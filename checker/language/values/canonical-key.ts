@@ -141,10 +141,10 @@ function keyOfEntries(
   const parts: string[] = [];
   for (const [key, item] of map) {
     if (isComparedByIdentity(key)) return undefined;
-    const ofKey = keyOf(key, depth);
-    const ofItem = keyOf(item, depth);
-    if (ofKey === undefined || ofItem === undefined) return undefined;
-    parts.push(`[${ofKey},${ofItem}]`);
+    const keyJson = keyOf(key, depth);
+    const itemJson = keyOf(item, depth);
+    if (keyJson === undefined || itemJson === undefined) return undefined;
+    parts.push(`[${keyJson},${itemJson}]`);
   }
   return `[${(sorted ? parts.sort() : parts).join()}]`;
 }

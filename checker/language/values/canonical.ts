@@ -213,8 +213,8 @@ export function isComparedByIdentity(value: unknown): boolean {
 const describePath = (path: string): string =>
   path === '' ? 'A state or message' : `The state or message at ${path}`;
 
-const notData = (path: string, what: string): ModelError =>
-  invalidValue(path, `${what}. Use Immutable.js collections, plain data and process ids`);
+const notData = (path: string, description: string): ModelError =>
+  invalidValue(path, `${description}. Use Immutable.js collections, plain data and process ids`);
 
-const invalidValue = (path: string, why: string): ModelError =>
-  new ModelError(`${describePath(path)} is ${why}.`);
+const invalidValue = (path: string, problem: string): ModelError =>
+  new ModelError(`${describePath(path)} is ${problem}.`);

@@ -51,8 +51,8 @@ export class Cloner {
   /** The clone of an object. @param create creates a new one */
   cloneObject<Value extends object>(value: Value, create: () => object): Value {
     if (this.allConstants?.size) {
-      const equal = this.allConstants.get(canonicalKey(value)) ?? [];
-      this.constants = Math.max(this.constants, equal.length);
+      const matches = this.allConstants.get(canonicalKey(value)) ?? [];
+      this.constants = Math.max(this.constants, matches.length);
     }
     // Equal objects have the same type.
     return create() as Value;
@@ -130,24 +130,24 @@ export class CloneCache extends Cloner {
   }
 
   /** A cloner that rotates the iteration order. */
-  rotated(by: number): CloneCache {
-    this.#rotated[by] ??= new CloneCache(undefined, (items) => rotate(items, by));
-    return this.#rotated[by];
+  rotated(offset: number): CloneCache {
+    this.#rotated[offset] ??= new CloneCache(undefined, (items) => rotate(items, offset));
+    return this.#rotated[offset];
   }
 
   #intern(value: object, create: () => object): object {
     const key = canonicalKey(value);
-    const ordered = key + iterationOrderOf(value);
-    const clone = this.#byKey.get(ordered) ?? this.#equalConstant(key) ?? create();
-    this.#byKey.set(ordered, clone);
+    const cacheKey = key + iterationOrderOf(value);
+    const clone = this.#byKey.get(cacheKey) ?? this.#equalConstant(key) ?? create();
+    this.#byKey.set(cacheKey, clone);
     // An unfrozen value may still change.
     if (isMarkedFrozen(value)) this.#byIdentity.set(value, clone);
     return clone;
   }
 
   #equalConstant(key: string): object | undefined {
-    const equal = this.#choice === undefined ? undefined : this.allConstants?.get(key);
-    return equal?.[this.#choice! % equal.length];
+    const matches = this.#choice === undefined ? undefined : this.allConstants?.get(key);
+    return matches?.[this.#choice! % matches.length];
   }
 }
 
@@ -162,8 +162,8 @@ const iterationOrderOf = (value: object): string =>
     ? value.keySeq().map(canonicalKey).join()
     : '';
 
-const rotate = <Item>(items: readonly Item[], by: number): readonly Item[] => {
-  const first = by % Math.max(1, items.length);
+const rotate = <Item>(items: readonly Item[], offset: number): readonly Item[] => {
+  const first = offset % Math.max(1, items.length);
   return [...items.slice(first), ...items.slice(0, first)];
 };
 
@@ -186,7 +186,7 @@ function permute<Item>(items: readonly Item[], index: number): readonly Item[] {
 }
 
 /** The first calls of a function also try other permutations, and clones in which equal parts are one object. */
-const THOROUGH_CALLS = 64;
+const FULLY_CHECKED_CALLS = 64;
 /** The number of permutations of four items. */
 const PERMUTATIONS = 24;
 /** The maximum number of equal constants that are tried in turn. */
@@ -222,14 +222,14 @@ export function findImpurity<Result>(
 }
 
 function* clonersFor(call: number, cache: CloneCache): Generator<Cloner> {
-  const { unshared: apart } = cache;
-  yield apart;
+  const { unshared } = cache;
+  yield unshared;
   // The reverse and all rotations: any member may come first, and any two in either order.
-  const { members, constants } = apart;
-  if (members > 2) for (let by = 1; by < members; by++) yield cache.rotated(by);
+  const { members, constants } = unshared;
+  if (members > 2) for (let offset = 1; offset < members; offset++) yield cache.rotated(offset);
   const choices = Math.min(constants, MAX_CONSTANTS);
   for (let choice = 0; choice < choices; choice++) yield cache.withConstants(choice);
-  if (call >= THOROUGH_CALLS) return;
+  if (call >= FULLY_CHECKED_CALLS) return;
   yield cache;
   const orders = members > 3 ? PERMUTATIONS : 1;
   for (let other = 0; other < orders; other++)

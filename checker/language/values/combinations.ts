@@ -21,8 +21,8 @@ export const allSubsets = <Item>(items: Items<Item>): readonly Set<Item>[] => {
   validateArguments('allSubsets', { items: ITEMS }, { items });
   const all = distinct(items);
   rejectTooMany('allSubsets', `subsets of ${all.length} items`, 2 ** all.length);
-  const chosen = (number: number) => all.filter((_, index) => (number >> index) & 1);
-  return Array.from({ length: 2 ** all.length }, (_, number) => Set(chosen(number))).toSorted(
+  const subset = (number: number) => all.filter((_, index) => (number >> index) & 1);
+  return Array.from({ length: 2 ** all.length }, (_, number) => Set(subset(number))).toSorted(
     (left, right) => left.size - right.size,
   );
 };
@@ -34,8 +34,8 @@ export const allMaps = <Key, Value>(
 ): readonly Map<Key, Value>[] => {
   validateArguments('allMaps', { keys: ITEMS, values: ITEMS }, { keys, values });
   const [from, to] = [distinct(keys), distinct(values)];
-  const what = `functions from ${from.length} keys to ${to.length} values`;
-  rejectTooMany('allMaps', what, to.length ** from.length);
+  const description = `functions from ${from.length} keys to ${to.length} values`;
+  rejectTooMany('allMaps', description, to.length ** from.length);
   return combinationsOf(from.map((key) => to.map((value): [Key, Value] => [key, value]))).map(
     (entries) => Map(entries),
   );
@@ -54,7 +54,7 @@ export const combinationsOf = <Item>(
 export const allOrders = <Item>(items: Items<Item>): readonly List<Item>[] => {
   validateArguments('allOrders', { items: ITEMS }, { items });
   const all = distinct(items);
-  const count = all.reduce((product, _, before) => product * (before + 1), 1);
+  const count = all.reduce((product, _, index) => product * (index + 1), 1);
   rejectTooMany('allOrders', `permutations of ${all.length} items`, count);
   return permutationsOf(all).map((permutation) => List(permutation));
 };
@@ -71,9 +71,9 @@ export const permutationsOf = <Item>(items: readonly Item[]): readonly (readonly
 const distinct = <Item>(items: Items<Item>): readonly Item[] =>
   sortedBy(canonicalKey, [...Set(items)]);
 
-function rejectTooMany(functionName: string, what: string, count: number): void {
+function rejectTooMany(functionName: string, description: string, count: number): void {
   if (count > MAX_RESULTS)
     throw new ModelError(
-      `${functionName}: there are ${count} ${what}, but at most ${MAX_RESULTS} can be listed. Pass fewer items, or let actions choose them one at a time.`,
+      `${functionName}: there are ${count} ${description}, but at most ${MAX_RESULTS} can be listed. Pass fewer items, or let actions choose them one at a time.`,
     );
 }

@@ -35,11 +35,11 @@ function diffRecords(before: JsonObject, after: JsonObject, path: string): reado
   const names = Object.keys({ ...before, ...after });
   return names.flatMap((name) => {
     const [old, current] = [before[name], after[name]];
-    const inner = fieldPath(path, name);
+    const childPath = fieldPath(path, name);
     if (old === undefined)
-      return current === undefined ? [] : [joinParts(inner, '+', formatJson(current))];
-    if (current === undefined) return [joinParts(inner, '−', formatJson(old))];
-    return differences(old, current, inner);
+      return current === undefined ? [] : [joinParts(childPath, '+', formatJson(current))];
+    if (current === undefined) return [joinParts(childPath, '−', formatJson(old))];
+    return differences(old, current, childPath);
   });
 }
 
@@ -69,11 +69,11 @@ function diffLists(
 ): readonly string[] {
   const whole = formatChange('', before, after);
   if (whole.length <= MAX_LIST_LENGTH) return [joinParts(path, whole)];
-  const shorter = Math.min(before.length, after.length);
+  const minLength = Math.min(before.length, after.length);
   let start = 0;
-  while (start < shorter && same(before[start], after[start])) start++;
+  while (start < minLength && areEqual(before[start], after[start])) start++;
   let end = 0;
-  while (end < shorter - start && same(before.at(-1 - end), after.at(-1 - end))) end++;
+  while (end < minLength - start && areEqual(before.at(-1 - end), after.at(-1 - end))) end++;
   const removed = before.slice(start, before.length - end);
   const added = after.slice(start, after.length - end);
   const [old, current] = [removed[0], added[0]];
@@ -108,7 +108,7 @@ function without(items: readonly Json[], others: readonly Json[]): readonly Json
   return items.filter((item) => !keys.has(stringifyJson(item)));
 }
 
-const same = (a: Json | undefined, b: Json | undefined): boolean =>
+const areEqual = (a: Json | undefined, b: Json | undefined): boolean =>
   a !== undefined && b !== undefined && stringifyJson(a) === stringifyJson(b);
 
 const fieldPath = (path: string, name: string): string =>

@@ -27,24 +27,24 @@ const patched = new WeakSet<object>();
  * class.
  */
 export function speedUpRecords(record: object): void {
-  const shared = sharedPrototypeOf(record);
-  if (patched.has(shared)) return;
-  patched.add(shared);
-  const { equals: originalEquals } = shared;
+  const basePrototype = sharedPrototypeOf(record);
+  if (patched.has(basePrototype)) return;
+  patched.add(basePrototype);
+  const { equals: originalEquals } = basePrototype;
   const { hashCode: hashOfSequence } = (record as AnyRecord).toSeq();
-  shared.equals = function (this: AnyRecord, other: AnyRecord | null | undefined) {
+  basePrototype.equals = function (this: AnyRecord, other: AnyRecord | null | undefined) {
     if (this === other) return true;
     // Records of two classes can be equal, too.
     if (this._keys !== other?._keys) return originalEquals.call(this, other);
     return this._keys.every((name) => is(this.get(name), other.get(name)));
   };
-  shared.get = function (this: AnyRecord, name, fallback) {
+  basePrototype.get = function (this: AnyRecord, name, fallback) {
     const index = this._indices[name];
     if (typeof index !== 'number') return fallback;
     const value = this._values.get(index);
     return value === undefined ? this._defaultValues[name] : value;
   };
-  shared.hashCode = function (this: AnyRecord) {
+  basePrototype.hashCode = function (this: AnyRecord) {
     return hashOfSequence.call(new Entries(this));
   };
 }

@@ -11,16 +11,16 @@ import { idsInJson, ProcessId } from './process-id.ts';
 import { toStateValue } from './state-value.ts';
 
 /** The running model function, with the error of its first forbidden call, which it may have caught. */
-let running: { readonly functionName: string; rejection: ModelError | undefined } | undefined;
+let activeCall: { readonly functionName: string; rejection: ModelError | undefined } | undefined;
 
 /**
  * Runs a model function.
  * @throws ModelError if it made a forbidden call
  */
 export function withCallsForbidden<Result>(functionName: string, run: () => Result): Result {
-  const outer = running;
+  const outer = activeCall;
   const call = { functionName, rejection: undefined };
-  running = call;
+  activeCall = call;
   // Clearing an empty set takes time, too.
   if (idsInJson.size > 0) idsInJson.clear();
   try {
@@ -30,34 +30,34 @@ export function withCallsForbidden<Result>(functionName: string, run: () => Resu
   } catch (error) {
     throw call.rejection ?? error;
   } finally {
-    running = outer;
+    activeCall = outer;
   }
 }
 
 /** Lifts the ban for code inside a model function, when the checker itself gives these calls deterministic results. */
 export function withCallsAllowed<Result>(run: () => Result): Result {
-  const [outer, wasChecking] = [running, isCheckingLookups];
-  running = undefined;
+  const [outer, wasChecking] = [activeCall, isCheckingLookups];
+  activeCall = undefined;
   isCheckingLookups = false;
   try {
     return run();
   } finally {
-    running = outer;
+    activeCall = outer;
     isCheckingLookups = wasChecking;
   }
 }
 
-function rejectCall(what: string): void {
+function rejectCall(description: string): void {
   // A step of a `mutableRole` has a virtual clock and seeded random numbers.
-  if (running === undefined || providers.ofStep !== undefined) return;
-  running.rejection ??= new ModelError(
-    `${running.functionName} uses ${what}. A model must be pure: the same input must always produce the same result.`,
+  if (activeCall === undefined || providers.ofStep !== undefined) return;
+  activeCall.rejection ??= new ModelError(
+    `${activeCall.functionName} uses ${description}. A model must be pure: the same input must always produce the same result.`,
   );
-  throw running.rejection;
+  throw activeCall.rejection;
 }
 
-const forbid = (what: string, original: () => number) => (): number => {
-  rejectCall(what);
+const forbid = (description: string, original: () => number) => (): number => {
+  rejectCall(description);
   return original();
 };
 
@@ -66,7 +66,7 @@ const forbid = (what: string, original: () => number) => (): number => {
  * such as `JSON.stringify([from, index])`, may be parsed.
  */
 function rejectJsonCopy(json: string): void {
-  if (running === undefined || idsInJson.size === 0 || !json.startsWith('{')) return;
+  if (activeCall === undefined || idsInJson.size === 0 || !json.startsWith('{')) return;
   const id = [...idsInJson].find((item) => json.includes(`"${item}"`));
   if (id !== undefined)
     throw new ModelError(
@@ -120,14 +120,14 @@ function forbidCurrentDate(): () => void {
   return () => void Object.defineProperty(prototype, 'format', original);
 }
 
-let guards = 0;
+let patchCount = 0;
 let restore = (): void => {};
 
 /** Patches the built-in functions until the returned function is called. Searches may overlap. */
 export function guardBuiltIns(): () => void {
-  if (guards++ === 0) restore = replaceBuiltIns();
+  if (patchCount++ === 0) restore = replaceBuiltIns();
   return () => {
-    if (--guards === 0) restore();
+    if (--patchCount === 0) restore();
   };
 }
 
@@ -175,7 +175,7 @@ function replaceBuiltIns(): () => void {
     try {
       return clone(value, options);
     } catch (error) {
-      if (running === undefined) throw error;
+      if (activeCall === undefined) throw error;
       return clone(toStateValue(value), options);
     }
   };
@@ -195,7 +195,7 @@ function replaceBuiltIns(): () => void {
   };
 }
 
-type Method = (this: Iterable<unknown>, sought: unknown, ...others: readonly unknown[]) => unknown;
+type Method = (this: Iterable<unknown>, needle: unknown, ...others: readonly unknown[]) => unknown;
 
 /** The methods that look for an item, by the prototypes that have them. */
 const LOOKUP_METHODS: readonly (readonly [object, readonly string[]])[] = [
@@ -234,10 +234,10 @@ export function withLookupCheck<Result>(run: () => Result): Result {
 }
 
 function checkLookups(name: string, original: Method): Method {
-  return function (sought, ...others) {
-    const found = Reflect.apply(original, this, [sought, ...others]);
+  return function (needle, ...others) {
+    const found = Reflect.apply(original, this, [needle, ...others]);
     if (!isCheckingLookups || (found !== false && found !== -1)) return found;
-    if (isNew(sought) && hasEqual(this, sought))
+    if (isNew(needle) && hasEqual(this, needle))
       throw new ModelError(
         `searches for a new object with ${name}, which compares by identity and so misses equal objects. Compare fields with some((one) => one.kind === …), or use a List of objects created with value({ … }).`,
       );
@@ -245,18 +245,18 @@ function checkLookups(name: string, original: Method): Method {
   };
 }
 
-const isNew = (sought: unknown): sought is object =>
-  typeof sought === 'object' &&
-  sought !== null &&
-  !(sought instanceof ProcessId) &&
-  !isMarkedFrozen(sought);
+const isNew = (needle: unknown): needle is object =>
+  typeof needle === 'object' &&
+  needle !== null &&
+  !(needle instanceof ProcessId) &&
+  !isMarkedFrozen(needle);
 
 /**
  * Whether one of the items is an equal part of the state. A function may distinguish its own new objects by identity, but a new object is
  * never part of the state.
  */
-function hasEqual(items: Iterable<unknown>, sought: object): boolean {
-  const key = keyOf(sought);
+function hasEqual(items: Iterable<unknown>, needle: object): boolean {
+  const key = keyOf(needle);
   const all = isKeyed(items) ? items.valueSeq() : items;
   return (
     key !== undefined &&

@@ -11,18 +11,18 @@ const abbreviate = (text: string): string =>
 
 /** Formats canonical JSON, whose kind and parts `shapeOf` decodes, in one line: `{term 1, leader server-2, log [a, b]}`. */
 export function formatJson(json: Json): string {
-  const shape = shapeOf(json);
-  switch (shape.is) {
+  const node = shapeOf(json);
+  switch (node.is) {
     case 'atom':
-      return shape.text.length > MAX_STRING_LENGTH ? abbreviate(shape.text) : shape.text;
+      return node.text.length > MAX_STRING_LENGTH ? abbreviate(node.text) : node.text;
     case 'list':
-      return `[${shape.items.map(formatJson).join(', ')}]`;
+      return `[${node.items.map(formatJson).join(', ')}]`;
     case 'set':
-      return `{${shape.items.map(formatJson).join(', ')}}`;
+      return `{${node.items.map(formatJson).join(', ')}}`;
     case 'map':
-      return `{${shape.entries.map(([key, value]) => `${formatJson(key)}: ${formatJson(value)}`).join(', ')}}`;
+      return `{${node.entries.map(([key, value]) => `${formatJson(key)}: ${formatJson(value)}`).join(', ')}}`;
     case 'record':
-      return `{${formatRecordFields(shape.fields)}}`;
+      return `{${formatRecordFields(node.fields)}}`;
   }
 }
 

@@ -12,13 +12,13 @@ import { ProcessId } from './process-id.ts';
 /** Methods that people forget to call: `!votes.isEmpty` is always false. */
 export const MUST_BE_CALLED = /^(isEmpty|first|last|count)$/;
 
-const LOOKS_UP = /^(get|has|includes)$/;
+const LOOKUPS = /^(get|has|includes)$/;
 
 /** Methods that look for a member of a Set or a key of a Map. Arrays and Lists take only numbers there. */
-const LOOKS_UP_KEY = /^(get|has|delete|remove)$/;
+const KEY_LOOKUPS = /^(get|has|delete|remove)$/;
 
 /** Methods that use the results of a callback. */
-const USES_CALLBACK = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
+const CALLBACK_METHODS = /^(some|every|filter\w*|find\w*|count|sortBy|groupBy|minBy|maxBy)$/;
 
 /** Describes what is wrong with a method call, with the remedy; undefined if nothing is. @param first the first argument */
 export function describeMisuse(
@@ -26,13 +26,13 @@ export function describeMisuse(
   method: string,
   first: unknown,
 ): string | undefined {
-  if (LOOKS_UP.test(method) && isNameOfProcess(receiver, first)) {
+  if (LOOKUPS.test(method) && isNameOfProcess(receiver, first)) {
     const kind = Map.isMap(receiver) ? 'a Map whose keys are' : 'a collection of';
     return `"${first}" from ${kind} process ids, not names. Pass an id, or use some((one) => …).`;
   }
-  if (LOOKS_UP_KEY.test(method) && (Array.isArray(first) || isPlain(first)))
+  if (KEY_LOOKUPS.test(method) && (Array.isArray(first) || isPlain(first)))
     return `${describeValue(first)} from a ${receiver.constructor.name}, which compares objects and arrays by identity. Write ${method}(value({ … })), or use a List instead of an array.`;
-  if (USES_CALLBACK.test(method) && typeof first === 'function' && lacksReturn(String(first)))
+  if (CALLBACK_METHODS.test(method) && typeof first === 'function' && lacksReturn(String(first)))
     return `the results of a callback that returns nothing. Write ${method}((one) => { return …; }), or remove the braces.`;
   return undefined;
 }

@@ -26,10 +26,10 @@ const classCounts = new Map<string, number>();
 /** Whether objects with this prototype inherit a method of this name. Getters, which Records have for their fields, do not count. */
 export function isMethod(prototype: object | null, name: string): boolean {
   if (prototype === null) return false;
-  const found = Object.getOwnPropertyDescriptor(prototype, name);
-  return found === undefined
+  const descriptor = Object.getOwnPropertyDescriptor(prototype, name);
+  return descriptor === undefined
     ? isMethod(Object.getPrototypeOf(prototype), name)
-    : typeof found.value === 'function';
+    : typeof descriptor.value === 'function';
 }
 
 /**

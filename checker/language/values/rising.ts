@@ -30,7 +30,7 @@ export class Rising<Family extends string = string> {
   static readonly #small = new Map<string, Map<number, Rising>>();
   /** The larger numbers are held weakly, because in production they keep rising for years. */
   static readonly #large = new Map<string, WeakRef<Rising>>();
-  static readonly #unused = new FinalizationRegistry<string>((key) => {
+  static readonly #finalizer = new FinalizationRegistry<string>((key) => {
     if (Rising.#large.get(key)?.deref() === undefined) Rising.#large.delete(key);
   });
   static readonly #starts = new Map<string, number>();
@@ -65,7 +65,7 @@ export class Rising<Family extends string = string> {
     if (interned !== undefined) return interned as Rising<Family>;
     const created = new Rising(family, validateNumber(family, number));
     Rising.#large.set(key, new WeakRef(created));
-    Rising.#unused.register(created, key);
+    Rising.#finalizer.register(created, key);
     return created;
   }
 
@@ -79,7 +79,7 @@ export class Rising<Family extends string = string> {
    * @throws TypeError if this is `none`: use the family's `first` instead
    */
   get next(): Rising<Family> {
-    if (this[NUMBER] === BELOW_ALL)
+    if (this[NUMBER] === NONE)
       throw new TypeError(
         `${this.family} none has no next value; start from the first ${this.family}`,
       );
@@ -92,13 +92,13 @@ export class Rising<Family extends string = string> {
   }
 
   toJSON(): number | null {
-    if (this[NUMBER] !== BELOW_ALL) return this[NUMBER];
+    if (this[NUMBER] !== NONE) return this[NUMBER];
     return Rising.#starts.get(this.family) === 1 ? 0 : null;
   }
 
   /** For Immutable.js. It is deterministic, so that the iteration order of collections is too. */
   hashCode(): number {
-    return this[NUMBER] === BELOW_ALL ? -1 : this[NUMBER];
+    return this[NUMBER] === NONE ? -1 : this[NUMBER];
   }
 
   equals(other: unknown): boolean {
@@ -115,13 +115,13 @@ export class Rising<Family extends string = string> {
   }
 }
 
-const BELOW_ALL = Number.NEGATIVE_INFINITY;
+const NONE = Number.NEGATIVE_INFINITY;
 
 /** Numbers from this one on are interned only while they are in use. */
 const MIN_LARGE = 10_000;
 
 function validateNumber(family: string, number: number): number {
-  if (number === BELOW_ALL || (Number.isSafeInteger(number) && number >= 0)) return number;
+  if (number === NONE || (Number.isSafeInteger(number) && number >= 0)) return number;
   throw new RangeError(`${family} ${number} is invalid; rising numbers are non-negative integers`);
 }
 
@@ -162,7 +162,7 @@ export function rising<const Family extends string>(
   Rising.begin(family, from);
   return Object.freeze({
     first: Rising.at(family, from),
-    none: Rising.at(family, BELOW_ALL),
+    none: Rising.at(family, NONE),
     at: (number: number) => {
       if (!literals.includes(number) && literals.push(number) > MAX_LITERALS) literals.shift();
       return Rising.at(family, number);

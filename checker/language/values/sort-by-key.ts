@@ -5,9 +5,9 @@ export function sortedBy<Item>(
   keyOf: (item: Item) => string,
   items: readonly Item[],
 ): readonly Item[] {
-  const keyed = items.map((item) => ({ item, key: keyOf(item) }));
-  keyed.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
-  return keyed.map(({ item }) => item);
+  const entries = items.map((item) => ({ item, key: keyOf(item) }));
+  entries.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0));
+  return entries.map(({ item }) => item);
 }
 
 /** Keeps the first item with each key, in the original order. */
@@ -15,8 +15,8 @@ export function uniqueBy<Item>(
   items: readonly Item[],
   keyOfItem: (item: Item) => string,
 ): readonly Item[] {
-  const seen = new Set<string>();
-  return items.filter((item) => seen.size < seen.add(keyOfItem(item)).size);
+  const keys = new Set<string>();
+  return items.filter((item) => keys.size < keys.add(keyOfItem(item)).size);
 }
 
 /** Orders strings for display, so that `server-2` comes before `server-10`. */

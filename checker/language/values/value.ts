@@ -24,7 +24,7 @@ const ownFields = new WeakMap<object, readonly string[]>();
  *
  * @throws ModelError if a field has a name that Records need, or the object has no fields, such as a native Map
  */
-export function value<Shape extends object>(fields: Shape): Shape {
+export function value<Value extends object>(fields: Value): Value {
   if (typeof fields !== 'object' || fields === null)
     throw new ModelError(
       `value: the argument is ${String(fields)}; it must be an object with fields.`,
@@ -35,7 +35,7 @@ export function value<Shape extends object>(fields: Shape): Shape {
       `value: ${fields.constructor.name} has no fields to compare. Pass an object with fields, or use an Immutable.js List, Set or Map.`,
     );
   // It has the same fields, and nobody can change them.
-  return factoryFor(names)(fields) as Shape;
+  return factoryFor(names)(fields) as Value;
 }
 
 /** The number of fields that a record has as own properties: 0, unless `value` made it. */

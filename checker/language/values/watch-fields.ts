@@ -40,14 +40,14 @@ const PROBED_ON_OBJECTS = /^(size|length)$/;
  * @param onRead is called for all other fields
  */
 export function createFieldWatcher(
-  note: (field: UnknownField) => unknown,
-  read?: (of: object, name: string | symbol) => void,
+  report: (field: UnknownField) => unknown,
+  onRead?: (of: object, name: string | symbol) => void,
 ): (value: unknown) => unknown {
   const proxies = new WeakMap<object, object>();
   const watch = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
     if (value instanceof ProcessId || isRising(value)) return value;
-    const proxy = proxies.get(value) ?? createProxy(value, watch, note, read);
+    const proxy = proxies.get(value) ?? createProxy(value, watch, report, onRead);
     proxies.set(value, proxy).set(proxy, proxy);
     return proxy;
   };
@@ -57,40 +57,40 @@ export function createFieldWatcher(
 /** Like `createFieldWatcher`, but only for the top-level fields of one value. */
 export const watchOwnFields = <Value extends object>(
   value: Value,
-  note: (field: UnknownField) => void,
+  report: (field: UnknownField) => void,
 ): Value =>
   createProxy(
     value,
     (part) => part,
-    (field) => void (field.isAsked || note(field)),
+    (field) => void (field.isAsked || report(field)),
   );
 
 function createProxy<Value extends object>(
   value: Value,
   watch: (part: unknown) => unknown,
-  note: (field: UnknownField) => unknown,
-  read?: (of: object, name: string | symbol) => void,
+  report: (field: UnknownField) => unknown,
+  onRead?: (of: object, name: string | symbol) => void,
 ): Value {
   const get = (target: Value, name: string | symbol): unknown => {
-    if (name in target || name === PROXY_TARGET) read?.(value, name);
+    if (name in target || name === PROXY_TARGET) onRead?.(value, name);
     if (name === PROXY_TARGET) return value;
     if (name in target)
-      return readMember(target, name, watch, (field) => note({ ...field, of: value }));
+      return readMember(target, name, watch, (field) => report({ ...field, of: value }));
     // Lists may be compared as strings, as `sort` does.
     if (name === Symbol.toPrimitive && isCollection(target) && !isOrdered(target))
       return function convert(hint: string) {
         const misuse = () => `${describeValue(value)} as a number. Use its size instead.`;
         if (hint === 'number')
-          note({ name: hint, of: value, misuse, isByUser: isCalledByUser(convert) });
+          report({ name: hint, of: value, misuse, isByUser: isCalledByUser(convert) });
         return String(value);
       };
     if (typeof name !== 'string' || isHarmless(target, name)) return undefined;
-    return note({ name, of: value, isByUser: isCalledByUser(get) });
+    return report({ name, of: value, isByUser: isCalledByUser(get) });
   };
   const has = (target: Value, name: string | symbol): boolean => {
     if (name in target) return true;
     if (typeof name === 'string' && !isHarmless(target, name))
-      note({ name, of: value, isAsked: true, isByUser: isCalledByUser(has) });
+      report({ name, of: value, isAsked: true, isByUser: isCalledByUser(has) });
     return false;
   };
   // The parts are replaced with equal ones, so the value keeps its type.
@@ -102,7 +102,7 @@ function readMember(
   target: object,
   key: string | symbol,
   watch: (part: unknown) => unknown,
-  note: (field: Omit<UnknownField, 'of'>) => void,
+  report: (field: Omit<UnknownField, 'of'>) => void,
 ): unknown {
   const member: unknown = Reflect.get(target, key);
   if (typeof member !== 'function' || key === 'constructor') return member;
@@ -111,24 +111,24 @@ function readMember(
     return function call(...args: readonly unknown[]) {
       for (const field of fieldsSetBy(name, args[0]))
         if (!target.has(field))
-          note({ name: field, isWritten: true, isByUser: isCalledByUser(call) });
+          report({ name: field, isWritten: true, isByUser: isCalledByUser(call) });
       return Reflect.apply(member, target, args);
     };
   let isCalled = false;
   if (MUST_BE_CALLED.test(name)) {
     const misuse = () => (isCalled ? undefined : `${name} without calling it. Write ${name}().`);
     // A stack for each call of these methods would be too slow.
-    note({ name, misuse, isByUser: () => true });
+    report({ name, misuse, isByUser: () => true });
   }
   return function call(...args: readonly unknown[]) {
     isCalled = true;
     const problem = describeMisuse(target, name, args[0]);
     if (problem !== undefined)
-      note({ name, misuse: () => problem, isByUser: isCalledByUser(call) });
+      report({ name, misuse: () => problem, isByUser: isCalledByUser(call) });
     const result: unknown = Reflect.apply(member, target, args);
     if (isArrayOrCollection(result)) return watch(result);
     // These methods return an iterator.
-    return ITERATES.test(name) ? watchItems(result as Iterable<unknown>, watch) : result;
+    return ITERATOR_METHODS.test(name) ? watchItems(result as Iterable<unknown>, watch) : result;
   };
 }
 
@@ -143,7 +143,7 @@ function* watchItems(items: Iterable<unknown>, watch: (part: unknown) => unknown
 }
 
 /** Methods of arrays and collections that return an iterator. */
-const ITERATES = /^(entries|values|keys|Symbol\(Symbol\.iterator\))$/;
+const ITERATOR_METHODS = /^(entries|values|keys|Symbol\(Symbol\.iterator\))$/;
 
 /** Whether correct code may read this missing name. */
 function isHarmless(target: object, name: string): boolean {

@@ -5,7 +5,7 @@
 
 import { describeValue, ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
-import { fixSources } from '../../sources/fix-sources.ts';
+import { useVirtualSources } from '../../sources/fix-sources.ts';
 import { providers, type VirtualSources } from '../../sources/sources.ts';
 import { ProcessId } from '../../values/process-id.ts';
 import { createdEffects, type Message, type Send, Step, type TimerChange } from '../effects.ts';
@@ -55,7 +55,8 @@ export class HandlerCall {
     const { ofStep } = providers;
     const { context, draws, sourcesFor } = this.setup;
     running = this;
-    if (sourcesFor) fixSources(() => (this.sources ??= sourcesFor(`${context.self} ${draws}`)));
+    if (sourcesFor)
+      useVirtualSources(() => (this.sources ??= sourcesFor(`${context.self} ${draws}`)));
     try {
       return action();
     } finally {

@@ -3,7 +3,7 @@
 import { getOrCreate, mapValues } from '../../../language/collections.ts';
 import { ignoringErrors } from '../../../language/errors.ts';
 import type { ModelInstance, SystemAction } from '../../../language/model/instance.ts';
-import { abandonSpeculation } from '../../../language/model/rules.ts';
+import { abortSpeculation } from '../../../language/model/rules.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import { wrapModelFunctions } from '../../../language/model/transform.ts';
 import type { Property } from '../../../language/property/property.ts';
@@ -121,7 +121,7 @@ export class CoverageRecorder {
  * the branch counts exactly if some state runs it, even though the engine memoises.
  */
 function onFirstHit(this: ProbeSink, id: number): void {
-  abandonSpeculation();
+  abortSpeculation();
   this.hits[id] = 1;
 }
 
