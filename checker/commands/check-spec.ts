@@ -48,7 +48,7 @@ export async function checkSpec(
       strategy,
       seed,
       limits: remainingLimits(limits, results),
-      // A mutant runs the same functions as the original model, which is searched first.
+      // Impurity (hidden state) is not looked for in a mutant (`removal`): it runs the functions of the original model, which is searched first.
       watchesHiddenState: removal === undefined,
       ...(signal && { signal: AbortSignal.any([signal, finished.signal]) }),
     });

@@ -1,4 +1,4 @@
-/** Turns the words of a command line into a request, or into a one-line usage error. */
+/** Parses a command line into a request, or throws a one-line usage error. */
 
 import { CommanderError } from 'commander';
 import { UsageError } from '../../language/errors.ts';
@@ -8,7 +8,7 @@ import { type CommandRequest, REQUESTS } from './request.ts';
 
 /**
  * Parses a command and its arguments.
- * @param takenByNpm the options that npm consumed, see `optionsTakenByNpm`
+ * @param npmOptions the options that npm consumed, see `optionsTakenByNpm`
  * @throws UsageError in one line, with the most similar valid choice if there is one
  */
 export function parseCommandLine(

@@ -86,7 +86,7 @@ export async function runCheck(
   }
   if (done.length + errors.length === 0)
     throw new UsageError(`${request.spec} does not export a spec.`);
-  // A violation that --for has found is the verdict, so it comes first.
+  // A violation that widening has found is the verdict, so it comes first.
   const all = done.flatMap(
     (check) => supersedingViolation(check) ?? [check.widening?.violation ?? [], check].flat(),
   );
@@ -201,6 +201,7 @@ function scopesToContinue({
   const complete = results.filter((result) => result.complete);
   const unfinished = configurations.filter((_, index) => !results[index]?.complete);
   const expectation = expectationOf(report);
+  // Whether a variant violates a property other than the one that it declares.
   const isViolated = expectation === 'another violated';
   const isOpen =
     code === EXIT.ok ||

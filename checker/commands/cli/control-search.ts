@@ -15,7 +15,7 @@ import { buildScopes, type CommandContext, searchScopes } from './search-scopes.
 const CONTROL_STATES = 20_000;
 
 /**
- * Whether the original model fails a variant's property in the same scope, so that the variant shows nothing. If the variant changes
+ * Whether the original model fails a variant's property in the same scope, so that the variant proves nothing. If the variant changes
  * functions, its other settings are kept. This control search is breadth-first, and goes only as deep as the counterexample. If another
  * strategy found that, the search is also limited in states, and the counterexample is first replayed in the original model.
  */
@@ -58,7 +58,7 @@ const isReproducedIn = async (configuration?: Configuration, trace?: Trace): Pro
 
 /**
  * Whether a variant replaces rules, but none of them returned a different result in its counterexample. A deadlock or a liveness violation
- * is exempt, because a rule may have forbidden the missing step.
+ * is exempt, because a rule may have forbidden the missing step. A step lists such differing results in `overruled`.
  */
 export const areRulesUnused = (
   { variants }: Spec,

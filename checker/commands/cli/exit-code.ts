@@ -34,7 +34,10 @@ export function exitCodeOf(report: CheckReport): ExitCode {
   return expectation === 'passed' ? EXIT.ok : EXIT.violated;
 }
 
-/** Classifies an error that was thrown in the check of a spec or variant. */
+/**
+ * Classifies an error from the check of a spec or variant: a `limit` was reached, the user's input is invalid (`faulty`), or Holds has a
+ * `bug`.
+ */
 export function toCheckError(error: unknown, spec?: Spec, variant?: string): CheckError {
   const subject = { spec: spec?.name ?? '', variant, file: spec?.file };
   if (error instanceof LimitReached) return { ...subject, kind: 'limit', message: error.message };
@@ -47,7 +50,7 @@ export function toCheckError(error: unknown, spec?: Spec, variant?: string): Che
 
 /**
  * The exit code of a command that could not check everything.
- * @param rest the exit code of the checks that did run
+ * @param checkCode the exit code of the checks that did run
  */
 export function exitCodeWithErrors(errors: readonly CheckError[], rest: ExitCode): ExitCode {
   const kinds = errors.map(({ kind }) => kind);

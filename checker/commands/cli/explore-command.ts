@@ -25,7 +25,8 @@ import { type CommandContext, interruptible, searchScopes } from './search-scope
 
 /**
  * `explore`: serves the page of the explorer, and runs the searches that it requests, until the program is interrupted.
- * `loading/watch.mjs` restarts it when a file is saved. From then on, the page shows a loading error and the command keeps running.
+ * A `Walk` is the path that the user has taken through the state space; `shows` names the property that it violates or witnesses.
+ * `loading/watch.mjs` restarts this command when a file is saved. From then on, the page shows a loading error and the command keeps running.
  */
 export async function runExplore(
   request: ExploreRequest,
@@ -75,10 +76,7 @@ async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io:
   return { specs, bundle: await io.bundle(modulesOf(specs)), data, error: undefined };
 }
 
-/**
- * An empty walk (the explorer's path through the model) in the chosen variant, scope and settings. @throws UsageError if one of them does
- * not exist
- */
+/** An empty walk in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
 function initialWalk(request: ExploreRequest, loaded: LoadedSpecs): Walk {
   const [spec] = selectSpecs(loaded, request.spec).specs;
   if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);

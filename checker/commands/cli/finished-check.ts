@@ -90,6 +90,7 @@ export function formatReport(
   const violation = found ? { ...jsonReport(found), command: reproduceCommand(spec, found) } : null;
   return formatJsonFile({
     ...jsonReport((supersedingViolation(check) ?? check).report),
+    // `beyond` holds the results of widening.
     ...(widening && { beyond: { ...jsonWidening(widening), violation } }),
   });
 }
@@ -100,6 +101,7 @@ function formatTraces(
   options: { readonly isWhole: boolean },
 ): ReportOptions {
   const [trace] = traces;
+  // `shows` is the kind of trace: a violation, a witness, or an execution that a bound has pruned.
   if (traces.length > 1 || trace?.property.shows !== 'violation')
     return { traces: traces.map((trace) => traceToText(trace, options)) };
   const execution = executionToText(trace, options);
@@ -157,6 +159,7 @@ export async function finishCheck(
   const report: CheckReport = {
     ...searched,
     pruned,
+    // Whether the original model violates the variant's property, too.
     failsAnyway: await interruptible(io, (signal) =>
       failsAnyway(spec, searched, request, context, signal),
     ),

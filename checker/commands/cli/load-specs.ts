@@ -18,7 +18,10 @@ export type Modules = Readonly<Record<string, () => object | Promise<object>>>;
 /** The specs, a function that loads them, or their modules, each of which may fail to load. */
 export type SpecSource = readonly Spec[] | (() => Promise<readonly Spec[]>) | Modules;
 
-/** The specs of a program, the exports of its modules, and an error for each module or name that cannot be used. */
+/**
+ * The specs of a program, the exports of its modules, and an error (of kind `faulty`: invalid input) for each module or name that cannot be
+ * used.
+ */
 export interface LoadedSpecs {
   readonly specs: readonly Spec[];
   readonly modules: readonly object[];
@@ -85,7 +88,7 @@ async function loadTrackingBackgroundWork(file: string, load: Modules[string]): 
 async function rejectIfStalled(loading: object | Promise<object>): Promise<object> {
   let onIdle = (): void => {};
   const stalled = new Promise<never>((_, reject) => {
-    // After another turn of the event loop, this event can happen again.
+    // After another iteration of the event loop, this event can happen again.
     onIdle = () => setImmediate(() => reject(new ModelError(NEVER_SETTLES)));
   });
   globalThis.process?.once('beforeExit', onIdle);

@@ -52,6 +52,7 @@ export async function runLog(
     fromKeys(files, (file) => io.files.lines(file)),
   );
   const comparison = validateLog(mapping, lines, lines);
+  // The steps that lead to the first mismatch, if there is one.
   const trace = differenceTrace(comparison);
   const text = trace && traceToText(trace);
   const notices = format === 'json' ? io.err : io.out;

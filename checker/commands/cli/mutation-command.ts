@@ -43,7 +43,10 @@ import {
 const STATE_LIMIT_FACTOR = 4;
 const MIN_STATE_LIMIT = 100_000;
 
-/** A line of the table, with the results of the original model in the scopes. */
+/**
+ * A line of the table, with the results of the original model in the scopes. A mutant's `subject` is the disabled rule or field, and its
+ * `removal` is the change to the model.
+ */
 interface Row extends MutationRow {
   readonly spec: Spec;
   readonly scopes: readonly CheckResult[];
@@ -196,6 +199,8 @@ async function checkMutant(
   }
 }
 
-/** The reason that the spec gives, under `spare`, why a mutant survives. */
+/**
+ * The spec's reason why a mutant survives. `spare` lists the rules that are expected to be redundant, everywhere or `within` one function.
+ */
 const reasonFor = ({ spare }: Spec, { subject, within }: Mutant): string | undefined =>
   spare[`${subject} in ${within}`] ?? spare[subject] ?? spare['everything'];

@@ -31,6 +31,7 @@ interface CommandResults {
   readonly traces: readonly Trace[];
   /** The page of `--report`. */
   page?(): Promise<string>;
+  /** The checks as test suites, for the CI formats. */
   suites(): readonly Suite[];
   /** The results whose branch coverage is reported. */
   readonly results: readonly CheckResult[];

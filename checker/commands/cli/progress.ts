@@ -65,13 +65,9 @@ export class ProgressDisplay {
 }
 
 /** The progress of the searches in a queue. */
-export function formatQueueProgress({
-  submitted,
-  finished,
-  hasStarted: isBegun,
-}: QueueCounts): string {
+export function formatQueueProgress({ submitted, finished, hasStarted }: QueueCounts): string {
   const line = `${count(finished)} of ${counted(submitted, 'search', 'searches')}`;
-  return isBegun
+  return hasStarted
     ? line
     : `${line}. No worker has started yet. Start one with npm run worker -- --queue URL`;
 }
@@ -91,6 +87,7 @@ function formatProgress(now: SearchProgress, first: SearchProgress | undefined):
   // In a search on disk the number of states can fall, when duplicates are removed.
   const states = Math.max(0, now.states - (last?.states ?? 0));
   const seconds = now.seconds - (last?.seconds ?? 0);
+  // Re-execution counts executions, in the order of their cost: the number of preemptions and faults.
   if (now.completedCost !== undefined)
     return [
       duration(now.seconds),

@@ -127,7 +127,7 @@ const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
     ? suiteOfError(row)
     : suiteOfRegression(row, locatorFor(specNamed(specs, row.report.result.spec), files));
 
-/** The result of a variant shows nothing if the spec itself, which was checked before, fails the same property. */
+/** The result of a variant proves nothing if the spec itself, which was checked before, fails the same property (`failsAnyway`). */
 function compareWithSpec(row: RegressionRow, done: readonly RegressionRow[]): RegressionRow {
   if (isCheckError(row) || row.report.violates === undefined) return row;
   const { result, violates } = row.report;
@@ -190,7 +190,7 @@ async function checkAndCompare(
         : undefined;
   const trace = property && report.traceOf(property);
   const { files } = context.io;
-  // `check NAME` skips the deep scopes.
+  // `check NAME` skips the deep scopes, which are the slow ones that only `--all` runs.
   const scope = isDeep(report.result.scope) ? report.result.scope : undefined;
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { report, command, files: [] };

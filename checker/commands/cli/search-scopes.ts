@@ -70,10 +70,11 @@ export async function searchScopes(
       limits: capMutantLimits(configuration, options.limits),
       ...(prefix && { prefix }),
       ...(show !== undefined && { show }),
-      // A queue gives a search to one worker at a time.
+      // A queue gives a search to one worker at a time, so that worker may take over the folder (`isAlone`).
       ...(disk && { disk: { ...io.onDisk(disk), part, isAlone: queue !== undefined } }),
       onProgress: (progress) => display.show(progress),
     };
+    // Guided search consists of independent searches (rounds), which can run in parallel.
     const hasRounds =
       options.strategy === 'guided' &&
       supports(configuration, 'strategies') &&
@@ -111,7 +112,10 @@ function rejectOptions(
   });
 }
 
-/** The covering search of a mutant may store this many states. It is slow per state, and a mutant that needs unlimited faults fails early. */
+/**
+ * The covering search of a mutant (a configuration with a `removal`) may store this many states. It is slow per state, and a mutant that
+ * needs unlimited faults fails early.
+ */
 const MUTANT_COVERING_STATES = 20_000;
 
 const capMutantLimits = (

@@ -17,7 +17,7 @@ const QUOTAS = [
   ['/sys/fs/cgroup/cpu/cpu.cfs_quota_us', '/sys/fs/cgroup/cpu/cpu.cfs_period_us'],
 ];
 
-/** The cores of the machine, or as many as its container may use, at least one. Node.js 20 knows nothing of the latter. */
+/** The cores of the machine, or as many as its container may use, at least one. Node.js 20 ignores that quota. */
 export function allowedCores(read = readOrEmpty, cores = availableParallelism()): number {
   const allowed = QUOTAS.map((files) => {
     const [quota, period] = files.flatMap((file) => read(file).trim().split(' ')).map(Number);

@@ -37,7 +37,10 @@ type Terminal = Pick<Output, 'isTerminal' | 'columns'>;
 interface ThreadData {
   /** The program, bundled. */
   readonly script: string;
-  /** The running call (see `publishCallsTo`), and at `ON_SIGNAL` whether the command handles an interruption itself. */
+  /**
+   * The status that the supervisor reads: the running model function (see `publishCallsTo`), and at `ON_SIGNAL` whether the command handles
+   * an interruption itself.
+   */
   readonly shared: Int32Array<SharedArrayBuffer>;
   /** Standard output and standard error. */
   readonly terminals: readonly [Terminal, Terminal];
@@ -50,7 +53,7 @@ interface ThreadData {
 /** Every program is started in a thread with these data. */
 export const threadData = workerData as ThreadData;
 
-/** Provided by `loading/run-script.cjs`. */
+/** The host object, which `loading/run-script.cjs` passes to the bundled script under this name. */
 declare const runs: {
   /** Evaluates the program a second time, to detect impurity. That copy cannot do so again. */
   readonly again: () => Promise<FreshCopy>;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /**
- * The version of this Holds with a digest of its files. Commands and workers must have the same, because the program brings the code of
+ * The version of this Holds with a digest of its files. Commands and workers must have the same, because the bundled program contains the code of
  * the command, but threads and compiled loops come from the files of the worker.
  */
 export function ownVersion(): string {

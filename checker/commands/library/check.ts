@@ -114,7 +114,7 @@ export interface Checked {
   readonly missedLimit?: number;
   /** Present if the search continued a trace. */
   readonly from?: Continuation;
-  /** Present with real servers or live fakes: how far the search came, and what the outcome does not cover. */
+  /** Present with real servers or live fakes: how far the search got, and what the outcome does not cover. */
   readonly reexecution?: Reexecution;
   /** Set if every scope has `network: 'any'`. Then `states` counts covering states, each of which stands for many. */
   readonly isCovering?: true;
@@ -222,7 +222,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
   return toChecked(report, schedule !== undefined);
 }
 
-/** @param isWhole whether the text of the counterexample shows every step */
+/** @param showsAllSteps whether the text of the counterexample shows every step */
 function toChecked(report: CheckReport, isWhole: boolean): Checked {
   const { result, traceOf, declaredLimit } = report;
   // An unreachable witness has no counterexample.

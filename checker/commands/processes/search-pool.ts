@@ -1,4 +1,4 @@
-/** Spreads the searches of a command over the cores of this machine. */
+/** Distributes the searches of a command over the cores of this machine. */
 
 import { setMaxListeners } from 'node:events';
 import { supports } from '../../language/model/capabilities.ts';
@@ -38,7 +38,7 @@ interface Machine {
   /** The memory of the machine. */
   readonly megabytes: number;
   /** Receives the standard error output of the child processes. */
-  readonly onOutput: (json: string) => void;
+  readonly onOutput: (text: string) => void;
 }
 
 /** Runs the searches of a command in parallel: one in this thread and, if searches take long, others in child processes. */

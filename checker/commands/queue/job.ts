@@ -16,7 +16,7 @@ export const MAX_ATTEMPTS = 3;
 
 /** A search in the queue. Workers of other versions read these fields before they reject the job, so the names must not change. */
 export interface SearchJob {
-  /** The version of Holds that submitted the search, see `ownVersion`. */
+  /** The version of Holds that submitted the search, see `holdsVersion`. */
   readonly version: string;
   /** The id of the command that waits for the response. Its key in Redis expires after the command has ended. */
   readonly run: string;

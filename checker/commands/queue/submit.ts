@@ -131,6 +131,7 @@ export class Submission {
   /** Submits a search, and returns its result, which is inconclusive if the search was interrupted or abandoned. */
   readonly run: SearchRunner = async (configuration, { signal, onProgress, ...options }) => {
     const id = this.#idOf(++this.#submitted);
+    // The job format calls the command's id `run`, and the request `question`.
     const job: SearchJob = {
       version: this.#version,
       run: this.#commandId,
@@ -246,7 +247,7 @@ export class Submission {
   }
 }
 
-const digestOf = (json: string): string => createHash('sha256').update(json).digest('hex');
+const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /** The result of a search that ended without a response. */
 function inconclusiveResult(

@@ -94,7 +94,7 @@ async function runWorker(args: readonly string[]): Promise<void> {
   log(`Running searches from ${address}, up to ${concurrency} at a time. Press Ctrl-C to stop.`);
 }
 
-/** The job of a search on disk, with the path of its folder on this machine. @param folder undefined if the path is the same */
+/** Puts this machine's path of the disk folder into a job's search request (`question`). @param folder undefined if the path is the same */
 function withFolder(job: SearchJob, folder: string | undefined): SearchJob {
   const { question: request } = job;
   const { disk } = request.options;

@@ -25,8 +25,8 @@ const TABLE = 'docs/specs.md';
 /**
  * The files about all specs: `results.json`, and `docs/specs.md` with the table of specs.
  * @param names the specs in their order
- * @param knowsAll whether there are no other specs; their results would be removed
- * @param fresh the new results; the other specs keep their results on file
+ * @param hasAllSpecs whether there are no other specs; their results would be removed
+ * @param newResults the results of this run; the other specs keep their results on file
  */
 export function resultsFiles(
   names: readonly string[],
@@ -62,7 +62,7 @@ export function resultsFiles(
 
 /**
  * The results with the counts of the saved ones if these have an earlier format, so that only verdicts and settings are compared. The
- * number of executions is never compared, because it changes whenever Holds learns to explore more.
+ * number of executions is never compared, because it changes whenever a new version of Holds explores more.
  */
 function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]): SpecResults {
   const earlier = saved.find(({ spec }) => spec === results.spec);
@@ -148,6 +148,7 @@ const STATISTICS = ['parameters', 'states', 'transitions', 'depth'];
 
 /**
  * Converts a result to the current format. The first release had no scopes, and wrote the statistics of its search beside the properties.
+ * It also had no diagram of the normal run (`picture`).
  */
 function withScopes(saved: Json): Json {
   if (!isObject(saved) || saved['scopes'] !== undefined) return saved;
