@@ -34,11 +34,11 @@ export async function checkSpec(
   { hasTimeBudget, isParallel, ...options }: SpecCheckOptions,
   runSearch: SearchRunner = checkConfiguration,
 ): Promise<CheckReport> {
-  const { model, removal, violates: target, search: declared = {} } = configurations[0]!;
-  const { strategy = declared.strategy ?? 'bfs', seed = declared.seed ?? 1 } = options;
+  const { model, removal, violates: target, search: declaredSearch = {} } = configurations[0]!;
+  const { strategy = declaredSearch.strategy ?? 'bfs', seed = declaredSearch.seed ?? 1 } = options;
   const { keepGoing, signal } = options;
-  const hasOwnLimit = hasTimeBudget || options.limits.states !== undefined;
-  const declaredLimit = hasOwnLimit ? undefined : declared.maxStates;
+  const hasUserLimit = hasTimeBudget || options.limits.states !== undefined;
+  const declaredLimit = hasUserLimit ? undefined : declaredSearch.maxStates;
   const limits = { ...options.limits, ...(declaredLimit && { states: declaredLimit }) };
   const results: CheckResult[] = [];
   const finished = new AbortController();
@@ -55,9 +55,9 @@ export async function checkSpec(
   // The original model is searched in every scope. Without a shared limit, these searches do not depend on each other.
   const isUnlimited = limits.states === undefined && limits.seconds === undefined;
   const startsAll = isParallel && isUnlimited && strategy !== 'guided' && target === undefined;
-  const started = startsAll ? startAll(configurations, search) : [];
+  const jobs = startsAll ? startAll(configurations, search) : [];
   for (const [index, configuration] of configurations.entries()) {
-    const result = await (started[index] ?? search(configuration));
+    const result = await (jobs[index] ?? search(configuration));
     results.push(result);
     const isCutShort = !result.complete && result.outcome === 'inconclusive';
     if (isCutShort || (!keepGoing && violates(result, target))) break;

@@ -13,20 +13,20 @@ import { type CommandRequest, REQUESTS } from './request.ts';
  */
 export function parseCommandLine(
   args: readonly string[],
-  takenByNpm: readonly string[],
+  npmOptions: readonly string[],
 ): CommandRequest {
   const [name = '', ...rest] = args;
-  if (takenByNpm.length > 0) {
-    const options = takenByNpm.join(' ');
+  if (npmOptions.length > 0) {
+    const options = npmOptions.join(' ');
     const command = ['npm run', name, ...rest.slice(0, 1), '--', options].join(' ');
     throw new UsageError(
       `npm consumed ${options} instead of passing it on. Put options after --: ${command}`,
     );
   }
-  const dashed = rest.find((argument) => /^[–—−]/.test(argument));
-  if (dashed !== undefined)
+  const withBadDash = rest.find((argument) => /^[–—−]/.test(argument));
+  if (withBadDash !== undefined)
     throw new UsageError(
-      `${dashed} starts with a typographic dash. Use two hyphens: --${dashed.replace(/^[–—−-]+/, '')}.`,
+      `${withBadDash} starts with a typographic dash. Use two hyphens: --${withBadDash.replace(/^[–—−-]+/, '')}.`,
     );
   if (['--help', '-h', 'help'].includes(name)) return { command: 'help', text: HELP };
   if (!isCommand(name))

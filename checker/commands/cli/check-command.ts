@@ -58,18 +58,18 @@ export async function runCheck(
 ): Promise<ExitCode> {
   const { io } = context;
   const seconds = startStopwatch();
-  const done: FinishedCheck[] = [];
+  const checks: FinishedCheck[] = [];
   const errors: CheckError[] = [];
   const fail = (failure: CheckError) => {
     errors.push(failure);
     io.err.write(errorText(failure, io.err.isTerminal));
     if (request.format === 'json') io.out.write(formatError(failure, 'json'));
   };
-  const { specs: named, errors: loadErrors } = selectSpecs(loaded, request.spec);
+  const { specs: selected, errors: loadErrors } = selectSpecs(loaded, request.spec);
   const saved = readSavedTrace(request, io);
   // Of several specs in a file, a trace selects its own.
-  const matching = named.filter(({ name }) => name === saved?.trace.spec);
-  const specs = saved === undefined ? named : [...matching, ...named].slice(0, 1);
+  const matching = selected.filter(({ name }) => name === saved?.trace.spec);
+  const specs = saved === undefined ? selected : [...matching, ...selected].slice(0, 1);
   const singleSpecOption = request.disk === undefined ? request.time && '--for' : '--disk';
   if (singleSpecOption && specs.length > 1)
     throw new UsageError(
@@ -78,22 +78,22 @@ export async function runCheck(
   loadErrors.forEach(fail);
   for (const spec of specs) {
     try {
-      done.push(await checkAndReport(spec, request, saved, context, seconds));
+      checks.push(await checkAndReport(spec, request, saved, context, seconds));
     } catch (error) {
       fail(toCheckError(error, spec, request.variant));
     }
-    if (done.at(-1)?.code === EXIT.interrupted) break;
+    if (checks.at(-1)?.code === EXIT.interrupted) break;
   }
-  if (done.length + errors.length === 0)
+  if (checks.length + errors.length === 0)
     throw new UsageError(`${request.spec} does not export a spec.`);
   // A violation that widening has found is the verdict, so it comes first.
-  const all = done.flatMap(
+  const all = checks.flatMap(
     (check) => supersedingViolation(check) ?? [check.widening?.violation ?? [], check].flat(),
   );
   const report = (format: Format, isDetailed = request.details) =>
     [
       ...errors.map((failure) => formatError(failure, format)),
-      ...done.map((check) => formatReport(check, format, createColours(false), isDetailed)),
+      ...checks.map((check) => formatReport(check, format, createColours(false), isDetailed)),
     ].join('');
   await writeOutputs(
     request,
@@ -101,13 +101,16 @@ export async function runCheck(
       report,
       page: () => reportPage(all, errors, report('text', true), io.bundle, io.files.read),
       traces: all.flatMap((check) => check.traces),
-      suites: () => [...errors.map(suiteOfError), ...done.flatMap((check) => suitesOf(check, io))],
-      results: done.map(({ report }) => report.result),
-      configurations: done.flatMap((check) => check.configurations),
+      suites: () => [
+        ...errors.map(suiteOfError),
+        ...checks.flatMap((check) => suitesOf(check, io)),
+      ],
+      results: checks.map(({ report }) => report.result),
+      configurations: checks.flatMap((check) => check.configurations),
     },
     io,
   );
-  return exitCodeWithErrors(errors, done.find(({ code }) => code !== EXIT.ok)?.code ?? EXIT.ok);
+  return exitCodeWithErrors(errors, checks.find(({ code }) => code !== EXIT.ok)?.code ?? EXIT.ok);
 }
 
 /** The trace that `--from` continues. */
@@ -148,8 +151,8 @@ async function checkAndReport(
   const secondsLeft = () => (time ?? 0) - seconds();
   const runSearch =
     time === undefined ? context.runSearch : withEarlyStop(context.runSearch, time, secondsLeft);
-  const own = startStopwatch();
-  const searched = await interruptible(io, (signal) =>
+  const searchSeconds = startStopwatch();
+  const report = await interruptible(io, (signal) =>
     searchScopes(
       configurations,
       { ...request, prefix: start?.prefix },
@@ -158,27 +161,27 @@ async function checkAndReport(
     ),
   );
   // Several scopes may be searched at once.
-  const timed = { ...searched, result: { ...searched.result, seconds: own() } };
-  const checked = await finishCheck(spec, configurations, timed, request, context);
+  const timedReport = { ...report, result: { ...report.result, seconds: searchSeconds() } };
+  const checked = await finishCheck(spec, configurations, timedReport, request, context);
   const scopes = time === undefined ? undefined : scopesToContinue(checked);
   const colours = createColours(io.out.isTerminal);
   // JSON is a single object, and a later violation would supersede any verdict but HOLDS.
-  const isHeldBack =
-    scopes !== undefined && (format === 'json' || timed.result.outcome !== 'holds');
-  if (!isHeldBack) {
+  const isDeferred =
+    scopes !== undefined && (format === 'json' || timedReport.result.outcome !== 'holds');
+  if (!isDeferred) {
     io.out.write(formatReport(checked, format, colours, details));
     await saveTraces(checked, request, io);
   }
   if (scopes === undefined) return checked;
-  const all = await spendRemainingBudget(checked, scopes, request, context, secondsLeft);
+  const finished = await spendRemainingBudget(checked, scopes, request, context, secondsLeft);
   io.out.write(
-    isHeldBack
-      ? formatReport(all, format, colours, details)
-      : formatWidening(all, colours, details),
+    isDeferred
+      ? formatReport(finished, format, colours, details)
+      : formatWidening(finished, colours, details),
   );
-  if (isHeldBack && !supersedingViolation(all)) await saveTraces(checked, request, io);
-  if (all.widening?.violation) await saveTraces(all.widening.violation, request, io);
-  return all;
+  if (isDeferred && !supersedingViolation(finished)) await saveTraces(checked, request, io);
+  if (finished.widening?.violation) await saveTraces(finished.widening.violation, request, io);
+  return finished;
 }
 
 /** @throws UsageError if an option needs stored states */
@@ -203,12 +206,12 @@ function scopesToContinue({
   const expectation = expectationOf(report);
   // Whether a variant violates a property other than the one that it declares.
   const isViolated = expectation === 'another violated';
-  const isOpen =
+  const canContinue =
     code === EXIT.ok ||
     isViolated ||
     expectation === 'not violated' ||
     (expectation === 'undecided' && unfinished.length > 0);
-  return isOpen ? { complete, unfinished, isViolated } : undefined;
+  return canContinue ? { complete, unfinished, isViolated } : undefined;
 }
 
 /** Spends the rest of the time budget after the exhaustive search of the scopes. */
@@ -225,7 +228,7 @@ async function spendRemainingBudget(
   const { strategy } = report.result;
   // A variant may declare a guided search, whose rounds should not be repeated.
   const seed = strategy === 'guided' ? nextSeed(report.seed) : report.seed;
-  const { program, holds } = io.onDisk('');
+  const { program, holds } = io.diskOptions('');
   const version = `${program} ${holds}`;
   const progressFile = keep ? new SavedSearches(keep, report.result, version, io.files) : undefined;
   const line = new ProgressLine(io.err);
@@ -236,21 +239,22 @@ async function spendRemainingBudget(
       () => `${spec.name}, ${activity}  ${duration(Math.max(0, secondsLeft()))} left`,
       elapsed(),
     );
-  const { widened, isInterrupted } = await interruptible(io, async (signal) => {
+  const { widened: widening, isInterrupted } = await interruptible(io, async (signal) => {
     const limits = limitsWithMemory(request, io);
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const searchContext = { spec, variant, runSearch, options };
-    const widened = await widen(searchContext, scopes, { concurrency, secondsLeft }, progressFile);
-    return { widened, isInterrupted: signal.aborted };
+    const widening = await widen(searchContext, scopes, { concurrency, secondsLeft }, progressFile);
+    return { widened: widening, isInterrupted: signal.aborted };
   });
   line.end();
   if (progressFile?.failure !== undefined)
     io.err.write(`${escapeInvisibleInLines(progressFile.failure)}\n`);
-  const { violated, errors } = widened;
+  const { violated, errors } = widening;
   const violation =
-    violated && (await finishViolation(checked, violated, widened.seed, request, context));
-  const rest = errors.length > 0 ? EXIT.usage : isInterrupted ? EXIT.interrupted : checked.code;
-  return { ...checked, widening: { ...widened, violation }, code: violation?.code ?? rest };
+    violated && (await finishViolation(checked, violated, widening.seed, request, context));
+  const otherCode =
+    errors.length > 0 ? EXIT.usage : isInterrupted ? EXIT.interrupted : checked.code;
+  return { ...checked, widening: { ...widening, violation }, code: violation?.code ?? otherCode };
 }
 
 /** Turns the result of a later search into a check of its own. */
@@ -263,11 +267,11 @@ async function finishViolation(
 ): Promise<FinishedCheck> {
   const configuration = configure(spec, result);
   const { hasDeclaredSettings } = configuration;
-  const found = await combineScopeResults([configuration], [result]);
+  const combined = await combineScopeResults([configuration], [result]);
   return finishCheck(
     spec,
     [configuration],
-    { ...report, ...found, hasDeclaredSettings, seed },
+    { ...report, ...combined, hasDeclaredSettings, seed },
     { ...request, seed, show: undefined },
     context,
   );

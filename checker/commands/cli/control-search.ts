@@ -19,7 +19,7 @@ const CONTROL_STATES = 20_000;
  * functions, its other settings are kept. This control search is breadth-first, and goes only as deep as the counterexample. If another
  * strategy found that, the search is also limited in states, and the counterexample is first replayed in the original model.
  */
-export async function failsAnyway(
+export async function originalAlsoFails(
   spec: Spec,
   report: CheckReport,
   request: SearchFlags,
@@ -28,17 +28,23 @@ export async function failsAnyway(
 ): Promise<boolean> {
   const { variant: name = '', scope, set = {} } = report.result;
   const variant = spec.variants[name];
-  const found = failureToShow(report);
-  if (variant === undefined || found?.name !== variant.violates) return false;
+  const failure = failureToShow(report);
+  if (variant === undefined || failure?.name !== variant.violates) return false;
   // The original model need not allow the prefix, and a search from the start to that depth would hardly end.
   if (report.result.prefix !== undefined) return false;
-  const originals = originalConfigurations(spec, variant, set, found.scope ?? scope, found.name);
+  const originals = originalConfigurations(
+    spec,
+    variant,
+    set,
+    failure.scope ?? scope,
+    failure.name,
+  );
   const { strategy, complete, states, isCovering } = report.result;
   const isBreadthFirst = supports(spec.model, 'states') && !originals[0]?.environment.isAnyNetwork;
-  const hasDepth = found.path?.loop === undefined && isBreadthFirst;
-  const depth = hasDepth ? found.path?.steps.length : undefined;
+  const hasDepth = failure.path?.loop === undefined && isBreadthFirst;
+  const depth = hasDepth ? failure.path?.steps.length : undefined;
   const isPartial = strategy !== 'bfs' || isCovering === true;
-  if (isPartial && (await isReproducedIn(originals[0], report.traceOf(found)))) return true;
+  if (isPartial && (await isReproducedIn(originals[0], report.traceOf(failure)))) return true;
   const maxStates = Math.max(CONTROL_STATES, complete ? 2 * states : 0);
   const limits = {
     ...request.limits,
@@ -48,7 +54,7 @@ export async function failsAnyway(
   const flags = { ...request, strategy: 'bfs', disk: undefined, limits } as const;
   const label = `${spec.name}, original model  `;
   const { result } = await searchScopes(originals, flags, context, signal, label);
-  return result.properties.some((property) => property.name === found.name && isFailed(property));
+  return result.properties.some((property) => property.name === failure.name && isFailed(property));
 }
 
 const isReproducedIn = async (configuration?: Configuration, trace?: Trace): Promise<boolean> =>

@@ -52,10 +52,10 @@ export function toCheckError(error: unknown, spec?: Spec, variant?: string): Che
  * The exit code of a command that could not check everything.
  * @param checkCode the exit code of the checks that did run
  */
-export function exitCodeWithErrors(errors: readonly CheckError[], rest: ExitCode): ExitCode {
+export function exitCodeWithErrors(errors: readonly CheckError[], checkCode: ExitCode): ExitCode {
   const kinds = errors.map(({ kind }) => kind);
-  if (rest === EXIT.interrupted) return rest;
+  if (checkCode === EXIT.interrupted) return checkCode;
   if (kinds.includes('bug')) return EXIT.bug;
   if (kinds.includes('faulty')) return EXIT.usage;
-  return rest === EXIT.ok && kinds.includes('limit') ? EXIT.inconclusive : rest;
+  return checkCode === EXIT.ok && kinds.includes('limit') ? EXIT.inconclusive : checkCode;
 }

@@ -46,13 +46,13 @@ export async function runExplore(
       return { specs: [], bundle: await io.bundle([]), data, error };
     },
   );
-  const subject = JSON.stringify(selectionOf(request));
-  const served = { subject, version: hashOf(explorerPage(bundle, data)), error };
-  const page = explorerPage(bundle, { ...data, served });
+  const selectionKey = JSON.stringify(selectionOf(request));
+  const status = { subject: selectionKey, version: hashOf(explorerPage(bundle, data)), error };
+  const page = explorerPage(bundle, { ...data, served: status });
   let searches: Promise<unknown> = Promise.resolve();
   const address = await io.serve(async (path, query) => {
     if (path === '/') return page;
-    if (path === '/status') return JSON.stringify(served);
+    if (path === '/status') return JSON.stringify(status);
     if (path !== '/find') return undefined;
     const search = searches.then(() => findTrace(walkFromText(query), specs, request, context));
     searches = search.catch(() => {});
@@ -114,16 +114,18 @@ async function findTrace(
   request: ExploreRequest,
   context: CommandContext,
 ): Promise<FindResponse> {
-  const { shows = '' } = walk;
+  const { shows: propertyName = '' } = walk;
   const spec = specNamed(specs, walk.spec);
   for (const scope of new Set([walk.scope, ...scopesOf(spec, false)])) {
     const configuration = configure(spec, { ...walk, scope });
-    const properties = configuration.properties.filter((property) => property.name === shows);
+    const properties = configuration.properties.filter(
+      (property) => property.name === propertyName,
+    );
     // A variant declares the search for its own violation. Other traces should be the shortest.
-    const search = shows === configuration.violates ? configuration.search : undefined;
+    const search = propertyName === configuration.violates ? configuration.search : undefined;
     const { result, traceOf } = await interruptible(context.io, (signal) =>
       searchScopes(
-        [{ ...configuration, properties, violates: shows, search }],
+        [{ ...configuration, properties, violates: propertyName, search }],
         request,
         context,
         signal,
@@ -133,7 +135,9 @@ async function findTrace(
     const found = trace && (await runInMacrotask(() => walkOfTrace(configuration, trace)));
     if (found !== undefined) return { found };
     if (!result.complete)
-      return { none: `The search reached its limits without finding such a state: ${shows}` };
+      return {
+        none: `The search reached its limits without finding such a state: ${propertyName}`,
+      };
   }
-  return { none: `No scope contains such a state: ${shows}` };
+  return { none: `No scope contains such a state: ${propertyName}` };
 }

@@ -42,7 +42,7 @@ import {
   secondaryPath,
   traceFiles,
 } from '../result-files/counterexample-files.ts';
-import { areRulesUnused, failsAnyway } from './control-search.ts';
+import { areRulesUnused, originalAlsoFails } from './control-search.ts';
 import { type ExitCode, exitCodeOf } from './exit-code.ts';
 import type { Format } from './option-values.ts';
 import { locatorFor } from './outputs.ts';
@@ -82,8 +82,10 @@ export function formatReport(
 ): string {
   const { spec, report, traces, widening } = check;
   if (format === 'text') {
-    const shown = { ...formatTraces(traces, { isWhole: isDetailed }), isDetailed };
-    const scopes = supersedingViolation(check) ? '' : terminalReport(report, colours, shown);
+    const requestedWitness = { ...formatTraces(traces, { isWhole: isDetailed }), isDetailed };
+    const scopes = supersedingViolation(check)
+      ? ''
+      : terminalReport(report, colours, requestedWitness);
     return `${scopes}${formatWidening(check, colours, isDetailed)}`;
   }
   const found = widening?.violation?.report;
@@ -139,36 +141,38 @@ export function suitesOf(check: FinishedCheck, { files }: Io): readonly Suite[] 
 export async function finishCheck(
   spec: Spec,
   configurations: readonly Configuration[],
-  searched: CheckReport,
+  searchReport: CheckReport,
   request: CheckRequest,
   context: CommandContext,
 ): Promise<FinishedCheck> {
   const { io } = context;
   setActivity('writing the report');
-  const property = failureToShow(searched) ?? shown(searched, request.show);
+  const property = failureToShow(searchReport) ?? requestedWitness(searchReport, request.show);
   const others = request.keepGoing
-    ? searched.result.properties.filter(
+    ? searchReport.result.properties.filter(
         (other) => other !== property && other.status === 'violated',
       )
     : [];
-  const found = [property ?? [], others].flat().flatMap((other) => searched.traceOf(other) ?? []);
+  const found = [property ?? [], others]
+    .flat()
+    .flatMap((other) => searchReport.traceOf(other) ?? []);
   const pruned =
     found.length === 0 && request.engine !== 'reference'
-      ? await explainUndecided(searched, configurations, io)
+      ? await explainUndecided(searchReport, configurations, io)
       : undefined;
   const report: CheckReport = {
-    ...searched,
+    ...searchReport,
     pruned,
     // Whether the original model violates the variant's property, too.
     failsAnyway: await interruptible(io, (signal) =>
-      failsAnyway(spec, searched, request, context, signal),
+      originalAlsoFails(spec, searchReport, request, context, signal),
     ),
     // With --for, the larger and the guided searches follow anyway.
     guidedOptions:
       request.time === undefined && supports(spec.model, 'strategies')
-        ? guidedSearchAdvice(searched.result, request)
+        ? guidedSearchAdvice(searchReport.result, request)
         : undefined,
-    isBudgeted: request.time !== undefined && searched.limits.seconds === request.time,
+    isBudgeted: request.time !== undefined && searchReport.limits.seconds === request.time,
     wideningOption:
       request.time === undefined
         ? largerSettingsOption(
@@ -196,15 +200,15 @@ async function explainUndecided(
   configurations: readonly Configuration[],
   io: Io,
 ): Promise<Pruned | undefined> {
-  const open = result.properties.find(
+  const undecided = result.properties.find(
     ({ kind, status, isSkipped }) => isLiveness(kind) && status === 'undecided' && !isSkipped,
   );
   const scope = (result.scopes ?? [result]).find(
-    (scopeResult) => scopeResult.scope === (open?.scope ?? result.scope),
+    (scopeResult) => scopeResult.scope === (undecided?.scope ?? result.scope),
   );
   const configuration = configurations.find((candidate) => candidate.scope === scope?.scope);
-  const property = configuration?.properties.find(({ name }) => name === open?.name);
-  const isPruning = scope?.limits.some(({ cut }) => cut > 0);
+  const property = configuration?.properties.find(({ name }) => name === undecided?.name);
+  const isPruning = scope?.limits.some(({ cut: prunedCount }) => prunedCount > 0);
   if (!configuration || !property || !isPruning || !result.complete) return undefined;
   return interruptible(io, (signal) => {
     const deadline = new Deadline((limits.seconds ?? Infinity) - result.seconds, signal);
@@ -255,7 +259,10 @@ export async function saveTraces(
 }
 
 /** The witness that `--show` names. @throws UsageError if no reached witness has the name */
-function shown({ result }: CheckReport, name: string | undefined): PropertyResult | undefined {
+function requestedWitness(
+  { result }: CheckReport,
+  name: string | undefined,
+): PropertyResult | undefined {
   if (name === undefined) return undefined;
   const witnesses = result.properties.filter(({ status }) => status === 'reached');
   const property = witnesses.find((witness) => witness.name === name);

@@ -34,17 +34,19 @@ const SOURCE = new URL('../../../checker/commands/cli/holds.mjs', import.meta.ur
 // `npm run` needs a `--` before options, so people also write it for `npx`.
 const [command = 'check', ...args] = process.argv.slice(2).filter((argument) => argument !== '--');
 if (command === 'init') (await import('../library/init.mjs')).init(args);
-else if (command === 'worker') await start(ownModule('../queue/worker'), args);
+else if (command === 'worker') await start(holdsModule('../queue/worker'), args);
 else {
   const names = args.map(resolveModuleArgument);
-  const named = names.find((name) => name !== undefined) ?? moduleOfTrace(args);
-  const program = () => writeProgram(command, named === undefined ? specFiles() : [resolve(named)]);
+  const namedModule = names.find((name) => name !== undefined) ?? moduleOfTrace(args);
+  const program = () =>
+    writeProgram(command, namedModule === undefined ? specFiles() : [resolve(namedModule)]);
   const commandArgs = args.map((argument, index) => names[index] ?? argument);
-  if (named === undefined && isBuiltInClone()) await import(SOURCE);
+  if (namedModule === undefined && isBuiltInClone()) await import(SOURCE);
   else if (command === 'explore' || (command === 'check' && commandArgs.includes(WATCH))) {
     const { watch } = await import('../../loading/watch.mjs');
     const others = commandArgs.filter((argument) => argument !== WATCH);
-    const folders = () => (named === undefined ? [...specFolders(), 'models'] : [dirname(named)]);
+    const folders = () =>
+      namedModule === undefined ? [...specFolders(), 'models'] : [dirname(namedModule)];
     await watch(program, others, () => [...folders(), 'tsconfig.json'], command === 'explore');
   } else await start(program(), commandArgs, { toleratesBrokenModules: true });
 }
@@ -97,13 +99,13 @@ function specFiles() {
 /** The folder specs/ and all folders in it, where new specs may appear. */
 function specFolders() {
   if (!statSync(SPECS, { throwIfNoEntry: false })?.isDirectory()) return [SPECS];
-  const inside = readdirSync(SPECS, { recursive: true, withFileTypes: true });
-  const folders = inside.filter((entry) => entry.isDirectory());
+  const entries = readdirSync(SPECS, { recursive: true, withFileTypes: true });
+  const folders = entries.filter((entry) => entry.isDirectory());
   return [SPECS, ...folders.map(({ parentPath, name }) => join(parentPath, name))];
 }
 
 /** The path of a module of Holds. The package has them in JavaScript with declarations, the repository in TypeScript. */
-function ownModule(name) {
+function holdsModule(name) {
   const type = existsSync(new URL('../../index.d.ts', import.meta.url)) ? 'js' : 'ts';
   return fileURLToPath(new URL(`${name}.${type}`, import.meta.url));
 }
@@ -115,7 +117,7 @@ function writeProgram(command, files) {
   // Each module is loaded by itself, so that a broken one does not stop the others.
   const modules = files.map((file) => `  ${text(nameOf(file))}: () => import(${text(file)}),\n`);
   const program = [
-    `import { runHere } from ${text(ownModule('node'))};`,
+    `import { runHere } from ${text(holdsModule('node'))};`,
     `void runHere(${text(command)}, {\n${modules.join('')}});`,
   ].join('\n');
   const file = `${command}-${createHash('sha256').update(program).digest('hex').slice(0, 16)}.mts`;
@@ -132,13 +134,13 @@ function writeProgram(command, files) {
 }
 
 /** Writes a file unless it exists already, and returns its path. @throws an error if another user has put something at that path */
-function writeIfMissing(file, text) {
-  if (isTrustedCopy(file, text)) return file;
+function writeIfMissing(file, quote) {
+  if (isTrustedCopy(file, quote)) return file;
   // Renamed when complete, because other processes may write the same file.
   const temporary = `${file}.${process.pid}`;
   mkdirSync(dirname(file), { recursive: true });
   rmSync(temporary, { force: true });
-  writeFileSync(temporary, text, { flag: 'wx' });
+  writeFileSync(temporary, quote, { flag: 'wx' });
   renameSync(temporary, file);
   return file;
 }

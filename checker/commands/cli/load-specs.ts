@@ -35,13 +35,13 @@ export interface LoadedSpecs {
 export async function loadSpecs(specs: SpecSource): Promise<LoadedSpecs> {
   if (isList(specs)) return dropDuplicateNames(specs, []);
   if (typeof specs !== 'function') return loadModules(specs);
-  const outer = beginCall('the loading of the specs');
+  const outerCall = beginCall('the loading of the specs');
   try {
     return dropDuplicateNames(await specs(), []);
   } catch (error) {
     throw new ModelError(describeLoadFailure(error));
   } finally {
-    endCall(outer);
+    endCall(outerCall);
   }
 }
 
@@ -52,13 +52,13 @@ async function loadModules(modules: Modules): Promise<LoadedSpecs> {
   const exported: Record<string, object> = {};
   const errors: CheckError[] = [];
   for (const [file, load] of Object.entries(modules)) {
-    const outer = beginCall(`the loading of ${file}`);
+    const outerCall = beginCall(`the loading of ${file}`);
     try {
       exported[file] = await loadTrackingBackgroundWork(file, load);
     } catch (error) {
       errors.push({ spec: file, file, kind: 'faulty', message: describeLoadFailure(error, file) });
     } finally {
-      endCall(outer);
+      endCall(outerCall);
     }
   }
   return {
@@ -110,9 +110,9 @@ export const describeLateFailure = (error: unknown): string | undefined =>
 /** Leaves out specs with the same name, because only the first would be found by it. */
 function dropDuplicateNames(specs: readonly Spec[], errors: readonly CheckError[]): LoadedSpecs {
   const names = specs.map(({ name }) => name);
-  const shared = new Set(names.filter((name, index) => names.indexOf(name) !== index));
-  const clashes = [...shared].map((name) => duplicateNameError(name, specs));
-  const unique = specs.filter(({ name }) => !shared.has(name));
+  const duplicates = new Set(names.filter((name, index) => names.indexOf(name) !== index));
+  const clashes = [...duplicates].map((name) => duplicateNameError(name, specs));
+  const unique = specs.filter(({ name }) => !duplicates.has(name));
   return { specs: unique, modules: [], errors: [...errors, ...clashes] };
 }
 
@@ -141,15 +141,15 @@ function describeLoadFailure(error: unknown, file?: string): string {
   const { name, message, stack = '' } = error;
   const [, module = file ?? 'a model or a spec'] =
     /^\s+at (?:faulty:)?(\S+\.(?:[cm]?[jt]sx?|json))\b/m.exec(stack) ?? [];
-  const why =
+  const headline =
     file === undefined || module === file
       ? `${module} could not be loaded`
       : `${failed}, because it imports ${module}`;
   const [frame] = userFrames(error);
   const location = frame === undefined ? '' : `\n  at ${formatLocation(frame)}`;
   return name === 'Error'
-    ? `${why}: ${message}${location}`
-    : `${why}: ${name}: ${message}${location}\nThe type checker may find the cause: npx --yes -p typescript tsc --noEmit`;
+    ? `${headline}: ${message}${location}`
+    : `${headline}: ${name}: ${message}${location}\nThe type checker may find the cause: npx --yes -p typescript tsc --noEmit`;
 }
 
 /**

@@ -31,14 +31,14 @@ export async function runLog(
   { modules, errors }: LoadedSpecs,
   io: Io,
 ): Promise<ExitCode> {
-  const [mapping, another] = modules
+  const [mapping, second] = modules
     .flatMap((exports) => Object.values(exports))
     .filter(isLogMapping);
   if (mapping === undefined)
     throw new ModelError(
       errors[0]?.message ?? 'The first file must export a log mapping created with logOf.',
     );
-  if (another !== undefined)
+  if (second !== undefined)
     throw new UsageError(
       'The first file exports several log mappings, but must export exactly one.',
     );
@@ -58,8 +58,8 @@ export async function runLog(
   const notices = format === 'json' ? io.err : io.out;
   if (format === 'json') io.out.write(`${JSON.stringify(logResultToJson(comparison), null, 2)}\n`);
   else io.out.write(formatLogReport(comparison, createColours(io.out.isTerminal), text));
-  const plain = formatLogReport(comparison, createColours(false), text);
-  const saved = await saveFiles(filesOfLog(trace, report, plain), io.files);
+  const plainReport = formatLogReport(comparison, createColours(false), text);
+  const saved = await saveFiles(filesOfLog(trace, report, plainReport), io.files);
   if (saved.length > 0) notices.write(savedFileLines(saved, createColours(notices.isTerminal)));
   return isValidLog(comparison) ? EXIT.ok : EXIT.violated;
 }

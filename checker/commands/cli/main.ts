@@ -46,15 +46,15 @@ export async function main(
     for (const [option, line] of Object.entries(OBSOLETE_OPTIONS))
       if (args.includes(option)) io.err.write(`${line}\n`);
     if ('spec' in request) rejectMissingFile(request.spec, io);
-    if ('limits' in request) io.endsWithin(request.limits.seconds);
-    const all = await loadSpecs(specs);
-    recordNameCollisions(all.specs);
+    if ('limits' in request) io.setTimeLimit(request.limits.seconds);
+    const loaded = await loadSpecs(specs);
+    recordNameCollisions(loaded.specs);
     if ('queue' in request && request.queue !== undefined)
       return await withQueue(request, request.queue, io, (context) =>
-        dispatch(request, all, context),
+        dispatch(request, loaded, context),
       );
     const searchInThread: SearchRunner = (configuration, options) => {
-      io.endsWithin(options.limits.seconds);
+      io.setTimeLimit(options.limits.seconds);
       return runSearch(configuration, options);
     };
     const max = maxParallelSearches(request, io);
@@ -63,7 +63,7 @@ export async function main(
     const pool = new SearchPool({ script, maxSearches: max, megabytes, onOutput }, searchInThread);
     try {
       const concurrency = { max, available: () => max };
-      return await dispatch(request, all, { io, runSearch: pool.run, concurrency });
+      return await dispatch(request, loaded, { io, runSearch: pool.run, concurrency });
     } finally {
       pool.close();
     }
@@ -75,8 +75,8 @@ export async function main(
 /** @throws UsageError if the file to check does not exist, in which case the program has loaded the specs of specs/ instead */
 function rejectMissingFile(spec: string | undefined, { files }: Io): void {
   if (spec === undefined || !isFile(spec) || files.read(spec) !== undefined) return;
-  const known = files.list('specs').map((name) => `specs/${name}`);
-  throw new UsageError(`The file ${spec} does not exist.${suggestion(spec, known)}`);
+  const specFiles = files.list('specs').map((name) => `specs/${name}`);
+  throw new UsageError(`The file ${spec} does not exist.${suggestion(spec, specFiles)}`);
 }
 
 /** The maximum number of parallel searches on this machine: one if there is a memory limit, since the limit is for one process. */
@@ -104,9 +104,9 @@ async function withQueue<Result>(
       line.show(() => formatQueueProgress(counts), seconds());
   };
   // A search on disk continues if the command is killed and started again.
-  const identity = request.disk && JSON.stringify([io.onDisk(request.disk), request]);
+  const resumeKey = request.disk && JSON.stringify([io.diskOptions(request.disk), request]);
   const warn = (text: string) => io.err.write(`${text}\n`);
-  const submission = await Submission.connect(url, io.script ?? '', onChange, warn, identity);
+  const submission = await Submission.connect(url, io.script ?? '', onChange, warn, resumeKey);
   const write = (text: string) => {
     line.end();
     io.out.write(text);
@@ -126,35 +126,38 @@ async function withQueue<Result>(
 /** Dispatches a command. One that checks every spec reports load errors itself; for the others they are printed here. */
 async function dispatch(
   request: CommandRequest,
-  all: LoadedSpecs,
+  loaded: LoadedSpecs,
   context: CommandContext,
 ): Promise<ExitCode> {
   const { io } = context;
-  const { specs, errors } = all;
-  if (!['log', 'history'].includes(request.command) && (!('spec' in request) || !isForAll(request)))
+  const { specs, errors } = loaded;
+  if (
+    !['log', 'history'].includes(request.command) &&
+    (!('spec' in request) || !selectsAllSpecs(request))
+  )
     for (const { spec, message } of errors)
       if (!('spec' in request) || request.spec !== spec)
         io.err.write(`Skipped: ${escapeInvisibleInLines(message)}\n`);
   switch (request.command) {
     case 'check':
-      return runCheck(request, all, context);
+      return runCheck(request, loaded, context);
     case 'regression':
-      return runRegression(request, all, context);
+      return runRegression(request, loaded, context);
     case 'mutation':
-      return runMutation(request, all, context);
+      return runMutation(request, loaded, context);
     case 'sweep':
-      return runSweep(request, all, context);
+      return runSweep(request, loaded, context);
     case 'explore':
-      return runExplore(request, all, context);
+      return runExplore(request, loaded, context);
     case 'replay':
       return runReplay(request.file, specs, io);
     case 'log':
-      return runInMacrotask(() => runLog(request, all, io));
+      return runInMacrotask(() => runLog(request, loaded, io));
     case 'runs':
       await runInMacrotask(() => writeRuns(specNamed(specs, request.spec), request, io));
       return EXIT.ok;
     case 'history':
-      return runHistory(request, all, io);
+      return runHistory(request, loaded, io);
     case 'list':
       io.out.write(
         request.format === 'json' ? formatJsonFile(jsonSpecList(specs)) : specList(specs),
@@ -166,7 +169,13 @@ async function dispatch(
   }
 }
 
-const isForAll = ({ command, spec }: { command: string; spec: string | undefined }): boolean =>
+const selectsAllSpecs = ({
+  command,
+  spec,
+}: {
+  command: string;
+  spec: string | undefined;
+}): boolean =>
   ['check', 'regression', 'mutation'].includes(command) && (spec === undefined || isFile(spec));
 
 /** Prints an error: only the message if the user or a model caused it, the stack if it is a bug in Holds. */

@@ -54,12 +54,12 @@ interface Row extends MutationRow {
 
 export async function runMutation(
   request: MutationRequest,
-  all: LoadedSpecs,
+  loaded: LoadedSpecs,
   context: CommandContext,
 ): Promise<ExitCode> {
   const { io } = context;
   const colours = createColours(io.out.isTerminal);
-  const { specs: chosen, errors: loadErrors } = selectSpecs(all, request.spec);
+  const { specs: selected, errors: loadErrors } = selectSpecs(loaded, request.spec);
   const seconds = startStopwatch();
   const rows: Row[] = [];
   const errors: CheckError[] = [];
@@ -73,7 +73,7 @@ export async function runMutation(
       startMutants(spec, request, context, signal).catch((error: unknown) =>
         toCheckError(error, spec),
       );
-    for await (const table of runBatch(chosen, start, signal)) {
+    for await (const table of runBatch(selected, start, signal)) {
       if ('message' in table) {
         fail(table);
         continue;
@@ -119,14 +119,14 @@ async function widenSurvivors(
       `${spec.name} without ${mutant.subject}  ${duration(Math.max(0, seconds - elapsed()))} left`;
     const onProgress = () => line.show(text, elapsed());
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
-    const widened = await widen(
+    const widening = await widen(
       { spec, removal: mutant.removal, runSearch, options },
       { complete: scopes, unfinished: [] },
       { concurrency, secondsLeft: () => end - elapsed() },
     );
     line.end();
     if (signal.aborted) return;
-    io.out.write(largerScopeLine(spec, mutant, widened, colours));
+    io.out.write(largerScopeLine(spec, mutant, widening, colours));
   }
 }
 
@@ -159,8 +159,8 @@ async function startMutants(
     throw new ModelError(
       `--mutate needs a spec that holds, but ${spec.name} does not. To see why, run npm run check ${spec.name}.`,
     );
-  const crashes = configurations.some(({ environment }) => environment.budget.crash > 0);
-  const all = mutantsOf(configurations[0]!.model, result.rules ?? {}, crashes);
+  const hasCrashes = configurations.some(({ environment }) => environment.budget.crash > 0);
+  const all = mutantsOf(configurations[0]!.model, result.rules ?? {}, hasCrashes);
   const mutants = inShard(all, request.shard);
   const limits = {
     ...request.limits,
@@ -177,12 +177,12 @@ async function startMutants(
 /** Searches a mutant in all scopes of its spec. */
 async function checkMutant(
   spec: Spec,
-  { subject, removal, changes }: Mutant,
+  { subject, removal, changes: isEffective }: Mutant,
   request: MutationRequest,
   context: CommandContext,
   signal: AbortSignal,
 ): Promise<MutationResult> {
-  if (!changes) return { kind: 'equivalent' };
+  if (!isEffective) return { kind: 'equivalent' };
   try {
     const configurations = buildScopes(spec, { removal });
     const label = `${spec.name} without ${subject}  `;

@@ -42,8 +42,8 @@ export const integerParser =
     const value = parseInteger(text);
     if (value >= min && value <= max) return value;
     // In some languages 1,000 and 1.000 are the number one.
-    const intended = parseInteger(text.replaceAll(/[,.' ](?=\d{3}(?!\d))/g, ''));
-    const closest = value > max ? max : intended >= min && intended <= max ? intended : min;
+    const ungrouped = parseInteger(text.replaceAll(/[,.' ](?=\d{3}(?!\d))/g, ''));
+    const closest = value > max ? max : ungrouped >= min && ungrouped <= max ? ungrouped : min;
     throw new UsageError(
       `${option} ${text} is invalid: expected an integer of at ${value > max ? 'most' : 'least'} ${value > max ? max : min}. Try ${option} ${closest}.`,
     );
@@ -94,10 +94,10 @@ const unquote = (text: string): string =>
 
 /** A parser for the name of a file or folder. It rejects an empty name, which an unset shell variable produces. */
 export const path =
-  (option: string, what: string) =>
+  (option: string, noun: string) =>
   (text: string): string => {
     if (text !== '') return text;
-    throw new UsageError(`${option} is empty: expected a ${what} name.`);
+    throw new UsageError(`${option} is empty: expected a ${noun} name.`);
   };
 
 const SECONDS = { s: 1, m: 60, h: 3600 };
@@ -136,8 +136,11 @@ export function parseSweep(
         `--sweep ${text} is invalid: write --sweep ${name}=1..3 or --sweep ${name}=1,2,5, with no spaces.`,
       );
     const { [name]: _, ...others } = all;
-    const own = sumOf(ranges, ({ size }) => size);
-    const combinations = Object.values(others).reduce((total, { length }) => total * length, own);
+    const valueCount = sumOf(ranges, ({ size }) => size);
+    const combinations = Object.values(others).reduce(
+      (total, { length }) => total * length,
+      valueCount,
+    );
     if (combinations > MAX_COMBINATIONS)
       throw new UsageError(
         `--sweep ${text} exceeds the limit of ${MAX_COMBINATIONS} combinations.`,

@@ -60,16 +60,16 @@ const RENDERERS: Readonly<
   summary: ({ suites }, maxBytes) => toSummary(suites(), maxBytes),
 };
 
-function onlyConfiguration([configuration, another]: readonly Configuration[]): Configuration {
+function onlyConfiguration([configuration, second]: readonly Configuration[]): Configuration {
   if (configuration === undefined) throw new Error('nothing was searched');
-  if (another !== undefined)
+  if (second !== undefined)
     throw new Error('several scopes were searched; choose one with --scope');
   return configuration;
 }
 
-function onlyTrace([trace, another]: readonly Trace[]): Trace {
+function onlyTrace([trace, second]: readonly Trace[]): Trace {
   if (trace === undefined) throw new Error('there is no counterexample');
-  if (another !== undefined) throw new Error('there are several counterexamples');
+  if (second !== undefined) throw new Error('there are several counterexamples');
   return trace;
 }
 
@@ -77,7 +77,7 @@ function onlyTrace([trace, another]: readonly Trace[]): Trace {
 export async function writeOutputs(
   { outputs, format }: { readonly outputs: readonly OutputFile[]; readonly format: Format },
   results: CommandResults,
-  { out, err, files, graphviz, withOwnCommands }: Io,
+  { out, err, files, graphviz, adaptCommands: withOwnCommands }: Io,
 ): Promise<void> {
   // GitHub reads paths from the root of the repository.
   const suites = () => mapPaths(results.suites(), files.inRepository);

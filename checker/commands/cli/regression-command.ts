@@ -48,7 +48,7 @@ import {
   traceFiles,
 } from '../result-files/counterexample-files.ts';
 import { assertNoResultsLost, resultsFiles } from '../result-files/results-json.ts';
-import { failsAnyway } from './control-search.ts';
+import { originalAlsoFails } from './control-search.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
 import { type Format, inShard } from './option-values.ts';
@@ -59,54 +59,60 @@ import { buildScopes, type CommandContext, interruptible, searchScopes } from '.
 /** Checks every spec and variant with its declared settings, and compares or rewrites the result files. */
 export async function runRegression(
   request: RegressionRequest,
-  all: LoadedSpecs,
+  loaded: LoadedSpecs,
   context: CommandContext,
 ): Promise<ExitCode> {
   const { io } = context;
   const colours = createColours(io.out.isTerminal);
-  const { specs: selected, errors } = selectSpecs(all, request.spec);
-  const chosen = inShard(selected, request.shard);
-  const plan = chosen.flatMap(withVariants);
+  const { specs: selected, errors } = selectSpecs(loaded, request.spec);
+  const specs = inShard(selected, request.shard);
+  const plan = specs.flatMap(withVariants);
   const planned = errors.length + plan.length;
   const width = maxLength([...errors, ...plan].map(checkName));
   if (request.spec !== undefined && request.update) assertNoResultsLost(request.spec, io.files);
-  const done: RegressionRow[] = [];
+  const rows: RegressionRow[] = [];
   const finish = (row: RegressionRow) => {
-    done.push(row);
+    rows.push(row);
     if (request.format === 'text') io.out.write(regressionLines(row, width, colours));
   };
   const isInterrupted = await interruptible(io, async (signal) => {
     for (const loadError of errors) finish(loadError);
     const start = (selection: Selection) => {
-      const spec = specNamed(chosen, selection.spec);
+      const spec = specNamed(specs, selection.spec);
       // An error becomes the row of this check, so that the others still run.
       return checkAndCompare(spec, selection, request, context, signal).catch((error: unknown) =>
         toCheckError(error, spec, selection.variant),
       );
     };
-    for await (const row of runBatch(plan, start, signal)) finish(compareWithSpec(row, done));
+    for await (const row of runBatch(plan, start, signal)) finish(compareWithSpec(row, rows));
     return signal.aborted;
   });
-  const results = done.flatMap((row) => (isCheckError(row) ? [] : [row]));
-  const fresh = chosen.flatMap((spec) => freshResults(spec, results));
+  const results = rows.flatMap((row) => (isCheckError(row) ? [] : [row]));
+  const newResults = specs.flatMap((spec) => specResultsOf(spec, results));
   // Other specs may exist if only one file was loaded, or if a module failed to load.
-  const knowsAll = all.errors.length === 0 && !isFile(request.spec ?? '');
-  const names = all.specs.map(({ name }) => name);
-  const overall = resultsFiles(names, knowsAll, fresh, io.files);
-  const shared = await compareFiles(overall.files, request.update, io.files, overall.isEquivalent);
-  const holding = results
+  const hasAllSpecs = loaded.errors.length === 0 && !isFile(request.spec ?? '');
+  const names = loaded.specs.map(({ name }) => name);
+  const summary = resultsFiles(names, hasAllSpecs, newResults, io.files);
+  const summaryFiles = await compareFiles(
+    summary.files,
+    request.update,
+    io.files,
+    summary.isEquivalent,
+  );
+  const passing = results
     .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
     .map(({ report }) => report.result.spec);
-  const knows = { all: knowsAll && request.spec === undefined, holding };
-  const obsolete = await findObsoleteFiles(selected, knows, io.files);
-  const isRemoved = request.update && !isInterrupted;
-  if (isRemoved) for (const path of obsolete) io.files.remove(path);
-  const report = (format: Format, to: Colours) =>
+  const known = { all: hasAllSpecs && request.spec === undefined, holding: passing };
+  const obsolete = await findObsoleteFiles(selected, known, io.files);
+  const removesObsolete = request.update && !isInterrupted;
+  if (removesObsolete) for (const path of obsolete) io.files.remove(path);
+  const report = (format: Format, palette: Colours) =>
     format === 'json'
-      ? formatJsonFile(jsonRegression(done, planned, shared, obsolete))
-      : regressionSummary(done, planned, shared, to) + obsoleteText(obsolete, isRemoved);
+      ? formatJsonFile(jsonRegression(rows, planned, summaryFiles, obsolete))
+      : regressionSummary(rows, planned, summaryFiles, palette) +
+        obsoleteText(obsolete, removesObsolete);
   io.out.write(report(request.format, colours));
-  const lines = () => done.map((row) => regressionLines(row, width, createColours(false))).join('');
+  const lines = () => rows.map((row) => regressionLines(row, width, createColours(false))).join('');
   await writeOutputs(
     request,
     {
@@ -114,12 +120,15 @@ export async function runRegression(
       traces: [],
       configurations: [],
       results: results.map(({ report }) => report.result),
-      suites: () => [...done.map((row) => suiteOfRow(row, chosen, io.files)), suiteOfFiles(shared)],
+      suites: () => [
+        ...rows.map((row) => suiteOfRow(row, specs, io.files)),
+        suiteOfFiles(summaryFiles),
+      ],
     },
     io,
   );
   if (isInterrupted) return EXIT.interrupted;
-  return exitCodeWithErrors(done.filter(isCheckError), exitCode(results, shared));
+  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, summaryFiles));
 }
 
 const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
@@ -128,10 +137,10 @@ const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
     : suiteOfRegression(row, locatorFor(specNamed(specs, row.report.result.spec), files));
 
 /** The result of a variant proves nothing if the spec itself, which was checked before, fails the same property (`failsAnyway`). */
-function compareWithSpec(row: RegressionRow, done: readonly RegressionRow[]): RegressionRow {
+function compareWithSpec(row: RegressionRow, rows: readonly RegressionRow[]): RegressionRow {
   if (isCheckError(row) || row.report.violates === undefined) return row;
   const { result, violates } = row.report;
-  const failsAnyway = done.some(
+  const originalFails = rows.some(
     (earlier) =>
       !isCheckError(earlier) &&
       earlier.report.result.spec === result.spec &&
@@ -140,12 +149,12 @@ function compareWithSpec(row: RegressionRow, done: readonly RegressionRow[]): Re
         (property) => property.name === violates && isFailed(property),
       ),
   );
-  return failsAnyway ? { ...row, report: { ...row.report, failsAnyway } } : row;
+  return originalFails ? { ...row, report: { ...row.report, failsAnyway: originalFails } } : row;
 }
 
 /** The results of a spec for `results.json`; none unless it and all its variants are as expected. */
-function freshResults(spec: Spec, done: readonly Regression[]): readonly SpecResults[] {
-  const [original, ...variants] = done.filter(({ report }) => report.result.spec === spec.name);
+function specResultsOf(spec: Spec, rows: readonly Regression[]): readonly SpecResults[] {
+  const [original, ...variants] = rows.filter(({ report }) => report.result.spec === spec.name);
   if (original === undefined || variants.length < Object.keys(spec.variants).length) return [];
   const reports = variants.map(({ report }) => report);
   const isComplete = [original.report, ...reports].every(isAsDeclared);
@@ -173,14 +182,17 @@ async function checkAndCompare(
     searchScopes(scopes, request, context, signal, label);
   // An update must not depend on the files that it replaces.
   const first = request.update ? undefined : await scopeOfTrace(configurations, context.io.files);
-  const early = first && (await search([first]));
-  const isFound = early !== undefined && violates(early.result, early.violates);
-  const searched = isFound ? early : await search(configurations);
+  const firstReport = first && (await search([first]));
+  const isFound = firstReport !== undefined && violates(firstReport.result, firstReport.violates);
+  const searchReport = isFound ? firstReport : await search(configurations);
   const change = variant === undefined ? undefined : spec.variants[variant];
   // Otherwise the original model is the spec itself, which is checked before its variants.
-  const isMixed = change && changesModel(change) && Object.keys(change.set).length > 0;
-  const originalFails = isMixed && (await failsAnyway(spec, searched, request, context, signal));
-  const report = originalFails ? { ...searched, failsAnyway: true } : searched;
+  const changesModelAndSettings =
+    change && changesModel(change) && Object.keys(change.set).length > 0;
+  const originalFails =
+    changesModelAndSettings &&
+    (await originalAlsoFails(spec, searchReport, request, context, signal));
+  const report = originalFails ? { ...searchReport, failsAnyway: true } : searchReport;
   const normalRun = report.result.properties.find(({ name }) => name === spec.normalRun);
   const property =
     variant === undefined
@@ -195,11 +207,11 @@ async function checkAndCompare(
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { report, command, files: [] };
   const all = traceFiles(withRuleComments(trace, spec.file, files.read));
-  const hasMeaning = traceEquivalence(trace, spec, files);
+  const isEquivalent = traceEquivalence(trace, spec, files);
   return {
     report,
     command,
-    files: await compareFiles(all, request.update, files, hasMeaning),
+    files: await compareFiles(all, request.update, files, isEquivalent),
   };
 }
 
@@ -220,8 +232,8 @@ async function scopeOfTrace(configurations: readonly Configuration[], files: Fil
   return scope === first ? undefined : scope;
 }
 
-function exitCode(done: readonly Regression[], shared: readonly ComparedFile[]): ExitCode {
-  const states = done.map(rowStatus);
-  if (states.includes('failed') || !shared.every(isCurrent)) return EXIT.violated;
+function exitCode(rows: readonly Regression[], summaryFiles: readonly ComparedFile[]): ExitCode {
+  const states = rows.map(rowStatus);
+  if (states.includes('failed') || !summaryFiles.every(isCurrent)) return EXIT.violated;
   return states.includes('undecided') ? EXIT.inconclusive : EXIT.ok;
 }

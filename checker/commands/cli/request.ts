@@ -93,17 +93,17 @@ const mutationRequest = (spec: string | undefined, options: Options<'check'>) =>
 };
 
 function anyCheckRequest(
-  { [FORMER_NAMES.mutate]: former, ...options }: Options<'check'>,
+  { [FORMER_NAMES.mutate]: formerMutate, ...options }: Options<'check'>,
   spec?: string,
 ) {
-  if (options.mutate || former) return mutationRequest(spec, options);
+  if (options.mutate || formerMutate) return mutationRequest(spec, options);
   if (options.all) return regressionRequest(spec, options);
   rejectIf(options.shard, '--shard requires --all or --mutate.');
   rejectIf(options.update, '--update requires --all.');
   if (spec === undefined) {
     const { format = 'text', ...others } = options;
-    const [needless = ''] = Object.keys(others);
-    rejectIf(needless, `${flagOf(needless)} requires a spec name: npm run check NAME -- …`);
+    const [extra = ''] = Object.keys(others);
+    rejectIf(extra, `${flagOf(extra)} requires a spec name: npm run check NAME -- …`);
     return { command: 'list', format } as const;
   }
   if (options.from !== undefined) rejectConflictsWithFrom(options);

@@ -62,7 +62,7 @@ export async function searchScopes(
   rejectOptions(configurations, request);
   const searchWithProgress: SearchRunner = async (configuration, options) => {
     const scope = configurations.length === 1 ? '' : `${configuration.scope}  `;
-    const part = scope === '' ? undefined : configuration.scope?.replaceAll(/[/\\]/g, '-');
+    const subfolder = scope === '' ? undefined : configuration.scope?.replaceAll(/[/\\]/g, '-');
     const display = new ProgressDisplay(io.err, label + scope);
     const scopeOptions: SearchOptions = {
       ...options,
@@ -71,7 +71,9 @@ export async function searchScopes(
       ...(prefix && { prefix }),
       ...(show !== undefined && { show }),
       // A queue gives a search to one worker at a time, so that worker may take over the folder (`isAlone`).
-      ...(disk && { disk: { ...io.onDisk(disk), part, isAlone: queue !== undefined } }),
+      ...(disk && {
+        disk: { ...io.diskOptions(disk), part: subfolder, isAlone: queue !== undefined },
+      }),
       onProgress: (progress) => display.show(progress),
     };
     // Guided search consists of independent searches (rounds), which can run in parallel.
@@ -136,10 +138,8 @@ export const limitsWithMemory = (
 });
 
 /** Calls `configureScopes` so that the supervisor can name the model if its definition hangs. */
-export const buildScopes: typeof configureScopes = (spec, ...chosen) =>
-  runAttributed(`${spec.name}: the definition of the model`, () =>
-    configureScopes(spec, ...chosen),
-  );
+export const buildScopes: typeof configureScopes = (spec, ...args) =>
+  runAttributed(`${spec.name}: the definition of the model`, () => configureScopes(spec, ...args));
 
 /** Adds the name of the spec to the message of a `ModelError`. Returns other errors unchanged. */
 const prefixWithSpec = (spec: string, error: unknown): unknown =>

@@ -20,13 +20,13 @@ import { buildScopes, type CommandContext, interruptible, searchScopes } from '.
  */
 export async function runSweep(
   request: SweepRequest,
-  all: LoadedSpecs,
+  loaded: LoadedSpecs,
   context: CommandContext,
 ): Promise<ExitCode> {
   const { io } = context;
-  const { specs } = selectSpecs(all, request.spec);
-  const [spec, another] = specs;
-  if (spec === undefined || another !== undefined)
+  const { specs } = selectSpecs(loaded, request.spec);
+  const [spec, second] = specs;
+  if (spec === undefined || second !== undefined)
     throw new UsageError(
       `--sweep works with a single spec, but ${request.spec} exports ${specs.length}.`,
     );
@@ -58,8 +58,8 @@ export async function runSweep(
     const start = async ({ combination, scopes, modelError }: (typeof plan)[number]) => {
       if (modelError !== undefined) return { combination, report: modelError };
       const label = `${Object.entries(combination).flat().join(' ')}  `;
-      const found = searchScopes(scopes, request, context, signal, label);
-      return { combination, report: await found.catch(toError) };
+      const search = searchScopes(scopes, request, context, signal, label);
+      return { combination, report: await search.catch(toError) };
     };
     for await (const row of runBatch(plan, start, signal)) rows.push(row);
     return signal.aborted;

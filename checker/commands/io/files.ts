@@ -65,8 +65,8 @@ export const files: Files = {
       if (!stat.isFile()) throw new Error('it is not a regular file');
       if (stat.size > MAX_BYTES) throw new Error(`it is larger than ${MAX_BYTES / 2 ** 20} MB`);
       const bytes = readFileSync(path);
-      const flaw = describeEncodingError(bytes);
-      if (flaw !== undefined) throw new Error(flaw);
+      const encodingError = describeEncodingError(bytes);
+      if (encodingError !== undefined) throw new Error(encodingError);
       // Editors on Windows add a byte-order mark and carriage returns.
       return bytes
         .toString()

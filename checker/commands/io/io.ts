@@ -21,7 +21,7 @@ export interface Io {
   readonly err: Output;
   readonly files: Files;
   /** Rewrites the commands that a message suggests to `npx holds …` in a project that has installed Holds. */
-  withOwnCommands(text: string): string;
+  adaptCommands(text: string): string;
   /** The memory of the machine or its container, in megabytes. */
   readonly megabytes: number;
   /** The number of threads that can run in parallel. */
@@ -29,11 +29,11 @@ export interface Io {
   /** Calls `stop` when the user interrupts the program. Returns a function that removes the handler. */
   onInterrupt(stop: () => void): () => void;
   /** Ends the program after this time if a function of the model does not return. */
-  endsWithin(seconds: number | undefined): void;
+  setTimeLimit(seconds: number | undefined): void;
   /** This program as one script, which child processes and the workers of a queue run. */
   readonly script?: string | undefined;
   /** The options for a search of this program on disk. */
-  onDisk(folder: string): NonNullable<SearchOptions['disk']>;
+  diskOptions(folder: string): NonNullable<SearchOptions['disk']>;
   /** Runs Graphviz. */
   readonly graphviz: Graphviz;
   /** Bundles the script of the explorer's page with these modules of models and specs. */

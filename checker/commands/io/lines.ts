@@ -16,9 +16,9 @@ export function* readLines(path: string): Generator<string> {
   let number = 0;
   let endsWithNewline = true;
   for (const lines of readLineChunks(path)) {
-    const flaw = describeEncodingError(lines);
-    if (flaw !== undefined)
-      throw new UsageError(`${path} cannot be read after line ${number}: ${flaw}.`);
+    const encodingError = describeEncodingError(lines);
+    if (encodingError !== undefined)
+      throw new UsageError(`${path} cannot be read after line ${number}: ${encodingError}.`);
     const parts = lines.toString().split(LINE_END);
     endsWithNewline = parts.at(-1) === '';
     for (const line of endsWithNewline ? parts.slice(0, -1) : parts)

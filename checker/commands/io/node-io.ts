@@ -29,7 +29,7 @@ import { publishCallsTo } from '../../search/engine/limits/running-call.ts';
 import { files } from './files.ts';
 import type { Io, Output } from './io.ts';
 import { allowedCores, allowedMegabytes } from './machine.ts';
-import { ownVersion } from './version.ts';
+import { holdsVersion } from './version.ts';
 
 type Terminal = Pick<Output, 'isTerminal' | 'columns'>;
 
@@ -62,10 +62,10 @@ declare const runs: {
 };
 
 /** Creates the `Io` of this thread. From now on, the output of a model goes to standard error. */
-export function createNodeIo(takenByNpm: readonly string[]): Io {
+export function createNodeIo(npmOptions: readonly string[]): Io {
   const { script, shared, terminals, isPackage } = threadData;
   const { run } = managerOf(process.env['npm_config_user_agent']);
-  const withOwnCommands = (text: string) => (isPackage ? withPackageCommands(text, run) : text);
+  const adaptCommands = (text: string) => (isPackage ? withPackageCommands(text, run) : text);
   const { stdout, stderr } = process;
   // The output of a model must not mix with the report. `process.stdout` is not replaced as a whole: Node.js notifies this object when the
   // main thread has taken the output.
@@ -92,15 +92,15 @@ export function createNodeIo(takenByNpm: readonly string[]): Io {
   return {
     out: {
       write: (text, hasCommands) =>
-        void write(hasCommands ? text : escapeWorkflowCommands(withOwnCommands(text))),
+        void write(hasCommands ? text : escapeWorkflowCommands(adaptCommands(text))),
       ...terminals[0],
     },
     err: {
-      write: (text) => void stderr.write(escapeWorkflowCommands(withOwnCommands(text))),
+      write: (text) => void stderr.write(escapeWorkflowCommands(adaptCommands(text))),
       ...terminals[1],
     },
     files,
-    withOwnCommands,
+    adaptCommands,
     megabytes: allowedMegabytes(),
     cores: allowedCores(),
     onInterrupt(stop) {
@@ -113,7 +113,7 @@ export function createNodeIo(takenByNpm: readonly string[]): Io {
         parentPort?.off('message', stop);
       };
     },
-    graphviz: async (dot) => String(await askMainThread({ dot })),
+    graphviz: async (dot) => String(await callMainThread({ dot })),
     bundle: bundleForBrowser,
     async serve(respond, port) {
       const address = await serve(respond, port);
@@ -121,14 +121,14 @@ export function createNodeIo(takenByNpm: readonly string[]): Io {
       parentPort?.postMessage({ response: new URL(address).port });
       return address;
     },
-    endsWithin: (seconds) => parentPort?.postMessage({ seconds }),
-    takenByNpm,
+    setTimeLimit: (seconds) => parentPort?.postMessage({ seconds }),
+    takenByNpm: npmOptions,
     script,
-    onDisk: (folder) => ({
+    diskOptions: (folder) => ({
       folder: resolve(folder),
       // The last line changes with every comment in a model.
       program: digestOf(script.slice(0, script.lastIndexOf('\n'))),
-      holds: ownVersion(),
+      holds: holdsVersion(),
     }),
   };
 }
@@ -141,7 +141,7 @@ const digestOf = (script: string): string =>
     .digest('hex');
 
 /** Sends a task to the main thread, and returns its response. @throws the response, if it is an Error */
-async function askMainThread(task: object): Promise<unknown> {
+async function callMainThread(task: object): Promise<unknown> {
   const { port1, port2 } = new MessageChannel();
   parentPort?.postMessage({ ...task, port: port2 }, [port2]);
   const [response] = await once(port1, 'message');
@@ -154,7 +154,7 @@ async function askMainThread(task: object): Promise<unknown> {
 async function bundleForBrowser(modules: readonly string[]): Promise<Bundle> {
   try {
     // The supervisor responds with a bundle.
-    return (await askMainThread({ modules })) as Bundle;
+    return (await callMainThread({ modules })) as Bundle;
   } catch (error) {
     throw new ModelError(`The model cannot run in a browser. ${thrownMessage(error)}`);
   }

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
  * The version of this Holds with a digest of its files. Commands and workers must have the same, because the bundled program contains the code of
  * the command, but threads and compiled loops come from the files of the worker.
  */
-export function ownVersion(): string {
+export function holdsVersion(): string {
   const folder = fileURLToPath(new URL('../../', import.meta.url));
   const { version } = createRequire(import.meta.url)('../../../package.json');
   const hash = createHash('sha256');

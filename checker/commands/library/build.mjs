@@ -94,7 +94,7 @@ async function buildCommonJs(folder) {
     file ? [[posix.basename(file, '.cjs'), posix.join('../..', module)]] : [],
   );
   // Modules find the kernel and other files relative to their own locations.
-  const withOwnUrl = ({ path }) => {
+  const withModuleUrl = ({ path }) => {
     const location = JSON.stringify(relative(folder, path).replaceAll('\\', '/'));
     const url = `require('node:url').pathToFileURL(require('node:path').join(__dirname, ${location})).href`;
     const code = readFileSync(path, 'utf8');
@@ -115,7 +115,7 @@ async function buildCommonJs(folder) {
     banner: {
       js: "'use strict';\nprocess.getBuiltinModule ??= (name) => require('node:module').isBuiltin(name) ? require(name) : undefined;",
     },
-    plugins: [{ name: 'own URL', setup: (it) => it.onLoad({ filter: /\.m?js$/ }, withOwnUrl) }],
+    plugins: [{ name: 'own URL', setup: (it) => it.onLoad({ filter: /\.m?js$/ }, withModuleUrl) }],
   });
   for (const [name, module] of entries) {
     const file = join(folder, name);

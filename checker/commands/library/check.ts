@@ -194,7 +194,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     symmetry = 'on',
     schedule,
     from,
-    ...chosen
+    ...selection
   } = options;
   if (schedule !== undefined)
     requireFeature(spec.name, spec.model, 'schedules', 'The option schedule');
@@ -202,8 +202,8 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
     throw new UsageError(
       `${spec.name}: the schedule is empty, so it would test only one arbitrary interleaving. Pass the schedule of a counterexample, or leave the option out.`,
     );
-  const start = from === undefined ? undefined : await loadStartingPoint(spec, from, chosen);
-  const configurations = start ? [start.configuration] : configureScopes(spec, chosen);
+  const start = from === undefined ? undefined : await loadStartingPoint(spec, from, selection);
+  const configurations = start ? [start.configuration] : configureScopes(spec, selection);
   rejectOptionsForAnyNetwork(configurations, {
     'the option from': start,
     "engine: 'reference'": engine === 'reference',
@@ -223,7 +223,7 @@ export async function check(spec: Spec, options: CheckOptions = {}): Promise<Che
 }
 
 /** @param showsAllSteps whether the text of the counterexample shows every step */
-function toChecked(report: CheckReport, isWhole: boolean): Checked {
+function toChecked(report: CheckReport, showsAllSteps: boolean): Checked {
   const { result, traceOf, declaredLimit } = report;
   // An unreachable witness has no counterexample.
   const properties = result.properties.filter(({ status }) => status === 'violated');
@@ -245,7 +245,11 @@ function toChecked(report: CheckReport, isWhole: boolean): Checked {
     notes: notesOf(result),
     ...(violation &&
       trace && {
-        counterexample: { property: violation.name, trace, text: traceToText(trace, { isWhole }) },
+        counterexample: {
+          property: violation.name,
+          trace,
+          text: traceToText(trace, { isWhole: showsAllSteps }),
+        },
       }),
   };
 }
@@ -254,7 +258,7 @@ function toChecked(report: CheckReport, isWhole: boolean): Checked {
 function loadStartingPoint(
   spec: Spec,
   from: string | Trace,
-  chosen: Pick<CheckOptions, 'variant' | 'scope' | 'set'>,
+  selection: Pick<CheckOptions, 'variant' | 'scope' | 'set'>,
 ): Promise<StartingPoint> {
   const source = typeof from === 'string' ? from : 'the given trace';
   const trace = withTraceName(source, () => {
@@ -262,5 +266,5 @@ function loadStartingPoint(
     if (text === undefined) throw new UsageError('The file does not exist.');
     return traceFromJson(text);
   });
-  return findStartingPoint(spec, trace, chosen, source);
+  return findStartingPoint(spec, trace, selection, source);
 }

@@ -61,13 +61,13 @@ export function init(args) {
 
 function writeAgentsSection() {
   writeAll(new Map([[AGENTS, withAgentsSection(readText(AGENTS, ''))]]));
-  const unaware = OTHER_AGENTS.filter(
+  const withoutReference = OTHER_AGENTS.filter(
     (path) =>
       existsSync(path) &&
       realpathSync(path) !== realpathSync(AGENTS) &&
       !readFileSync(path, 'utf8').includes(AGENTS),
   );
-  for (const path of unaware)
+  for (const path of withoutReference)
     process.stdout.write(
       `\nNext, add the line @${AGENTS} to ${path}, because some assistants read only that file.\n`,
     );
@@ -90,12 +90,12 @@ function writeExample(example) {
     for (const folder of ['models', 'specs']) files.set(`${folder}/package.json`, MODULES);
   files.set('tsconfig.json', TSCONFIG);
   for (const path of [...files.keys()].filter((path) => existsSync(path))) files.delete(path);
-  const complete = withImmutable(parsed);
+  const updated = withImmutable(parsed);
   const [indent = '  '] = /^[ \t]+(?=")/m.exec(manifest) ?? [];
-  if (complete !== parsed) files.set('package.json', `${JSON.stringify(complete, null, indent)}\n`);
+  if (updated !== parsed) files.set('package.json', `${JSON.stringify(updated, null, indent)}\n`);
   writeAll(files);
   const { install, run } = managerOf(process.env.npm_config_user_agent);
-  const first = complete === parsed ? '' : `${install}\n      `;
+  const first = updated === parsed ? '' : `${install}\n      `;
   process.stdout.write(`\nNext: ${first}${run} holds check ${example}\n`);
 }
 
@@ -112,8 +112,8 @@ function allowsImportsOfTypeScript() {
 function readText(path, fallback) {
   if (!existsSync(path)) return fallback;
   const bytes = readFileSync(path);
-  const flaw = describeEncodingError(bytes);
-  if (flaw !== undefined) throw new Error(`${path} cannot be read: ${flaw}.`);
+  const encodingError = describeEncodingError(bytes);
+  if (encodingError !== undefined) throw new Error(`${path} cannot be read: ${encodingError}.`);
   return bytes.toString().replace(/^\uFEFF/, '');
 }
 
@@ -142,13 +142,13 @@ function exampleNames() {
 }
 
 /** The source of an example and of the modules that it imports, by their paths. */
-function readWithImports(path, found = new Map()) {
-  if (found.has(path)) return found;
+function readWithImports(path, sources = new Map()) {
+  if (sources.has(path)) return sources;
   const text = readFileSync(join(EXAMPLES, path), 'utf8');
-  found.set(path, text);
+  sources.set(path, text);
   for (const [, imported] of text.matchAll(/ from '(\..*)\.js';$/gm))
-    readWithImports(`${join(dirname(path), imported).replaceAll('\\', '/')}.ts`, found);
-  return found;
+    readWithImports(`${join(dirname(path), imported).replaceAll('\\', '/')}.ts`, sources);
+  return sources;
 }
 
 /** Adds Immutable.js beside Holds: pnpm only lets a project import what its package.json names. */
@@ -157,9 +157,11 @@ function withImmutable(manifest) {
   const section = sections.find((key) => manifest[key]?.holds !== undefined);
   if (section === undefined || sections.some((key) => manifest[key]?.immutable !== undefined))
     return manifest;
-  const own = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'));
+  const holdsManifest = JSON.parse(
+    readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'),
+  );
   return {
     ...manifest,
-    [section]: { ...manifest[section], immutable: own.dependencies.immutable },
+    [section]: { ...manifest[section], immutable: holdsManifest.dependencies.immutable },
   };
 }

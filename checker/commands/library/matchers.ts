@@ -101,14 +101,14 @@ export const matchers = {
   },
   async toHold(this: Context, spec: Spec, { strict = false, ...options }: HoldOptions = {}) {
     validateArguments('toHold', { strict: aBoolean }, { strict });
-    const checked = await check(spec, options);
-    const warnings = warningsOf(checked);
+    const result = await check(spec, options);
+    const warnings = warningsOf(result);
     const holds =
-      checked.outcome === 'holds' &&
-      checked.unreached.length === 0 &&
-      !isUntested(checked) &&
+      result.outcome === 'holds' &&
+      result.unreached.length === 0 &&
+      !isUntested(result) &&
       !(strict && warnings.length > 0);
-    const messages = checked.diagnostics
+    const messages = result.diagnostics
       .filter(
         (diagnostic) => warnings.includes(diagnostic) || diagnostic.code === 'sampled-symmetry',
       )
@@ -116,28 +116,28 @@ export const matchers = {
     // A test runner shows the message only if the test fails.
     if (holds) for (const text of messages) console.warn(`${spec.name}: ${text}`);
     return {
-      pass: passes(this.isNot, checked, holds),
-      message: () => [`${spec.name}: ${formatResult(checked, spec)}`, ...messages].join('\n\n'),
+      pass: passes(this.isNot, result, holds),
+      message: () => [`${spec.name}: ${formatResult(result, spec)}`, ...messages].join('\n\n'),
     };
   },
   async toBeViolated(this: Context, spec: Spec, { by, ...options }: ViolationOptions = {}) {
-    const checked = await check(spec, options);
+    const result = await check(spec, options);
     // Otherwise `.not.toBeViolated({ by })` would pass with any other name.
     const names = [
       NO_EXCEPTION,
       NO_TASK_FAILURE,
       ...(spec.model.builtInProperties ?? []),
-      ...checked.properties.map(({ name }) => name),
+      ...result.properties.map(({ name }) => name),
     ];
     if (by !== undefined && !names.includes(by))
       throw new UsageError(`${spec.name}: ${unknownName('property', by, names)}`);
-    const { counterexample } = checked;
+    const { counterexample } = result;
     const isViolated =
       counterexample !== undefined && (by === undefined || counterexample.property === by);
     return {
-      pass: passes(this.isNot, checked, isViolated),
+      pass: passes(this.isNot, result, isViolated),
       message: () =>
-        `${spec.name}${by === undefined ? '' : `: expected "${by}" to be violated`}\n${formatResult(checked, spec)}`,
+        `${spec.name}${by === undefined ? '' : `: expected "${by}" to be violated`}\n${formatResult(result, spec)}`,
     };
   },
 };
@@ -158,37 +158,36 @@ const passes = (
 ): boolean => (outcome === 'inconclusive' || missedLimit !== undefined ? isNot : isSatisfied);
 
 /** The result of a matcher for recorded calls or transactions. */
-const historyMatch = (isNot: boolean, checked: Pick<CheckedHistory, 'outcome' | 'text'>) => ({
-  pass: passes(isNot, checked, checked.outcome === 'holds'),
-  message: () => checked.text,
+const historyMatch = (isNot: boolean, result: Pick<CheckedHistory, 'outcome' | 'text'>) => ({
+  pass: passes(isNot, result, result.outcome === 'holds'),
+  message: () => result.text,
 });
 
 /** The result of a check as text, with the counterexample. */
-function formatResult(checked: Checked, spec: Spec): string {
-  const { outcome, unreached, counterexample } = checked;
-  const size = `${checked.states} ${unitOf(checked)}s`;
-  if (checked.missedLimit !== undefined)
-    return declaredLimitText(checked.missedLimit, unitOf(checked));
+function formatResult(result: Checked, spec: Spec): string {
+  const { outcome, unreached, counterexample } = result;
+  const size = `${result.states} ${unitOf(result)}s`;
+  if (result.missedLimit !== undefined)
+    return declaredLimitText(result.missedLimit, unitOf(result));
   if (counterexample !== undefined) {
     const { property, text, trace } = counterexample;
     const steps = trace.schedule === undefined ? text : wrapChanges(text);
-    const isMissed = checked.properties.some(({ foundByAudit }) => foundByAudit);
-    return `"${property}" is violated.\n\n${steps}${replayHint(trace, spec)}${isMissed ? `\n${MISSED_BY_ENGINE}` : ''}`;
+    const isEngineBug = result.properties.some(({ foundByAudit }) => foundByAudit);
+    return `"${property}" is violated.\n\n${steps}${replayHint(trace, spec)}${isEngineBug ? `\n${MISSED_BY_ENGINE}` : ''}`;
   }
-  if (checked.from?.exhausted)
+  if (result.from?.exhausted)
     return `the search is inconclusive: it found no violation in the ${size} reachable from the end of the trace, but did not check other executions. To expect this result, call check() and test that from.exhausted is true.`;
-  const skipped = checked.properties.filter(({ isSkipped }) => isSkipped);
-  if (outcome === 'inconclusive' && checked.audit !== undefined && skipped.length > 0)
+  const skipped = result.properties.filter(({ isSkipped }) => isSkipped);
+  if (outcome === 'inconclusive' && result.audit !== undefined && skipped.length > 0)
     return `the search is inconclusive, because network: 'any' does not decide ${skipped.map(({ name, reason }) => `"${name}" (${reason})`).join(', ')}. Add a scope with another network.`;
   if (outcome === 'inconclusive')
-    return [
-      `the search is inconclusive: it stopped after ${size}.`,
-      ...progressNotes(checked),
-    ].join(' ');
+    return [`the search is inconclusive: it stopped after ${size}.`, ...progressNotes(result)].join(
+      ' ',
+    );
   if (unreached.length > 0)
     return `no property is violated, but these witnesses were never reached: ${unreached.join(', ')}.`;
-  if (isUntested(checked)) return 'no property is violated, but nothing was tested.';
-  const { length } = warningsOf(checked);
+  if (isUntested(result)) return 'no property is violated, but nothing was tested.';
+  const { length } = warningsOf(result);
   return `holds in all ${size}${length === 0 ? '' : `, with ${counted(length, 'warning')}`}.`;
 }
 

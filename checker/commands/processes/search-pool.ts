@@ -23,7 +23,7 @@ const MIN_MEGABYTES = 512;
 
 const isCancelled = ({ signal }: SearchOptions): boolean => signal?.reason === RESULT_NOT_NEEDED;
 
-interface WaitingSearch {
+interface QueuedSearch {
   readonly configuration: Configuration;
   readonly options: SearchOptions;
   readonly settle: (result: Promise<CheckResult>) => void;
@@ -48,11 +48,11 @@ export class SearchPool {
   readonly #processes: SearchProcesses;
   /** The number of searches that may run in child processes now. */
   #processCount = 0;
-  readonly #waiting: WaitingSearch[] = [];
+  readonly #queue: QueuedSearch[] = [];
   /** The runners that can take a search now: this thread, and idle child processes. */
   readonly #idle: SearchRunner[];
   /** Settles with the last search of this thread, which runs one at a time. */
-  #last: Promise<unknown> = Promise.resolve();
+  #lastSearch: Promise<unknown> = Promise.resolve();
   readonly #searchInThread: SearchRunner;
   #hasResults = false;
 
@@ -66,8 +66,8 @@ export class SearchPool {
       Math.floor((MEMORY_SHARE * megabytes) / MIN_MEGABYTES),
     );
     this.#searchInThread = (configuration, options) => {
-      const result = this.#last.then(() => runSearch(configuration, options));
-      this.#last = result.catch(() => {});
+      const result = this.#lastSearch.then(() => runSearch(configuration, options));
+      this.#lastSearch = result.catch(() => {});
       return result;
     };
     this.#idle = [this.#searchInThread];
@@ -80,21 +80,21 @@ export class SearchPool {
    */
   readonly run: SearchRunner = (configuration, options) =>
     new Promise((settle) => {
-      const index = this.#hasResults ? 0 : this.#waiting.length;
-      this.#waiting.splice(index, 0, { configuration, options, settle });
+      const index = this.#hasResults ? 0 : this.#queue.length;
+      this.#queue.splice(index, 0, { configuration, options, settle });
       this.#assign();
       setTimeout(() => this.#addProcess(), MAX_WAIT);
     });
 
   /** Drops the waiting searches, and ends the child processes. */
   close(): void {
-    this.#waiting.length = 0;
+    this.#queue.length = 0;
     this.#processes.end();
   }
 
   #assign(): void {
-    while (this.#waiting.length > 0 && this.#idle.length > 0) {
-      const [next] = this.#waiting.splice(0, 1);
+    while (this.#queue.length > 0 && this.#idle.length > 0) {
+      const [next] = this.#queue.splice(0, 1);
       if (next === undefined || isCancelled(next.options)) continue;
       const [search = this.#searchInThread] = this.#idle.splice(0, 1);
       const result = search(next.configuration, next.options);
@@ -113,7 +113,7 @@ export class SearchPool {
   }
 
   #addProcess(): void {
-    if (this.#waiting.length === 0 || this.#processCount >= this.#maxProcesses) return;
+    if (this.#queue.length === 0 || this.#processCount >= this.#maxProcesses) return;
     this.#processCount++;
     this.#idle.push(this.#searchInChild);
     this.#assign();
@@ -121,7 +121,7 @@ export class SearchPool {
 
   /** Runs a search in a child process, and again in this thread if the process had too little memory or was killed. */
   readonly #searchInChild: SearchRunner = async (configuration, options) => {
-    const { signal, onProgress: _, ...others } = options;
+    const { signal, onProgress: _, ...otherOptions } = options;
     if (!supports(configuration, 'parallelism'))
       return this.#searchInThread(configuration, options);
     // A child process would miss a signal that was aborted before. In this thread the search ends at once.
@@ -129,8 +129,8 @@ export class SearchPool {
     // The searches of many scopes may have the same signal.
     if (signal) setMaxListeners(0, signal);
     const megabytes = (MEMORY_SHARE * this.#machine.megabytes) / this.#maxProcesses;
-    const limits = { ...others.limits, megabytes };
-    const request = { ...selectionOf(configuration), options: { ...others, limits } };
+    const limits = { ...otherOptions.limits, megabytes };
+    const request = { ...selectionOf(configuration), options: { ...otherOptions, limits } };
     // The system kills processes when memory runs out.
     const json = await this.#processes
       .run(this.#machine.script, request, signal)

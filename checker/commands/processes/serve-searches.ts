@@ -14,7 +14,7 @@ export function serveSearches(specs: readonly Spec[], io: Io): void {
   parentPort?.on('message', async (request: SearchRequest | 'interrupt') => {
     // `onInterrupt` handles it.
     if (request === 'interrupt') return;
-    io.endsWithin(request.options.limits.seconds);
+    io.setTimeLimit(request.options.limits.seconds);
     const response = await handleRequest(request, specs, io);
     // `onInterrupt` calls `unref`, which would let this thread end.
     parentPort?.ref();

@@ -22,7 +22,7 @@ export class JobRunner {
   readonly #memory: Semaphore;
   readonly #processes: SearchProcesses;
   /** The script of the last program, and its digest. */
-  #last: { readonly program: string; readonly script: string } | undefined;
+  #cached: { readonly program: string; readonly script: string } | undefined;
 
   /**
    * @param concurrency the maximum number of searches at a time
@@ -72,13 +72,13 @@ export class JobRunner {
   ): Promise<string> {
     const script = (await this.#isWaiting(commandId)) ? await this.#fetchScript(program) : null;
     if (script === null) return '';
-    const abandoned = new AbortController();
+    const controller = new AbortController();
     const poll = async () =>
-      (await this.#isWaiting(commandId)) || abandoned.abort(RESULT_NOT_NEEDED);
+      (await this.#isWaiting(commandId)) || controller.abort(RESULT_NOT_NEEDED);
     // The worker reports errors of the server.
     const timer = setInterval(() => poll().catch(() => {}), POLL_INTERVAL);
     try {
-      return await this.#processes.run(script, request, abandoned.signal, onProgress);
+      return await this.#processes.run(script, request, controller.signal, onProgress);
     } catch (error) {
       if (await this.#isWaiting(commandId)) throw error;
       return '';
@@ -89,9 +89,9 @@ export class JobRunner {
 
   /** The script of a program; null if it is not in Redis any more. */
   async #fetchScript(program: string): Promise<string | null> {
-    if (this.#last?.program === program) return this.#last.script;
+    if (this.#cached?.program === program) return this.#cached.script;
     const script = await this.#redis.get(programKey(program));
-    if (script !== null) this.#last = { program, script };
+    if (script !== null) this.#cached = { program, script };
     return script;
   }
 
@@ -106,8 +106,8 @@ const withMemory = (request: SearchRequest, megabytes: number): SearchRequest =>
   return { ...request, options: { ...options, limits: { ...options.limits, megabytes } } };
 };
 
-const versionMismatch = (submitted: string, own: string): string =>
+const versionMismatch = (submitted: string, local: string): string =>
   JSON.stringify({
     failure: 'UsageError',
-    message: `A worker runs Holds ${own}, but the search was submitted with ${submitted}. Install the same version on both machines.`,
+    message: `A worker runs Holds ${local}, but the search was submitted with ${submitted}. Install the same version on both machines.`,
   } satisfies SearchResponse);

@@ -61,8 +61,8 @@ export async function findUsableServer(
     await setTimeout(1000);
     return findUsableServer(url, client, warn, isRedirected);
   }
-  const moved = isRedirected ? undefined : redirectTarget(url, failure);
-  if (moved !== undefined) return findUsableServer(moved, client, warn, true);
+  const target = isRedirected ? undefined : redirectTarget(url, failure);
+  if (target !== undefined) return findUsableServer(target, client, warn, true);
   if (failure !== '') throw new UsageError(describeQueueError(url, failure));
   const { maxmemory, maxmemory_policy: policy } = info;
   if (maxmemory !== '0' && policy !== 'noeviction')
@@ -79,10 +79,10 @@ export async function findUsableServer(
 export function redirectTarget(url: URL, failure: string): URL | undefined {
   const [, host, port] = /^MOVED \d+ (.*):(\d+)/.exec(failure) ?? [];
   if (host === undefined || port === undefined) return undefined;
-  const moved = new URL(url);
-  moved.port = port;
-  if (host !== '') moved.hostname = host.includes(':') ? `[${host}]` : host;
-  return moved;
+  const target = new URL(url);
+  target.port = port;
+  if (host !== '') target.hostname = host.includes(':') ? `[${host}]` : host;
+  return target;
 }
 
 /** Returns the `INFO` of a server, and the error with which it rejects a read or a write, or an empty string. */

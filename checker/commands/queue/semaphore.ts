@@ -3,31 +3,35 @@
  * all of them.
  */
 export class Semaphore {
-  #free: number;
-  readonly #waiting: { readonly permits: number; readonly enter: () => void }[] = [];
+  #available: number;
+  readonly #waiters: { readonly permits: number; readonly enter: () => void }[] = [];
 
   constructor(total: number) {
-    this.#free = total;
+    this.#available = total;
   }
 
   /** Waits until that many permits are free, and holds them while `run` runs. */
   async withPermits<Result>(permits: number, run: () => Promise<Result>): Promise<Result> {
     await new Promise<void>((enter) => {
-      this.#waiting.push({ permits, enter });
+      this.#waiters.push({ permits, enter });
       this.#admit();
     });
     try {
       return await run();
     } finally {
-      this.#free += permits;
+      this.#available += permits;
       this.#admit();
     }
   }
 
   #admit(): void {
-    for (let next = this.#waiting[0]; next && next.permits <= this.#free; next = this.#waiting[0]) {
-      this.#waiting.shift();
-      this.#free -= next.permits;
+    for (
+      let next = this.#waiters[0];
+      next && next.permits <= this.#available;
+      next = this.#waiters[0]
+    ) {
+      this.#waiters.shift();
+      this.#available -= next.permits;
       next.enter();
     }
   }

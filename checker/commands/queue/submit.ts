@@ -16,7 +16,7 @@ import type {
   Stop,
 } from '../../search/engine/result.ts';
 import type { SearchRunner } from '../../search/search-runner.ts';
-import { ownVersion } from '../io/version.ts';
+import { holdsVersion } from '../io/version.ts';
 import { type SearchResponse, unwrapResponse } from '../processes/messages.ts';
 import { connect, type QueueConnection } from './connection.ts';
 import { commandKey, MAX_ATTEMPTS, programKey, QUEUE, SEARCH_JOB, type SearchJob } from './job.ts';
@@ -53,7 +53,7 @@ interface PendingSearch {
 /** The searches of one command in a queue. */
 export class Submission {
   readonly #commandId: string;
-  readonly #version = ownVersion();
+  readonly #version = holdsVersion();
   readonly #script: string;
   readonly #program: string;
   readonly #server: QueueConnection;
@@ -240,9 +240,9 @@ export class Submission {
     if ((await redis.expire(program, EXPIRY.program)) === 0)
       await redis.set(program, this.#script, 'EX', EXPIRY.program);
     for (const [id, { job }] of this.#pending) {
-      const known = await this.#queue.getJob(id);
-      if (known === undefined) await this.#submit(id, job);
-      else if (known.finishedOn !== undefined) this.#finish(id, known.returnvalue ?? undefined);
+      const stored = await this.#queue.getJob(id);
+      if (stored === undefined) await this.#submit(id, job);
+      else if (stored.finishedOn !== undefined) this.#finish(id, stored.returnvalue ?? undefined);
     }
   }
 }

@@ -8,7 +8,7 @@ import { UsageError } from '../../language/errors.ts';
 import { managerOf, withPackageCommands } from '../../loading/package-commands.mjs';
 import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-status.mjs';
 import { allowedCores, allowedMegabytes } from '../io/machine.ts';
-import { ownVersion } from '../io/version.ts';
+import { holdsVersion } from '../io/version.ts';
 import { SearchProcesses } from '../processes/search-processes.ts';
 import { connect } from './connection.ts';
 import { MAX_ATTEMPTS, QUEUE, SEARCH_JOB, type SearchJob } from './job.ts';
@@ -37,14 +37,20 @@ Options:
 
 async function runWorker(args: readonly string[]): Promise<void> {
   if (args.includes('--help') || args.includes('-h'))
-    return void process.stdout.write(`${withOwnCommands(USAGE)}\n`);
+    return void process.stdout.write(`${adaptCommands(USAGE)}\n`);
   const megabytes = MEMORY_SHARE * allowedMegabytes();
   const { url, searches, disk } = parseArguments(args);
   const concurrency =
     searches ?? Math.max(1, Math.min(allowedCores(), Math.floor(megabytes / MIN_MEGABYTES)));
   const { bullmq, redis, options, address, describeError } = await connect(url, log);
   const processes = new SearchProcesses((text) => log(text.trimEnd()));
-  const runner = new JobRunner(redis, ownVersion(), concurrency, Math.floor(megabytes), processes);
+  const runner = new JobRunner(
+    redis,
+    holdsVersion(),
+    concurrency,
+    Math.floor(megabytes),
+    processes,
+  );
   const worker = new bullmq.Worker<SearchJob, string>(
     QUEUE,
     async (job, token) => {
@@ -127,11 +133,11 @@ function parseArguments(args: readonly string[]) {
   } catch {
     // An unknown option.
   }
-  throw new UsageError(withOwnCommands(USAGE));
+  throw new UsageError(adaptCommands(USAGE));
 }
 
 /** Replaces the commands of the repository by those of the package, if Holds is installed as one. */
-const withOwnCommands = (text: string): string =>
+const adaptCommands = (text: string): string =>
   workerData.isPackage
     ? withPackageCommands(text, managerOf(process.env['npm_config_user_agent']).run)
     : text;

@@ -23,13 +23,13 @@ export type IsEquivalent = (path: string, text: string) => boolean | 'partly';
 
 /** Compares files with those on disk, and writes those that differ if they are to be updated. */
 export async function compareFiles(
-  all: readonly TextFile[],
+  expected: readonly TextFile[],
   update: boolean,
   files: Files,
   isEquivalent: IsEquivalent,
 ): Promise<readonly ComparedFile[]> {
   const results: ComparedFile[] = [];
-  for (const { path, text } of all) {
+  for (const { path, text } of expected) {
     try {
       const generated = await text();
       // A trace is replayed, which may run async code.

@@ -107,12 +107,12 @@ export async function readCommittedTrace(spec: string, variant: string, files: F
  */
 export async function findObsoleteFiles(
   specs: readonly Spec[],
-  knows: { readonly all: boolean; readonly holding: readonly string[] },
+  known: { readonly all: boolean; readonly holding: readonly string[] },
   files: Files,
 ): Promise<readonly string[]> {
-  const wanted = new Set(
+  const expected = new Set(
     specs.flatMap(({ name, normalRun = [], variants, properties }) => {
-      const violated = knows.holding.includes(name)
+      const violated = known.holding.includes(name)
         ? []
         : properties.map((property) => property.name);
       return [normalRun, Object.keys(variants), violated]
@@ -121,16 +121,18 @@ export async function findObsoleteFiles(
     }),
   );
   const all = listSavedFiles(files);
-  const others = all.filter((path) => path.endsWith('.json') && !wanted.has(path.slice(0, -5)));
+  const others = all.filter((path) => path.endsWith('.json') && !expected.has(path.slice(0, -5)));
   if (others.length === 0) return [];
   const { traceFromJson } = await import('../../output/render/trace-json.ts');
   return others.flatMap((path) => {
     try {
       const { spec, variant, property } = traceFromJson(files.read(path) ?? '');
-      const own = pathOf(spec, variant ?? property.name);
-      const isSelected = knows.all || specs.some(({ name }) => name === spec);
-      return isSelected && path === `${own}.json`
-        ? EXTENSIONS.map((extension) => `${own}.${extension}`).filter((file) => all.includes(file))
+      const basePath = pathOf(spec, variant ?? property.name);
+      const isSelected = known.all || specs.some(({ name }) => name === spec);
+      return isSelected && path === `${basePath}.json`
+        ? EXTENSIONS.map((extension) => `${basePath}.${extension}`).filter((file) =>
+            all.includes(file),
+          )
         : [];
     } catch (error) {
       // Not a trace, so not written by Holds.
@@ -175,8 +177,8 @@ export const folderOf = (spec: string): string =>
 export const listSavedFiles = (files: Files, folder = COUNTEREXAMPLES): readonly string[] =>
   files.list(folder).flatMap((name) => {
     const path = `${folder}/${name}`;
-    const inside = listSavedFiles(files, path);
-    return inside.length === 0 ? [path] : inside;
+    const children = listSavedFiles(files, path);
+    return children.length === 0 ? [path] : children;
   });
 
 /** The maximum size of a name in a path, so that an extension of five characters fits into the 255 bytes that file systems allow. */

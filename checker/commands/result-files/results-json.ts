@@ -30,16 +30,16 @@ const TABLE = 'docs/specs.md';
  */
 export function resultsFiles(
   names: readonly string[],
-  knowsAll: boolean,
-  fresh: readonly SpecResults[],
+  hasAllSpecs: boolean,
+  newResults: readonly SpecResults[],
   files: Files,
 ): { readonly files: readonly TextFile[]; readonly isEquivalent: IsEquivalent } {
-  if (fresh.length === 0) return { files: [], isEquivalent: () => false };
+  if (newResults.length === 0) return { files: [], isEquivalent: () => false };
   const committed = readResults(files) ?? [];
-  const known = [...fresh, ...committed];
-  const retained = knowsAll ? [] : committed.map(({ spec }) => spec);
+  const available = [...newResults, ...committed];
+  const retained = hasAllSpecs ? [] : committed.map(({ spec }) => spec);
   const results = [...new Set([...retained, ...names])].flatMap(
-    (name) => known.find(({ spec }) => spec === name) ?? [],
+    (name) => available.find(({ spec }) => spec === name) ?? [],
   );
   const table = withSpecTable(files.read(TABLE) ?? '', results, folderOf);
   return {

@@ -65,9 +65,9 @@ export async function run(
       remove: (path) => void files.delete(path),
       list: (folder) => childrenOf(folder, [...files.keys()]).toSorted(),
     },
-    withOwnCommands: (text) => text,
+    adaptCommands: (text) => text,
     graphviz,
-    onDisk: (folder) => ({ folder, program: outside.program ?? '' }),
+    diskOptions: (folder) => ({ folder, program: outside.program ?? '' }),
     bundle: async (modules) => ({ script: modules.join(), style: '' }),
     async serve(respond) {
       outside.onServe?.(respond);
@@ -79,7 +79,7 @@ export async function run(
       outside.onInterrupt?.(stop);
       return () => {};
     },
-    endsWithin() {},
+    setTimeLimit() {},
     takenByNpm,
   };
   const code = await main(line, specs, io, outside.check);
