@@ -12,7 +12,7 @@ const CHECKER = fileURLToPath(new URL('../', import.meta.url));
 
 /**
  * Bundles a program, replacing each broken module by one that throws its error when it is loaded.
- * @param known errors that are already known, in the form of a BuildFailure's
+ * @param knownErrors errors that are already known, in the form of a BuildFailure's
  * @returns the script and its source files; or errors instead of the script, if the main module or Holds itself is broken
  */
 export async function bundleWithBrokenModules(program, known = []) {

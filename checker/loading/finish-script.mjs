@@ -30,6 +30,7 @@ export function scriptFrom({ outputFiles, metafile: { inputs } }) {
   const code = withNames(relocate(bundled, inputs, ownUrl), inputs);
   const modules = modulesIn(code, inputs);
   const { script, entries } = instrument(code, modules);
+  // The bundled names of two public functions, whose calls branch coverage recognises.
   const api = {
     because: nameInBundle(modules, 'language/property/because', 'because'),
     rulebook: nameInBundle(modules, 'language/model/rules', 'rulebook'),
@@ -124,7 +125,7 @@ const MODULES_AND_VARIABLES =
 const GENERATED_NAME = /^(import|init|require)_|_exports$/;
 
 /**
- * Generates the function behind `runs.variables`, which returns the top-level variables of models and specs, each with its name in the
+ * Generates the function that the check for impure models calls. It returns the top-level variables of models and specs, each with its name in the
  * source. If two modules declare the same name, esbuild appends a number.
  */
 function variablesFunction(text, inputs) {

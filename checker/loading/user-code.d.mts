@@ -27,7 +27,7 @@ export interface Guard {
   readonly isVerdict: boolean;
 }
 
-/** The start of a function or a branch. */
+/** A coverage probe: a call that is inserted at the start of a function or a branch. */
 export interface Probe {
   readonly id: number;
   /** The path of its module. */

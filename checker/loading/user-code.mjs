@@ -4,7 +4,7 @@ import { Syntax } from './coverage/syntax.mjs';
 import { UserModule } from './user-module.mjs';
 
 /**
- * Maps positions in the running bundle back to the user's source files, and describes their coverage probes, for warnings and coverage
+ * Maps positions in the running bundle back to the user's source files, and describes their coverage probes (inserted calls), for warnings and coverage
  * reports. The methods are documented in `user-code.d.mts`.
  */
 export class UserCode {
@@ -46,6 +46,7 @@ export class UserCode {
         id: probe.id,
         module: path,
         kind: probe.fn === undefined ? 'branch' : probe.guard ? 'callback' : 'function',
+        // The enclosing probe, and the last one that must run before this one.
         within: probe.within?.id ?? -1,
         after: probe.after?.id ?? -1,
         span: () => spanOf(probe.code),
@@ -69,7 +70,7 @@ export class UserCode {
     return this.#modules.get(entry);
   }
 
-  /** The same walk over the same code finds the probes that the bundler inserted, with the same ids. */
+  /** The same traversal of the same code finds the probes that the bundler inserted, with the same ids. */
   #probesOf(entry) {
     if (!this.#probes.has(entry))
       this.#probes.set(entry, new Probes(this.#moduleOf(entry).code, entry.firstProbe));

@@ -13,7 +13,7 @@ const NEW_OBJECT = 'equals-new-object';
 /**
  * Checks a bundle for files that are not UTF-8, and for comparisons that are always false.
  * @param result esbuild's result, with a metafile
- * @param known the paths of modules that were replaced in the bundle
+ * @param stubbed the paths of modules that were replaced in the bundle
  * @throws an error in the form of a BuildFailure
  */
 export function validateBundle({ metafile, warnings }, known = new Map()) {

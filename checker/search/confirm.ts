@@ -1,5 +1,6 @@
 /**
- * The engine's findings are not trusted: each counterexample and witness is replayed with the reference semantics before it is reported.
+ * The engine's result for a property (its decision) is not trusted: each counterexample and witness is replayed with the reference
+ * semantics before it is reported.
  */
 
 import { IMPURE_OR_BUG, ModelError } from '../language/errors.ts';

@@ -21,7 +21,7 @@ export interface ExecutorResult
     Pick<SearchStatistics, 'method'>,
     DiagnosticEvidence {
   readonly properties: readonly PropertyResult[];
-  /** The number of moves that each bound pruned, by its name. */
+  /** The number of steps that each bound pruned, by its name. */
   readonly cuts: Readonly<Record<string, number>>;
 }
 

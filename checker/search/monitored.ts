@@ -1,6 +1,6 @@
 /**
  * Makes an unhandled failure of an async task a violation, unless a property of the spec expects it. A model of async code has a monitor,
- * whose probes mark the states in which a task has failed; this file searches for those states along with the properties.
+ * whose probes (predicates) mark the states in which a task has failed; this file searches for those states along with the properties.
  */
 
 import { type Finding, findingKey } from '../language/findings/finding.ts';
@@ -22,6 +22,7 @@ export interface MonitorResult {
   /** At most one result. */
   readonly violations: readonly PropertyResult[];
   readonly findings: readonly Finding[];
+  /** The keys of the findings of other searches that this one disproves. */
   readonly refuted?: readonly string[];
   /** Whether the search has reached a state that the monitor marks. */
   readonly isMarked: boolean;
@@ -72,7 +73,7 @@ export async function exploreMonitored(
   return monitored.isMarked || first[1].violations.length === 0 ? [exploration, monitored] : first;
 }
 
-/** @param stops whether a state that the monitor marks stops the search */
+/** @param stopsSearch whether a state that the monitor marks stops the search */
 async function exploreOnce(
   engine: Engine,
   configuration: Configuration,
@@ -96,9 +97,10 @@ async function exploreOnce(
   const { complete, restored, failure } = statistics;
   const found = declared.map(({ kind }, index) => ({
     kind,
-    is: decisions[index]?.kind === 'found',
+    isFound: decisions[index]?.kind === 'found',
   }));
-  const isViolated = failure !== undefined || found.some(({ kind, is }) => is && !isWitness(kind));
+  const isViolated =
+    failure !== undefined || found.some(({ kind, isFound }) => isFound && !isWitness(kind));
   const paths = decisions
     .slice(properties.length)
     .flatMap((decision) => (decision.kind === 'found' ? decision.path : []))
@@ -114,7 +116,7 @@ async function exploreOnce(
       // A resumed search has not repeated the earlier calls.
       isComplete: complete && restored === undefined,
       isViolated: isViolated || violations.length > 0,
-      witnesses: found.flatMap(({ kind, is }) => (isWitness(kind) ? is : [])),
+      witnesses: found.flatMap(({ kind, isFound }) => (isWitness(kind) ? isFound : [])),
     });
     const refuted = monitor.refuted.map(findingKey);
     const unreached = monitor.probes

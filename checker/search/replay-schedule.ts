@@ -1,5 +1,5 @@
 /**
- * `holds replay` for code that runs against real servers or live fakes. Its traces have no states to compare, so the saved schedule is run
+ * `holds replay` for code that runs against real servers or live fakes. Its traces have no states to compare, so the saved schedule (the order of the steps) is run
  * again.
  */
 
@@ -11,7 +11,7 @@ import type { Trace } from './trace/trace.ts';
 /** If the replay differs, `current` has the steps that the code takes now, provided that they still decide the property. */
 export type ScheduleReplay = ReplayResult & { readonly current?: Trace | undefined };
 
-/** Runs the schedule of a trace again. It is confirmed if the same moves decide the same property; values such as timestamps may differ. */
+/** Runs the schedule of a trace again. It is confirmed if the same steps decide the same property; values such as timestamps may differ. */
 export async function replaySchedule(
   { schedule, property }: Trace,
   configuration: Configuration,
@@ -30,6 +30,7 @@ export async function replaySchedule(
   const trace = properties.find(({ name }) => name === property.name)?.trace;
   if (trace !== undefined && isSameSchedule(trace.schedule, schedule))
     return { verdict: 'confirmed', trace };
+  // `shows` is the kind of trace.
   const verb = property.shows === 'witness' ? 'reached' : 'violated';
   const others = properties.filter(
     ({ name, status }) => status === 'violated' && name !== property.name,

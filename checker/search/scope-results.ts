@@ -78,6 +78,7 @@ function buildTrace(
   deadline: Deadline,
 ): Trace | undefined {
   if (path === undefined || reason === undefined) return undefined;
+  // `rises` gives the growth of rising numbers in each iteration of a cycle.
   const conclusion = { name, kind, reason, stack, rises, fairness };
   const trace = unconfirmed
     ? undefined

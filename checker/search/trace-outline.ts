@@ -18,6 +18,7 @@ export function buildTraceOutline(
     outline: true,
     initial,
     steps: steps.map(({ transition, state }, index) => {
+      // A slot is a top-level field of a state.
       const { network: _, ...changed } = changedSlots(steps[index - 1]?.state ?? initial, state);
       return { transition, changed, sent: [] };
     }),

@@ -7,6 +7,7 @@ import { needsOtherRule } from './rules.mjs';
 
 /** The `Guard` of a probe, as `user-code.d.mts` declares it; undefined if the probe's code is not expected to run. */
 export function guardOf({ code, guard }, context) {
+  // The kind `rest` is the code after a statement that may exit. `api` has the bundled names of Holds's functions.
   const { kind, node, needs, label } = guard;
   const { syntax, idOf, api, spanOf } = context;
   if (isHarmless(code, guard, syntax) || onlyFails(code, syntax, api.because)) return undefined;
@@ -23,6 +24,7 @@ export function guardOf({ code, guard }, context) {
     location: { file: span.file, line: span.line },
     name: enclosingFunctionName(node, context),
     inputs: inputsOf(deciding, syntax).map(idOf),
+    // In a property, a branch that tests nothing gives a fixed verdict.
     isVerdict: !testsSomething(code),
   };
 }

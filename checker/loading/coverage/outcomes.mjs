@@ -17,7 +17,7 @@ export const resultsOf = (branch) =>
     : [branch];
 
 /**
- * Whether a branch only reports a failure: it throws, or returns `because(…)`. Such code is meant never to run.
+ * Whether a branch only reports a failure: it throws, or returns `because(…)`, a property's explanation of its violation. Such code is meant never to run.
  * @param because the name that Holds's function `because` has in the bundle
  */
 export function onlyFails(branch, syntax, because, callers = []) {

@@ -27,14 +27,14 @@ export const withoutProbes = (code) => code.replaceAll(INSERTED, '');
 /** The column that a position in an instrumented line had before. */
 export const columnWithoutProbes = (line, column) => withoutProbes(line.slice(0, column)).length;
 
-/** The statement that defines the probe function. It keeps its state in a closure, where the search for hidden state does not look. */
+/** The statement that defines the probe function. It keeps its state in a closure, where the check for impure models does not look. */
 export const probeFunction = (count) =>
   `const ${RAN} = ((probes) => (id) => { if (probes.hits[id] === 0) probes.onFirstHit(id); })(runs.probes = { hits: new Uint8Array(${count}), onFirstHit(id) { this.hits[id] = 1; } });`;
 
 /**
  * Finds the positions of the probes in a module.
  *
- * A probe has an `id`, the `code` that follows it, the probe `within` whose code it lies, and the probe `after` which alone it can run. Its
+ * A probe has an `id`, the `code` that follows it, its enclosing probe (`within`), and the last probe that must run before it (`after`). Its
  * `guard` describes what decides whether it runs: the `kind` of branch, the deciding `node`, and for a condition the value that it `needs`.
  * Defaults, exception handlers, and functions other than callbacks have no guard.
  */

@@ -5,7 +5,7 @@ import { resultsOf } from './outcomes.mjs';
 
 /**
  * Whether a guard requires a result that a rule, as written, cannot return.
- * @param rulebook the name that Holds's function `rulebook` has in the bundle
+ * @param rulebook the name that Holds's function `rulebook`, which declares rules, has in the bundle
  */
 export function needsOtherRule({ node, needs, label }, syntax, rulebook) {
   const isComparison = node.operator === '===' || node.operator === '!==';

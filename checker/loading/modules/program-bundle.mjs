@@ -38,7 +38,8 @@ export const buildProgram = (file, plugins = []) =>
     format: 'esm',
     nodePaths: [OWN_PACKAGES],
     plugins: [requireBuiltIns, ...plugins],
-    // Modules are strict; without this, writing to a frozen value would not throw.
+    // Modules are strict; without this, writing to a frozen value would not throw. The banner also exposes the tables that
+    // `finish-script.mjs` appends on `runs`, the script's host object.
     banner: {
       js: '"use strict"; runs.table = $holdsTable; runs.variables = $holdsVariables; runs.bundled = $holdsBundled; const nameClass = (target, name) => ["", name].includes(target.name) ? target : Object.defineProperty(target, "name", { value: name });',
     },

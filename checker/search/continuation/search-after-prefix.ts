@@ -1,4 +1,4 @@
-/** `check --from` searches onward from the end of a saved trace, the prefix. This file joins the prefix and the engine's results. */
+/** `check --from` searches onward from the end of a saved trace, the prefix. This file joins the prefix and the engine's results for the properties (its decisions). */
 
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
@@ -62,13 +62,13 @@ async function exploreAfter(
   };
   const properties = searchedProperties(configuration, obligations);
   const found = await engine.explore(
-    { ...configuration, properties: properties.map(({ searched }) => searched) },
+    { ...configuration, properties: properties.map(({ property }) => property) },
     { ...options, limits: { ...limits, ...time } },
   );
   const whole = prependPrefix(prefix, found);
   const decisions = await runInMacrotask(() =>
     configuration.properties.map((property, position) => {
-      const decided = whole.decisions.filter((_, index) => properties[index]!.of === position);
+      const decided = whole.decisions.filter((_, index) => properties[index]!.index === position);
       return prefixDecision(position) ?? combineDecisions(configuration, property, decided);
     }),
   );
@@ -86,17 +86,17 @@ function analysePrefix(configuration: Configuration, prefix: SearchPath) {
 }
 
 /**
- * The properties for the engine, each with the index of the declared one that it stands for. An `eventually` is replaced by its open
- * obligation.
+ * The properties for the engine, each with the index of the declared one that it stands for. An `eventually` is replaced by its obligation:
+ * the goal that the prefix has not yet met.
  */
 const searchedProperties = (
   { properties }: Configuration,
   obligations: readonly (Property<Subject> | undefined)[],
-): readonly { readonly of: number; readonly searched: Property<Subject> }[] =>
-  properties.flatMap((property, of) =>
-    [obligations[of] ?? [], property.kind === 'eventually' ? [] : property]
+): readonly { readonly index: number; readonly property: Property<Subject> }[] =>
+  properties.flatMap((declared, index) =>
+    [obligations[index] ?? [], declared.kind === 'eventually' ? [] : declared]
       .flat()
-      .map((searched) => ({ of, searched })),
+      .map((property) => ({ index, property })),
   );
 
 const FORMULA_UNDECIDED =
@@ -125,6 +125,7 @@ function combineDecisions(
 /** The limit on the steps of the prefix in all samples together, since each sample is replayed. The first sample may exceed it. */
 const MAX_SAMPLED_STEPS = 64;
 
+/** Prepends the prefix to every path. Warnings that need a complete search, about message fields that are never sent, are dropped. */
 function prependPrefix(prefix: SearchPath, exploration: Exploration): Exploration {
   const {
     complete,

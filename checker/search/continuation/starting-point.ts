@@ -79,7 +79,7 @@ function resolveChoices(spec: Spec, trace: Trace, chosen: Choices): Choices {
   return { variant, scope, set: { ...saved, ...withFormerNames(spec, chosen.set ?? {}) } };
 }
 
-/** The slots of a protocol's state that show the fault budgets. They change with the settings, and follow from the transitions. */
+/** The fields of a protocol's state that record the fault budgets. They change with the settings, and follow from the transitions. */
 const FAULT_SLOTS = ['faults', 'partition'];
 
 function replayPrefix(configuration: Configuration, trace: Trace): SearchPath {
@@ -90,7 +90,10 @@ function replayPrefix(configuration: Configuration, trace: Trace): SearchPath {
   return pathWithLoop(executions[0]!, trace.loop);
 }
 
-/** Several executions may have the same visible steps. One that shows the property of the trace is preferred. */
+/**
+ * Replays an async trace of an earlier format, which records only the visible steps. Several executions may have these; one that decides
+ * the property of the trace is preferred.
+ */
 function replayLegacyPrefix(configuration: Configuration, trace: Trace): SearchPath {
   const replayed = replayTrace(trace, configuration);
   if (replayed.verdict === 'confirmed') return replayPrefix(configuration, replayed.trace);

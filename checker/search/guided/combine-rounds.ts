@@ -17,8 +17,9 @@ export function combineRounds(results: readonly CheckResult[]): CheckResult {
     rounds: sum(({ rounds = 1 }) => rounds),
     seconds: sum(({ seconds }) => seconds),
   };
-  // A later round cannot see that an earlier one has filled a hidden cache, so the findings of all rounds count.
+  // A later round cannot see that an earlier one has filled a cache of an impure model, so the findings of all rounds count.
   const common = { ...last, ...mergeEvidence(results), ...effort };
+  // The second case is a search that has visited every state after a prefix.
   if (last.complete || last.stopped === 'continuations exhausted') return common;
   const properties = combineProperties(results);
   return {
@@ -31,11 +32,13 @@ export function combineRounds(results: readonly CheckResult[]): CheckResult {
     modelRuns: sum(({ modelRuns = 0 }) => modelRuns),
     actions: sumActionCounts(results),
     rules: mergeRuleCoverage(results.map(({ rules = {} }) => rules)),
+    // `cut` counts the transitions that a bound pruned.
     limits: last.limits.map((bound, index) => ({
       ...bound,
       cut: sum(({ limits }) => limits[index]?.cut ?? 0),
     })),
-    // These would describe one round, and say little about the state space.
+    // Statistics such as the states per depth (`levels`) and per component (`parts`) would describe one round, and say little about the
+    // state space.
     symmetry: false,
     frontier: undefined,
     levels: undefined,

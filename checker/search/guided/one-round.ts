@@ -7,7 +7,7 @@ import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import { combineRounds } from './combine-rounds.ts';
 import { optionsOfRound } from './schedule.ts';
 
-/** Clears the fields that describe a search stopped by a limit. */
+/** Clears the statistics of a search that a limit stopped, such as its states per depth (`levels`) and per component (`parts`). */
 const ENDED_BY_VIOLATION = {
   stopped: undefined,
   frontier: undefined,
@@ -16,8 +16,8 @@ const ENDED_BY_VIOLATION = {
 };
 
 /**
- * Runs one round of a guided search. A partial search that runs out of states proves nothing, because it has skipped liveness and most tests of
- * purity. It does show that the model is small, so a breadth-first search then takes its place.
+ * Runs one round of a guided search. A partial search only looks for counterexamples. If it runs out of states it proves nothing, because
+ * it has skipped liveness and most tests of purity. It does show that the model is small, so a breadth-first search then takes its place.
  * @param search runs the engine
  */
 export async function runRound(

@@ -62,7 +62,7 @@ const NOT_FINAL: readonly (Stop | undefined)[] = [
   'interrupted',
 ];
 
-/** Whether later rounds are pointless. */
+/** Whether later rounds are pointless. `isUnchecked` means that every state was explored, but the checks after the search were stopped. */
 const isFinal = ({ stopped, isUnchecked }: CheckResult): boolean =>
   isUnchecked === true || !NOT_FINAL.includes(stopped);
 
@@ -154,7 +154,7 @@ class Rounds {
       this.#hasLast ||= isLast;
       this.#startRounds();
     };
-    // A rejection is seen when its turn comes, unless an earlier round ends the search.
+    // A rejection surfaces when `next` awaits this round, unless an earlier round ends the search.
     result.then(
       (ended) => onEnd(this.#runner.isLast(ended)),
       () => onEnd(true),

@@ -15,7 +15,11 @@ interface RoundPlan extends Pick<SearchOptions, 'episodes'> {
   readonly states: number;
 }
 
-/** Looks for replicas that disagree in a new way, mostly in executions that deliver their messages promptly. */
+/**
+ * Looks for replicas that disagree in a new way, mostly in executions that deliver their messages promptly. In a heuristic, `features` are
+ * the abstractions of a state whose rarity counts (`columns` compares a field across processes), the `per…` fields are costs, and `dive` is
+ * the number of greedy steps from each chosen state.
+ */
 const DISAGREEMENTS: Heuristic = {
   features: ['processes', 'columns'],
   perInput: 4,
@@ -24,7 +28,7 @@ const DISAGREEMENTS: Heuristic = {
   dive: 6,
 };
 
-/** Looks for processes that act on an outdated view of the others. */
+/** Looks for processes that act on an outdated view of the others, by delaying one random process in each dive (`isolates`). */
 const LAGGARDS: Heuristic = { ...DISAGREEMENTS, perFault: 6, dive: 15, isolates: true };
 
 /** Looks for processes that have forgotten something in a crash. */

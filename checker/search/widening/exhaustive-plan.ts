@@ -11,6 +11,7 @@ import {
 
 /** Everything on which the choice of the next exhaustive search depends. */
 export interface ExhaustiveSearches {
+  /** The settings that may be raised by one (an increment): bounds, and numbers of processes (of kind `size`). */
   readonly raisable: readonly RaisableSetting[];
   /** The results of the scopes, all complete. */
   readonly scopes: readonly ExhaustiveSummary[];
@@ -31,7 +32,7 @@ interface OpenSearch {
   readonly isSize: boolean;
   /** The estimated number of states, for ordering searches. */
   readonly expected: number;
-  /** Its summary, if a limit stopped it. */
+  /** Its summary, if a limit stopped it (`end` is `cut`). */
   readonly unfinished: ExhaustiveSummary | undefined;
 }
 
@@ -150,7 +151,7 @@ function openAbove(
     const isLowerOverconstrained = isOverconstrained(lower, scope, raisable);
     for (const { parameters, isSize } of incrementsOf(lower, raisable)) {
       const key = parametersKey(parameters);
-      // The bounds would overconstrain a still larger system, too.
+      // The bounds are too low for this many processes (they overconstrain the system), and would be for more.
       if (seen.has(key) || (isLowerOverconstrained && isSize)) continue;
       seen.add(key);
       const result = results.get(parameters);

@@ -5,14 +5,14 @@ import { type ExhaustiveSearches, openSearches } from './exhaustive-plan.ts';
 import { increment, type RaisableSetting, subsumes } from './raisable.ts';
 import { type ExhaustiveSummary, isOverconstrained, SummaryIndex } from './summaries.ts';
 
-/** How far one setting was raised above a scope, with the others unchanged. The JSON report has these fields. */
+/** How far one setting was raised above a scope, with the others unchanged. The field names are those of the JSON report. */
 export interface SettingExtent {
   readonly setting: string;
   /** The value in the scope. */
   readonly own: ParameterValue;
   /** The highest value that was searched completely. */
   readonly to: ParameterValue;
-  /** The bounds that had to be raised with it, because they overconstrained the larger system. */
+  /** The bounds that had to be raised with it, because they were too low for the larger system (overconstrained it). */
   readonly with: ParameterValues;
   /** Whether the search with the next value was started. */
   readonly isBegun: boolean;
@@ -20,7 +20,7 @@ export interface SettingExtent {
   readonly isAll: boolean;
 }
 
-/** How far each setting was raised above each scope. */
+/** How far each setting was raised above each scope. Bounds and numbers of processes (of kind `size`) are raisable. */
 export const searchedExtents = (
   state: ExhaustiveSearches,
 ): readonly (readonly SettingExtent[])[] => {
@@ -52,6 +52,7 @@ function extentOf(
         own: scope.parameters[name] ?? '',
         to: parameters[name] ?? '',
         with: raisedBounds,
+        // `cut` means stopped by a limit, and `cuts` counts the transitions that each bound pruned.
         isBegun: result?.end === 'cut',
         isAll: kind === 'bound' && last.cuts[name] === 0,
       };
@@ -92,7 +93,7 @@ const findWithHigherBounds = (
     )
     .toSorted((left, right) => left.states - right.states)[0];
 
-/** The smallest search that was cut short, which the user may want to run on its own. */
+/** The smallest search that a limit stopped, which the user may want to run on its own. */
 export const smallestUnfinished = (state: ExhaustiveSearches): ExhaustiveSummary | undefined =>
   openSearches(state)
     .toSorted((left, right) => left.expected - right.expected)

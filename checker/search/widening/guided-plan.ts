@@ -1,5 +1,5 @@
 /**
- * The guided part of `check --for`. It decides which configuration (target) gets the next round of guided search, and tracks the progress
+ * The guided part of `check --for`. It decides which configuration (target) gets the next round (one bounded search) of guided search, and tracks the progress
  * for `--keep`.
  */
 
@@ -55,7 +55,7 @@ export class GuidedPlan {
   #seconds = 0;
 
   /**
-   * @param earlier the progress of earlier runs
+   * @param saved the progress of earlier runs
    * @param isCovered whether an exhaustive search has visited every state of a configuration
    */
   constructor(

@@ -31,7 +31,8 @@ export const unfinishedTargets = (scopes: readonly SearchSettings[]): readonly G
 /**
  * Configurations well above the scopes, best first. A deep bug often needs several bounds raised together, so each scope gets all its
  * bounds raised by one, then by two, and then more processes as well.
- * @param isValid whether `assume` and the model accept some parameters
+ * @param raisable the bounds, and the numbers of processes (of kind `size`)
+ * @param isValid whether the spec's `assume` and the model accept some parameters
  */
 export function largerTargets(
   scopes: readonly Scope[],

@@ -15,7 +15,7 @@ import type { SearchRunner } from '../search-runner.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
 import type { ExhaustiveSummary } from './summaries.ts';
 
-/** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant. */
+/** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant (`removal`). */
 interface SearchedModel extends Pick<Selection, 'variant' | 'removal'> {
   readonly spec: Spec;
   /** Whether the scopes of a variant violate the spec's `assume` on purpose, so that it cannot restrict larger settings. */
@@ -33,7 +33,7 @@ export interface SearchSettings extends Pick<Selection, 'scope' | 'set'> {
   readonly parameters: ParameterValues;
 }
 
-/** A search with its time limit. It is breadth-first unless it names a round of guided search. */
+/** A search with its time limit. It is breadth-first unless it names a round (one bounded search) of guided search. */
 export interface PlannedSearch extends SearchSettings {
   readonly seconds: number;
   readonly guided?: { readonly seed: number; readonly round: number };
@@ -41,6 +41,7 @@ export interface PlannedSearch extends SearchSettings {
 
 /** The outcome of a planned search. */
 export interface PlannedOutcome {
+  /** Its `end` is `cut` if a limit stopped the search, and `refused` if the settings were rejected. `cuts` counts pruned transitions. */
   readonly searched: ExhaustiveSummary;
   /** Undefined if the settings were rejected, or the search ended without a result. */
   readonly result?: CheckResult;

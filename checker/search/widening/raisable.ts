@@ -23,6 +23,7 @@ export function raisableSettings(
   spec: Spec,
   scopes: readonly ParameterValues[],
 ): readonly RaisableSetting[] {
+  // Each family of rising numbers has a bound on the difference between its values (its spread).
   const bounds = [...Object.keys(spec.bounds), ...spec.rising.map(spreadName)];
   const sizes = Object.keys(spec.model.parameters).filter((name) =>
     scopes.some((scope) => isSize(spec, name, scope)),

@@ -83,6 +83,7 @@ export class SavedSearches {
   /** Replaces the entries of this spec or variant. A failure is only recorded, so that the searches can continue. */
   save(searched: readonly ExhaustiveSummary[], guided: readonly GuidedProgress[]): void {
     const latest = new Map(searched.map((entry) => [parametersKey(entry.parameters), entry]));
+    // A search ends as `cut` if a limit stopped it, and as `refused` if its settings were rejected.
     const isOpen = ({ parameters }: ExhaustiveSummary) =>
       ['cut', undefined].includes(latest.get(parametersKey(parameters))?.end);
     const withOwner = <Entry>(all: Iterable<Entry>) =>
@@ -107,7 +108,7 @@ export class SavedSearches {
   }
 }
 
-/** The entries of another program that are still useful. Of its guided searches, these are only the rounds that found a violation. */
+/** The entries of another program that are still useful. Of its guided searches, these are only the rounds (single bounded searches) that found a violation. */
 const asOutdated = ({ searches, earlier, guided }: Entries): Entries => ({
   searches: [],
   earlier: [...earlier, ...searches],

@@ -55,7 +55,7 @@ export async function shrinkViolation(
   return smallest;
 }
 
-/** The lowest value to try: the fewest processes of any scope, or the default of another setting. */
+/** The lowest value to try: the fewest processes of any scope for a process count (`size`), or the default of another setting. */
 const minValue = (
   name: string,
   spec: Spec,

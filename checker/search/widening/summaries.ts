@@ -8,10 +8,10 @@ export interface ExhaustiveSummary {
   /** The name of the scope, for a search with declared settings. */
   readonly scope?: string | undefined;
   readonly parameters: ParameterValues;
-  /** `cut` means that a limit came first, and `refused` that the model cannot be checked with these parameters. */
+  /** `cut` means that a limit stopped the search, and `refused` that the model cannot be checked with these parameters. */
   readonly end: 'complete' | 'violated' | 'cut' | 'refused';
   readonly states: number;
-  /** The time that it took or, if it was cut short, its time limit. */
+  /** The time that it took or, if a limit stopped it, its time limit. */
   readonly seconds: number;
   /** The number of transitions that each bound pruned. */
   readonly cuts: Readonly<Record<string, number>>;
@@ -25,7 +25,10 @@ export class SummaryIndex {
   readonly #complete: readonly ExhaustiveSummary[];
   readonly #raisable: readonly RaisableSetting[];
 
-  /** @param all if several have the same parameters, the last one counts */
+  /**
+   * @param all if several have the same parameters, the last one counts
+   * @param raisable the settings that may be raised: bounds, and numbers of processes (of kind `size`)
+   */
   constructor(all: readonly ExhaustiveSummary[], raisable: readonly RaisableSetting[]) {
     this.#byKey = new Map(all.map((summary) => [parametersKey(summary.parameters), summary]));
     this.#complete = [...this.#byKey.values()].filter(({ end }) => end === 'complete');

@@ -44,15 +44,15 @@ export interface WideningResult {
   /** The reasons why the model cannot be checked with some settings. */
   readonly errors: readonly string[];
   readonly seconds: number;
-  /** The numbers of exhaustive searches and of guided rounds that earlier runs saved with `--keep`. */
+  /** The numbers of exhaustive searches and of rounds (single bounded searches) of guided search that earlier runs saved with `--keep`. */
   readonly resumed: { readonly searches: number; readonly rounds: number };
-  /** As in `SavedSearches`. */
+  /** Whether the saved searches were discarded, because the program has changed. */
   readonly isOutdated: boolean;
   /** The violation, with the smallest settings that are known to show it. */
   readonly violated: CheckResult | undefined;
   /** The seed of the search that found it. */
   readonly seed: number;
-  /** For a mutant, whether the original model is violated with the same settings. */
+  /** For a mutant (a context with a `removal`), whether the original model is violated with the same settings. */
   readonly failsAnyway?: boolean;
 }
 
