@@ -15,7 +15,7 @@ const CHECKER = fileURLToPath(new URL('../', import.meta.url));
  * @param knownErrors errors that are already known, in the form of a BuildFailure's
  * @returns the script and its source files; or errors instead of the script, if the main module or Holds itself is broken
  */
-export async function bundleWithBrokenModules(program, known = []) {
+export async function bundleWithBrokenModules(program, knownErrors = []) {
   const file = realpathSync(program);
   /** The error message of each broken module, by path. */
   const broken = new Map();
@@ -24,13 +24,13 @@ export async function bundleWithBrokenModules(program, known = []) {
     const isNeeded = module === undefined || module === file || module.startsWith(CHECKER);
     if (!isNeeded && !broken.has(module)) broken.set(module, messageOf(module, error));
   };
-  known.forEach(markBroken);
+  knownErrors.forEach(markBroken);
   for (;;) {
-    const before = broken.size;
+    const countBefore = broken.size;
     const { script, errors = [], files = [] } = await bundleWithout(broken, file);
     errors.forEach(markBroken);
     // Some errors are found only when all modules can be read.
-    if (broken.size === before) return { script, errors, files: [...broken.keys(), ...files] };
+    if (broken.size === countBefore) return { script, errors, files: [...broken.keys(), ...files] };
   }
 }
 
@@ -77,24 +77,29 @@ function encodingErrorOf(module) {
 }
 
 /** Broken modules get their own namespace, where `"type": "module"` in a package.json does not apply. */
-const FAULTY = 'faulty';
+const STUB_NAMESPACE = 'faulty';
 
 function stubBrokenModules(build, broken) {
   const stubFor = (path) => ({
     // The colon changes the extension, since the bundler allows no CommonJS in a file that ends with .mjs.
     path: `${relative('.', path).replaceAll(sep, '/')}:`,
-    namespace: FAULTY,
+    namespace: STUB_NAMESPACE,
     pluginData: broken.get(path),
   });
-  build.onResolve({ filter: /./ }, async ({ path, pluginData, ...from }) => {
+  build.onResolve({ filter: /./ }, async ({ path, pluginData, ...request }) => {
     if (broken.has(path)) return stubFor(path);
     // A plugin is asking for the ordinary result.
     if (pluginData !== undefined) return undefined;
-    const { importer, resolveDir, kind } = from;
-    const found = await build.resolve(path, { importer, resolveDir, kind, pluginData: FAULTY });
-    return broken.has(found.path) ? stubFor(found.path) : undefined;
+    const { importer, resolveDir, kind } = request;
+    const resolved = await build.resolve(path, {
+      importer,
+      resolveDir,
+      kind,
+      pluginData: STUB_NAMESPACE,
+    });
+    return broken.has(resolved.path) ? stubFor(resolved.path) : undefined;
   });
-  build.onLoad({ filter: /./, namespace: FAULTY }, ({ pluginData }) => {
+  build.onLoad({ filter: /./, namespace: STUB_NAMESPACE }, ({ pluginData }) => {
     // The stub is CommonJS, so that the bundler does not check its exports.
     const contents = `module.exports = {}; throw new Error(${JSON.stringify(pluginData)});`;
     return { contents, loader: 'js' };

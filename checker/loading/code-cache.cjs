@@ -17,15 +17,15 @@ exports.compileCached = (program, source, filename) => {
   // V8 itself compares only the length of the source.
   const digest = createHash('sha256').update(process.version).update(source).digest();
   const stored = attempt(() => readFileSync(file));
-  const isSeen = stored?.subarray(0, digest.length).equals(digest) === true;
+  const isSameSource = stored?.subarray(0, digest.length).equals(digest) === true;
   const cachedData =
-    isSeen && stored.length > digest.length ? stored.subarray(digest.length) : undefined;
+    isSameSource && stored.length > digest.length ? stored.subarray(digest.length) : undefined;
   const script = new Script(source, { filename, cachedData });
   // By the end, the functions that a command needs are compiled. A script that is being edited runs only once, so its first run stores
   // only the digest.
   if (cachedData === undefined || script.cachedDataRejected)
     process.on('exit', () =>
-      attempt(() => store(file, isSeen ? [digest, script.createCachedData()] : [digest])),
+      attempt(() => store(file, isSameSource ? [digest, script.createCachedData()] : [digest])),
     );
   return script;
 };

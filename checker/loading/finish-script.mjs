@@ -27,7 +27,7 @@ export function scriptFrom({ outputFiles, metafile: { inputs } }) {
   const [bundled, map] = ['.js', '.map'].map(
     (type) => outputFiles.find(({ path }) => path.endsWith(type)).text,
   );
-  const code = withNames(relocate(bundled, inputs, ownUrl), inputs);
+  const code = withNames(relocate(bundled, inputs, holdsUrl), inputs);
   const modules = modulesIn(code, inputs);
   const { script, entries } = instrument(code, modules);
   // The bundled names of two public functions, whose calls branch coverage recognises.
@@ -101,18 +101,18 @@ function applyInsertions(code, insertions) {
 }
 
 /** A script may run on another machine, so the modules of Holds find their files from `urlOfHolds`, which `run-script.cjs` provides. */
-const ownUrl = (file) =>
+const holdsUrl = (file) =>
   file.startsWith(HOLDS_FOLDER)
     ? `(urlOfHolds + ${JSON.stringify(relative(HOLDS_FOLDER, file).replaceAll(sep, '/'))})`
     : undefined;
 
 /** Stops the bundle from naming the closures that Holds's own modules create, which would cost a twentieth of a search's time. */
 function withNames(code, inputs) {
-  let naming = 'nameClass';
+  let nameHelper = 'nameClass';
   return code.replaceAll(GETTERS, '{ ...$& }').replaceAll(MODULES_AND_NAMES, (found, path) => {
-    if (path === undefined) return naming;
+    if (path === undefined) return nameHelper;
     if (Object.hasOwn(inputs, path))
-      naming = resolve(path).startsWith(HOLDS_FOLDER) ? 'nameClass' : '__name';
+      nameHelper = resolve(path).startsWith(HOLDS_FOLDER) ? 'nameClass' : '__name';
     return found;
   });
 }
@@ -155,11 +155,11 @@ const PROGRAM = /-[0-9a-f]{16}\.mts$/;
 /** Whether a path names a module of the user, and not of Holds or a package. A module that could not be loaded has no file. */
 function isUserFile(path) {
   const file = resolve(path);
-  const isOther =
+  const isExternal =
     file.startsWith(HOLDS_FOLDER) ||
     file.includes(`${sep}node_modules${sep}`) ||
     PROGRAM.test(file);
-  return !isOther && existsSync(file);
+  return !isExternal && existsSync(file);
 }
 
 const readUserModule = (path) =>

@@ -48,13 +48,13 @@ export class ScriptCache {
     // Renamed when complete, because other processes may read or write the same entry.
     const temporary = `${file}.${process.pid}.${performance.now()}`;
     try {
-      const near = [...files, ...files.flatMap(manifestsOf), ...lookupPaths];
+      const inputs = [...files, ...files.flatMap(manifestsOf), ...lookupPaths];
       const tsconfigs = [...new Set(files.flatMap(tsconfigsOf))];
-      const paths = [...new Set([...near, ...tsconfigs])];
+      const paths = [...new Set([...inputs, ...tsconfigs])];
       // The bundler does not report which files a tsconfig.json extends.
       if (tsconfigs.some((path) => contentOf(path).includes('"extends"'))) return;
       // Folders above the project, such as the home folder, change all the time, so only files count there.
-      const watched = new Set([...near, ...tsconfigs.filter(statOf)]);
+      const watched = new Set([...inputs, ...tsconfigs.filter(statOf)]);
       if ([...watched].some((path) => changedAt(path) > startedAt - MIN_AGE)) return;
       mkdirSync(this.#folder, { recursive: true });
       writeFileSync(

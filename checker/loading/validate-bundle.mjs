@@ -16,16 +16,16 @@ const NEW_OBJECT = 'equals-new-object';
  * @param stubbed the paths of modules that were replaced in the bundle
  * @throws an error in the form of a BuildFailure
  */
-export function validateBundle({ metafile, warnings }, known = new Map()) {
-  const errors = [...encodingErrors(metafile, known), ...alwaysFalseComparisons(warnings)];
+export function validateBundle({ metafile, warnings }, stubbed = new Map()) {
+  const errors = [...encodingErrors(metafile, stubbed), ...alwaysFalseComparisons(warnings)];
   if (errors.length > 0) throw Object.assign(new Error(errors[0].text), { errors });
 }
 
 /** The bundler replaces invalid UTF-8, so two different strings may become equal. */
-const encodingErrors = ({ inputs }, known) =>
+const encodingErrors = ({ inputs }, stubbed) =>
   Object.keys(inputs).flatMap((file) => {
     // Some inputs are made by the bundler itself. The user cannot fix a package, and Node.js reads it in the same way.
-    if (known.has(resolve(file)) || isInPackage(resolve(file)) || !existsSync(file)) return [];
+    if (stubbed.has(resolve(file)) || isInPackage(resolve(file)) || !existsSync(file)) return [];
     const text = describeEncodingError(readFileSync(file));
     return text === undefined ? [] : [{ text, location: { file } }];
   });

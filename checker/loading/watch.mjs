@@ -28,7 +28,7 @@ const HOLDS = fileURLToPath(new URL('../', import.meta.url));
  */
 export async function watch(programOf, args, extraPaths, isServer) {
   /** The script of the last run, or the errors that were shown. */
-  let last;
+  let lastOutput;
   const update = async () => {
     const before = watched.size;
     for (const path of extraPaths()) watchPath(resolve(path));
@@ -48,22 +48,22 @@ export async function watch(programOf, args, extraPaths, isServer) {
     // A file may have changed after it was read, and before it was watched.
     if (watched.size > before) scheduleUpdate();
     const output = script ?? (await formatMessages(errors, { kind: 'error' })).join('');
-    if (output === last) return;
-    last = output;
+    if (output === lastOutput) return;
+    lastOutput = output;
     // The run is out of date.
-    running?.kill('SIGKILL');
-    running = undefined;
+    currentChild?.kill('SIGKILL');
+    currentChild = undefined;
     if (script === undefined) process.stderr.write(output);
     else startChild({ file: program, script, args: [...args, ...restartArgs] }, isServer);
     if (script === undefined && isServer && restartArgs.length === 0) process.exit(2);
   };
 
   let debounceTimer;
-  let updated = Promise.resolve();
+  let pendingUpdate = Promise.resolve();
   const scheduleUpdate = () => {
     clearTimeout(debounceTimer);
     debounceTimer = setTimeout(() => {
-      updated = updated.then(update);
+      pendingUpdate = pendingUpdate.then(update);
     }, DEBOUNCE);
   };
   const watched = new Set();
@@ -78,12 +78,12 @@ export async function watch(programOf, args, extraPaths, isServer) {
   };
 
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stopWatching(signal));
-  updated = update();
-  await updated;
+  pendingUpdate = update();
+  await pendingUpdate;
 }
 
 /** The process of the program; undefined if none runs. */
-let running;
+let currentChild;
 
 /** The extra arguments for restarting a server on the port that it had. */
 let restartArgs = [];
@@ -97,18 +97,18 @@ function startChild(program, isServer) {
     if (isServer && response !== undefined) restartArgs = ['--port', response, '--restarted'];
   });
   child.once('exit', (code) => {
-    if (running !== child) return;
+    if (currentChild !== child) return;
     if (isServer && restartArgs.length === 0) process.exit(code ?? INTERRUPTED);
-    running = undefined;
+    currentChild = undefined;
     process.stderr.write('Waiting for a change. Press Ctrl-C to stop.\n');
   });
-  running = child;
+  currentChild = child;
 }
 
 /** Stops watching, once a running search has reported what it found so far. */
 function stopWatching(signal) {
-  if (running === undefined) process.exit(INTERRUPTED);
-  running.prependOnceListener('exit', () => process.exit(INTERRUPTED));
+  if (currentChild === undefined) process.exit(INTERRUPTED);
+  currentChild.prependOnceListener('exit', () => process.exit(INTERRUPTED));
   // The callback swallows the error that occurs if the child is just exiting.
-  running.send(signal, () => {});
+  currentChild.send(signal, () => {});
 }

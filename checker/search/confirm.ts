@@ -139,8 +139,8 @@ export function assertPureAlong(
 function explainDecision(property: Property<Subject>, input: PredicateInput) {
   const reason = reasonOf(property, input);
   if (isWitness(property.kind)) {
-    const by = witnessingProcesses(property, input);
-    return { reason, ...(by !== undefined && { by }) };
+    const witnesses = witnessingProcesses(property, input);
+    return { reason, ...(witnesses !== undefined && { by: witnesses }) };
   }
   const state = formatViolatingState(property, input);
   return { reason, ...(state !== undefined && { state }) };

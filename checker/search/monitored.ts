@@ -46,8 +46,8 @@ export async function exploreMonitored(
   declared: readonly Property<Subject>[],
   options: SearchOptions,
 ): Promise<MonitoredExploration> {
-  const explore = (stops: boolean, limits = options.limits) =>
-    exploreOnce(engine, configuration, declared, { ...options, limits }, stops);
+  const explore = (stopsSearch: boolean, limits = options.limits) =>
+    exploreOnce(engine, configuration, declared, { ...options, limits }, stopsSearch);
   if (declared.length === 0) return explore(true);
   // A folder on disk belongs to one search.
   if (options.disk !== undefined || options.keepGoing) return explore(false);
@@ -60,17 +60,17 @@ export async function exploreMonitored(
     ...(seconds !== undefined && { seconds: Math.max(0, seconds - elapsed()) }),
   });
   const lookaheadLimit = first[0].states + LOOKAHEAD;
-  const [exploration, monitored] = await explore(false, {
+  const [exploration, result] = await explore(false, {
     ...remainingLimits(),
     states: Math.min(states, lookaheadLimit),
   });
-  if (exploration.stopped === undefined) return [exploration, monitored];
+  if (exploration.stopped === undefined) return [exploration, result];
   const isLookahead = exploration.stopped === 'states' && lookaheadLimit < states;
-  if (isLookahead && monitored.violations.length > 0)
-    return [{ ...exploration, stopped: undefined }, monitored];
+  if (isLookahead && result.violations.length > 0)
+    return [{ ...exploration, stopped: undefined }, result];
   if (isLookahead) return explore(false, remainingLimits());
   // A limit of the user may have ended the repetition before it came back to the failure.
-  return monitored.isMarked || first[1].violations.length === 0 ? [exploration, monitored] : first;
+  return result.isMarked || first[1].violations.length === 0 ? [exploration, result] : first;
 }
 
 /** @param stopsSearch whether a state that the monitor marks stops the search */
@@ -79,7 +79,7 @@ async function exploreOnce(
   configuration: Configuration,
   declared: readonly Property<Subject>[],
   options: SearchOptions,
-  stops: boolean,
+  stopsSearch: boolean,
 ): Promise<MonitoredExploration> {
   const { model, properties } = configuration;
   const monitor = model.kind === 'system' && model.monitor?.(declared.flatMap(testsOf));
@@ -88,12 +88,12 @@ async function exploreOnce(
       await engine.explore(configuration, options),
       { violations: [], findings: [], isMarked: false },
     ];
-  const probed = {
+  const withProbes = {
     ...configuration,
     model: { ...model, actions: model.actions.map((action) => withObserver(action, monitor)) },
-    properties: [...properties, ...monitor.probes.map((probe) => toProperty(probe, stops))],
+    properties: [...properties, ...monitor.probes.map((probe) => toProperty(probe, stopsSearch))],
   };
-  const { decisions, ...statistics } = await engine.explore(probed, options);
+  const { decisions, ...statistics } = await engine.explore(withProbes, options);
   const { complete, restored, failure } = statistics;
   const found = declared.map(({ kind }, index) => ({
     kind,
@@ -105,7 +105,7 @@ async function exploreOnce(
     .slice(properties.length)
     .flatMap((decision) => (decision.kind === 'found' ? decision.path : []))
     .toSorted((left, right) => left.steps.length - right.steps.length);
-  const monitored = await runInMacrotask((): MonitorResult => {
+  const result = await runInMacrotask((): MonitorResult => {
     const violations = (isViolated && !complete ? [] : paths).flatMap((path): PropertyResult[] => {
       // The state is one of the monitor's own model.
       const reason = monitor.violationIn(lastStateOf(replayPath(configuration, path)[0]!) as never);
@@ -125,7 +125,7 @@ async function exploreOnce(
     const isMarked = paths.length > 0;
     return { violations: violations.slice(0, 1), findings, refuted, isMarked, unreached };
   });
-  return [{ ...statistics, decisions: decisions.slice(0, properties.length) }, monitored];
+  return [{ ...statistics, decisions: decisions.slice(0, properties.length) }, result];
 }
 
 /** The monitor observes from within the actions, because a property that read every task would have to be evaluated in every state. */
@@ -142,13 +142,13 @@ function withObserver(action: SystemAction, monitor: Monitor): SystemAction {
 }
 
 /** A probe is searched for as an invariant if it should stop the search, and otherwise as a witness. */
-const toProperty = (probe: (state: never) => boolean, stops: boolean): Property<Subject> => ({
-  kind: stops ? 'invariant' : 'reachable',
+const toProperty = (probe: (state: never) => boolean, stopsSearch: boolean): Property<Subject> => ({
+  kind: stopsSearch ? 'invariant' : 'reachable',
   name: NO_TASK_FAILURE,
   // The engine passes states of the probe's own model.
   predicate: {
     over: 'state',
-    holds: (state) => probe(state as never) !== stops,
+    holds: (state) => probe(state as never) !== stopsSearch,
     checksItself: true,
   },
 });

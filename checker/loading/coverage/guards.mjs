@@ -1,38 +1,38 @@
 /** Describes the condition that guards a branch which never ran, for branch coverage warnings, and filters out harmless cases. */
 
 import { inputsOf } from './inputs.mjs';
-import { isFunction, isNaming } from './nodes.mjs';
+import { isFunction, isNameCall } from './nodes.mjs';
 import { doesNothing, isConstant, isDefault, onlyFails, testsSomething } from './outcomes.mjs';
 import { needsOtherRule } from './rules.mjs';
 
 /** The `Guard` of a probe, as `user-code.d.mts` declares it; undefined if the probe's code is not expected to run. */
 export function guardOf({ code, guard }, context) {
   // The kind `rest` is the code after a statement that may exit. `api` has the bundled names of Holds's functions.
-  const { kind, node, needs, label } = guard;
+  const { kind, node, needs: requiredValue, label } = guard;
   const { syntax, idOf, api, spanOf } = context;
   if (isHarmless(code, guard, syntax) || onlyFails(code, syntax, api.because)) return undefined;
   if (needsOtherRule(guard, syntax, api.rulebook)) return undefined;
   const isCallback = kind === 'callback';
   const span = spanOf(label ?? (isCallback ? node.callee : kind === 'rest' ? headOf(node) : node));
   if (span === undefined) return undefined;
-  const deciding = isCallback
+  const expressions = isCallback
     ? [node.callee, ...node.arguments.filter((argument) => !isFunction(argument))]
     : [node];
   return {
-    kind: needs === undefined ? kind : String(needs),
+    kind: requiredValue === undefined ? kind : String(requiredValue),
     text: span.text(isCallback),
     location: { file: span.file, line: span.line },
     name: enclosingFunctionName(node, context),
-    inputs: inputsOf(deciding, syntax).map(idOf),
+    inputs: inputsOf(expressions, syntax).map(idOf),
     // In a property, a branch that tests nothing gives a fixed verdict.
     isVerdict: !testsSomething(code),
   };
 }
 
-function isHarmless(code, { kind, node, needs }, syntax) {
+function isHarmless(code, { kind, node, needs: requiredValue }, syntax) {
   if (kind === '||' && isConstant(code)) return true;
   if ((kind === 'else' || kind === 'rest') && doesNothing(code)) return true;
-  return needs !== undefined && isDefault(code, node, needs, syntax);
+  return requiredValue !== undefined && isDefault(code, node, requiredValue, syntax);
 }
 
 /** The expression by which a reader recognises a compound statement. */
@@ -47,7 +47,7 @@ function enclosingFunctionName(node, context) {
   // The bundler may have renamed a declaration.
   if (fn.id) return spanOf(fn.id)?.text(true);
   let parent = syntax.parentOf(fn);
-  if (isNaming(parent)) return parent.arguments[1].value;
+  if (isNameCall(parent)) return parent.arguments[1].value;
   // An action such as `vote: forEach(voters, (state, voter) => …)`.
   while (parent.callee?.type === 'Identifier') parent = syntax.parentOf(parent);
   const key = parent.computed ? undefined : (parent.key?.name ?? parent.key?.value);

@@ -18,7 +18,8 @@ export function childrenOf(node) {
 }
 
 /** Whether a node is `__name(f, 'f')`, with which the bundler preserves the name of a function. */
-export const isNaming = (node) => node?.type === 'CallExpression' && node.callee.name === '__name';
+export const isNameCall = (node) =>
+  node?.type === 'CallExpression' && node.callee.name === '__name';
 
 export const JUMPS = new Set(['BreakStatement', 'ContinueStatement', 'ReturnStatement']);
 

@@ -61,10 +61,10 @@ const isNullish = ({ raw, operator }) => raw === 'null' || operator === 'void';
 
 /** The value of a branch that does nothing but yield or return it; null for a bare jump, and undefined for any other branch. */
 function soleValueOf(branch) {
-  const [only, ...others] = statementsOf(branch);
-  if (only === undefined || others.length > 0) return undefined;
-  if (JUMPS.has(only.type)) return only.argument ?? null;
-  return isStatement(only) ? undefined : only;
+  const [statement, ...others] = statementsOf(branch);
+  if (statement === undefined || others.length > 0) return undefined;
+  if (JUMPS.has(statement.type)) return statement.argument ?? null;
+  return isStatement(statement) ? undefined : statement;
 }
 
 /** Whether a branch does what a missing `else` would: it yields `false`, `null`, `undefined` or `[]`. */
@@ -81,14 +81,16 @@ export const isConstant = (branch) =>
   doesNothing(branch) || soleValueOf(branch)?.type === 'Literal';
 
 /** Whether a branch is a default for a missing value, like the right side of `??`. Type checkers require many that never run. */
-export function isDefault(branch, condition, needs, syntax) {
+export function isDefault(branch, condition, requiredValue, syntax) {
   if (!isConstant(branch) && soleValueOf(branch)?.type !== 'Identifier') return false;
   const { type, operator, left, right } = condition;
   if (type === 'BinaryExpression')
     return (
-      /^[!=]==?$/.test(operator) && [left, right].some(isNullish) && needs === (operator[0] === '=')
+      /^[!=]==?$/.test(operator) &&
+      [left, right].some(isNullish) &&
+      requiredValue === (operator[0] === '=')
     );
   // `if (!entry) return false`, where `entry` is an object.
   const isObject = ({ identifier }) => syntax.parentOf(identifier).object === identifier;
-  return !needs && syntax.variableOf(condition)?.references.some(isObject) === true;
+  return !requiredValue && syntax.variableOf(condition)?.references.some(isObject) === true;
 }

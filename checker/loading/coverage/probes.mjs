@@ -8,13 +8,13 @@ import {
   childrenOf,
   isFunction,
   isLoop,
-  isNaming,
+  isNameCall,
   isStatement,
   mayExit,
 } from './nodes.mjs';
 
 /** The function that instrumented code calls with the id of a probe. `search/engine/fast/slots/allow-list.ts` also names it. */
-const RAN = '$holdsRan';
+const PROBE_FUNCTION = '$holdsRan';
 
 /** Marks a bracket that closes an insertion. */
 const END = '/*$*/';
@@ -29,7 +29,7 @@ export const columnWithoutProbes = (line, column) => withoutProbes(line.slice(0,
 
 /** The statement that defines the probe function. It keeps its state in a closure, where the check for impure models does not look. */
 export const probeFunction = (count) =>
-  `const ${RAN} = ((probes) => (id) => { if (probes.hits[id] === 0) probes.onFirstHit(id); })(runs.probes = { hits: new Uint8Array(${count}), onFirstHit(id) { this.hits[id] = 1; } });`;
+  `const ${PROBE_FUNCTION} = ((probes) => (id) => { if (probes.hits[id] === 0) probes.onFirstHit(id); })(runs.probes = { hits: new Uint8Array(${count}), onFirstHit(id) { this.hits[id] = 1; } });`;
 
 /**
  * Finds the positions of the probes in a module.
@@ -59,47 +59,54 @@ export class Probes {
     return this.#byNode.get(fn)?.id;
   }
 
-  #add(code, within, guard, after = within) {
-    const probe = { id: this.#firstId + this.all.length, code, within, after, guard };
+  #add(code, parent, guard, predecessor = parent) {
+    const probe = {
+      id: this.#firstId + this.all.length,
+      code,
+      within: parent,
+      after: predecessor,
+      guard,
+    };
     this.all.push(probe);
     return probe;
   }
 
   /** A probe for code that runs if a condition has a certain value. Of `a && b`, only `b` decides once it is reached. */
-  #addIf(code, within, node, needs, kind, after = within) {
-    if (node.operator === '!') return this.#addIf(code, within, node.argument, !needs, kind, after);
+  #addIf(code, parent, node, needs, kind, predecessor = parent) {
+    if (node.operator === '!')
+      return this.#addIf(code, parent, node.argument, !needs, kind, predecessor);
     if (node.operator === (needs ? '&&' : '||'))
-      return this.#addIf(code, within, node.right, needs, kind, this.#byNode.get(node.right));
-    return this.#add(code, within, { kind, node, needs }, after);
+      return this.#addIf(code, parent, node.right, needs, kind, this.#byNode.get(node.right));
+    return this.#add(code, parent, { kind, node, needs }, predecessor);
   }
 
-  #visit(node, within) {
-    if (isFunction(node)) return this.#visitFunction(node, within);
-    if (isLoop(node) && node.type !== 'DoWhileStatement') return this.#visitLoop(node, within);
+  #visit(node, parent) {
+    if (isFunction(node)) return this.#visitFunction(node, parent);
+    if (isLoop(node) && node.type !== 'DoWhileStatement') return this.#visitLoop(node, parent);
     switch (node.type) {
       case 'IfStatement':
       case 'ConditionalExpression':
-        return this.#visitConditional(node, within);
+        return this.#visitConditional(node, parent);
       case 'LogicalExpression':
       case 'AssignmentExpression':
-        return this.#visitOperands(node, within);
+        return this.#visitOperands(node, parent);
       case 'SwitchStatement':
-        return this.#visitSwitch(node, within);
+        return this.#visitSwitch(node, parent);
       case 'CallExpression':
-        return this.#visitCall(node, within);
+        return this.#visitCall(node, parent);
       case 'CatchClause':
-        return this.#enter(this.#add(node.body, within));
+        return this.#enter(this.#add(node.body, parent));
       case 'BlockStatement':
-        return this.#visitStatements(node.body, within);
+        return this.#visitStatements(node.body, parent);
       default:
-        for (const child of childrenOf(node)) this.#visit(child, within);
+        for (const child of childrenOf(node)) this.#visit(child, parent);
     }
   }
 
   /** Inserts a probe, and visits its code. */
   #enter(probe) {
     const { id, code } = probe;
-    const call = `${RAN}(${id})`;
+    const call = `${PROBE_FUNCTION}(${id})`;
     if (Array.isArray(code)) {
       this.insertions.push([code[0].start, ` ${call};`]);
       return this.#visitStatements(code, probe);
@@ -114,21 +121,21 @@ export class Probes {
     this.insertions.push([code.end, END + close]);
   }
 
-  #visitFunction(node, within, guard, after) {
-    for (const parameter of node.params) this.#visit(parameter, within);
-    const probe = Object.assign(this.#add(node.body, within, guard, after), { fn: node });
+  #visitFunction(node, parent, guard, predecessor) {
+    for (const parameter of node.params) this.#visit(parameter, parent);
+    const probe = Object.assign(this.#add(node.body, parent, guard, predecessor), { fn: node });
     this.#byNode.set(node, probe);
     this.#enter(probe);
   }
 
-  #visitCall(node, within) {
-    this.#visit(node.callee, within);
-    const guard = isNaming(node) ? undefined : { kind: 'callback', node };
+  #visitCall(node, parent) {
+    this.#visit(node.callee, parent);
+    const guard = isNameCall(node) ? undefined : { kind: 'callback', node };
     // In `items.filter(f).map(g)`, an empty collection explains both callbacks.
-    const after = this.#lastCallbackIn(node.callee.object) ?? within;
+    const predecessor = this.#lastCallbackIn(node.callee.object) ?? parent;
     for (const argument of node.arguments)
-      if (isFunction(argument)) this.#visitFunction(argument, within, guard, after);
-      else this.#visit(argument, within);
+      if (isFunction(argument)) this.#visitFunction(argument, parent, guard, predecessor);
+      else this.#visit(argument, parent);
   }
 
   #lastCallbackIn(chain) {
@@ -137,45 +144,45 @@ export class Probes {
     return callback ? this.#byNode.get(callback) : this.#lastCallbackIn(chain.callee.object);
   }
 
-  #visitConditional({ test, consequent, alternate }, within) {
-    this.#visit(test, within);
-    this.#enter(this.#addIf(consequent, within, test, true, 'then'));
-    if (alternate) this.#enter(this.#addIf(alternate, within, test, false, 'else'));
+  #visitConditional({ test, consequent, alternate }, parent) {
+    this.#visit(test, parent);
+    this.#enter(this.#addIf(consequent, parent, test, true, 'then'));
+    if (alternate) this.#enter(this.#addIf(alternate, parent, test, false, 'else'));
   }
 
-  #visitOperands({ operator, left, right }, within) {
-    this.#visit(left, within);
-    if (!['&&', '||', '??'].includes(operator.slice(0, 2))) return this.#visit(right, within);
+  #visitOperands({ operator, left, right }, parent) {
+    this.#visit(left, parent);
+    if (!['&&', '||', '??'].includes(operator.slice(0, 2))) return this.#visit(right, parent);
     const probe =
       operator === '&&' || operator === '||'
-        ? this.#addIf(right, within, left, operator === '&&', operator)
-        : this.#add(right, within);
+        ? this.#addIf(right, parent, left, operator === '&&', operator)
+        : this.#add(right, parent);
     this.#enter(probe);
     if (!isFunction(right)) this.#byNode.set(right, probe);
   }
 
-  #visitSwitch({ discriminant, cases }, within) {
-    this.#visit(discriminant, within);
+  #visitSwitch({ discriminant, cases }, parent) {
+    this.#visit(discriminant, parent);
     for (const { test, consequent } of cases) {
-      if (test) this.#visit(test, within);
+      if (test) this.#visit(test, parent);
       const guard = test ? { kind: 'case', node: discriminant, label: test } : undefined;
-      if (consequent.length > 0) this.#enter(this.#add(consequent, within, guard));
+      if (consequent.length > 0) this.#enter(this.#add(consequent, parent, guard));
     }
   }
 
-  #visitLoop({ init, left, right, test, update, body }, within) {
-    for (const child of [init, left, right, test]) if (child) this.#visit(child, within);
+  #visitLoop({ init, left, right, test, update, body }, parent) {
+    for (const child of [init, left, right, test]) if (child) this.#visit(child, parent);
     const probe = test
-      ? this.#addIf(body, within, test, true, 'then')
-      : this.#add(body, within, right && { kind: 'loop', node: right });
+      ? this.#addIf(body, parent, test, true, 'then')
+      : this.#add(body, parent, right && { kind: 'loop', node: right });
     if (update) this.#visit(update, probe);
     this.#enter(probe);
   }
 
   /** The statements after an early exit are a branch. */
-  #visitStatements(statements, within) {
+  #visitStatements(statements, parent) {
     for (const [index, statement] of statements.entries()) {
-      this.#visit(statement, within);
+      this.#visit(statement, parent);
       if (index === statements.length - 1 || !mayExit(statement) || alwaysExits(statement))
         continue;
       const rest = statements.slice(index + 1);
@@ -183,8 +190,8 @@ export class Probes {
       const isGuard = type === 'IfStatement' && !alternate && alwaysExits(consequent);
       return this.#enter(
         isGuard
-          ? this.#addIf(rest, within, test, false, 'else')
-          : this.#add(rest, within, { kind: 'rest', node: statement }),
+          ? this.#addIf(rest, parent, test, false, 'else')
+          : this.#add(rest, parent, { kind: 'rest', node: statement }),
       );
     }
   }

@@ -1,13 +1,13 @@
 /** Exempts from coverage warnings the branches that only a buggy variant of the model can reach, by replacing one of its rules. */
 
-import { isFunction, isNaming } from './nodes.mjs';
+import { isFunction, isNameCall } from './nodes.mjs';
 import { resultsOf } from './outcomes.mjs';
 
 /**
  * Whether a guard requires a result that a rule, as written, cannot return.
  * @param rulebook the name that Holds's function `rulebook`, which declares rules, has in the bundle
  */
-export function needsOtherRule({ node, needs, label }, syntax, rulebook) {
+export function needsOtherRule({ node, needs: requiredValue, label }, syntax, rulebook) {
   const isComparison = node.operator === '===' || node.operator === '!==';
   const rule = ruleCalledBy(isComparison ? node.left : node, syntax, rulebook);
   const results = rule ? resultsOf(rule.body).flatMap(alternativesOf) : [];
@@ -16,7 +16,7 @@ export function needsOtherRule({ node, needs, label }, syntax, rulebook) {
   if (label) return results.every(({ value }) => value !== label.value);
   const outcomeOf = ({ value }) =>
     compared ? (value === compared.value) === (node.operator === '===') : Boolean(value);
-  return results.every((result) => outcomeOf(result) === !needs);
+  return results.every((result) => outcomeOf(result) === !requiredValue);
 }
 
 const isLiteral = ({ type }) => type === 'Literal';
@@ -32,9 +32,10 @@ function ruleCalledBy(expression, syntax, rulebook) {
     (syntax.variableOf(node) && syntax.valueOf(syntax.variableOf(node))) ?? node;
   const { callee } = resolveValue(expression);
   if (callee?.type !== 'MemberExpression' || rulebook === undefined) return undefined;
-  const book = resolveValue(callee.object);
-  const rules = book.callee?.name === rulebook ? book.arguments[0]?.properties : undefined;
+  const rulebookCall = resolveValue(callee.object);
+  const rules =
+    rulebookCall.callee?.name === rulebook ? rulebookCall.arguments[0]?.properties : undefined;
   const value = rules?.find(({ key }) => key?.name === callee.property.name)?.value;
-  const rule = isNaming(value) ? value.arguments[0] : value;
+  const rule = isNameCall(value) ? value.arguments[0] : value;
   return rule && isFunction(rule) ? rule : undefined;
 }

@@ -1,5 +1,5 @@
 import { analyze } from 'eslint-scope';
-import { childrenOf, isFunction, isNaming } from './nodes.mjs';
+import { childrenOf, isFunction, isNameCall } from './nodes.mjs';
 
 /**
  * Scope analysis of the user's modules, with which branch coverage traces a guard back to its inputs. The modules are analysed as one
@@ -47,7 +47,7 @@ export class Syntax {
     if (definition?.type === 'FunctionName') return definition.node;
     const writes = variable.references.filter((reference) => reference.isWrite());
     const value = definition?.type === 'Variable' && writes.length === 1 && writes[0].writeExpr;
-    return isNaming(value) ? value.arguments[0] : value || undefined;
+    return isNameCall(value) ? value.arguments[0] : value || undefined;
   }
 
   /** The function of the user that a call runs, if it is called by its name. */
@@ -62,7 +62,7 @@ export class Syntax {
     const uses = this.#variableHolding(fn)
       ?.references.filter((reference) => reference.isRead())
       .map(({ identifier }) => [identifier, this.parentOf(identifier)])
-      .filter(([, parent]) => !isNaming(parent));
+      .filter(([, parent]) => !isNameCall(parent));
     const isOnlyCalled = uses?.length > 0 && uses.every(([name, parent]) => parent.callee === name);
     return isOnlyCalled ? uses.map(([, call]) => call) : undefined;
   }
@@ -71,7 +71,7 @@ export class Syntax {
   #variableHolding(fn) {
     if (fn.type === 'FunctionDeclaration') return this.#scopes.getDeclaredVariables(fn)[0];
     const parent = this.parentOf(fn);
-    const { type, id, left } = isNaming(parent) ? this.parentOf(parent) : parent;
+    const { type, id, left } = isNameCall(parent) ? this.parentOf(parent) : parent;
     return /^(VariableDeclarator|AssignmentExpression)$/.test(type)
       ? this.variableOf(id ?? left)
       : undefined;

@@ -36,7 +36,7 @@ const EMIT_OPTIONS = {
  */
 export class Decorators {
   /** The files that the compiler has seen. */
-  #seen = new Set();
+  #visited = new Set();
   /** The code of those that have metadata, by path. */
   #compiled = new Map();
 
@@ -46,12 +46,12 @@ export class Decorators {
    */
   compileFor(result) {
     const before = this.#compiled.size;
-    const files = decoratedFiles(result).filter((file) => !this.#seen.has(file));
+    const files = decoratedFiles(result).filter((file) => !this.#visited.has(file));
     for (const tsconfig of new Set(files.flatMap((file) => nearestTsconfig(file) ?? []))) {
-      const isOwn = (file) => nearestTsconfig(file) === tsconfig;
-      for (const [file, code] of compile(tsconfig, files.filter(isOwn))) {
-        if (!isOwn(file)) continue;
-        this.#seen.add(file);
+      const isInProject = (file) => nearestTsconfig(file) === tsconfig;
+      for (const [file, code] of compile(tsconfig, files.filter(isInProject))) {
+        if (!isInProject(file)) continue;
+        this.#visited.add(file);
         if (code.includes('__metadata(')) this.#compiled.set(file, code);
       }
     }

@@ -28,7 +28,7 @@ export class Fallbacks {
   #isForNode;
   #unresolved = new Set();
   /** The files that Node.js loads itself: native add-ons, and files of packages that esbuild rejects, such as sloppy-mode code. */
-  #leftToNode = new Set();
+  #unbundled = new Set();
 
   constructor(esbuild, platform) {
     this.#esbuild = esbuild;
@@ -37,15 +37,15 @@ export class Fallbacks {
 
   /** Returns whether another build may get further than the one that had these errors. */
   addFor(errors) {
-    const before = this.#unresolved.size + this.#leftToNode.size;
+    const before = this.#unresolved.size + this.#unbundled.size;
     for (const { text, location } of errors) {
       const [, specifier] = UNRESOLVED.exec(text) ?? [];
       const file = resolve(NO_LOADER.exec(text)?.[1] ?? location?.file ?? '.');
       if (specifier !== undefined) this.#unresolved.add(JSON.parse(specifier));
       else if (this.#isForNode && (isInPackage(file) || file.endsWith('.node')))
-        this.#leftToNode.add(file);
+        this.#unbundled.add(file);
     }
-    return this.#unresolved.size + this.#leftToNode.size > before;
+    return this.#unresolved.size + this.#unbundled.size > before;
   }
 
   plugin = {
@@ -55,8 +55,8 @@ export class Fallbacks {
         build.onResolve({ filter: filterOf(this.#unresolved) }, (request) =>
           this.#resolve(build, request),
         );
-      if (this.#leftToNode.size > 0)
-        build.onLoad({ filter: filterOf(this.#leftToNode) }, () => ({
+      if (this.#unbundled.size > 0)
+        build.onLoad({ filter: filterOf(this.#unbundled) }, () => ({
           contents: 'module.exports = $holdsModule($holdsUrl).require($holdsFilename);',
           loader: 'js',
         }));

@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { isInPackage } from './fallbacks.mjs';
-import { OWN_PACKAGES } from './program-bundle.mjs';
+import { HOLDS_PACKAGES } from './program-bundle.mjs';
 
 /** The extensions that the bundler tries for an import that names no existing file. */
 const EXTENSIONS = ['.tsx', '.ts', '.mts', '.cts', '.jsx', '.js', '.mjs', '.cjs', '.css', '.json'];
@@ -25,12 +25,12 @@ export function lookupPathsOf(importer, { path, original = path, external }) {
     const isPackage = isInPackage(file) && existsSync(candidates.at(-1));
     return external || isPackage || isInPackage(importer) ? candidates : undefined;
   }
-  const named = resolve(dirname(importer), original);
+  const target = resolve(dirname(importer), original);
   // A package gains files only with a new version, which shows in its package.json.
-  if (named === file || (isInPackage(importer) && isInPackage(file))) return [];
-  const stems = [named, named.replace(/\.[cm]?jsx?$/, ''), join(named, 'index')];
+  if (target === file || (isInPackage(importer) && isInPackage(file))) return [];
+  const stems = [target, target.replace(/\.[cm]?jsx?$/, ''), join(target, 'index')];
   const candidates = stems.flatMap((stem) => EXTENSIONS.map((extension) => stem + extension));
-  return !external && candidates.includes(file) ? [named, ...candidates] : undefined;
+  return !external && candidates.includes(file) ? [target, ...candidates] : undefined;
 }
 
 /** The folders in which the bundler looks for a package, up to the one that exists. */
@@ -40,6 +40,6 @@ function packageCandidates(name, folder) {
   const isRoot = folder === dirname(folder);
   return [
     candidate,
-    ...(isRoot ? [join(OWN_PACKAGES, name)] : packageCandidates(name, dirname(folder))),
+    ...(isRoot ? [join(HOLDS_PACKAGES, name)] : packageCandidates(name, dirname(folder))),
   ];
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { buildModules, NODE_SETTINGS } from './build-modules.mjs';
 
 /** The packages of Holds. With pnpm a project cannot import them itself, but its first model needs Immutable.js. */
-export const OWN_PACKAGES = join(
+export const HOLDS_PACKAGES = join(
   createRequire(import.meta.url).resolve('immutable/package.json'),
   '../..',
 );
@@ -36,7 +36,7 @@ export const buildProgram = (file, plugins = []) =>
     ...NODE_SETTINGS,
     entryPoints: [file],
     format: 'esm',
-    nodePaths: [OWN_PACKAGES],
+    nodePaths: [HOLDS_PACKAGES],
     plugins: [requireBuiltIns, ...plugins],
     // Modules are strict; without this, writing to a frozen value would not throw. The banner also exposes the tables that
     // `finish-script.mjs` appends on `runs`, the script's host object.

@@ -21,12 +21,12 @@ export function obligationAfter(
 ): Property<Subject> | undefined {
   const { kind, name, predicate: goal, trigger, fairness = [] } = property;
   if (kind !== 'eventually' && kind !== 'leads-to') return undefined;
-  const open = callNamed(
+  const pending = callNamed(
     () => `property "${name}"`,
     () => pendingLabels(goal, trigger, states),
   );
-  if (open.size === 0) return undefined;
-  return { kind: 'eventually', name, predicate: restrictGoal(goal, open), fairness };
+  if (pending.size === 0) return undefined;
+  return { kind: 'eventually', name, predicate: restrictGoal(goal, pending), fairness };
 }
 
 /** The labels of the processes or pairs for which the goal has been triggered and not yet met. */
@@ -35,7 +35,7 @@ function pendingLabels(
   trigger: Predicate | undefined,
   states: readonly StateView[],
 ): ReadonlySet<string> {
-  const open = new Set<string>();
+  const pending = new Set<string>();
   for (const [index, state] of states.entries()) {
     const triggers = trigger === undefined ? [] : [...casesOf(trigger, { state })];
     const triggered = triggers.filter(({ verdict }) => verdict === true).map(({ label }) => label);
@@ -45,23 +45,23 @@ function pendingLabels(
         trigger === undefined
           ? index === 0
           : triggered.some((source) => source === label || source === '' || label === '');
-      if (verdict === true) open.delete(label);
-      else if (isTriggered) open.add(label);
+      if (verdict === true) pending.delete(label);
+      else if (isTriggered) pending.add(label);
     }
   }
-  return open;
+  return pending;
 }
 
 /** A goal that counts as met for all but some processes or pairs. */
-function restrictGoal(goal: Predicate, open: ReadonlySet<string>): Predicate {
+function restrictGoal(goal: Predicate, pending: ReadonlySet<string>): Predicate {
   if (goal.over === 'each') {
-    const holds: typeof goal.holds = (local, about) =>
-      !open.has(`${about.self}`) || goal.holds(local, about);
+    const holds: typeof goal.holds = (local, context) =>
+      !pending.has(`${context.self}`) || goal.holds(local, context);
     return { ...goal, holds: markAsWrapper(holds, goal.holds) };
   }
   if (goal.over === 'pair') {
-    const holds: typeof goal.holds = (first, second, about) =>
-      !open.has(`${about.first} and ${about.second}`) || goal.holds(first, second, about);
+    const holds: typeof goal.holds = (first, second, context) =>
+      !pending.has(`${context.first} and ${context.second}`) || goal.holds(first, second, context);
     return { ...goal, holds: markAsWrapper(holds, goal.holds) };
   }
   return goal;

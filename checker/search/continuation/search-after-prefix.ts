@@ -65,14 +65,14 @@ async function exploreAfter(
     { ...configuration, properties: properties.map(({ property }) => property) },
     { ...options, limits: { ...limits, ...time } },
   );
-  const whole = prependPrefix(prefix, found);
+  const prepend = prependPrefix(prefix, found);
   const decisions = await runInMacrotask(() =>
     configuration.properties.map((property, position) => {
-      const decided = whole.decisions.filter((_, index) => properties[index]!.index === position);
+      const decided = prepend.decisions.filter((_, index) => properties[index]!.index === position);
       return prefixDecision(position) ?? combineDecisions(configuration, property, decided);
     }),
   );
-  return { ...whole, decisions };
+  return { ...prepend, decisions };
 }
 
 function analysePrefix(configuration: Configuration, prefix: SearchPath) {
@@ -137,7 +137,7 @@ function prependPrefix(prefix: SearchPath, exploration: Exploration): Exploratio
     ...rest
   } = exploration;
   const { length } = prefix.steps;
-  const whole = ({ steps, loop, ...rest }: SearchPath): SearchPath => ({
+  const prepend = ({ steps, loop, ...rest }: SearchPath): SearchPath => ({
     ...rest,
     initial: prefix.initial,
     steps: [...prefix.steps, ...steps],
@@ -149,9 +149,9 @@ function prependPrefix(prefix: SearchPath, exploration: Exploration): Exploratio
     complete: false,
     stopped: stopped ?? (complete ? 'continuations exhausted' : undefined),
     decisions: decisions.map((decision) =>
-      decision.kind === 'found' ? { ...decision, path: whole(decision.path) } : decision,
+      decision.kind === 'found' ? { ...decision, path: prepend(decision.path) } : decision,
     ),
-    samples: samples.filter((_, position) => position * length < MAX_SAMPLED_STEPS).map(whole),
-    ...(failure && { failure: { ...failure, path: whole(failure.path) } }),
+    samples: samples.filter((_, position) => position * length < MAX_SAMPLED_STEPS).map(prepend),
+    ...(failure && { failure: { ...failure, path: prepend(failure.path) } }),
   };
 }

@@ -21,7 +21,7 @@ import {
 } from '../trace/replay.ts';
 import type { SearchPath, Trace } from '../trace/trace.ts';
 
-type Choices = Pick<Selection, 'variant' | 'scope' | 'set'>;
+type Overrides = Pick<Selection, 'variant' | 'scope' | 'set'>;
 
 /** The point from which a search continues a trace. */
 export interface StartingPoint {
@@ -39,7 +39,7 @@ export interface StartingPoint {
 export const findStartingPoint = (
   spec: Spec,
   trace: Trace,
-  chosen: Choices,
+  overrides: Overrides,
   source: string,
 ): Promise<StartingPoint> =>
   runInMacrotask(() =>
@@ -48,7 +48,7 @@ export const findStartingPoint = (
         // The search that a variant declares is meant for the initial states.
         const { search: _, ...configuration } = configure(
           spec,
-          resolveChoices(spec, trace, chosen),
+          resolveOverrides(spec, trace, overrides),
         );
         return { configuration, prefix: replayPrefix(configuration, trace) };
       }),
@@ -65,28 +65,29 @@ export function withTraceName<Result>(source: string, work: () => Result): Resul
   }
 }
 
-function resolveChoices(spec: Spec, trace: Trace, chosen: Choices): Choices {
+function resolveOverrides(spec: Spec, trace: Trace, overrides: Overrides): Overrides {
   if (trace.spec !== spec.name)
     throw new UsageError(`It is a trace of the spec ${trace.spec}, not of ${spec.name}.`);
   requireFeature(spec.name, spec.model, 'states', 'Continuing from a trace');
-  const { variant = trace.variant ?? undefined, scope } = chosen;
+  const { variant = trace.variant ?? undefined, scope } = overrides;
   if (trace.variant !== null && variant !== trace.variant)
     throw new UsageError(
       `It is a trace of the variant ${trace.variant}, not of ${variant}. Omit the variant to use that of the trace.`,
     );
-  const added = trace.variant === null && variant !== undefined && spec.variants[variant]?.set;
-  const saved = scope === undefined && { ...trace.parameters, ...added };
-  return { variant, scope, set: { ...saved, ...withFormerNames(spec, chosen.set ?? {}) } };
+  const variantSettings =
+    trace.variant === null && variant !== undefined && spec.variants[variant]?.set;
+  const saved = scope === undefined && { ...trace.parameters, ...variantSettings };
+  return { variant, scope, set: { ...saved, ...withFormerNames(spec, overrides.set ?? {}) } };
 }
 
 /** The fields of a protocol's state that record the fault budgets. They change with the settings, and follow from the transitions. */
-const FAULT_SLOTS = ['faults', 'partition'];
+const FAULT_FIELDS = ['faults', 'partition'];
 
 function replayPrefix(configuration: Configuration, trace: Trace): SearchPath {
   if (isLegacyAsyncTrace(trace, configuration)) return replayLegacyPrefix(configuration, trace);
-  const ignored = configuration.model.kind === 'protocol' ? FAULT_SLOTS : [];
+  const ignored = configuration.model.kind === 'protocol' ? FAULT_FIELDS : [];
   const executions = executionsOfTrace(trace, configuration, ignored);
-  if ('verdict' in executions) throw mismatchError(executions);
+  if ('verdict' in executions) throw differenceError(executions);
   return pathWithLoop(executions[0]!, trace.loop);
 }
 
@@ -102,7 +103,7 @@ function replayLegacyPrefix(configuration: Configuration, trace: Trace): SearchP
     if (matched === trace.steps.length) return pathWithLoop(execution, loop);
     longest = Math.max(longest, matched);
   }
-  throw mismatchError(visibleDifference(trace, longest));
+  throw differenceError(visibleDifference(trace, longest));
 }
 
 const pathWithLoop = (execution: ModelExecution, loop: number | undefined): SearchPath => ({
@@ -110,7 +111,7 @@ const pathWithLoop = (execution: ModelExecution, loop: number | undefined): Sear
   ...(loop !== undefined && { loop }),
 });
 
-function mismatchError({ at, differences: [first] }: ReplayDifference): UsageError {
+function differenceError({ at, differences: [first] }: ReplayDifference): UsageError {
   const where = typeof at === 'number' ? `Step ${at}` : 'Its initial state';
   return new UsageError(
     `${where} does not fit the model${first === undefined ? '' : `: ${first}`}. Use the settings of the trace, or save a new trace if the model has changed.`,

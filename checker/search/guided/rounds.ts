@@ -79,9 +79,9 @@ class Rounds {
   readonly #options: SearchOptions;
   readonly #runner: RoundRunner;
   readonly #seconds = startStopwatch();
-  readonly #ended = new AbortController();
+  readonly #controller = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #started: Promise<CheckResult>[] = [];
+  readonly #promises: Promise<CheckResult>[] = [];
   #statesLeft: number;
   #running = 0;
   /** Whether some round has ended the search, although earlier ones may still be running. */
@@ -92,7 +92,7 @@ class Rounds {
     this.#runner = runner;
     this.#statesLeft = options.limits.states ?? Infinity;
     const delay = Math.min(MAX_DELAY, Math.ceil(1000 * (this.#timeLeft + GRACE_SECONDS)));
-    const signals = [options.signal ?? [], this.#ended.signal, AbortSignal.timeout(delay)];
+    const signals = [options.signal ?? [], this.#controller.signal, AbortSignal.timeout(delay)];
     this.#signal = AbortSignal.any(signals.flat());
     this.#startRound();
     this.#startRounds();
@@ -100,7 +100,7 @@ class Rounds {
 
   /** Awaits the next result. Returns undefined if the limits allow no further round. */
   async next(): Promise<CheckResult | undefined> {
-    const result = await this.#started[this.results.length];
+    const result = await this.#promises[this.results.length];
     if (result !== undefined) this.results.push(result);
     return result;
   }
@@ -117,7 +117,7 @@ class Rounds {
 
   /** Aborts the rounds that are still running. */
   end(): void {
-    this.#ended.abort(RESULT_NOT_NEEDED);
+    this.#controller.abort(RESULT_NOT_NEEDED);
   }
 
   get #timeLeft(): number {
@@ -137,7 +137,7 @@ class Rounds {
   /** A round is charged its planned size, so that its share of the state limit is known before the earlier rounds end. */
   #startRound(): void {
     const { limits } = this.#options;
-    const round = this.#started.length;
+    const round = this.#promises.length;
     const states = Math.min(this.#statesLeft, roundAt(round).states);
     this.#statesLeft -= states;
     const time = limits.seconds !== undefined && { seconds: Math.max(0.001, this.#timeLeft) };
@@ -156,10 +156,10 @@ class Rounds {
     };
     // A rejection surfaces when `next` awaits this round, unless an earlier round ends the search.
     result.then(
-      (ended) => onEnd(this.#runner.isLast(ended)),
+      (roundResult) => onEnd(this.#runner.isLast(roundResult)),
       () => onEnd(true),
     );
-    this.#started.push(result);
+    this.#promises.push(result);
   }
 
   /** Reports the progress of the earliest running round, together with the finished ones. */

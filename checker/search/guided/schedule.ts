@@ -29,7 +29,7 @@ const DISAGREEMENTS: Heuristic = {
 };
 
 /** Looks for processes that act on an outdated view of the others, by delaying one random process in each dive (`isolates`). */
-const LAGGARDS: Heuristic = { ...DISAGREEMENTS, perFault: 6, dive: 15, isolates: true };
+const STALE_VIEWS: Heuristic = { ...DISAGREEMENTS, perFault: 6, dive: 15, isolates: true };
 
 /** Looks for processes that have forgotten something in a crash. */
 const RESTARTS: Heuristic = { ...DISAGREEMENTS, perInput: 3, perMessage: 2, favoursCrashes: true };
@@ -48,11 +48,11 @@ const COMBINATIONS: Heuristic = {
  * dead end is slow to try it again, so repeating a heuristic helps, too. `npm run bench -- --only deep` measures the effect of a change.
  */
 const EPISODES: readonly Episode[] = [
-  { heuristic: LAGGARDS, states: 180_000 },
+  { heuristic: STALE_VIEWS, states: 180_000 },
   { heuristic: DISAGREEMENTS, states: 200_000 },
   { heuristic: COMBINATIONS, states: 240_000 },
   { heuristic: RESTARTS, states: 200_000 },
-  { heuristic: LAGGARDS, states: 180_000 },
+  { heuristic: STALE_VIEWS, states: 180_000 },
   { heuristic: DISAGREEMENTS, states: 200_000 },
 ];
 

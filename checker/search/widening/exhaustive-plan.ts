@@ -29,9 +29,9 @@ interface OpenSearch {
   /** The number of increments that lead to it from a scope. */
   readonly distance: number;
   /** Whether the last increment added a process. */
-  readonly isSize: boolean;
+  readonly addsProcess: boolean;
   /** The estimated number of states, for ordering searches. */
-  readonly expected: number;
+  readonly estimate: number;
   /** Its summary, if a limit stopped it (`end` is `cut`). */
   readonly unfinished: ExhaustiveSummary | undefined;
 }
@@ -73,12 +73,12 @@ export function chooseNextSearch(
 ): NextSearch | undefined {
   if (seconds < 1) return undefined;
   const running = new Set(state.running.map(parametersKey));
-  const known = new SummaryIndex(state.searched, []);
+  const completed = new SummaryIndex(state.searched, []);
   const violated = state.earlier.find(
     ({ end, parameters }) =>
       end === 'violated' &&
       !running.has(parametersKey(parameters)) &&
-      known.get(parameters) === undefined,
+      completed.get(parameters) === undefined,
   );
   if (violated !== undefined)
     return {
@@ -86,7 +86,7 @@ export function chooseNextSearch(
       seconds: Math.min(seconds, Math.max(MIN_RECHECK_SECONDS, 4 * violated.seconds)),
     };
   const open = openSearches(state);
-  const isWaiting = ({ parameters }: OpenSearch) => !running.has(parametersKey(parameters));
+  const isPending = ({ parameters }: OpenSearch) => !running.has(parametersKey(parameters));
   const shareOf = (parts: number) => Math.min(seconds, (seconds * concurrency) / parts);
   for (const distance of new Set(
     open.map((search) => search.distance).toSorted((left, right) => left - right),
@@ -94,18 +94,18 @@ export function chooseNextSearch(
     const all = open.filter((search) => search.distance === distance);
     // The running searches need their share of the time, too.
     const untried = all.filter(({ unfinished }) => unfinished === undefined);
-    const [fresh] = untried.filter(isWaiting).toSorted(byOrder);
-    if (fresh !== undefined) {
+    const [next] = untried.filter(isPending).toSorted(byOrder);
+    if (next !== undefined) {
       const share = shareOf(Math.max(MIN_PARTS, untried.length));
       return {
-        parameters: fresh.parameters,
+        parameters: next.parameters,
         seconds: Math.min(seconds, Math.max(MIN_SECONDS, share)),
       };
     }
-    const retry = nextRetry(all.filter(isWaiting), shareOf(all.length));
+    const retry = nextRetry(all.filter(isPending), shareOf(all.length));
     if (retry !== undefined) return retry;
   }
-  return nextRetry(open.filter(isWaiting), seconds);
+  return nextRetry(open.filter(isPending), seconds);
 }
 
 /** The first of some unfinished searches, unless it would not get much more time than before. */
@@ -117,7 +117,7 @@ function nextRetry(searches: readonly OpenSearch[], seconds: number): NextSearch
 }
 
 const byOrder = (left: OpenSearch, right: OpenSearch): number =>
-  Number(right.isSize) - Number(left.isSize) || left.expected - right.expected;
+  Number(right.addsProcess) - Number(left.addsProcess) || left.estimate - right.estimate;
 
 /** The searches that are one increment above a complete one, and not complete themselves. */
 export function openSearches(state: ExhaustiveSearches): readonly OpenSearch[] {
@@ -128,9 +128,9 @@ export function openSearches(state: ExhaustiveSearches): readonly OpenSearch[] {
     for (const search of openAbove(scope, state.raisable, results)) {
       const key = parametersKey(search.parameters);
       const known = open.get(key);
-      const expected = earlier.get(search.parameters)?.states ?? search.expected;
+      const estimate = earlier.get(search.parameters)?.states ?? search.estimate;
       if (known === undefined || known.distance > search.distance)
-        open.set(key, { ...search, expected });
+        open.set(key, { ...search, estimate });
     }
   return [...open.values()];
 }
@@ -144,24 +144,24 @@ function openAbove(
   const all: (Omit<OpenSearch, 'unfinished'> & {
     readonly result: ExhaustiveSummary | undefined;
   })[] = [{ ...first, result: scope }];
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   // The list grows while it is read.
   for (const { result: lower, distance } of all) {
     if (lower?.end !== 'complete') continue;
     const isLowerOverconstrained = isOverconstrained(lower, scope, raisable);
-    for (const { parameters, isSize } of incrementsOf(lower, raisable)) {
+    for (const { parameters, addsProcess } of incrementsOf(lower, raisable)) {
       const key = parametersKey(parameters);
       // The bounds are too low for this many processes (they overconstrain the system), and would be for more.
-      if (seen.has(key) || (isLowerOverconstrained && isSize)) continue;
-      seen.add(key);
+      if (visited.has(key) || (isLowerOverconstrained && addsProcess)) continue;
+      visited.add(key);
       const result = results.get(parameters);
       all.push({
         parameters,
-        isSize,
+        addsProcess,
         result,
         // Raising the bounds that overconstrain a larger system counts as part of adding its process.
-        distance: distance + (isLowerOverconstrained && !isSize ? 0 : 1),
-        expected: Math.max(result?.states ?? 0, lower.states * GROWTH),
+        distance: distance + (isLowerOverconstrained && !addsProcess ? 0 : 1),
+        estimate: Math.max(result?.states ?? 0, lower.states * GROWTH),
       });
     }
   }
@@ -172,13 +172,13 @@ function openAbove(
 
 /** The parameters that are one increment above a complete search. Bounds that pruned nothing are not raised. */
 const incrementsOf = (
-  { parameters: own, cuts }: ExhaustiveSummary,
+  { parameters: base, cuts: prunedCounts }: ExhaustiveSummary,
   raisable: readonly RaisableSetting[],
 ): readonly Pick<OpenSearch, 'parameters' | 'isSize'>[] =>
   raisable.flatMap((setting) => {
-    const isSize = setting.kind === 'size';
-    const parameters = increment(own, setting);
-    return parameters === undefined || (!isSize && cuts[setting.name] === 0)
+    const addsProcess = setting.kind === 'size';
+    const parameters = increment(base, setting);
+    return parameters === undefined || (!addsProcess && prunedCounts[setting.name] === 0)
       ? []
-      : [{ parameters, isSize }];
+      : [{ parameters, isSize: addsProcess }];
   });

@@ -96,5 +96,5 @@ const findWithHigherBounds = (
 /** The smallest search that a limit stopped, which the user may want to run on its own. */
 export const smallestUnfinished = (state: ExhaustiveSearches): ExhaustiveSummary | undefined =>
   openSearches(state)
-    .toSorted((left, right) => left.expected - right.expected)
+    .toSorted((left, right) => left.estimate - right.estimate)
     .find(({ unfinished }) => unfinished !== undefined && unfinished.states > 0)?.unfinished;

@@ -60,7 +60,7 @@ export class GuidedPlan {
    */
   constructor(
     targets: readonly GuidedTarget[],
-    earlier: readonly GuidedProgress[],
+    saved: readonly GuidedProgress[],
     seed: number,
     isCovered: (parameters: ParameterValues) => boolean,
   ) {
@@ -68,12 +68,10 @@ export class GuidedPlan {
     this.#seed = seed;
     this.#isCovered = isCovered;
     this.#progress = new Map(
-      earlier.map((progress) => [parametersKey(progress.parameters), progress]),
+      saved.map((progress) => [parametersKey(progress.parameters), progress]),
     );
     this.#rechecks = new Set(
-      earlier.flatMap(({ parameters, violatedIn }) =>
-        violatedIn ? parametersKey(parameters) : [],
-      ),
+      saved.flatMap(({ parameters, violatedIn }) => (violatedIn ? parametersKey(parameters) : [])),
     );
   }
 
@@ -91,7 +89,7 @@ export class GuidedPlan {
   }
 
   /** Whether the next round is one that found a violation in an earlier run. */
-  get isUrgent(): boolean {
+  get hasRecheck(): boolean {
     return this.#nextRecheck() !== undefined;
   }
 
@@ -123,7 +121,7 @@ export class GuidedPlan {
     return next;
   }
 
-  record(round: PlannedRound, { searched, result }: PlannedOutcome): void {
+  record(round: PlannedRound, { summary: searched, result }: PlannedOutcome): void {
     this.#running.delete(round);
     const { guided, parameters } = round;
     const key = parametersKey(parameters);

@@ -51,12 +51,12 @@ export function largerTargets(
       rank: 1 + index + level,
     }));
   });
-  const seen = new Set(scopes.map(({ parameters }) => parametersKey(parameters)));
+  const keys = new Set(scopes.map(({ parameters }) => parametersKey(parameters)));
   return targets
     .toSorted((left, right) => left.rank - right.rank)
     .filter(
       ({ parameters }) =>
-        !seen.has(parametersKey(parameters)) && seen.add(parametersKey(parameters)),
+        !keys.has(parametersKey(parameters)) && keys.add(parametersKey(parameters)),
     );
 }
 

@@ -42,7 +42,7 @@ export interface PlannedSearch extends SearchSettings {
 /** The outcome of a planned search. */
 export interface PlannedOutcome {
   /** Its `end` is `cut` if a limit stopped the search, and `refused` if the settings were rejected. `cuts` counts pruned transitions. */
-  readonly searched: ExhaustiveSummary;
+  readonly summary: ExhaustiveSummary;
   /** Undefined if the settings were rejected, or the search ended without a result. */
   readonly result?: CheckResult;
   /** The reason why the model cannot be checked with these settings, although it can be built. */
@@ -81,22 +81,22 @@ export async function runPlannedSearch(
   const { parameters, seconds, guided } = search;
   const empty = { parameters, states: 0, seconds: 0, cuts: {} };
   const configuration = tryConfigure(context, search);
-  if (configuration === undefined) return { searched: { ...empty, end: 'refused' } };
+  if (configuration === undefined) return { summary: { ...empty, end: 'refused' } };
   try {
     const result = await runSearch(configuration, {
       ...options,
       ...(guided === undefined ? { strategy: 'bfs' } : { strategy: 'guided', ...guided }),
       limits: { ...options.limits, seconds },
     });
-    const searched = { ...summariseSearch(result), parameters };
+    const summary = { ...summariseSearch(result), parameters };
     // A search that ran out of memory would gain nothing from another attempt with the same time.
-    const reachedLimit = searched.end === 'cut' && result.stopped !== 'interrupted';
-    return { searched: reachedLimit ? { ...searched, seconds } : searched, result };
+    const reachedLimit = summary.end === 'cut' && result.stopped !== 'interrupted';
+    return { summary: reachedLimit ? { ...summary, seconds } : summary, result };
   } catch (error) {
     if (error instanceof LimitReached || options.signal?.aborted)
-      return { searched: { ...empty, seconds, end: 'cut' } };
+      return { summary: { ...empty, seconds, end: 'cut' } };
     if (error instanceof ModelError)
-      return { searched: { ...empty, end: 'refused' }, error: error.message };
+      return { summary: { ...empty, end: 'refused' }, error: error.message };
     throw error;
   }
 }

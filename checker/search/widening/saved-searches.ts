@@ -64,18 +64,18 @@ export class SavedSearches {
     const content = readSavedSearches(path, files);
     const isSame = content.program === this.#program;
     const { searches, earlier, guided } = isSame ? content : asOutdated(content);
-    const isOwn = (entry: Owner) => entry.spec === spec && entry.variant === variant;
-    const isOther = (entry: Owner) => !isOwn(entry);
+    const matchesOwner = (entry: Owner) => entry.spec === spec && entry.variant === variant;
+    const isOther = (entry: Owner) => !matchesOwner(entry);
     const isViolated = ({ end }: ExhaustiveSummary) => end === 'violated';
-    this.isOutdated = !isSame && [...content.searches, ...content.guided].some(isOwn);
+    this.isOutdated = !isSame && [...content.searches, ...content.guided].some(matchesOwner);
     this.#others = {
       searches: searches.filter(isOther),
       earlier: earlier.filter(isOther),
       guided: guided.filter(isOther),
     };
-    this.searched = searches.filter((entry) => isOwn(entry) && !isViolated(entry));
-    this.earlier = [...earlier, ...searches.filter(isViolated)].filter(isOwn);
-    this.guided = guided.filter(isOwn);
+    this.searched = searches.filter((entry) => matchesOwner(entry) && !isViolated(entry));
+    this.earlier = [...earlier, ...searches.filter(isViolated)].filter(matchesOwner);
+    this.guided = guided.filter(matchesOwner);
     this.save(this.searched, this.guided);
     if (this.failure !== undefined) throw new UsageError(this.failure);
   }
@@ -84,7 +84,7 @@ export class SavedSearches {
   save(searched: readonly ExhaustiveSummary[], guided: readonly GuidedProgress[]): void {
     const latest = new Map(searched.map((entry) => [parametersKey(entry.parameters), entry]));
     // A search ends as `cut` if a limit stopped it, and as `refused` if its settings were rejected.
-    const isOpen = ({ parameters }: ExhaustiveSummary) =>
+    const isUnfinished = ({ parameters }: ExhaustiveSummary) =>
       ['cut', undefined].includes(latest.get(parametersKey(parameters))?.end);
     const withOwner = <Entry>(all: Iterable<Entry>) =>
       Array.from(all, (entry) => ({ ...entry, ...this.#owner }));
@@ -96,7 +96,7 @@ export class SavedSearches {
         // Rejected settings cost no time, and are reported by every run.
         ...withOwner(latest.values()).filter(({ end }) => end !== 'refused'),
       ],
-      earlier: [...this.#others.earlier, ...withOwner(this.earlier.filter(isOpen))],
+      earlier: [...this.#others.earlier, ...withOwner(this.earlier.filter(isUnfinished))],
       guided: [...this.#others.guided, ...withOwner(guided)],
     };
     try {

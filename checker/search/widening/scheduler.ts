@@ -98,7 +98,7 @@ export class SearchScheduler {
     const elapsed = this.#total - this.#budget.secondsLeft();
     const isEarly = elapsed < Math.min(HEAD_START.share * this.#total, HEAD_START.seconds);
     const isBehind = guided.seconds < GUIDED_SHARE * (guided.seconds + this.#exhaustiveSeconds);
-    return guided.isUrgent || (isBehind && !isEarly)
+    return guided.hasRecheck || (isBehind && !isEarly)
       ? (this.#startRound() ?? this.#startExhaustive())
       : (this.#startExhaustive() ?? this.#startRound());
   }
@@ -116,8 +116,8 @@ export class SearchScheduler {
     return runPlannedSearch(this.#context, search).then((outcome) =>
       this.#finish(outcome, this.#context.options.seed, () => {
         this.#running.delete(search);
-        this.#exhaustiveSeconds += (outcome.result ?? outcome.searched).seconds - search.seconds;
-        exhaustive.searched.push(outcome.searched);
+        this.#exhaustiveSeconds += (outcome.result ?? outcome.summary).seconds - search.seconds;
+        exhaustive.searched.push(outcome.summary);
         return outcome.result;
       }),
     );

@@ -37,10 +37,10 @@ export async function shrinkViolation(
   const attempt = async (parameters: ParameterValues): Promise<boolean> => {
     const isDeep = smallest.strategy === 'guided';
     if (context.options.signal?.aborted || (isDeep && shortAttemptSecondsLeft <= 0)) return false;
-    const taken = first.strategy === 'guided' ? 0 : first.seconds;
-    const seconds = isDeep ? SHORT_ATTEMPT : Math.max(MIN_SECONDS, 2 * taken);
-    const { result, searched } = await runPlannedSearch(context, { parameters, seconds });
-    shortAttemptSecondsLeft -= searched.seconds;
+    const firstSeconds = first.strategy === 'guided' ? 0 : first.seconds;
+    const seconds = isDeep ? SHORT_ATTEMPT : Math.max(MIN_SECONDS, 2 * firstSeconds);
+    const { result, summary } = await runPlannedSearch(context, { parameters, seconds });
+    shortAttemptSecondsLeft -= summary.seconds;
     if (result === undefined || !violates(result, expected)) return false;
     smallest = result;
     return true;

@@ -66,9 +66,11 @@ export const isCovered = (
   searches: readonly ExhaustiveSummary[],
   raisable: readonly RaisableSetting[],
 ): boolean =>
-  searches.some(({ end, parameters: exact, cuts }) => {
+  searches.some(({ end, parameters: exact, cuts: prunedCounts }) => {
     if (end !== 'complete') return false;
-    const nonPruning = raisable.filter(({ name, kind }) => kind === 'bound' && cuts[name] === 0);
+    const nonPruning = raisable.filter(
+      ({ name, kind }) => kind === 'bound' && prunedCounts[name] === 0,
+    );
     const unlimited = Object.fromEntries(nonPruning.map(({ name }) => [name, Infinity]));
     return subsumes(raisable, { ...exact, ...unlimited }, parameters);
   });

@@ -69,11 +69,11 @@ export async function widen(
   const { spec, variant, options } = initial;
   const total = budget.secondsLeft();
   // Guided search, and the estimates of how a search grows, do not apply to a covering search.
-  const isOrdinary = ({ parameters }: SearchSettings) => !hasAnyNetwork(spec, parameters);
+  const isExplicitState = ({ parameters }: SearchSettings) => !hasAnyNetwork(spec, parameters);
   const scopes = {
     ...declared,
-    complete: declared.complete.filter(isOrdinary),
-    unfinished: declared.unfinished.filter(isOrdinary),
+    complete: declared.complete.filter(isExplicitState),
+    unfinished: declared.unfinished.filter(isExplicitState),
   };
   const isWithinScopes = scopes.unfinished.length > 0;
   const breaksAssumption = [...scopes.complete, ...scopes.unfinished].some(
@@ -93,7 +93,7 @@ export async function widen(
   );
   await scheduler.run();
   const { result, seed = options.seed } = scheduler.violation ?? {};
-  const found = {
+  const common = {
     scopes,
     exhaustive,
     guided: guided.searched,
@@ -104,17 +104,17 @@ export async function widen(
     seed,
   };
   const isExpected = result !== undefined && violates(result, expected);
-  if (scopes.isViolated && !isExpected) return { ...found, violated: undefined };
-  if (result === undefined || isWithinScopes) return { ...found, violated: result };
+  if (scopes.isViolated && !isExpected) return { ...common, violated: undefined };
+  if (result === undefined || isWithinScopes) return { ...common, violated: result };
   const property = isExpected ? expected : undefined;
   const violated = await shrinkViolation(context, result, exhaustive, property);
   const others = exhaustive.searched.filter(({ end }) => end !== 'violated');
   if (violated.strategy === 'bfs')
     saved?.save([...others, summariseSearch(violated)], guided.progress);
-  if (context.removal === undefined) return { ...found, violated };
+  if (context.removal === undefined) return { ...common, violated };
   const repetition = { parameters: violated.parameters, seconds: 2 * violated.seconds + 10 };
   const original = await runPlannedSearch({ ...context, removal: undefined }, repetition);
-  return { ...found, violated, failsAnyway: original.searched.end === 'violated' };
+  return { ...common, violated, failsAnyway: original.summary.end === 'violated' };
 }
 
 function createPlans(
