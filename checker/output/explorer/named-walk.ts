@@ -1,6 +1,6 @@
 /**
- * Preserves the explorer's current trace when the user edits the model. A walk identifies transitions by index, which an edit can change,
- * so this records them by name and finds them again.
+ * Preserves the explorer's walk (the path that its user has chosen) when the model is edited. A walk identifies transitions by index, which
+ * an edit can change, so this records them by name and finds them again.
  */
 
 import { stringifyJson } from '../../language/values/canonical.ts';
@@ -50,7 +50,7 @@ export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk)
   return { walk: prefix, problem: lost && `The model has changed, and ${step} no longer applies.` };
 }
 
-/** The positions that the transitions with this name lead to, each with the index of its transition. */
+/** The positions (states, with their executions) after the transitions with this name, each with the index of its transition. */
 const successorsNamed = (from: Position, name: string) =>
   from.enabled
     .filter(({ successor }) => descriptionOf(successor.transition) === name)

@@ -5,14 +5,14 @@ import type { Walk } from './walk.ts';
 
 /** The JSON that is embedded in the page, beside the bundled models and specs. */
 export interface PageData {
-  /** The trace to show first, unless the URL contains one. */
+  /** The walk (a path through the state space, as transition indices) to show first, unless the URL contains one. */
   readonly start: Walk;
   /** The counterexamples and witnesses that a search has already found. */
   readonly found: readonly Walk[];
   /** The report of the check, if the page is one. */
   readonly report?: { readonly headline: string; readonly text: string };
   readonly sources: HandlerSources;
-  /** Present if a server responds to `status` with a `Status`, and to `find?WALK` with a `FindResponse`. */
+  /** The server's status, if a server responds to `status` with a `Status`, and to `find?WALK` with a `FindResponse`. */
   readonly served?: Status;
 }
 
@@ -22,12 +22,12 @@ export interface HandlerSources {
   readonly files: Readonly<Record<string, string | undefined>>;
 }
 
-/** The arguments of the command, a hash of the model, and why the model cannot be loaded if it cannot. */
+/** The command's arguments (`subject`), a hash of the model (`version`), and any error from loading it. */
 export interface Status {
   readonly subject: string;
   readonly version: number;
   readonly error: string | undefined;
 }
 
-/** The server's response to a search for a property: a counterexample or witness, or why there is none. */
+/** The server's response to a search for a property: a counterexample or witness (`found`), or why there is none (`none`). */
 export type FindResponse = { readonly found: Walk } | { readonly none: string };

@@ -1,4 +1,7 @@
-/** A state in the interactive explorer, with what the page shows for it: the enabled transitions, and the result of each property. */
+/**
+ * Defines a position: a state in the interactive explorer, with what the page shows for it, namely the enabled transitions (choices) and
+ * the result of each property.
+ */
 
 import { ModelError } from '../../language/errors.ts';
 import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
@@ -138,7 +141,7 @@ function listChoices(configuration: Configuration, execution: ModelExecution): r
   });
 }
 
-/** Describes a step's changes, and the messages that it sends. */
+/** Describes a step's changes to local and shared fields, and the messages that it sends. */
 function describeEffects(
   configuration: Configuration,
   execution: ModelExecution,

@@ -15,7 +15,7 @@ export interface ReplayedWalk {
   readonly spec: Spec;
   /** The initial states. */
   readonly starts: readonly Position[];
-  /** The positions of the walk, one more than it has steps. */
+  /** The positions (states, with their executions) of the walk, one more than it has steps. */
   readonly path: readonly Position[];
   /** Why the replay ended before the walk did, if it did. */
   readonly problem: string | undefined;

@@ -60,7 +60,7 @@ export const modulesOf = (specs: readonly Spec[]): readonly string[] => [
   ...new Set(specs.flatMap(({ file }) => file ?? [])),
 ];
 
-/** The walks to all violations and witnesses of a check. */
+/** All violations and witnesses of a check as walks, the explorer's encoding of a path. `shows` names a walk's property. */
 const walksOf = ({ spec, report }: CheckedSpec): readonly Walk[] =>
   report.result.properties.flatMap((property) => {
     const trace = report.traceOf(property);

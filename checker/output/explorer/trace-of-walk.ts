@@ -11,7 +11,10 @@ import type { Position } from './position.ts';
 import type { ReplayedWalk } from './replayed-walk.ts';
 import type { Walk } from './walk.ts';
 
-/** The trace of the execution that leads to a position. If it violates a property or reaches a witness, the trace names it. */
+/**
+ * The trace of the execution that leads to a position (an explorer state). If it violates a property or reaches a witness, the trace names
+ * it, preferring the one in `shows`.
+ */
 export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' | 'loop'>): Trace {
   const { configuration, execution } = end;
   return traceOfExecution(
@@ -21,7 +24,7 @@ export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' |
   );
 }
 
-/** The trace of the steps that a walk has taken, for a file. It names a property only if it decides one. */
+/** The trace up to the walk's current step (`taken`), for a file. It names a property only if it violates or witnesses one. */
 export function traceToSave({ spec: { file }, path }: ReplayedWalk, walk: Walk): Trace {
   const position = path[walk.taken] ?? path.at(-1)!;
   const trace = traceOfWalk(position, position === path.at(-1) ? walk : {});
@@ -37,10 +40,10 @@ export function traceToSave({ spec: { file }, path }: ReplayedWalk, walk: Walk):
 /** The liveness property that the execution violates if its last steps repeat forever; undefined if there is none. */
 function livenessConclusion(
   { configuration, execution }: Position,
-  shows: string | undefined,
+  propertyName: string | undefined,
   loop: number | undefined,
 ): TraceConclusion | undefined {
-  const property = configuration.properties.find(({ name }) => name === shows);
+  const property = configuration.properties.find(({ name }) => name === propertyName);
   if (property === undefined || loop === undefined) return undefined;
   const examined = confirmLasso(configuration, property, execution, loop);
   if (typeof examined === 'string') return undefined;
@@ -53,11 +56,12 @@ function livenessConclusion(
  */
 function conclusionAt(
   { configuration, evaluations }: Position,
-  shows: string | undefined,
+  propertyName: string | undefined,
 ): TraceConclusion {
   const decided =
     evaluations.find(
-      ({ result, name }) => name === shows && (result === 'violated' || result === 'reached'),
+      ({ result, name }) =>
+        name === propertyName && (result === 'violated' || result === 'reached'),
     ) ?? evaluations.find(({ result }) => result === 'violated');
   if (decided !== undefined) return { ...decided, reason: decided.reason ?? '' };
   const illustrated = configuration.properties.find(

@@ -13,8 +13,8 @@ import type { Trace, TraceStep } from '../../search/trace/trace.ts';
 import type { Walk } from './walk.ts';
 
 /**
- * Converts a saved trace to a walk, the list of transition indices by which the explorer opens it. Returns undefined if the model cannot
- * take its steps.
+ * Converts a saved trace to a walk, the list of transition indices by which the explorer opens it, with its current step (`taken`) and its
+ * property (`shows`). Returns undefined if the model cannot take its steps.
  */
 export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | undefined {
   const starts = initialExecutions(configuration);

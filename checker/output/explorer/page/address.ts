@@ -15,7 +15,7 @@ export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
   const walk = walkFromHash(address, start);
   const go = (next: Walk) => {
     const text = `#${walkToText(next)}`;
-    // Steps back and forth on the same walk do not get entries in the browser's history.
+    // Moving along the same walk changes only its current step (`taken`), and adds no entry to the browser's history.
     if (isSameWalk(next, walk)) location.replace(text);
     else location.hash = text;
     setAddress(location.hash);

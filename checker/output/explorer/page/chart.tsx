@@ -1,4 +1,7 @@
-/** The explorer's main pane: a zoomable sequence diagram of the current trace, in which a click on a step moves to it. */
+/**
+ * The explorer's main pane: a zoomable sequence diagram (the chart) of the path that the user has chosen (`walk`). A click on a step moves
+ * to it.
+ */
 
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
@@ -28,7 +31,7 @@ interface Row {
 /** Steps that were undone are drawn pale. */
 export function Chart(view: PaneProps): JSX.Element {
   const { trace, walk, go } = view;
-  const { taken } = walk;
+  const { taken: currentStep } = walk;
   const { drawing, names, rest, rows } = useMemo(() => {
     const drawing = drawSequenceDiagram(trace, 0, WIDTHS);
     return { drawing, ...splitHeaders(drawing), rows: rowsOf(drawing) };
@@ -42,9 +45,9 @@ export function Chart(view: PaneProps): JSX.Element {
     // On a narrow screen this also scrolls the page, which opens with the violation at its top.
     if (!isOpen.current) scrollTo(0, 0);
     isOpen.current = true;
-  }, [trace, taken, zoom]);
+  }, [trace, currentStep, zoom]);
   const header = Math.max(0, ...names.boxes.map(({ centre, height }) => centre.y + height / 2));
-  const last = rows.find(({ number }) => number === taken);
+  const last = rows.find(({ number }) => number === currentStep);
   const from = last?.bottom ?? header;
   const [width, height] = [drawing.right + 2 * MARGIN, drawing.bottom + 16];
   const fitted = `min(100cqw, ${(100 * width) / height}cqh, ${1.25 * width}px)`;
@@ -70,7 +73,7 @@ export function Chart(view: PaneProps): JSX.Element {
         )}
         <svg class="steps" role="img" aria-label="steps" viewBox={viewBox(header, height - 8)}>
           {body}
-          {taken < trace.steps.length && (
+          {currentStep < trace.steps.length && (
             <rect class="later" x={-MARGIN} y={from + 5} width="100%" height={drawing.bottom} />
           )}
           {last && (

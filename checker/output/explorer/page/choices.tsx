@@ -12,8 +12,8 @@ import { withChoice } from '../walk.ts';
 import type { PaneProps } from './pane-props.ts';
 
 /**
- * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that the trace
- * takes next.
+ * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that comes next
+ * on the user's path (`walk`), whose current step is `taken`.
  */
 export function Choices({ position, walk, go }: PaneProps): JSX.Element {
   const { choices, enabled } = position;

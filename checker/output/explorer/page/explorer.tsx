@@ -1,4 +1,7 @@
-/** The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. */
+/**
+ * The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. A walk is
+ * the path that the user has chosen: `taken` is its current step, and `shows` names the property that it violates or witnesses.
+ */
 
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';

@@ -1,4 +1,6 @@
-/** The explorer's keyboard shortcuts, for moving along a trace and choosing the next step. */
+/**
+ * The explorer's keyboard shortcuts, for choosing the next step and moving along the user's path (`walk`), whose current step is `taken`.
+ */
 
 import { useLayoutEffect } from 'preact/hooks';
 import type { Position } from '../position.ts';
@@ -24,8 +26,8 @@ export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void
       const isField = target instanceof Element && target.matches('select, input:not([type])');
       if (ctrlKey || metaKey || altKey || isField) return;
       const choice = position.enabled[Number(key) - 1];
-      const [taken, by] = [STEPS[key]?.(walk), MOVES[key]];
-      if (taken !== undefined) go(stepTo(walk, taken));
+      const [step, by] = [STEPS[key]?.(walk), MOVES[key]];
+      if (step !== undefined) go(stepTo(walk, step));
       else if (by !== undefined) moveFocus(by);
       else if (choice !== undefined) go(withChoice(walk, choice.number));
       else return;

@@ -1,4 +1,7 @@
-/** Live reload for the explorer: reloads the page when the model is saved, and restores the current trace as far as it still applies. */
+/**
+ * Live reload for the explorer: reloads the page when the model is saved, and restores the path that the user has chosen (the walk) as far
+ * as it still applies.
+ */
 
 import { useEffect, useState } from 'preact/hooks';
 import { ignoringErrors } from '../../../language/errors.ts';
@@ -33,7 +36,10 @@ export function restoreTrace(
   return restored?.problem;
 }
 
-/** Reloads the page when the server has another version of the model. Returns why the page may be out of date. */
+/**
+ * Reloads the page when the server, identified by its arguments (`subject`), has a new version of the model. Returns why the page may be
+ * stale.
+ */
 export function useLiveReload(served: Status | undefined): string | undefined {
   const [problem, setProblem] = useState(served?.error);
   useEffect(() => {

@@ -14,7 +14,7 @@ interface Props extends Navigation {
   readonly replayed: ReplayedWalk | undefined;
 }
 
-/** Each selection starts again from an initial state. */
+/** Each selection resets the user's path (`walk`) to an initial state. `set` holds the overridden settings, as `--set` does. */
 export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   const spec = specs.find(({ name }) => name === walk.spec);
   const { variant, scope, set } = walk;

@@ -6,7 +6,7 @@ import type { Position } from '../position.ts';
 import type { ReplayedWalk } from '../replayed-walk.ts';
 import type { Walk } from '../walk.ts';
 
-/** The path that the user has chosen, which is stored in the URL, and the function that changes it. */
+/** The path that the user has chosen (a walk), which is stored in the URL, and the function that changes it. */
 export interface Navigation {
   readonly walk: Walk;
   readonly go: (walk: Walk) => void;

@@ -4,7 +4,9 @@ import type { ReplayedWalk } from '../replayed-walk.ts';
 import { traceToSave } from '../trace-of-walk.ts';
 import type { Walk } from '../walk.ts';
 
-/** The explorer's button that downloads the steps taken so far as a trace file, which `replay` and `check --from` accept. */
+/**
+ * The explorer's button that downloads the user's path (`walk`), up to the current step, as a trace file for `replay` and `check --from`.
+ */
 export function SaveTrace({ replayed, walk }: { replayed: ReplayedWalk; walk: Walk }): JSX.Element {
   const save = () => {
     const trace = traceToSave(replayed, walk);

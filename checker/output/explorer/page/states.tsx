@@ -131,7 +131,7 @@ function messagesOf({ network }: StateJson): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** The formatted fields of a record. Any other value is a single field without a name. */
+/** The formatted fields of a record, which `shapeOf` tells from other encoded values. Any other value is a single field without a name. */
 function fieldsOf(json: Json): Fields {
   const shape = shapeOf(json);
   return shape.is === 'record'
@@ -140,14 +140,14 @@ function fieldsOf(json: Json): Fields {
 }
 
 function fieldsOfProcess(json: Json | undefined): Fields {
-  const { condition, local, timers, ahead, clock } = decodeProcess(json);
+  const { condition, local, timers, ahead: skew, clock } = decodeProcess(json);
   return new Map([
     ...(condition === undefined ? [] : [['is', condition] as const]),
     ...fieldsOf(local),
     ...Object.entries(timers).map(
       ([name, left]) => [`timer ${name}`, stringifyJson(left)] as const,
     ),
-    ...(ahead === 0 ? [] : [['clock ahead', stringifyJson(ahead)] as const]),
+    ...(skew === 0 ? [] : [['clock ahead', stringifyJson(skew)] as const]),
     ...(clock === null ? [] : [['clock', stringifyJson(clock)] as const]),
   ]);
 }

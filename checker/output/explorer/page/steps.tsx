@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { stepTo } from '../walk.ts';
 import type { Navigation } from './pane-props.ts';
 
-/** The explorer's step counter, with buttons that move backward and forward along the current trace. */
+/** The explorer's step counter, with buttons that move the current step (`taken`) along the path that the user has chosen (`walk`). */
 export function Steps({ walk, go }: Navigation): JSX.Element {
   const { taken, choices } = walk;
   const jump = (sign: string, title: string, to: number) => (

@@ -15,7 +15,7 @@ import { stepTo } from '../walk.ts';
 import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 
-/** Values that a step changed are highlighted. */
+/** Shows a row for each step of the user's path (`walk`), and marks the current one (`taken`). Changed values are highlighted. */
 export function Watches({ path, walk, go }: PaneProps): JSX.Element {
   const [watches, setWatches] = useSession('watches');
   const valuesOf = (expression: string) => path.map((position) => valueAt(position, expression));
