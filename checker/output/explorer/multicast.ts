@@ -14,11 +14,11 @@ interface Multicast {
 export function groupMessages(
   sends: readonly Pick<MessageLifetime, 'message' | 'to'>[],
 ): readonly Multicast[] {
-  const byText = new Map<string, { readonly message: MessageJson; readonly to: string[] }>();
+  const byJson = new Map<string, { readonly message: MessageJson; readonly to: string[] }>();
   for (const { message, to } of sends) {
-    const text = stringifyJson(message);
-    const multicast = getOrCreate(byText, text, () => ({ message, to: [] }));
+    const key = stringifyJson(message);
+    const multicast = getOrCreate(byJson, key, () => ({ message, to: [] }));
     multicast.to.push(to);
   }
-  return [...byText.values()];
+  return [...byJson.values()];
 }

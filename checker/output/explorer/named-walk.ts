@@ -22,10 +22,15 @@ export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undef
     const step = position.execution.steps.at(-1);
     const name = step === undefined ? 'the initial state' : descriptionOf(step.transition);
     const { previous, json } = position;
-    const all = previous
+    const candidates = previous
       ? successorsNamed(previous, name).map(([, next]) => next)
       : replayed.starts;
-    return { name, state: stringifyJson(json), rank: all.indexOf(position), total: all.length };
+    return {
+      name,
+      state: stringifyJson(json),
+      rank: candidates.indexOf(position),
+      total: candidates.length,
+    };
   });
   return { walk, steps };
 }
@@ -37,17 +42,20 @@ export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk)
   const indices: number[] = [];
   let position: Position | undefined;
   for (const { name, state, rank, total } of steps) {
-    const all = position ? successorsNamed(position, name) : [...model.starts.entries()];
-    const same = all.find(([, { json }]) => stringifyJson(json) === state);
-    const found = same ?? (all.length === total ? all[rank] : undefined);
-    if (found === undefined) break;
-    indices.push(found[0]);
-    position = found[1];
+    const candidates = position ? successorsNamed(position, name) : [...model.starts.entries()];
+    const sameState = candidates.find(([, { json }]) => stringifyJson(json) === state);
+    const match = sameState ?? (candidates.length === total ? candidates[rank] : undefined);
+    if (match === undefined) break;
+    indices.push(match[0]);
+    position = match[1];
   }
-  const [[start = 0, ...choices], lost] = [indices, steps[indices.length]];
-  const prefix = stepTo({ ...(lost ? emptyWalk(walk) : walk), start, choices }, walk.taken);
-  const step = `step ${indices.length} of ${steps.length - 1} (${lost?.name})`;
-  return { walk: prefix, problem: lost && `The model has changed, and ${step} no longer applies.` };
+  const [[start = 0, ...choices], lostStep] = [indices, steps[indices.length]];
+  const prefix = stepTo({ ...(lostStep ? emptyWalk(walk) : walk), start, choices }, walk.taken);
+  const step = `step ${indices.length} of ${steps.length - 1} (${lostStep?.name})`;
+  return {
+    walk: prefix,
+    problem: lostStep && `The model has changed, and ${step} no longer applies.`,
+  };
 }
 
 /** The positions (states, with their executions) after the transitions with this name, each with the index of its transition. */

@@ -51,9 +51,9 @@ export class Position {
   #choices: readonly NextStep[] | string | undefined;
   #evaluations: readonly PropertyStatus[] | undefined;
 
-  constructor(configuration: Configuration, run: ModelExecution, previous?: Position) {
+  constructor(configuration: Configuration, execution: ModelExecution, previous?: Position) {
     this.configuration = configuration;
-    this.execution = run;
+    this.execution = execution;
     this.previous = previous;
   }
 
@@ -72,17 +72,21 @@ export class Position {
   get enabled(): readonly NextStep[] {
     if (typeof this.choices === 'string') return [];
     const enabled = this.choices.filter(({ prunedBy }) => prunedBy === undefined);
-    const ofFault = ({ successor }: NextStep) => isFault(successor.transition);
-    return [...enabled.filter((choice) => !ofFault(choice)), ...enabled.filter(ofFault)];
+    const isFaultStep = ({ successor }: NextStep) => isFault(successor.transition);
+    return [...enabled.filter((choice) => !isFaultStep(choice)), ...enabled.filter(isFaultStep)];
   }
 
   /** The position after the choice with this index; undefined if there is none, or a bound prunes it. */
   after(choice: number): Position | undefined {
     const cached = this.#next.get(choice);
     if (cached !== undefined || typeof this.choices === 'string') return cached;
-    const chosen = this.choices[choice];
-    if (chosen === undefined || chosen.prunedBy !== undefined) return undefined;
-    const next = new Position(this.configuration, withStep(this.execution, chosen.successor), this);
+    const nextStep = this.choices[choice];
+    if (nextStep === undefined || nextStep.prunedBy !== undefined) return undefined;
+    const next = new Position(
+      this.configuration,
+      withStep(this.execution, nextStep.successor),
+      this,
+    );
     this.#next.set(choice, next);
     return next;
   }
@@ -94,16 +98,19 @@ export class Position {
 
   #evaluateAll(): readonly PropertyStatus[] {
     const { choices } = this;
-    const all = this.configuration.properties
+    const statuses = this.configuration.properties
       // A temporal formula cannot be evaluated in a single state.
       .filter(({ kind }) => kind !== 'formula')
       .map((property) => this.#evaluate(property));
     const reason = taskFailureAt(this.configuration, this.execution);
     if (reason !== undefined)
-      all.push({ name: NO_TASK_FAILURE, kind: 'invariant', result: 'violated', reason });
+      statuses.push({ name: NO_TASK_FAILURE, kind: 'invariant', result: 'violated', reason });
     return typeof choices === 'string'
-      ? [...all, { name: NO_EXCEPTION, kind: 'invariant', result: 'violated', reason: choices }]
-      : all;
+      ? [
+          ...statuses,
+          { name: NO_EXCEPTION, kind: 'invariant', result: 'violated', reason: choices },
+        ]
+      : statuses;
   }
 
   #evaluate(property: Property<Subject>): PropertyStatus {
@@ -148,12 +155,12 @@ function describeEffects(
   successor: Successor,
 ): readonly string[] {
   const step: ModelExecution = { ...execution, start: lastStateOf(execution), steps: [successor] };
-  const [displayed] = displayStepsOf(traceOfExecution(configuration, step, NO_PROPERTY));
-  const sent = groupMessages(displayed?.sends ?? []);
+  const [displayStep] = displayStepsOf(traceOfExecution(configuration, step, NO_PROPERTY));
+  const multicasts = groupMessages(displayStep?.sends ?? []);
   return [
-    ...(displayed?.changes ?? []),
-    ...(displayed?.shared ?? []),
-    ...sent.map(({ message, to }) => `sends ${formatMessage(message)} to ${to.join(', ')}`),
+    ...(displayStep?.changes ?? []),
+    ...(displayStep?.shared ?? []),
+    ...multicasts.map(({ message, to }) => `sends ${formatMessage(message)} to ${to.join(', ')}`),
   ];
 }
 

@@ -34,14 +34,14 @@ export async function reportPage(
   if (first === undefined) return textPage(errors.map((error) => error.spec).join(', '), text);
   const { spec, report } = first;
   const { result } = report;
-  const found = await runInMacrotask(() => checks.flatMap(walksOf));
-  const walkTo = (property: string | undefined) => found.find(({ shows }) => shows === property);
+  const walks = await runInMacrotask(() => checks.flatMap(walksOf));
+  const walkTo = (property: string | undefined) => walks.find(({ shows }) => shows === property);
   const unchecked = errors.length === 0 ? [] : [`${errors.length} not checked`];
   const initial = emptyWalk({ ...result, scope: undefined });
   const specs = checks.map((check) => check.spec);
   return explorerPage(await bundle(modulesOf(specs)), {
     start: walkTo(failureToShow(report)?.name) ?? walkTo(spec.normalRun) ?? initial,
-    found,
+    found: walks,
     sources: await runInMacrotask(() => locateHandlers(specs, read)),
     report: {
       headline: [

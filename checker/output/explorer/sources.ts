@@ -15,13 +15,17 @@ import { resultOrMessage } from './position.ts';
 export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerSources {
   const handlers: Record<string, SourceLocation | null> = {};
   for (const spec of specs) {
-    const alternatives = Object.entries(spec.model.parameters).flatMap(([name, declared]) =>
-      choicesOf(parameterOf(declared)).map((value) => ({ [name]: value })),
+    const alternatives = Object.entries(spec.model.parameters).flatMap(([name, declaration]) =>
+      choicesOf(parameterOf(declaration)).map((value) => ({ [name]: value })),
     );
     for (const [name, handler] of [{}, ...alternatives].flatMap((set) => handlersOf(spec, set))) {
       const key = `${spec.name} ${name}`;
-      const [found = null, known = found] = [handler && functionLocation(handler), handlers[key]];
-      handlers[key] = known?.file === found?.file && known?.line === found?.line ? found : null;
+      const [location = null, previous = location] = [
+        handler && functionLocation(handler),
+        handlers[key],
+      ];
+      handlers[key] =
+        previous?.file === location?.file && previous?.line === location?.line ? location : null;
     }
   }
   const files = new Set(Object.values(handlers).flatMap((location) => location?.file ?? []));
@@ -33,15 +37,15 @@ type Handler = readonly [name: string, handler: object | undefined];
 function handlersOf(spec: Spec, set: SpecSettings): readonly Handler[] {
   const model = resultOrMessage(() => configure(spec, { set }).model);
   if (typeof model === 'string') return [];
-  const named = (prefix: string, all: Readonly<Record<string, object | undefined>> = {}) =>
-    Object.entries(all).map(([name, handler]): Handler => [`${prefix} ${name}`, handler]);
+  const withPrefix = (prefix: string, byName: Readonly<Record<string, object | undefined>> = {}) =>
+    Object.entries(byName).map(([name, handler]): Handler => [`${prefix} ${name}`, handler]);
   return [
     ...model.actions.map(({ name, act, each }): Handler => [name, each?.act ?? act]),
     ...Object.entries(model.roles).flatMap(([role, { actions, on, timers, recover }]) => [
-      ...named(role, { restart: recover }),
-      ...named(`${role} act`, actions),
-      ...named(`${role} deliver`, on),
-      ...named(`${role} timer`, timers),
+      ...withPrefix(role, { restart: recover }),
+      ...withPrefix(`${role} act`, actions),
+      ...withPrefix(`${role} deliver`, on),
+      ...withPrefix(`${role} timer`, timers),
     ]),
   ];
 }

@@ -45,9 +45,9 @@ function livenessConclusion(
 ): TraceConclusion | undefined {
   const property = configuration.properties.find(({ name }) => name === propertyName);
   if (property === undefined || loop === undefined) return undefined;
-  const examined = confirmLasso(configuration, property, execution, loop);
-  if (typeof examined === 'string') return undefined;
-  return { name: property.name, kind: property.kind, loop, ...examined };
+  const lasso = confirmLasso(configuration, property, execution, loop);
+  if (typeof lasso === 'string') return undefined;
+  return { name: property.name, kind: property.kind, loop, ...lasso };
 }
 
 /**
@@ -58,16 +58,16 @@ function conclusionAt(
   { configuration, evaluations }: Position,
   propertyName: string | undefined,
 ): TraceConclusion {
-  const decided =
+  const finding =
     evaluations.find(
       ({ result, name }) =>
         name === propertyName && (result === 'violated' || result === 'reached'),
     ) ?? evaluations.find(({ result }) => result === 'violated');
-  if (decided !== undefined) return { ...decided, reason: decided.reason ?? '' };
-  const illustrated = configuration.properties.find(
+  if (finding !== undefined) return { ...finding, reason: finding.reason ?? '' };
+  const drawable = configuration.properties.find(
     ({ predicate }) =>
       predicate.over === 'refinement' ||
       (predicate.over === 'state' && predicate.calls !== undefined),
   );
-  return { name: illustrated?.name ?? '', kind: illustrated?.kind ?? 'invariant', reason: '' };
+  return { name: drawable?.name ?? '', kind: drawable?.kind ?? 'invariant', reason: '' };
 }

@@ -17,15 +17,15 @@ import type { Walk } from './walk.ts';
  * property (`shows`). Returns undefined if the model cannot take its steps.
  */
 export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | undefined {
-  const starts = initialExecutions(configuration);
-  const start = starts.findIndex(({ system, start }) =>
+  const initials = initialExecutions(configuration);
+  const start = initials.findIndex(({ system, start }) =>
     isSame(system.jsonOf(start), trace.initial),
   );
-  if (starts[start] === undefined) return undefined;
+  if (initials[start] === undefined) return undefined;
   const effects = trace.steps.map(effectOf);
   const executions = followTransitions(
     configuration,
-    [starts[start]],
+    [initials[start]],
     trace.steps.map(({ transition }) => transition),
     (execution, index) => isSame(effectOf(traceStep(execution, index, undefined)), effects[index]),
   );
@@ -48,12 +48,12 @@ function choicesOf(execution: ModelExecution): readonly number[] {
   const { system, steps } = execution;
   const states = statesOf(execution);
   return steps.map(({ transition, target }, index) => {
-    const [text, key] = [transitionKey(transition), system.key(target)];
+    const [label, key] = [transitionKey(transition), system.key(target)];
     return system
       .successors(states[index]!)
       .findIndex(
         (successor) =>
-          transitionKey(successor.transition) === text && system.key(successor.target) === key,
+          transitionKey(successor.transition) === label && system.key(successor.target) === key,
       );
   });
 }

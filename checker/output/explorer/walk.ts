@@ -63,10 +63,10 @@ export function walkToText(walk: Walk): string {
     ['shows', shows],
     ['loop', loop],
   ];
-  const present = parts.flatMap(([name, value]) =>
+  const entries = parts.flatMap(([name, value]) =>
     value === undefined ? [] : [[name, String(value)] satisfies [string, string]],
   );
-  return new URLSearchParams(present).toString();
+  return new URLSearchParams(entries).toString();
 }
 
 /** Parses a URL fragment. Missing or malformed parts get the values of an empty walk. */

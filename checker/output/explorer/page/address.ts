@@ -14,10 +14,10 @@ export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
   }, []);
   const walk = walkFromHash(address, start);
   const go = (next: Walk) => {
-    const text = `#${walkToText(next)}`;
+    const hash = `#${walkToText(next)}`;
     // Moving along the same walk changes only its current step (`taken`), and adds no entry to the browser's history.
-    if (isSameWalk(next, walk)) location.replace(text);
-    else location.hash = text;
+    if (isSameWalk(next, walk)) location.replace(hash);
+    else location.hash = hash;
     setAddress(location.hash);
   };
   return [walk, go];

@@ -29,29 +29,29 @@ interface Row {
 }
 
 /** Steps that were undone are drawn pale. */
-export function Chart(view: PaneProps): JSX.Element {
-  const { trace, walk, go } = view;
+export function Chart(props: PaneProps): JSX.Element {
+  const { trace, walk, go } = props;
   const { taken: currentStep } = walk;
   const { drawing, names, rest, rows } = useMemo(() => {
     const drawing = drawSequenceDiagram(trace, 0, WIDTHS);
     return { drawing, ...splitHeaders(drawing), rows: rowsOf(drawing) };
   }, [trace]);
   const body = useMemo(() => <SvgGroup {...rest} />, [rest]);
-  const current = useRef<SVGRectElement>(null);
+  const currentRef = useRef<SVGRectElement>(null);
   const [zoom, setZoom] = useSession('zoom');
-  const isOpen = useRef(false);
+  const isMounted = useRef(false);
   useEffect(() => {
-    current.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    currentRef.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     // On a narrow screen this also scrolls the page, which opens with the violation at its top.
-    if (!isOpen.current) scrollTo(0, 0);
-    isOpen.current = true;
+    if (!isMounted.current) scrollTo(0, 0);
+    isMounted.current = true;
   }, [trace, currentStep, zoom]);
   const header = Math.max(0, ...names.boxes.map(({ centre, height }) => centre.y + height / 2));
   const last = rows.find(({ number }) => number === currentStep);
   const from = last?.bottom ?? header;
   const [width, height] = [drawing.right + 2 * MARGIN, drawing.bottom + 16];
-  const fitted = `min(100cqw, ${(100 * width) / height}cqh, ${1.25 * width}px)`;
-  const sizes = { fit: fitted, legible: `max(${0.8 * width}px, ${fitted})` };
+  const fitWidth = `min(100cqw, ${(100 * width) / height}cqh, ${1.25 * width}px)`;
+  const sizes = { fit: fitWidth, legible: `max(${0.8 * width}px, ${fitWidth})` };
   const size = typeof zoom === 'number' ? `${zoom * width}px` : sizes[zoom];
   const zoomBy = (factor: number) => () =>
     setZoom((factor * document.querySelector('.chart .steps')!.clientWidth) / width);
@@ -60,7 +60,7 @@ export function Chart(view: PaneProps): JSX.Element {
   return (
     <>
       <nav class="toolbar">
-        <LastStep {...view} />
+        <LastStep {...props} />
         <input type="button" title="Zoom out" value="−" onClick={zoomBy(0.8)} />
         <input type="button" title="Zoom in" value="+" onClick={zoomBy(1.25)} />
         <input type="button" aria-pressed={zoom === 'fit'} value="Fit" onClick={toggleFit} />
@@ -78,7 +78,7 @@ export function Chart(view: PaneProps): JSX.Element {
           )}
           {last && (
             <rect
-              ref={current}
+              ref={currentRef}
               class="current"
               x={last.left - 5}
               y={last.top - 5}
@@ -125,18 +125,18 @@ function splitHeaders({ boxes, lines }: Diagram): {
 function rowsOf({ boxes }: Diagram): readonly Row[] {
   const rows = new Map<number, Row>();
   for (const { name, centre, width, height } of boxes) {
-    const [, text] = /^(?:step|shared|above|below|mark)_(\d+)$/.exec(name) ?? [];
-    if (text === undefined) continue;
-    const number = Number(text);
+    const [, digits] = /^(?:step|shared|above|below|mark)_(\d+)$/.exec(name) ?? [];
+    if (digits === undefined) continue;
+    const number = Number(digits);
     const [left, right] = [centre.x - width / 2, centre.x + width / 2];
     const [top, bottom] = [centre.y - height / 2, centre.y + height / 2];
-    const known = rows.get(number) ?? { left, right, top, bottom };
+    const bounds = rows.get(number) ?? { left, right, top, bottom };
     rows.set(number, {
       number,
-      left: Math.min(left, known.left),
-      right: Math.max(right, known.right),
-      top: Math.min(top, known.top),
-      bottom: Math.max(bottom, known.bottom),
+      left: Math.min(left, bounds.left),
+      right: Math.max(right, bounds.right),
+      top: Math.min(top, bounds.top),
+      bottom: Math.max(bottom, bounds.bottom),
     });
   }
   return [...rows.values()];

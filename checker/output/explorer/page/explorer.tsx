@@ -41,15 +41,15 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
   const [walk, setWalk] = useAddress(data.start);
   const [message, notify] = useState(notice);
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
-  const [thrown, retry] = useErrorBoundary();
+  const [error, retry] = useErrorBoundary();
   const go = (next: Walk) => {
     notify(undefined);
     retry();
     setWalk(next);
   };
-  const outdated = useLiveReload(data.served);
+  const reloadStatus = useLiveReload(data.served);
   const [isReportOpen, openReport] = useState(false);
-  const result = thrown ? thrownMessage(thrown) : replayer.replay(walk);
+  const result = error ? thrownMessage(error) : replayer.replay(walk);
   const replayed = typeof result === 'string' ? undefined : result;
   return (
     <>
@@ -65,9 +65,11 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
         {replayed && <SaveTrace replayed={replayed} walk={walk} />}
       </header>
       {isReportOpen && <pre class="report">{data.report?.text}</pre>}
-      {outdated && <p class={outdated === WAITING ? 'message' : 'message violated'}>{outdated}</p>}
+      {reloadStatus && (
+        <p class={reloadStatus === WAITING ? 'message' : 'message violated'}>{reloadStatus}</p>
+      )}
       {message && <p class="message changed">{message}</p>}
-      {typeof result === 'string' && !outdated && <p class="message violated">{result}</p>}
+      {typeof result === 'string' && !reloadStatus && <p class="message violated">{result}</p>}
       {replayed && !isReportOpen && (
         <Panes {...replayed} walk={walk} go={go} data={data} notify={notify} />
       )}
@@ -86,24 +88,24 @@ function Panes(props: PanesProps): JSX.Element {
   const trace = useMemo(() => traceOfWalk(end, { shows, loop }), [end, shows, loop]);
   useKeys(walk, position, go);
   useEffect(() => {
-    for (const marked of document.querySelectorAll('[aria-current=true]'))
-      if (isScrolling(marked.closest('details')!)) marked.scrollIntoView({ block: 'nearest' });
+    for (const element of document.querySelectorAll('[aria-current=true]'))
+      if (isScrolling(element.closest('details')!)) element.scrollIntoView({ block: 'nearest' });
   }, [position]);
-  const knownWalk = (property: string) =>
+  const cachedWalk = (property: string) =>
     data.found.find((found) => found.shows === property && found.variant === walk.variant);
   const find = async (property: string) => {
-    const known = knownWalk(property);
-    if (known !== undefined) return go(known);
+    const cached = cachedWalk(property);
+    if (cached !== undefined) return go(cached);
     notify(`Searching: ${property} …`);
-    const from = location.hash;
+    const hash = location.hash;
     const response = await requestTrace({ ...walk, shows: property });
     // Ignores the response if the user has moved on in the meantime.
-    if (location.hash !== from) return;
+    if (location.hash !== hash) return;
     if ('found' in response) go(response.found);
     else notify(response.none);
   };
   const canFind = (property: string) =>
-    data.served !== undefined || knownWalk(property) !== undefined;
+    data.served !== undefined || cachedWalk(property) !== undefined;
   const view: PaneProps = { ...props, position, trace, canFind, find };
   return (
     <div class="panes">
@@ -138,11 +140,11 @@ function Pane({
   Content: ComponentType<PaneProps>;
   view: PaneProps;
 }) {
-  const toggled = ({ newState }: ToggleEvent) => {
+  const onToggle = ({ newState }: ToggleEvent) => {
     session.folded[title] = newState === 'closed';
   };
   return (
-    <details open={!session.folded[title]} onToggle={toggled}>
+    <details open={!session.folded[title]} onToggle={onToggle}>
       <summary>{title}</summary>
       <Content {...view} />
     </details>

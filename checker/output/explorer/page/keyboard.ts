@@ -26,9 +26,9 @@ export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void
       const isField = target instanceof Element && target.matches('select, input:not([type])');
       if (ctrlKey || metaKey || altKey || isField) return;
       const choice = position.enabled[Number(key) - 1];
-      const [step, by] = [STEPS[key]?.(walk), MOVES[key]];
+      const [step, offset] = [STEPS[key]?.(walk), MOVES[key]];
       if (step !== undefined) go(stepTo(walk, step));
-      else if (by !== undefined) moveFocus(by);
+      else if (offset !== undefined) moveFocus(offset);
       else if (choice !== undefined) go(withChoice(walk, choice.number));
       else return;
       event.preventDefault();
@@ -38,9 +38,9 @@ export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void
   });
 }
 
-function moveFocus(by: number): void {
+function moveFocus(offset: number): void {
   const buttons: readonly Element[] = [...document.querySelectorAll('.choices button')];
   const index = document.activeElement === null ? -1 : buttons.indexOf(document.activeElement);
-  const next = buttons[index < 0 ? 0 : Math.max(0, Math.min(index + by, buttons.length - 1))];
+  const next = buttons[index < 0 ? 0 : Math.max(0, Math.min(index + offset, buttons.length - 1))];
   if (next instanceof HTMLElement) next.focus();
 }

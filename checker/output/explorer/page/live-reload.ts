@@ -18,20 +18,20 @@ export const WAITING = 'Waiting for the explorer, which is reloading the model o
 export function restoreTrace(
   replayer: WalkReplayer,
   start: Walk,
-  served: Status,
+  server: Status,
 ): string | undefined {
   // A browser may forbid storage, and an invalid model may throw. The page must still open, and then shows the error itself.
   const currentTrace = () => {
     const [address, walk] = [location.hash, walkFromHash(location.hash, start)];
     // Until the user takes another path, undoing the edit brings the lost steps back.
     const isTruncated = restored?.problem !== undefined && isSameWalk(walk, restored.walk);
-    const named =
-      (isTruncated ? undefined : ignoringErrors(() => withNames(replayer, walk))) ?? before;
-    return named && { ...named, address };
+    const namedWalk =
+      (isTruncated ? undefined : ignoringErrors(() => withNames(replayer, walk))) ?? saved;
+    return namedWalk && { ...namedWalk, address };
   };
-  ignoringErrors(() => persistSession(served.subject, currentTrace));
-  const before = session.trace?.address === location.hash ? session.trace : undefined;
-  const restored = before && ignoringErrors(() => renumberWalk(replayer, before));
+  ignoringErrors(() => persistSession(server.subject, currentTrace));
+  const saved = session.trace?.address === location.hash ? session.trace : undefined;
+  const restored = saved && ignoringErrors(() => renumberWalk(replayer, saved));
   if (restored !== undefined) history.replaceState(null, '', `#${walkToText(restored.walk)}`);
   return restored?.problem;
 }
@@ -40,8 +40,8 @@ export function restoreTrace(
  * Reloads the page when the server, identified by its arguments (`subject`), has a new version of the model. Returns why the page may be
  * stale.
  */
-export function useLiveReload(served: Status | undefined): string | undefined {
-  const [problem, setProblem] = useState(served?.error);
+export function useLiveReload(server: Status | undefined): string | undefined {
+  const [problem, setProblem] = useState(server?.error);
   useEffect(() => {
     const poll = async ({ subject, version }: Status) => {
       const response = fetch('status').then((reply): Promise<Status> => reply.json());
@@ -49,9 +49,9 @@ export function useLiveReload(served: Status | undefined): string | undefined {
       if (status?.subject !== subject) setProblem(WAITING);
       else if (status.error !== undefined || status.version === version) setProblem(status.error);
       else return location.reload();
-      setTimeout(poll, 500, served);
+      setTimeout(poll, 500, server);
     };
-    if (served !== undefined) void poll(served);
-  }, [served]);
+    if (server !== undefined) void poll(server);
+  }, [server]);
   return problem;
 }

@@ -18,13 +18,13 @@ interface Props extends Navigation {
 export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   const spec = specs.find(({ name }) => name === walk.spec);
   const { variant, scope, set } = walk;
-  const begin = (chosen: Partial<Walk>) => go({ ...emptyWalk(walk), ...chosen });
-  const starts = replayed?.starts ?? [];
+  const restart = (selection: Partial<Walk>) => go({ ...emptyWalk(walk), ...selection });
+  const initialStates = replayed?.starts ?? [];
   const values = { ...replayed?.path[0]?.configuration.parameters, ...set };
   const setting = (name: string, parameter: Parameter) => {
     const [value, options] = [String(values[name] ?? parameter.default), choicesOf(parameter)];
     const label = spec ? settingName(spec, name) : name;
-    const change = (option = '') => begin({ set: { ...set, [name]: option } });
+    const change = (option = '') => restart({ set: { ...set, [name]: option } });
     return options.length > 0 ? (
       <Menu key={name} label={name} value={value} options={options} onChoice={change} />
     ) : (
@@ -49,26 +49,26 @@ export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
         value={variant}
         none="original model"
         options={Object.keys(spec?.variants ?? {})}
-        onChoice={(chosen) => begin({ variant: chosen })}
+        onChoice={(selection) => restart({ variant: selection })}
       />
       <Menu
         label="scope"
         value={scope}
         none="default settings"
         options={Object.keys(spec?.scopes ?? {})}
-        onChoice={(chosen) => begin({ scope: chosen })}
+        onChoice={(selection) => restart({ scope: selection })}
       />
-      {starts.length > 1 && (
+      {initialStates.length > 1 && (
         <Menu
           label="initial state"
           value={String(walk.start + 1)}
-          options={starts.map((_, index) => String(index + 1))}
-          onChoice={(number) => begin({ start: Number(number) - 1 })}
+          options={initialStates.map((_, index) => String(index + 1))}
+          onChoice={(number) => restart({ start: Number(number) - 1 })}
         />
       )}
       <details class="settings">
         <summary>
-          {['settings', ...settingTexts(spec && set && withCurrentNames(spec, set))].join(' ')}
+          {['settings', ...formatSettings(spec && set && withCurrentNames(spec, set))].join(' ')}
         </summary>
         <div>
           {Object.entries(spec?.parameters ?? {}).map(([name, parameter]) =>
@@ -80,7 +80,7 @@ export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   );
 }
 
-const settingTexts = (set: Walk['set'] = {}): readonly string[] =>
+const formatSettings = (set: Walk['set'] = {}): readonly string[] =>
   Object.entries(set).map(([name, value]) => `${name}=${value}`);
 
 /** A drop-down menu. @param none the label of the option that selects nothing, if there is one */

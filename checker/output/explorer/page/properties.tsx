@@ -5,7 +5,7 @@ import { reasonSummary } from '../../../search/trace/phrases.ts';
 import type { PropertyStatus } from '../position.ts';
 import type { PaneProps } from './pane-props.ts';
 
-const SIGNS: Readonly<Record<PropertyStatus['result'], string>> = {
+const SYMBOLS: Readonly<Record<PropertyStatus['result'], string>> = {
   holds: '✓',
   violated: '✗',
   reached: '★',
@@ -26,7 +26,7 @@ export function Properties({ position, canFind, find }: PaneProps): JSX.Element 
         <ul>
           {group.map(({ name, result, reason }) => (
             <li key={name} class={result.replaceAll(' ', '-')}>
-              <span title={result}>{SIGNS[result]}</span>
+              <span title={result}>{SYMBOLS[result]}</span>
               {canFind(name) ? (
                 <button type="button" onClick={() => find(name)}>
                   {name}

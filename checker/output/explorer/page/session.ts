@@ -29,6 +29,6 @@ export function useSession<Name extends keyof Session>(name: Name) {
 export function persistSession(key: string, currentTrace: () => Session['trace']): void {
   Object.assign(session, JSON.parse(sessionStorage.getItem(key) ?? '{}'));
   sessionStorage.removeItem(key);
-  const text = () => JSON.stringify({ ...session, trace: currentTrace() });
-  addEventListener('pagehide', () => sessionStorage.setItem(key, text()));
+  const serialise = () => JSON.stringify({ ...session, trace: currentTrace() });
+  addEventListener('pagehide', () => sessionStorage.setItem(key, serialise()));
 }

@@ -101,10 +101,10 @@ function Network({ now, before }: Record<'now' | 'before', StateJson>): JSX.Elem
         </tr>
       </thead>
       <tbody>
-        {[...messages].map(([text, count]) => {
-          const [route = '', message = ''] = text.split('\n');
+        {[...messages].map(([key, count]) => {
+          const [route = '', message = ''] = key.split('\n');
           return (
-            <tr key={text} class={count > (old.get(text) ?? 0) ? 'changed' : undefined}>
+            <tr key={key} class={count > (old.get(key) ?? 0) ? 'changed' : undefined}>
               <th>{route}</th>
               <td>
                 {message}
@@ -145,7 +145,7 @@ function fieldsOfProcess(json: Json | undefined): Fields {
     ...(condition === undefined ? [] : [['is', condition] as const]),
     ...fieldsOf(local),
     ...Object.entries(timers).map(
-      ([name, left]) => [`timer ${name}`, stringifyJson(left)] as const,
+      ([name, ticks]) => [`timer ${name}`, stringifyJson(ticks)] as const,
     ),
     ...(skew === 0 ? [] : [['clock ahead', stringifyJson(skew)] as const]),
     ...(clock === null ? [] : [['clock', stringifyJson(clock)] as const]),

@@ -5,7 +5,7 @@ import type { Navigation } from './pane-props.ts';
 /** The explorer's step counter, with buttons that move the current step (`taken`) along the path that the user has chosen (`walk`). */
 export function Steps({ walk, go }: Navigation): JSX.Element {
   const { taken, choices } = walk;
-  const jump = (sign: string, title: string, to: number) => (
+  const jump = (symbol: string, title: string, to: number) => (
     <button
       type="button"
       title={title}
@@ -13,7 +13,7 @@ export function Steps({ walk, go }: Navigation): JSX.Element {
       disabled={stepTo(walk, to).taken === taken}
       onClick={() => go(stepTo(walk, to))}
     >
-      {sign}
+      {symbol}
     </button>
   );
   return (

@@ -24,7 +24,8 @@ export function Watches({ path, walk, go }: PaneProps): JSX.Element {
     if (input.value.trim() !== '') setWatches([...new Set([...watches, input.value.trim()])]);
     input.value = '';
   };
-  const remove = (text: string) => () => setWatches(watches.filter((watch) => watch !== text));
+  const remove = (expression: string) => () =>
+    setWatches(watches.filter((watch) => watch !== expression));
   const names = Object.keys(scopeAt(path[0]!)).filter((name) => !name.startsWith(HIDDEN_FIELD));
   return (
     <section class="watches">
@@ -36,10 +37,16 @@ export function Watches({ path, walk, go }: PaneProps): JSX.Element {
       <table hidden={watches.length === 0}>
         <tr>
           <th>step</th>
-          {watches.map((text) => (
-            <td key={text}>
-              <input type="button" class="link" title="Remove" value="×" onClick={remove(text)} />
-              <code>{text}</code>
+          {watches.map((expression) => (
+            <td key={expression}>
+              <input
+                type="button"
+                class="link"
+                title="Remove"
+                value="×"
+                onClick={remove(expression)}
+              />
+              <code>{expression}</code>
             </td>
           ))}
         </tr>
