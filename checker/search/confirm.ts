@@ -9,7 +9,7 @@ import { isLiveness, type Property } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import { CloneCache } from '../language/values/clones.ts';
 import { assertPure } from './diagnostics/hidden-state/purity.ts';
-import type { Exploration, PropertyDecision } from './engine/engine.ts';
+import type { EngineDecision, Exploration } from './engine/engine.ts';
 import type { Deadline } from './engine/limits/deadline.ts';
 import { setActivity } from './engine/limits/running-call.ts';
 import type { PropertyResult } from './engine/result.ts';
@@ -60,7 +60,7 @@ export function confirmDecisions(
 
 function resultWithoutPath(
   { name, kind }: Property<Subject>,
-  decision: Exclude<PropertyDecision, { kind: 'found' }>,
+  decision: Exclude<EngineDecision, { kind: 'found' }>,
 ): PropertyResult {
   if (decision.kind === 'undecided') {
     const { kind: _, ...details } = decision;

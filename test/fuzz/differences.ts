@@ -1,6 +1,6 @@
 import type { Subject } from '../../checker/language/model/subject.ts';
 import { isLiveness, type Property } from '../../checker/language/property/property.ts';
-import type { Exploration, PropertyDecision } from '../../checker/search/engine/engine.ts';
+import type { EngineDecision, Exploration } from '../../checker/search/engine/engine.ts';
 import { isWitness } from '../../checker/search/semantics/evaluate-predicate.ts';
 import type { Oracle } from './oracle.ts';
 import type { Trial } from './trial.ts';
@@ -78,7 +78,7 @@ function wrongCounts(
 function wrongDecision(
   { options }: Trial,
   property: Property<Subject>,
-  decision: PropertyDecision,
+  decision: EngineDecision,
   isComplete: boolean,
   oracle: Oracle,
 ): string | undefined {

@@ -5,9 +5,9 @@ import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import {
   type Engine,
+  type EngineDecision,
   type Exploration,
   emptyExploration,
-  type PropertyDecision,
 } from '../engine/engine.ts';
 import { Deadline } from '../engine/limits/deadline.ts';
 import { runInMacrotask } from '../engine/limits/macrotask.ts';
@@ -46,7 +46,7 @@ async function exploreAfter(
   );
   if (attempt.cutoff !== undefined) return emptyExploration(configuration, attempt.cutoff);
   const { paths, failure, obligations } = attempt.result;
-  const prefixDecision = (position: number): PropertyDecision | undefined => {
+  const prefixDecision = (position: number): EngineDecision | undefined => {
     const path = paths.get(position);
     return path && { kind: 'found', path: { ...path, prefix: path.steps.length } };
   };
@@ -106,8 +106,8 @@ const FORMULA_UNDECIDED =
 function combineDecisions(
   configuration: Configuration,
   property: Property<Subject>,
-  decisions: readonly PropertyDecision[],
-): PropertyDecision {
+  decisions: readonly EngineDecision[],
+): EngineDecision {
   const found = decisions.find((decision) => decision.kind === 'found');
   if (property.kind !== 'formula')
     return found ?? decisions.find(({ kind }) => kind === 'undecided') ?? { kind: 'undecided' };

@@ -24,7 +24,7 @@ export interface Engine {
 /** The findings of an engine, before their paths have been replayed. */
 export interface Exploration extends SearchStatistics {
   /** One decision for each property of the configuration, in order. */
-  readonly decisions: readonly PropertyDecision[];
+  readonly decisions: readonly EngineDecision[];
   /** Paths to a sample of the states. `check` replays them on the model, for the diagnostics and the audit. */
   readonly samples?: readonly SearchPath[];
   /** The initial states as the fast engine has them after a complete search. An audit starts there. */
@@ -55,7 +55,7 @@ export interface SearchedState {
 }
 
 /** The result of a search for one property. */
-export type PropertyDecision =
+export type EngineDecision =
   /** The path leads to a violation or a witness. For a liveness property, it has a `loop`. */
   | { readonly kind: 'found'; readonly path: SearchPath }
   /** An exhaustive search found no violation or witness. `readsConstants` is set if the property always read the same values. */

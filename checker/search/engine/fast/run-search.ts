@@ -9,7 +9,7 @@ import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { actionNames } from '../../semantics/action-names.ts';
 import type { SearchPath } from '../../trace/trace.ts';
-import type { Exploration, PropertyDecision } from '../engine.ts';
+import type { EngineDecision, Exploration } from '../engine.ts';
 import { runInMacrotask } from '../limits/macrotask.ts';
 import { runWithin } from '../limits/run-within.ts';
 import type { SearchOptions, SymmetryEffect } from '../result.ts';
@@ -130,7 +130,7 @@ function collectFindings(
   );
   return {
     ...(failing && { failure: { error: failing.error, path: paths.toFailure(failing.walk) } }),
-    decisions: properties.map(({ kind }, property): PropertyDecision => {
+    decisions: properties.map(({ kind }, property): EngineDecision => {
       const walk = walks.get(property);
       if (walk !== undefined) return { kind: 'found', path: paths.toDecision(property, walk) };
       const lasso = lassos.get(property);

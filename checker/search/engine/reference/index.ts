@@ -11,7 +11,7 @@ import { transitionSystemOf } from '../../semantics/configured-system.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { replayPath } from '../../trace/build-trace.ts';
 import { lastStateOf, pathOf } from '../../trace/execution.ts';
-import type { Engine, Exploration, PropertyDecision } from '../engine.ts';
+import type { Engine, EngineDecision, Exploration } from '../engine.ts';
 import { runWithin } from '../limits/run-within.ts';
 import { runAttributed } from '../limits/running-call.ts';
 import { stopConditionFor } from '../limits/stop-condition.ts';
@@ -64,7 +64,7 @@ export const referenceEngine: Engine = {
     const complete =
       failure === undefined && search.stopped === undefined && !isEnough([...search.found.keys()]);
     const { states, transitions, depth, stopped, prunedCounts, taken } = search;
-    const decisionOn = (number: number): PropertyDecision => {
+    const decisionOn = (number: number): EngineDecision => {
       const run = search.found.get(number);
       if (run !== undefined) return { kind: 'found', path: pathOf(run) };
       if (isLiveness(properties[number]!.kind))

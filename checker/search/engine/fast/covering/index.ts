@@ -8,7 +8,7 @@ import type { Subject } from '../../../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { actionNames } from '../../../semantics/action-names.ts';
-import type { Exploration, PropertyDecision } from '../../engine.ts';
+import type { EngineDecision, Exploration } from '../../engine.ts';
 import { runInMacrotask } from '../../limits/macrotask.ts';
 import { runWithin } from '../../limits/run-within.ts';
 import { stopConditionFor } from '../../limits/stop-condition.ts';
@@ -55,7 +55,7 @@ export async function exploreDecidable(
   return { ...exploration, decisions, isCovering: true };
 }
 
-const skipped = (reason: string): PropertyDecision => ({
+const skipped = (reason: string): EngineDecision => ({
   kind: 'undecided',
   reason,
   isSkipped: true,
@@ -182,7 +182,7 @@ function collectFindings(
   return {
     samples: sample ? [walkToPath(compiled, sample)] : [],
     ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.walk) } }),
-    decisions: configuration.properties.map((_, property): PropertyDecision => {
+    decisions: configuration.properties.map((_, property): EngineDecision => {
       const walk = walks.get(property);
       if (walk !== undefined) return { kind: 'found', path: paths.toDecision(property, walk) };
       const read = properties.undecidable.get(property);

@@ -11,7 +11,7 @@ import { decideFormula } from '../../../liveness/decide-formula.ts';
 import type { FairnessConstraints, Graph } from '../../../liveness/graph.ts';
 import { mayBePending, type Obligation } from '../../../liveness/obligation.ts';
 import { FairTerms } from '../../../semantics/fairness-class.ts';
-import type { PropertyDecision } from '../../engine.ts';
+import type { EngineDecision } from '../../engine.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
 import { type LassoPath, lassoPathOf } from '../search/path.ts';
 import { PREDICATE_SLICE, type Search } from '../search/search.ts';
@@ -20,7 +20,7 @@ import { evaluateLetters } from './formula-letters.ts';
 import { buildStateGraph } from './state-graph.ts';
 
 export type LivenessDecision =
-  | Exclude<PropertyDecision, { kind: 'found' }>
+  | Exclude<EngineDecision, { kind: 'found' }>
   | ({ readonly kind: 'found' } & LassoPath);
 
 export const isDecided = (
