@@ -1,6 +1,6 @@
 /**
  * `calls()`: makes a protocol record the calls of its clients in a history variable, which `linearizable` and `sequentiallyConsistent` then
- * check.
+ * check. The user supplies the functions `invoked` and `answered`, which detect a call's invocation and its response (`answer`).
  */
 
 import { fromKeys } from '../../language/collections.ts';
@@ -139,7 +139,8 @@ function createHistoryVariable(
       (role) => (before, after, self, kind) =>
         stepEvent(clients, { role, before, after, self, kind }),
     ),
-    // It receives only events from `note`. The only user code that it runs is the object's, whose purity `MemoisedObject` checks.
+    // It receives only the events that `note` extracts from steps. It needs no purity check by the engine (`checksItself`), because the
+    // only user code that it runs is the object's, which `MemoisedObject` checks.
     record: (history, event) => record(history, event as CallEvent),
     checksItself: true,
   };

@@ -3,7 +3,7 @@
 import { isObject } from '../../language/validators.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 
-/** A string that is equal exactly for equal values. For strings it is faster than the canonical key. */
+/** A string that is equal exactly for equal values. For strings it is faster than `canonicalKey`, the general serialization. */
 export const keyOf = (value: unknown): string =>
   typeof value === 'string' ? `"${value}` : canonicalKey(value);
 

@@ -1,4 +1,7 @@
-/** Explains a violation of linearizability in a counterexample: which response is impossible, and how far the calls can be ordered. */
+/**
+ * Explains a violation of linearizability in a counterexample: which response (`answer`) is impossible, and how far the calls can be
+ * ordered.
+ */
 
 import type { CallJson, CallsJson } from '../../language/property/calls-json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
@@ -26,7 +29,10 @@ export function explainNonLinearizable(
   return [summary, '', ...drawCallChart(calls, clients)].join('\n');
 }
 
-/** The calls of an execution as plain data for a trace, with their positions in a longest linearization. */
+/**
+ * The calls of an execution as plain data for a trace, with the order that must be respected (`keeps`), each call's position in a longest
+ * linearization (`place`), and its result there if that differs from the recorded one (`instead`).
+ */
 export function serializeCalls(
   calls: readonly TimedCall[],
   object: AnyObject,

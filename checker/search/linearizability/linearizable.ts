@@ -61,7 +61,7 @@ function consistencyInvariant<Locals>(
     name,
     predicate: {
       over: 'state',
-      // The only user code that the predicate runs is the object's, whose purity `MemoisedObject` checks.
+      // The predicate needs no purity check by the engine (`checksItself`): it runs only the object's code, which `MemoisedObject` checks.
       checksItself: true,
       // The world of a protocol with calls includes their history.
       holds: (_, world) => holds((world as { readonly history: unknown }).history),

@@ -35,7 +35,7 @@ export class LinearizationSearch {
   readonly #visited = new Set<string>();
   /** For each position, the thread to try first. */
   readonly #hint: readonly number[];
-  /** The number of candidates tried for the next position. Each thread is a candidate twice. */
+  /** The index of the next candidate for the next position. Each thread is a candidate twice. */
   #tried = 0;
   #backtracks = 0;
 

@@ -11,8 +11,8 @@ export type Order = 'real-time' | 'program';
 type Thread = readonly ThreadOperation[];
 
 /**
- * Decides whether the history in a state is linearizable. It runs for every state of a search, so it caches the conversion of histories to
- * the input of `LinearizationSearch`.
+ * Decides whether the history in a state is linearizable: whether its calls and their responses (`answer`) fit one sequential order. It
+ * runs for every state of a search, so it caches the conversion of histories to the input of `LinearizationSearch`.
  */
 export class Linearizer {
   readonly #object: MemoisedObject;
@@ -40,7 +40,7 @@ export class Linearizer {
     return true;
   }
 
-  /** The main thread of each client, then one thread for each call that a crash interrupted. */
+  /** The main thread of each client, then one thread for each call that a crash interrupted (`abandoned`). */
   #threadsOf(history: CallHistory): readonly Thread[] {
     const clients: ProcessId[] = [];
     const histories: ClientHistory[] = [];

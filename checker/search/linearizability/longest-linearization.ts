@@ -1,4 +1,7 @@
-/** Linearizes the calls of one counterexample for its report. If no linearization exists, finds the longest partial one. */
+/**
+ * Linearizes the calls of one counterexample for its report. If no linearization exists, finds the longest partial one. A call's recorded
+ * response is its `answer`.
+ */
 
 import { LinearizationSearch } from './linearization-search.ts';
 import type { Order } from './linearizer.ts';
@@ -51,7 +54,7 @@ export function linearize(
   return { isLinearizable: isLinearizable === true, order };
 }
 
-/** One thread for the calls of each client, then one for each call that a crash interrupted. */
+/** One thread for the calls of each client, then one for each call that a crash interrupted (status `cut off`). */
 function threadsOf(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
   const isInterrupted = (call: TimedCall) => callStatus(call) === 'cut off';
   const clients = new Set(calls.map(({ client }) => client));

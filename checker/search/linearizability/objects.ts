@@ -5,7 +5,7 @@ import type { ProcessId } from '../../language/values/process-id.ts';
 import { isSame } from './equality.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 
-/** The response to a call that returns no value. */
+/** The response to a call that returns no value. With `okIsAnything`, a real store may return any value in its place. */
 export const OK = 'ok';
 
 type Ok = typeof OK;

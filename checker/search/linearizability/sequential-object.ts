@@ -1,4 +1,7 @@
-/** The types that linearizability checks of models and of recorded histories share: calls and sequential specifications. */
+/**
+ * The types that linearizability checks of models and of recorded histories share: calls and sequential specifications. `Answer` is the
+ * type of a call's response.
+ */
 
 import type { CallJson } from '../../language/property/calls-json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
@@ -44,7 +47,7 @@ export interface TimedCall<C extends Call = Call, Client = ProcessId> {
   readonly answer?: unknown;
 }
 
-/** Whether a call in a model got a response, was interrupted by a crash, or is still pending. */
+/** Whether a call in a model got a response (`answered`), was interrupted by a crash (`cut off`), or is still pending. */
 export const callStatus = ({ to, answer }: TimedCall): CallJson['end'] => {
   if (to === undefined) return 'pending';
   return answer === undefined ? 'cut off' : 'answered';

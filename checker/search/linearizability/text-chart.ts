@@ -8,7 +8,7 @@ import { callStatus, type TimedCall } from './sequential-object.ts';
  *     client-1  |- write A -|      |- read: A -|
  *     client-2        |- read: " " -|
  *
- * A pending call ends in …, and one that a crash interrupted ends in ×.
+ * A pending call ends in …, and one that a crash interrupted (`cut off`) ends in ×.
  */
 export function drawCallChart(
   calls: readonly TimedCall[],
@@ -46,7 +46,7 @@ function drawBar(call: TimedCall, width: number): string {
   return `|- ${text} ${'-'.repeat(Math.max(1, width - text.length - 4))}${ENDS[callStatus(call)]}`;
 }
 
-/** Formats a call, with its response if it has one. */
+/** Formats a call, with its response (`answer`) if it has one. */
 export const formatTimedCall = (call: TimedCall): string =>
   callStatus(call) === 'answered' ? formatResult(call.call, call.answer) : formatCall(call.call);
 
@@ -55,7 +55,7 @@ function layOutColumns(calls: readonly TimedCall[]): ReadonlyMap<number | undefi
   const times = new Set(calls.flatMap(({ from, to = Infinity }) => [from, to]));
   const columns = new Map<number | undefined, number>();
   let next = 0;
-  for (const time of [...times].sort((call, b) => call - b)) {
+  for (const time of [...times].sort((a, b) => a - b)) {
     const minColumns = calls
       .filter(({ to = Infinity }) => to === time)
       .map((call) => columns.get(call.from)! + formatTimedCall(call).length + 5);

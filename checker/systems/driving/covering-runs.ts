@@ -1,4 +1,7 @@
-/** Test generation for model-based testing: picks a few executions of a model that together cover all its goals and witnesses. */
+/**
+ * Test generation for model-based testing: picks a few executions (runs) of a model that together reach all its witnesses and coverage
+ * goals, such as each action, message and change of a field.
+ */
 
 import { ModelError } from '../../language/errors.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';

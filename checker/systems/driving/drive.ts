@@ -1,6 +1,6 @@
 /**
  * The test loop of model-based testing: makes an implementation perform each step of a model's execution through the user's driver, and
- * compares the two after every step.
+ * compares the two after every step. The execution is called a run, and the processes that the implementation plays are the driven ones.
  */
 
 import { UsageError } from '../../language/errors.ts';
@@ -84,6 +84,7 @@ class DriverSession {
     const step = this.#steps[number - 1];
     if (step === undefined) return undefined;
     const { transition } = step;
+    // A `late` transition is a tick that passes although messages are overdue.
     if (transition.kind === 'tick' || transition.kind === 'late') return this.#driver.tick;
     const process = this.#driven.find(
       ({ id }) => 'process' in transition && String(id) === transition.process,

@@ -22,7 +22,7 @@ export interface RoleDriver<M extends Message = Message> {
   readonly actions?: { readonly [action: string]: Handler };
   /**
    * Handlers by kind of message, as in the model. Each receives the message, with its sender as `from`; the return value of the sender's
-   * handler; and the choice, as in `Handler`.
+   * handler (`carried`); and the choice, as in `Handler`.
    */
   readonly on?: {
     readonly [Kind in M['kind']]?: (
@@ -42,7 +42,7 @@ export interface RoleDriver<M extends Message = Message> {
   readonly duplication?: (message: Delivered<M>, self: ProcessId) => unknown;
 }
 
-/** Connects an implementation to a model, whose shape it mirrors. */
+/** Connects an implementation to a model, whose structure it mirrors. */
 export interface Driver<S extends Subject = Subject, M extends Message = Message> {
   /** The roles that the implementation plays. The model plays the others. */
   readonly roles: { readonly [Role in keyof S['locals']]?: RoleDriver<M> };

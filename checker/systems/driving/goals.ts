@@ -11,7 +11,7 @@ import type { CoverageFunction, TakenTransition } from '../../search/engine/cove
 /** For each role, a projection of its local state whose changes should be covered. */
 export type CoverProjections = { readonly [role: string]: ((local: never) => unknown) | undefined };
 
-/** A field with more distinct values counts as data. Only changes of its type, such as from none to a string, are then goals. */
+/** For a field with more distinct values, only changes of its type, such as from none to a string, are goals. */
 const MAX_DISTINCT_VALUES = 8;
 
 /** The field that a goal is about, and whether it concerns the field's values or only their types. */

@@ -1,6 +1,6 @@
 /**
- * Coverage of test executions in model-based testing: finds the goals that an execution reaches, and searches for executions in which two
- * changes of a field follow each other (the `pairs` option).
+ * Coverage of test executions in model-based testing: finds the coverage goals that an execution (run) reaches, and searches for executions
+ * in which two changes of a field follow each other (the `pairs` option).
  */
 
 import type { ProtocolInstance } from '../../language/model/instance.ts';
@@ -127,7 +127,7 @@ const HANDLER_TRANSITIONS: readonly Transition['kind'][] = [
 ];
 
 /**
- * The aspects of a step that goals depend on.
+ * The aspects of a step that goals depend on. A Byzantine message (`lie`) counts as a step of its receiver.
  * @param from the state before the step
  */
 function summarizeStep(

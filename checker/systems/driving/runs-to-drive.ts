@@ -1,4 +1,7 @@
-/** `runsToDrive`, the public entry of model-based testing: turns executions of a model into test cases for its implementation. */
+/**
+ * `runsToDrive`, the public entry of model-based testing: turns executions of a model into test cases for its implementation. Each
+ * execution is a run, and to drive it is to make the implementation perform its steps.
+ */
 
 import { UsageError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
@@ -32,7 +35,7 @@ export interface DriveOptions<S extends Subject = Subject> extends CoverOptions 
 
 /** An execution of a model as a test case: `for (const run of runs) test(run.name, () => run.drive({ … }))`. */
 export interface DrivableRun<S extends Subject = Subject, M extends Message = Message> {
-  /** The goal for which the execution was chosen. */
+  /** The coverage goal for which the execution was chosen. */
   readonly name: string;
   /** The goals that it covers beyond those of earlier executions. */
   readonly covers: readonly string[];

@@ -24,8 +24,9 @@ const HEADING: TextStyle = { ...UNLINEARIZABLE, size: 13 };
 const MAX_LABEL_LENGTH = 60;
 
 /**
- * Draws a non-linearizable history as an SVG diagram, with one lane per client and time to the right. The contradicting calls are coloured
- * bars, and concurrent calls are grey. The axis shows only the order of invocations and completions, spaced to fit the labels.
+ * Draws a non-linearizable history as an SVG diagram, with one lane per client and time to the right. The calls whose responses (`answer`)
+ * contradict one another are coloured bars, and concurrent calls are grey. The axis shows only the order of invocations and completions,
+ * spaced to fit the labels.
  */
 export function drawContradiction(
   title: string,
@@ -38,7 +39,7 @@ export function drawContradiction(
     .filter((candidate) =>
       contradiction.some((call) => overlappingCalls([call], [candidate]).length > 0),
     )
-    .toSorted((candidate, b) => candidate.from - b.from);
+    .toSorted((a, b) => a.from - b.from);
   const clients = [...new Set(visibleCalls.map(({ client }) => client))];
   const nameWidth = Math.max(
     ...clients.map((client) => widthOf(escapeInvisible(client), LANE_NAME)),
@@ -95,7 +96,7 @@ function layOutColumns(
   const times = new Set(calls.flatMap((call) => [clamp(call.from), clamp(completionTime(call))]));
   const columns = new Map<number, number>();
   let next = left;
-  for (const time of [...times].sort((call, b) => call - b)) {
+  for (const time of [...times].sort((a, b) => a - b)) {
     const minColumns = calls
       .filter((call) => clamp(completionTime(call)) === time && call.from < time)
       .map((call) => columns.get(clamp(call.from))! + widthOf(barLabel(call), TITLE) + 2 * PADDING);

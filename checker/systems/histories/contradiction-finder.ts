@@ -1,4 +1,7 @@
-/** Shrinks a non-linearizable history to a few calls whose responses contradict one another, so that the report is short. */
+/**
+ * Shrinks a non-linearizable history to a few calls whose responses (`answer`) contradict one another, so that the report is short. A
+ * configuration is a node of the search for a linearization, and `repeats` lets a concurrent call take effect several times.
+ */
 
 import { range } from '../../language/collections.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
@@ -81,14 +84,14 @@ export class ContradictionFinder {
   #representativeStates(states: readonly number[], calls: readonly TimedCall[]): readonly number[] {
     const steps = calls.map((call) => ({
       operation: this.#object.operationOf(call),
-      answer: call.to === undefined ? undefined : this.#object.responses.idOf(call.answer),
+      response: call.to === undefined ? undefined : this.#object.responses.idOf(call.answer),
     }));
     const known = new Map<string, number>();
     for (const state of states) {
-      const effects = steps.map(({ operation, answer }) => {
+      const effects = steps.map(({ operation, response }) => {
         const effect = this.#object.effectOf(state, operation);
         const next = effect?.state === state ? 'same' : effect?.state;
-        return `${next} ${effect?.answer === answer}`;
+        return `${next} ${effect?.answer === response}`;
       });
       known.set(effects.join(), state);
     }

@@ -1,6 +1,6 @@
 /**
  * The strategy of the linearizability check for recorded histories: partitions a history by key, and tries four searches on each partition,
- * from the cheapest to the most complete.
+ * from the cheapest to the most complete. Each search looks for a contradiction: a few calls whose responses no sequential order explains.
  */
 
 import { groupBy } from '../../language/collections.ts';
@@ -16,7 +16,7 @@ import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
 
 /**
  * Searches for a linearization of a recorded history.
- * @param limit the maximum number of configurations in each search
+ * @param limit the maximum number of configurations (search nodes) in each search
  * @returns a few calls whose responses contradict one another; none if the history is linearizable; undefined if it is undecided
  */
 export function findContradiction(

@@ -1,6 +1,6 @@
 /**
- * Normalizes the responses of a real system and of its sequential specification to plain data, so that the linearizability check can
- * compare them.
+ * Normalizes the responses (`answer`) of a real system and of its sequential specification to plain data, so that the linearizability check
+ * can compare them.
  */
 
 import { types } from 'node:util';
@@ -22,7 +22,7 @@ export function returnsOk({ initial, apply }: AnyObject, call: Call): boolean {
 }
 
 /**
- * The response of a real system as data; undefined if the call returns no value, so that its response is ignored.
+ * The response of a real system as data; undefined if the call returns no value, so that its response is ignored (`okIsAnything`).
  * @throws ModelError if the response cannot be compared, or says that a lock was not acquired
  */
 export function normalizeResponse(object: AnyObject, call: Call, answer: unknown): unknown {

@@ -7,7 +7,7 @@ import { isSame, keyOf } from '../../search/linearizability/equality.ts';
 import { formatResult } from '../../search/linearizability/format-call.ts';
 import type { AnyObject, Call, TimedCall } from '../../search/linearizability/sequential-object.ts';
 
-/** A call that a client made to a real system. */
+/** A call that a client made to a real system, with its response (`answer`). */
 export interface RecordedCall<C extends Call = Call, Answer = unknown>
   extends TimedCall<C, string> {
   readonly answer?: Answer;
@@ -17,7 +17,7 @@ export interface RecordedCall<C extends Call = Call, Answer = unknown>
 
 export const anObject = createdWith('a function such as register', 'name', 'initial', 'apply');
 
-/** The process id that stands for a named client. */
+/** The process id that stands for a named client: the only member of a group (`family`) of ids. */
 export const clientId = (client: string): ProcessId =>
   ProcessId.family(`client "${client}"`, 1)[0]!;
 

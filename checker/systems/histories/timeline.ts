@@ -1,4 +1,7 @@
-/** Converts recorded calls to the threads of a `LinearizationSearch`, with their real-time order as constraints. */
+/**
+ * Converts recorded calls and their responses (`answer`) to the threads of a `LinearizationSearch`, with their real-time order as
+ * constraints.
+ */
 
 import { addTo } from '../../language/collections.ts';
 import type { ThreadOperation } from '../../search/linearizability/linearization-search.ts';
@@ -38,15 +41,15 @@ export function buildThreads(
     lanes.map((lane) => countWhile(lane, ({ to = 0 }) => to < from));
   const threads = lanes.map((lane) =>
     lane.map((call): ThreadOperation => {
-      const answer = object.responses.idOf(call.answer);
-      return { operation: object.operationOf(call), answer, after: predecessorCounts(call) };
+      const response = object.responses.idOf(call.answer);
+      return { operation: object.operationOf(call), response, after: predecessorCounts(call) };
     }),
   );
   const rest = new Map<unknown, ThreadOperation[]>();
   for (const call of others) {
     const { to } = call;
     const operation = object.operationOf(call);
-    const step = { operation, answer: undefined, after: predecessorCounts(call), repeats };
+    const step = { operation, response: undefined, after: predecessorCounts(call), repeats };
     if (to === undefined) {
       // Among equal calls that may take effect at any later time, it is enough to try the earliest first.
       addTo(rest, operation, step);

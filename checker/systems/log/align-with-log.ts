@@ -5,7 +5,7 @@ import { findMismatches } from '../../search/trace/mismatch.ts';
 /**
  * Adjusts a message of the model to the primitive values that the log has for it. After a mismatch at the sender, this lets trace
  * validation continue at the receiver: a vote that the model denies but the log grants arrives as granted.
- * @param project converts a message to its form in the log
+ * @param project converts a message to its JSON in the log
  */
 export function alignWithLog(
   sent: Envelope,

@@ -23,7 +23,8 @@ export function findClosestMatch(
   { logged, expected, alreadyReceived: received }: Discrepancy,
   part: LinePart,
 ): ClosestMatch {
-  // A log must contain all fields of a message, but only some of a state.
+  // A log must contain all fields of a sent (`sends`) or received (`unsent`) message, but only some of a state. In a mismatch, `trace` is
+  // the log's value.
   const needsAllFields = part === 'sends' || part === 'unsent';
   const closestAmong = (candidates: readonly Json[]) =>
     fewestMismatches(

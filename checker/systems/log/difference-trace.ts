@@ -9,8 +9,9 @@ import type { LogDifference } from './trace-validator.ts';
 import type { ValidatedLog } from './validate-log.ts';
 
 /**
- * Builds the trace that a report shows for a mismatching log line: the last steps of its process, and the steps that sent the messages
- * which these received. Other steps are omitted, and so are messages that no included step receives, except those of the last step.
+ * Builds the trace that a report shows for a difference (a log line that does not match the model): the last steps of its process, and the
+ * steps that sent the messages which these received. Other steps are omitted, and so are messages that no included step receives, except
+ * those of the last step. The field `shows` says what a trace demonstrates.
  * @param reason a description of the difference
  */
 export function traceToDifference(
@@ -22,11 +23,12 @@ export function traceToDifference(
   const name = (process: number) => String(protocol.processes[process]!.id);
   const involved = [
     ...new Set([processIndex, ...recentSteps.map((step) => step.processIndex)]),
-  ].sort((step, b) => step - b);
+  ].sort((a, b) => a - b);
   const firstSteps = involved.flatMap(
     (process) => recentSteps.find((step) => step.processIndex === process) ?? [],
   );
   const states = new Map(firstSteps.map((first) => [first.processIndex, first.before]));
+  // `meanwhile` is the state to which omitted steps had led.
   const changesOf = ({ processIndex, before, after }: LocalStep) => {
     const known = states.get(processIndex);
     states.set(processIndex, after);
@@ -51,7 +53,7 @@ export function traceToDifference(
     initial: Object.fromEntries(
       firstSteps.map((first) => [name(first.processIndex), canonicalJson(first.before)]),
     ),
-    // Only a process that has not taken a step yet is in its initial state.
+    // Only a process that has not taken a step yet is in its initial state. `starts` lists the others.
     starts: firstSteps
       .filter(({ number }) => number > 1)
       .map(({ processIndex }) => name(processIndex)),

@@ -53,7 +53,7 @@ export class LineMatcher {
   readonly #arriving: InFlightMessages;
   readonly #actions: readonly string[];
 
-  /** @param arriving the messages in flight to the process */
+  /** @param inFlight the messages in flight to the process */
   constructor(
     processIndex: number,
     steps: ProcessSteps,
@@ -79,7 +79,7 @@ export class LineMatcher {
     return from.length < 2 ? from : distinct(from);
   }
 
-  /** Guesses a step: returns up to `MAX_GUESSED_STATES` wanted states that are at most one step of any kind away. */
+  /** Guesses a step: returns up to `MAX_GUESSED_STATES` states that satisfy a predicate and are at most one step of any kind away. */
   afterAnyStep(
     before: Candidates,
     isWanted: (state: CandidateState) => boolean,

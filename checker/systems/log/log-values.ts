@@ -9,7 +9,7 @@ import { compareNaturally } from '../../language/values/sort-by-key.ts';
 /** The names of processes in a log. */
 export type LogNames = ReadonlyMap<ProcessId, string | number>;
 
-/** A value of the model in its logged form: ids become their names in the log, sets are sorted, and undefined fields are omitted. */
+/** A value of the model as logged JSON: ids become their names in the log, sets are sorted, and undefined fields are omitted. */
 export function toLogValue(value: unknown, names: LogNames): Json {
   // It is neither a function nor a symbol, because a model that returned one would have been rejected.
   if (typeof value !== 'object' || value === null) return (value ?? null) as Json;

@@ -1,6 +1,7 @@
 /**
  * Tracks the possible states of one process through its log lines during trace validation, and recovers a state after a line that does not
- * match.
+ * match (a difference). The mismatch is in one part of the line: the state `before` or `after` the step, a message that it `sends`, a
+ * received message that was never sent (`unsent`), or a sent one that was never logged (`unmatched`).
  */
 
 import type { Envelope } from '../../language/model/subject.ts';
@@ -189,7 +190,7 @@ export class ProcessTracker {
       enabledActions: this.#matcher.enabledActions(this.#candidates[0]!),
       recentSteps: [
         ...new Map([...causes, ...recentSteps].map((step) => [step.logicalTime, step])).values(),
-      ].sort((step, b) => step.logicalTime - b.logicalTime),
+      ].sort((a, b) => a.logicalTime - b.logicalTime),
     };
   }
 }

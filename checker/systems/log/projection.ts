@@ -14,7 +14,7 @@ interface ProcessLocal {
 }
 
 /**
- * Projects the states and messages of a model to their form in a real system's log, through the user's mapping, so that trace validation
+ * Projects the states and messages of a model to their JSON in a real system's log, through the user's mapping, so that trace validation
  * can compare the two.
  */
 export class Projection {
@@ -38,7 +38,7 @@ export class Projection {
     return this.#names.get(this.#processes[processIndex]!.id)!;
   }
 
-  /** Converts a value to its form in the log. */
+  /** Converts a value to its JSON in the log. */
   toLogValue(value: unknown): Json {
     return toLogValue(value, this.#names);
   }

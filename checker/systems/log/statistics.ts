@@ -1,4 +1,7 @@
-/** The statistics of trace validation: how often each kind of step matches the model, and which differences are frequent. */
+/**
+ * The statistics of trace validation: how often each kind of step matches the model (`explained`), and which differences (lines that do not
+ * match) are frequent.
+ */
 
 import { findClosestMatch } from './closest-match.ts';
 import type { LinePart } from './line-matcher.ts';
@@ -43,7 +46,7 @@ export class MatchStatistics<Example> {
   }
 
   /**
-   * Counts a mismatch in the current step of a process.
+   * Counts a difference in the current step of a process, by the part of the line that does not match.
    * @param example builds the details that a report shows for the first difference of a group
    */
   recordDifference(
@@ -60,8 +63,8 @@ export class MatchStatistics<Example> {
     }
     if (current?.mayBeConsequence) return;
     const name = current?.tally.name ?? 'start';
-    const fields = findClosestMatch(discrepancy, part).fields?.map(({ path: place }) =>
-      place.replace(/\d+/g, ''),
+    const fields = findClosestMatch(discrepancy, part).fields?.map(({ path }) =>
+      path.replace(/\d+/g, ''),
     );
     const key = [name, part, ...new Set(fields)].join('\n');
     const group = this.#groups.get(key) ?? { name, count: 0, first: example() };

@@ -1,6 +1,7 @@
 /**
  * The main loop of trace validation: routes each log line to its process, orders the processes by the messages between them, and collects
- * the lines that the model cannot produce.
+ * the differences: lines that the model cannot produce. A mismatch is the part of such a line that fails, such as a received message that
+ * was never sent (`unsent`), a sent one that was never logged (`unmatched`), or the state `before` the step.
  */
 
 import { sumOf } from '../../language/collections.ts';

@@ -126,11 +126,7 @@ export function coreOf<
   warnOfNetworkAssumptions(spec, never);
 
   const processSteps = new ProcessSteps(protocol);
-  const {
-    form: json,
-    types,
-    always: requiredFields,
-  } = learnSchema(protocol, role, processSteps, records);
+  const { form: json, types, requiredFields } = learnSchema(protocol, role, processSteps, records);
   const projection = log && new Projection(protocol, log);
 
   const serializeSent = (sent: LocalStep['sent']) =>
@@ -179,7 +175,7 @@ export function coreOf<
   };
 }
 
-/** The model with the real clock and real random numbers in its mutable roles. */
+/** The model with the real clock and real random numbers in its roles that are written as mutable classes. */
 const withRealEnvironment = (model: ModelInstance): ModelInstance =>
   wrapModelFunctions(model, (_, run) => {
     const asService = (...args: never[]) => {
@@ -215,7 +211,7 @@ function learnSchema(
   const requiredFields = states
     .map(fieldNames)
     .reduce((all, names) => all.filter((name) => names.includes(name)));
-  return { form: json, types, always: requiredFields };
+  return { form: json, types, requiredFields };
 }
 
 /** The names of the fields of a plain object. A Record has defaults for those that are missing. */

@@ -16,7 +16,10 @@ import { typesByPath } from './observed-types.ts';
 /** How many functions of the model are called for the sample. */
 const MAX_CALLS = 3000;
 
-/** Messages of the same shape between the same processes rarely lead to new shapes, so only a few of them are delivered. */
+/**
+ * A message's shape is its sender, receiver, kind and field types. Messages of one shape rarely lead to new shapes, so only a few of them
+ * are delivered.
+ */
 const MAX_PER_SHAPE = 4;
 
 /** A sample of the messages of all processes, and of the states of one role. */
@@ -86,7 +89,7 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
   };
 }
 
-/** The messages that Byzantine processes may send. */
+/** The messages that Byzantine processes may send, which each role declares as its `alphabet`. */
 const alphabets = (protocol: ProtocolInstance): readonly Envelope[] =>
   protocol.processes.flatMap(({ id: from, role }, processIndex) =>
     (role.alphabet?.(contextOf(protocol, processIndex, NO_TIMER_STATE)) ?? []).flatMap((message) =>

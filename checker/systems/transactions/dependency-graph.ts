@@ -1,4 +1,7 @@
-/** Builds the dependency graph of a list-append history (Adya's direct serialization graph), whose cycles are isolation anomalies. */
+/**
+ * Builds the dependency graph of a list-append history (Adya's direct serialization graph), whose cycles are isolation anomalies.
+ * Transactions with responses (`answers`) have committed, and `isLast` marks the final reads.
+ */
 
 import type { Graph } from '../../search/liveness/graph.ts';
 import type { Append } from './lists.ts';
@@ -49,7 +52,7 @@ class GraphBuilder {
   }
 }
 
-/** @param assumed additional dependencies */
+/** @param extraEdges dependencies that are assumed in addition */
 export function buildGraph(
   history: readonly RecordedTransaction[],
   lists: readonly OrderedList[],
@@ -105,7 +108,7 @@ function addWriteDependencies(
     let position = length - 1;
     while (order[position]?.txn === txn) position--;
     if (position < 0) return;
-    // No read shows the order, but the first transaction had read the list without the other's append.
+    // `appended without`: no read shows the order, but the first transaction had read the list without the other's append.
     const reason = order[position]?.reader === undefined ? 'appended without' : 'appended before';
     edges.add(first + position, readNode(txn), append ? { reason, append } : { reason: 'read by' });
   };

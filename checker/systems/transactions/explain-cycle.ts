@@ -1,5 +1,7 @@
 /**
  * Classifies a cycle of dependencies between transactions as an anomaly, such as write skew, and explains each dependency in a sentence.
+ * The reasons are write-write (`appended before`, or `either way` if the order is unknown), write-read (`read by`), read-write (`did not
+ * see`, or `appended without` if the reader also appended), and precedence of a final read (`ended before`).
  */
 
 import type { Anomaly } from './levels.ts';

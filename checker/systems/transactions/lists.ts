@@ -1,4 +1,7 @@
-/** Indexes a list-append history by key: the appends and reads of each list, from which the order of transactions is inferred. */
+/**
+ * Indexes a list-append history by key: the appends and reads of each list, from which the order of transactions is inferred. A
+ * transaction's `answers` are the responses to its operations.
+ */
 
 import { UsageError } from '../../language/errors.ts';
 import type { RecordedTransaction } from './transaction.ts';
@@ -36,6 +39,7 @@ export interface ListRead {
   readonly values: readonly number[];
   /** The transaction's own latest append to the list. */
   readonly ownAppend: Append | undefined;
+  /** Whether it is a final read, after all other transactions. */
   readonly isLast: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Reads a Jepsen list-append history from a file, for `holds history`. */
+/**
+ * Reads a Jepsen list-append history from a file, for `holds history`. The responses to a transaction's operations are its `answers`, and
+ * `guard` adds a line's location to an error.
+ */
 
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';

@@ -16,7 +16,7 @@ export type Answer = readonly number[] | undefined;
  */
 export interface RecordedTransaction extends Pick<RecordedCall, 'client' | 'from' | 'to'> {
   readonly operations: readonly Operation[];
-  /** One for each operation. */
+  /** The responses, one for each operation. */
   readonly answers?: readonly Answer[];
   /** Whether it is a final read, after all other transactions have ended. An append that is missing there was lost. */
   readonly isLast?: boolean;

@@ -1,4 +1,7 @@
-/** `transactions()`: runs a concurrent list-append workload against the user's database, and records the history for an isolation check. */
+/**
+ * `transactions()`: runs a concurrent list-append workload against the user's database, and records the history for an isolation check. The
+ * responses to a transaction's operations are stored as `answers`.
+ */
 
 import { describeValue, ModelError } from '../../language/errors.ts';
 import {
@@ -116,7 +119,7 @@ export async function transactions(
   for (const result of await Promise.allSettled(names.map(recordAll)))
     if (result.status === 'rejected') throw result.reason;
   if (!hasCommitted('append') && errors.length > 0) throw errors[0];
-  // Only final reads show that an append was lost.
+  // Only final reads (`isLast`) show that an append was lost.
   const used = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
   const deadline = hasCommitted('read') ? Date.now() + RESTART_TIMEOUT : 0;
   for (const key of used) {

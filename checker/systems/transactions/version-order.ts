@@ -7,7 +7,8 @@ import type { Append, ListHistory, ListRead } from './lists.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /**
- * Why one transaction precedes another. Besides write-write, write-read and read-write dependencies, there are:
+ * Why one transaction precedes another. Besides write-write (`appended before`), write-read (`read by`) and read-write (`did not see`)
+ * dependencies, there are:
  * - `appended without`: the first read the list without the second's append, and appended to it too
  * - `either way`: both appended, no read shows the order, and each order leads to a contradiction
  * - `ended before`: the second is a final read
@@ -38,7 +39,10 @@ export interface OrderedList {
   readonly reads: readonly ListRead[];
 }
 
-/** Infers the order of each list. It requires that `findInvalidRead` found nothing, so that each read is a prefix of the longest one. */
+/**
+ * Infers the order of each list. A transaction has committed if it has responses (`answers`), or if one of its appends was read. It
+ * requires that `findInvalidRead` found nothing, so that each read is a prefix of the longest one.
+ */
 export function inferVersionOrders(
   history: readonly RecordedTransaction[],
   lists: readonly ListHistory[],
@@ -76,20 +80,23 @@ export function findReadPastOwnAppend(
   return undefined;
 }
 
-/** Finds a transaction that read a list and then appended to it, although another one had appended in between. */
+/**
+ * Finds a transaction that read a list and then appended to it, although another one had appended in between. Only its first append, which
+ * has no `earlier` one, counts.
+ */
 export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependency[] | undefined {
   for (const { order, unread } of lists) {
     const updates = [...order, ...unread].flatMap((append) =>
       append.earlier === undefined && append.read
-        ? { append, seen: append.read.values.length }
+        ? { append, readLength: append.read.values.length }
         : [],
     );
     // A transaction that had read the whole known order comes next in it. There can be only one.
-    const next = updates.find(({ seen }) => seen === order.length)?.append;
-    for (const { append, seen } of updates) {
-      const unseen = order[seen] ?? next;
+    const next = updates.find(({ readLength }) => readLength === order.length)?.append;
+    for (const { append, readLength } of updates) {
+      const unseen = order[readLength] ?? next;
       if (unseen === undefined || unseen.txn === append.txn) continue;
-      const reason = seen < order.length ? 'appended before' : 'did not see';
+      const reason = readLength < order.length ? 'appended before' : 'did not see';
       return [
         { from: append.txn, to: unseen.txn, reason: 'did not see', append: unseen },
         { from: unseen.txn, to: append.txn, reason, append },

@@ -1,4 +1,4 @@
-/** The sentences with which trace validation describes a log line that does not match the model. */
+/** The sentences with which trace validation describes a difference: a log line that does not match the model. */
 
 import { formatJson } from '../../../language/values/format.ts';
 import { clip } from '../../../output/report/layout.ts';
@@ -19,7 +19,7 @@ export const TITLES: Readonly<Record<LinePart, string>> = {
 /** The maximum length at which a log line or a message is quoted. */
 export const MAX_QUOTE_LENGTH = 300;
 
-/** One line for each field that differs from the closest match in the model. */
+/** One line for each field that differs from the closest match in the model. In a field's mismatch, `trace` is the log's value. */
 export function describeDifference(difference: LogDifference): readonly string[] {
   const { part, logged: loggedValue, expected: modelValues } = difference;
   if (part === 'act') return [`${formatJson(loggedValue)} is not possible in this state.`];
@@ -42,10 +42,10 @@ export function describeDifference(difference: LogDifference): readonly string[]
     before: 'the model has',
     after: 'the model has',
   }[part];
-  return fields.map(({ path: place, trace, model }) => {
+  return fields.map(({ path, trace, model }) => {
     const [logged, expected] = [trace, model].map((value) =>
       value === 'missing' ? 'no value' : value,
     );
-    return `${place}: the log has ${logged}, but ${modelSide} ${expected}.`;
+    return `${path}: the log has ${logged}, but ${modelSide} ${expected}.`;
   });
 }

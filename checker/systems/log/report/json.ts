@@ -6,7 +6,11 @@ import type { ValidatedLog } from '../validate-log.ts';
 import { describeDifference, TITLES } from './difference.ts';
 import { isValidLog, notExercised } from './report.ts';
 
-/** The result of trace validation as the object that `holds log --format json` prints, with all differences. */
+/**
+ * The result of trace validation as the object that `holds log --format json` prints, with all differences. A difference is a line that
+ * does not match the model. The format's keys are fixed: `explained` means matched, `judged` means checked, `isUnclear` means ambiguous,
+ * and `place` is a location.
+ */
 export function logResultToJson(log: ValidatedLog): object {
   const { configuration, result, monitor, source } = log;
   const {
@@ -68,8 +72,8 @@ function serializeDifference(
     place: source.locationOf(line),
     process: String(protocol.processes[processIndex]!.id),
     what: TITLES[part],
-    fields: findClosestMatch(difference, part).fields?.map(({ path: place, trace, model }) => ({
-      field: place,
+    fields: findClosestMatch(difference, part).fields?.map(({ path, trace, model }) => ({
+      field: path,
       log: trace,
       model,
     })),

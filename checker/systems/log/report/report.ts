@@ -1,6 +1,6 @@
 /**
- * The terminal report of trace validation (`holds log`): the verdict, the first mismatch, statistics, the properties, and what the log
- * never exercised.
+ * The terminal report of trace validation (`holds log`): the verdict, the first difference (a line that does not match the model),
+ * statistics, the properties, and what the log never exercised. The verdict EXPLAINED means that every line matches.
  */
 
 import { joinNames } from '../../../language/values/format.ts';
@@ -37,7 +37,10 @@ export function differenceTrace(log: ValidatedLog): Trace | undefined {
   return traceToDifference(log, first, [`${log.source.locationOf(line)}:`, ...lines].join('\n'));
 }
 
-/** A note that some processes have no lines, if the first difference is a message that one of them may have sent. */
+/**
+ * A note that some processes have no lines, if the first difference is a received message without a logged send (`unsent`), which one of
+ * them may have sent.
+ */
 function missingSenders({ result }: ValidatedLog): string | undefined {
   const { differences, silentProcesses } = result;
   return differences[0]?.part === 'unsent' && silentProcesses.length > 0

@@ -6,11 +6,14 @@ import { count } from '../../../output/report/numbers.ts';
 import type { ValidatedLog } from '../validate-log.ts';
 import { describeDifference, TITLES } from './difference.ts';
 
-/** How many kinds of differences the report lists, and how many fields of each. */
+/** How many kinds of differences (lines that do not match the model) the report lists, and how many fields of each. */
 const MAX_GROUPS = 3;
 const MAX_FIELDS = 3;
 
-/** The statistics sections of the trace validation report: the most frequent mismatches, and how often each kind of step matches. */
+/**
+ * The statistics sections of the trace validation report: the most frequent differences, and how often each kind of step matches
+ * (`explained`).
+ */
 export function formatStatistics(
   { result, source }: ValidatedLog,
   paint: Colours,
