@@ -112,16 +112,16 @@ export function withEvent(
   const before = history.get(client, NO_CALLS);
   const change = resolveEvent(event, before.pending?.call ?? null);
   if (change === undefined) return history;
-  const ended =
+  const afterCompletion =
     before.pending && change.ends ? withCompletion(before, before.pending, change) : before;
-  if (change.call === undefined) return history.set(client, ended);
+  if (change.call === undefined) return history.set(client, afterCompletion);
   let after = Map<ProcessId, number>();
   for (const other of clients) {
     const completed = other === client ? 0 : history.get(other, NO_CALLS).finished.size;
     if (completed > 0) after = after.set(other, completed - 1);
   }
   const pending = NO_OPERATION.set('call', change.call).set('after', after);
-  return history.set(client, ended.set('pending', pending));
+  return history.set(client, afterCompletion.set('pending', pending));
 }
 
 function withCompletion(

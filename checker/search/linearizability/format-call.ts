@@ -11,5 +11,5 @@ export function formatCall(call: unknown): string {
 }
 
 /** Formats a call with its response: `read: A`. The response 'ok' is omitted. */
-export const formatResult = (call: unknown, answer: unknown): string =>
-  answer === OK ? formatCall(call) : `${formatCall(call)}: ${formatModelValue(answer)}`;
+export const formatResult = (call: unknown, response: unknown): string =>
+  response === OK ? formatCall(call) : `${formatCall(call)}: ${formatModelValue(response)}`;

@@ -21,7 +21,7 @@ export interface ThreadOperation {
  */
 export class LinearizationSearch {
   /** The number of completed operations that are not linearized yet. The search succeeds when it reaches 0. */
-  missing = 0;
+  remaining = 0;
   /** The linearization so far, as the thread of each operation. */
   readonly order: number[] = [];
   /** The number of linearized operations of each thread. */
@@ -29,14 +29,14 @@ export class LinearizationSearch {
   readonly #threads: readonly (readonly ThreadOperation[])[];
   readonly #object: MemoisedObject;
   /** The possible initial states of the object that have not been tried yet. */
-  readonly #initials: number[];
+  readonly #initialStates: number[];
   /** The state of the object before each linearized operation, and the current one. */
   readonly #states: number[];
   readonly #visited = new Set<string>();
   /** For each position, the thread to try first. */
   readonly #hint: readonly number[];
   /** The index of the next candidate for the next position. Each thread is a candidate twice. */
-  #tried = 0;
+  #candidate = 0;
   #backtracks = 0;
 
   constructor(
@@ -48,11 +48,11 @@ export class LinearizationSearch {
     this.#hint = hint;
     this.#threads = threads;
     this.#object = object;
-    this.#initials = others;
+    this.#initialStates = others;
     this.#states = [initial];
-    for (const steps of threads) {
+    for (const operations of threads) {
       this.counts.push(0);
-      for (const { answer } of steps) if (answer !== undefined) this.missing++;
+      for (const { answer } of operations) if (answer !== undefined) this.remaining++;
     }
   }
 
@@ -62,9 +62,9 @@ export class LinearizationSearch {
    * @param atDeadEnd called whenever no operation can come next
    */
   succeeds(limit: number = Number.POSITIVE_INFINITY, atDeadEnd?: () => void): boolean | undefined {
-    while (this.missing > 0) {
-      if (this.#tried === 0 && this.#visited.size >= limit) return undefined;
-      if ((this.#tried > 0 || !this.#checkVisited()) && this.#tryExtend()) continue;
+    while (this.remaining > 0) {
+      if (this.#candidate === 0 && this.#visited.size >= limit) return undefined;
+      if ((this.#candidate > 0 || !this.#checkVisited()) && this.#tryExtend()) continue;
       atDeadEnd?.();
       if (!this.#backtrack()) return false;
     }
@@ -79,17 +79,17 @@ export class LinearizationSearch {
     const { length } = this.#threads;
     const state = this.#states[this.order.length]!;
     const first = this.#first;
-    for (; this.#tried < 2 * length; this.#tried++) {
-      const thread = (first + this.#tried) % length;
+    for (; this.#candidate < 2 * length; this.#candidate++) {
+      const thread = (first + this.#candidate) % length;
       const step = this.#threads[thread]![this.counts[thread]!];
       if (step === undefined || !this.#mayComeNext(step)) continue;
       const next = this.#stateAfter(step, state);
-      if (next < 0 || (next !== state) !== this.#tried >= length) continue;
-      if (step.answer !== undefined) this.missing--;
+      if (next < 0 || (next !== state) !== this.#candidate >= length) continue;
+      if (step.answer !== undefined) this.remaining--;
       if (!step.repeats) this.counts[thread]!++;
       this.order.push(thread);
       this.#states.push(next);
-      this.#tried = 0;
+      this.#candidate = 0;
       return true;
     }
     return false;
@@ -98,18 +98,18 @@ export class LinearizationSearch {
   /** The state after an operation; -1 if it cannot come here, or need not because it has no response and changes nothing. */
   #stateAfter({ operation, answer }: ThreadOperation, state: number): number {
     const effect = this.#object.effectOf(state, operation);
-    const fits = answer === undefined ? effect?.state !== state : effect?.answer === answer;
-    return effect !== null && fits ? effect.state : -1;
+    const isValid = answer === undefined ? effect?.state !== state : effect?.answer === answer;
+    return effect !== null && isValid ? effect.state : -1;
   }
 
   /** Undoes the last operation, and continues with the candidates after it. */
   #backtrack(): boolean {
     const thread = this.order.pop();
     if (thread === undefined) {
-      const next = this.#initials.pop();
+      const next = this.#initialStates.pop();
       if (next === undefined) return false;
       this.#states[0] = next;
-      this.#tried = 0;
+      this.#candidate = 0;
       return true;
     }
     // Each configuration is left once per candidate. Without this check, a bug here would make the search run forever.
@@ -117,10 +117,10 @@ export class LinearizationSearch {
       throw new Error('the linearization search backtracked over the same step twice');
     const changed = this.#states.pop() !== this.#states.at(-1);
     const { length } = this.#threads;
-    this.#tried = ((thread - this.#first + length) % length) + 1 + (changed ? length : 0);
-    const steps = this.#threads[thread]!;
-    if (steps[this.counts[thread]!]?.repeats) return true;
-    if (steps[--this.counts[thread]!]!.answer !== undefined) this.missing++;
+    this.#candidate = ((thread - this.#first + length) % length) + 1 + (changed ? length : 0);
+    const operations = this.#threads[thread]!;
+    if (operations[this.counts[thread]!]?.repeats) return true;
+    if (operations[--this.counts[thread]!]!.answer !== undefined) this.remaining++;
     return true;
   }
 

@@ -28,25 +28,25 @@ export function linearize(
 ): Linearization {
   const object = memoisedObject(sequential);
   const threads = threadsOf(calls);
-  const steps = threads.map((thread) =>
+  const operations = threads.map((thread) =>
     thread.map((call) => ({
       operation: object.operationOf(call),
       answer: call.answer === undefined ? undefined : object.responses.idOf(call.answer),
       after: threads.map((others) => countBefore(call, others, ordering)),
     })),
   );
-  const search = new LinearizationSearch(steps, object);
+  const search = new LinearizationSearch(operations, object);
   let longest: readonly number[] = [];
-  let minMissing = Number.POSITIVE_INFINITY;
+  let minRemaining = Number.POSITIVE_INFINITY;
   const isLinearizable = search.succeeds(undefined, () => {
-    if (search.missing >= minMissing) return;
-    minMissing = search.missing;
+    if (search.remaining >= minRemaining) return;
+    minRemaining = search.remaining;
     longest = [...search.order];
   });
   let state = object.initial;
-  const remaining = threads.map((thread) => [...thread]);
+  const queues = threads.map((thread) => [...thread]);
   const order = (isLinearizable ? search.order : longest).map((thread): TimedCall => {
-    const call = remaining[thread]!.shift()!;
+    const call = queues[thread]!.shift()!;
     const effect = object.effectOf(state, object.operationOf(call))!;
     state = effect.state;
     return { ...call, answer: object.responses.valueOf(effect.answer) };

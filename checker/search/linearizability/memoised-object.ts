@@ -16,7 +16,7 @@ interface Effect {
 }
 
 /** The purity check covers this many initial calls of `apply`, and then one call in every `SAMPLE_INTERVAL`. */
-const ALWAYS_TESTED = 1000;
+const INITIAL_CHECKS = 1000;
 const SAMPLE_INTERVAL = 64;
 
 /**
@@ -34,7 +34,7 @@ export class MemoisedObject {
   readonly #object: AnyObject;
   /** Effects by state and operation; null where the operation blocks. */
   readonly #effects: (Effect | null | undefined)[][] = [];
-  readonly #twins = new CloneCache();
+  readonly #clones = new CloneCache();
   #applyCount = 0;
 
   constructor(object: AnyObject) {
@@ -79,19 +79,19 @@ export class MemoisedObject {
       this.#object.apply(copyOf(before), copyOf(call), client);
     const result = run();
     const applyCount = this.#applyCount++;
-    const isTested = applyCount < ALWAYS_TESTED || applyCount % SAMPLE_INTERVAL === 0;
-    const different = isTested
-      ? findImpurity(result, applyCount, keyOf, run, this.#twins)
+    const isChecked = applyCount < INITIAL_CHECKS || applyCount % SAMPLE_INTERVAL === 0;
+    const failure = isChecked
+      ? findImpurity(result, applyCount, keyOf, run, this.#clones)
       : undefined;
-    if (different !== undefined) {
-      const { another, impurity } = different;
+    if (failure !== undefined) {
+      const { another, impurity } = failure;
       const input = `${this.#object.name} ${keyOf(before)}, ${keyOf(call)} by ${client}`;
       throw new ImpurityError(input, keyOf(result), keyOf(another), impurity);
     }
     if (result === undefined) return null;
-    const [next, answer] = result;
-    if (answer === undefined) throw new MissingResponse(this.#object, call);
-    return { state: this.states.idOf(next), answer: this.responses.idOf(answer) };
+    const [next, response] = result;
+    if (response === undefined) throw new MissingResponse(this.#object, call);
+    return { state: this.states.idOf(next), answer: this.responses.idOf(response) };
   }
 }
 

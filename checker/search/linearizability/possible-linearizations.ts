@@ -60,13 +60,15 @@ export function linearizationsAfter(
   const pending = before.pending.get(client, null);
   const change = resolveEvent(event, pending);
   if (change === undefined) return before;
-  const ended =
+  const afterCompletion =
     pending && change.ends
       ? withCompletion(before, pending, change, memoisedObject(object))
       : before;
   // A history has only calls that are declared for its object.
   const call = change.call as Call | undefined;
-  return call === undefined ? ended : ended.set('pending', ended.pending.set(client, call));
+  return call === undefined
+    ? afterCompletion
+    : afterCompletion.set('pending', afterCompletion.pending.set(client, call));
 }
 
 function withCompletion(
@@ -84,8 +86,8 @@ function withCompletion(
     )
       return [];
     if (effects.has(client)) return [outcome.set('effects', effects.remove(client))];
-    const more = abandoned.update(toComparable({ client, call }), 0, (times) => times + 1);
-    return [outcome.set('abandoned', more)];
+    const interrupted = abandoned.update(toComparable({ client, call }), 0, (count) => count + 1);
+    return [outcome.set('abandoned', interrupted)];
   });
   return PossibleLinearizations({
     pending,
@@ -98,14 +100,14 @@ function allOutcomes(
   { pending, linearizations }: PossibleLinearizations,
   object: MemoisedObject,
 ): readonly Outcome[] {
-  const found = new globalThis.Map(linearizations.map((outcome) => [keyOf(outcome), outcome]));
+  const outcomes = new globalThis.Map(linearizations.map((outcome) => [keyOf(outcome), outcome]));
   // The iteration includes outcomes that are added during it.
-  for (const outcome of found.values())
+  for (const outcome of outcomes.values())
     for (const next of nextOutcomes(outcome, pending, object)) {
       const key = keyOf(next);
-      if (!found.has(key)) found.set(key, next);
+      if (!outcomes.has(key)) outcomes.set(key, next);
     }
-  return [...found.values()];
+  return [...outcomes.values()];
 }
 
 /** The outcomes that follow from none of the others. */
@@ -128,19 +130,19 @@ function nextOutcomes(
 ): readonly Outcome[] {
   const { effects, abandoned } = outcome;
   const state = fromComparable(outcome.state);
-  const ofPending = [...pending].flatMap(([client, call]) => {
+  const afterPending = [...pending].flatMap(([client, call]) => {
     if (call === null || effects.has(client)) return [];
     const effect = object.apply(state, call, client)?.map(toComparable);
     if (effect === undefined) return [];
     return [outcome.merge({ state: effect[0], effects: effects.set(client, effect[1]) })];
   });
-  const ofAbandoned = [...abandoned].flatMap(([operation, times]) => {
+  const afterAbandoned = [...abandoned].flatMap(([operation, count]) => {
     // The keys are made of operations.
     const { client, call } = fromComparable(operation) as ClientCall;
     const effect = object.apply(state, call, client);
     if (effect === undefined) return [];
-    const remaining = times > 1 ? abandoned.set(operation, times - 1) : abandoned.remove(operation);
+    const remaining = count > 1 ? abandoned.set(operation, count - 1) : abandoned.remove(operation);
     return [outcome.merge({ state: toComparable(effect[0]), abandoned: remaining })];
   });
-  return [...ofPending, ...ofAbandoned];
+  return [...afterPending, ...afterAbandoned];
 }

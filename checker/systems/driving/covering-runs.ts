@@ -59,9 +59,9 @@ export async function generateRuns(
   const covered = new Set<string>();
   const runs: CoveringRun[] = [];
   const all = configureScopes(spec, options);
-  const ordinary = all.filter(({ environment }) => !environment.isAnyNetwork);
+  const configurations = all.filter(({ environment }) => !environment.isAnyNetwork);
   rejectOptionsForAnyNetwork(all, { 'generating tests': true });
-  for (const configuration of ordinary)
+  for (const configuration of configurations)
     runs.push(
       ...(await coverScope(toCoverageScope(configuration, options.cover), options, covered)),
     );
@@ -101,9 +101,9 @@ async function coverScope(
   ];
   const names = new Set(paths.map(({ goal }) => goal));
   // Longest first, because long paths pass most of the other goals.
-  for (const { goal, run: make } of paths.reverse().sort((a, b) => b.steps - a.steps)) {
+  for (const { goal, run: build } of paths.reverse().sort((a, b) => b.steps - a.steps)) {
     if (covered.has(goal)) continue;
-    const run = quiesce(scope.configuration, make());
+    const run = quiesce(scope.configuration, build());
     const others = reachedGoals(scope, run).filter(
       (name) => name !== goal && names.has(name) && !covered.has(name),
     );

@@ -27,10 +27,10 @@ const flushPromises = () => new Promise<void>((resolve) => void realSetImmediate
  * @throws the error of `compare` or of a handler, prefixed with the steps so far
  * @throws UsageError if the driver lacks a handler, or has one that the model does not know
  */
-export async function drive(covering: CoveringRun, driver: Driver): Promise<void> {
-  const divergence = await findDivergence(covering, driver);
+export async function drive(testCase: CoveringRun, driver: Driver): Promise<void> {
+  const divergence = await findDivergence(testCase, driver);
   if (divergence !== undefined)
-    throw prefixWithSteps(divergence.error, covering, divergence.number);
+    throw prefixWithSteps(divergence.error, testCase, divergence.number);
 }
 
 /**
@@ -38,12 +38,12 @@ export async function drive(covering: CoveringRun, driver: Driver): Promise<void
  * @throws UsageError as `drive` does
  */
 export async function findDivergence(
-  covering: CoveringRun,
+  testCase: CoveringRun,
   driver: Driver,
 ): Promise<{ readonly number: number; readonly error: unknown } | undefined> {
-  rejectUnknownHandlers(covering.protocol, driver);
-  const session = new DriverSession(covering, driver);
-  for (let number = 0; number <= covering.run.steps.length; number++) {
+  rejectUnknownHandlers(testCase.protocol, driver);
+  const session = new DriverSession(testCase, driver);
+  for (let number = 0; number <= testCase.run.steps.length; number++) {
     // Outside the try, because a missing handler is not a divergence.
     const handler = session.handlerFor(number);
     try {
@@ -63,7 +63,7 @@ class DriverSession {
   readonly #driver: Driver;
   readonly #driven: readonly ProtocolProcess[];
   /** The value that travels with each message: the return value of the handler that sent it. */
-  readonly #carried = new Map<Envelope, unknown>();
+  readonly #payloads = new Map<Envelope, unknown>();
   /** The messages of driven processes since the last comparison. */
   #sent: readonly Envelope[] = [];
 
@@ -89,7 +89,7 @@ class DriverSession {
     const process = this.#driven.find(
       ({ id }) => 'process' in transition && String(id) === transition.process,
     );
-    const handlerCall = process && handlerCallFor(step, process, this.#carried);
+    const handlerCall = process && handlerCallFor(step, process, this.#payloads);
     return handlerCall && bindHandler(handlerCall, process.roleName, transition, this.#driver);
   }
 
@@ -100,9 +100,9 @@ class DriverSession {
     const before = this.#views[number - 1]?.inFlight;
     for (const envelope of this.#views[number]!.inFlight)
       if (!before?.includes(envelope))
-        this.#carried.set(
+        this.#payloads.set(
           envelope,
-          sent.includes(envelope) ? result : taken && this.#carried.get(taken),
+          sent.includes(envelope) ? result : taken && this.#payloads.get(taken),
         );
     this.#sent = [
       ...this.#sent,
@@ -206,10 +206,10 @@ function rejectUnknownHandlers({ roles }: ProtocolInstance, driver: Driver): voi
 }
 
 /** Prefixes an error's message with the steps so far. The error is reused, so that Vitest still shows the expected and actual values. */
-function prefixWithSteps(error: unknown, covering: CoveringRun, step: number): unknown {
+function prefixWithSteps(error: unknown, testCase: CoveringRun, step: number): unknown {
   if (!(error instanceof Error)) return error;
-  const { spec } = covering.configuration;
-  const steps = stepsToText(toCoveringTrace(covering, step));
+  const { spec } = testCase.configuration;
+  const steps = stepsToText(toCoveringTrace(testCase, step));
   const where = step === 0 ? 'in the initial state' : `after step ${step}:\n\n${steps}\n`;
   error.message = `The implementation differs from ${spec} ${where}\n${error.message}`;
   return error;

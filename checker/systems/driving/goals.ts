@@ -26,16 +26,16 @@ interface FieldGoal {
  */
 export class Goals {
   readonly #projections: CoverProjections;
-  readonly #ids: RegExp;
+  readonly #idPattern: RegExp;
   /** The distinct values of each field of a role. */
   readonly #values = new Map<string, Set<string>>();
   readonly #fieldGoals = new Map<string, FieldGoal>();
 
   constructor({ processes, symmetricValues }: ProtocolInstance, projections: CoverProjections) {
     this.#projections = projections;
-    const families = [...processes.map(({ id }) => id), ...symmetricValues.flat()];
-    const roles = [...new Set(families.map(({ role }) => role.replace(/\W/g, '\\$&')))];
-    this.#ids = new RegExp(`\\b(${roles.join('|')})-\\d+\\b`, 'g');
+    const ids = [...processes.map(({ id }) => id), ...symmetricValues.flat()];
+    const roles = [...new Set(ids.map(({ role }) => role.replace(/\W/g, '\\$&')))];
+    this.#idPattern = new RegExp(`\\b(${roles.join('|')})-\\d+\\b`, 'g');
   }
 
   /** The names of the goals that a transition reaches. They name roles, not processes. */
@@ -57,7 +57,9 @@ export class Goals {
   /** Whether a candidate goal still counts, now that the values of all fields are known. */
   isGoal(name: string): boolean {
     const fieldGoal = this.#fieldGoals.get(name);
-    return fieldGoal === undefined || fieldGoal.isAboutTypes === this.#isData(fieldGoal.field);
+    return (
+      fieldGoal === undefined || fieldGoal.isAboutTypes === this.#hasManyValues(fieldGoal.field)
+    );
   }
 
   /** The goals that are changes of local state, by the field that changes. */
@@ -67,24 +69,24 @@ export class Goals {
   }
 
   #changes(role: string, cause: string, { before, after }: NonNullable<TakenTransition['change']>) {
-    const now = new Map(flattenFields(after));
+    const newFields = new Map(flattenFields(after));
     const goals = flattenFields(before).flatMap(([name, oldValue]) => {
-      const newValue = now.get(name);
+      const newValue = newFields.get(name);
       if (!isTrackedValue(oldValue, name) || !isTrackedValue(newValue, name)) return [];
       // Collections of the same size may still differ.
       if (typeof newValue === 'number' && oldValue === newValue) return [];
       const field = `${role}:${name && ` ${name}`}`;
-      const [old, next] = [this.#format(oldValue), this.#format(newValue)];
+      const [oldLabel, newLabel] = [this.#format(oldValue), this.#format(newValue)];
       getOrCreate(this.#values, field, () => new Set())
-        .add(old)
-        .add(next);
+        .add(oldLabel)
+        .add(newLabel);
       const goal = (isAboutTypes: boolean, from: string, to: string) => {
         const goal = `${field} ${from === to ? `stays ${from}` : `${from} → ${to}`} by ${cause}`;
         this.#fieldGoals.set(goal, { field, isAboutTypes });
         return goal;
       };
       return [
-        ...(this.#isData(field) ? [] : [goal(false, old, next)]),
+        ...(this.#hasManyValues(field) ? [] : [goal(false, oldLabel, newLabel)]),
         ...(describeType(oldValue) === describeType(newValue)
           ? []
           : [goal(true, describeType(oldValue), describeType(newValue))]),
@@ -97,7 +99,7 @@ export class Goals {
     return from === to ? goals : [...goals, `${role}: ${from} → ${to} by ${cause}`];
   }
 
-  #isData(field: string): boolean {
+  #hasManyValues(field: string): boolean {
     return (this.#values.get(field)?.size ?? 0) > MAX_DISTINCT_VALUES;
   }
 
@@ -106,7 +108,7 @@ export class Goals {
   }
 
   #withoutIds(text: string): string {
-    return text.replace(this.#ids, '$1');
+    return text.replace(this.#idPattern, '$1');
   }
 }
 

@@ -44,10 +44,10 @@ export function reachedGoals(scope: CoverageScope, run: ModelExecution): readonl
   let last: LastChanges = {};
   for (const [index, step] of run.steps.entries()) {
     const before = { ...run, steps: run.steps.slice(0, index) };
-    const moment = finalInput(withStep(before, step));
+    const input = finalInput(withStep(before, step));
     const next = goalsOfStep(scope, before, step, last);
     const witnesses = scope.configuration.properties.filter(
-      (property) => reasonOf(property, moment) !== undefined,
+      (property) => reasonOf(property, input) !== undefined,
     );
     reached.push(...next.goals, ...next.pairs, ...witnesses.map(({ name }) => name));
     last = next.last;
@@ -62,21 +62,21 @@ const MAX_STATES = 5000;
 export function findPathsToPairs(scope: CoverageScope): readonly GoalPath[] {
   const { configuration } = scope;
   const paths = new Map<string, GoalPath>();
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   const queue: { readonly run: ModelExecution; readonly last: LastChanges }[] = initialExecutions(
     configuration,
   ).map((run) => ({ run, last: {} }));
   // The loop also visits what it adds to the queue: a breadth-first search.
-  for (const { run: before, last: old } of queue) {
-    if (seen.size >= MAX_STATES) break;
+  for (const { run: before, last: previous } of queue) {
+    if (visited.size >= MAX_STATES) break;
     for (const step of nextSteps(configuration, before)) {
       const run = withStep(before, step);
-      const { pairs, last } = goalsOfStep(scope, before, step, old);
+      const { pairs, last } = goalsOfStep(scope, before, step, previous);
       for (const goal of pairs)
         if (!paths.has(goal)) paths.set(goal, { goal, steps: run.steps.length, run: () => run });
       const key = run.system.key(lastStateOf(run)) + JSON.stringify(last);
-      if (seen.has(key)) continue;
-      seen.add(key);
+      if (visited.has(key)) continue;
+      visited.add(key);
       queue.push({ run, last });
     }
   }
@@ -86,13 +86,13 @@ export function findPathsToPairs(scope: CoverageScope): readonly GoalPath[] {
 /** The steps that can extend an execution within the bounds. While a timer is due, nothing else happens, as with real timers. */
 export function nextSteps(configuration: Configuration, run: ModelExecution): readonly Successor[] {
   const { system } = run;
-  const possible = system
+  const successors = system
     .successors(lastStateOf(run))
     .filter(
       ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
     );
-  const due = possible.filter(({ transition }) => transition.kind === 'timer');
-  return due.length > 0 ? due : possible;
+  const timerSteps = successors.filter(({ transition }) => transition.kind === 'timer');
+  return timerSteps.length > 0 ? timerSteps : successors;
 }
 
 /**

@@ -20,13 +20,13 @@ export function checkHistoryFile(
           text: 'no operation completed, so the history is trivially linearizable.',
           contradiction: [],
         };
-  const checked = check(history.calls);
+  const result = check(history.calls);
   const notes = [
     ...keyNotes(history, module),
     ...nonClientNotes(history),
     ...truncationNotes(history, check),
   ];
-  return { ...checked, text: [checked.text, ...notes].join('\n  ') };
+  return { ...result, text: [result.text, ...notes].join('\n  ') };
 }
 
 function keyNotes({ calls }: FileHistory, { object }: HistoryModule): readonly string[] {

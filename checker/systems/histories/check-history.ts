@@ -76,15 +76,15 @@ export function checkHistory<C extends Call, Answer, State>(
   validateArguments('checkHistory', EXPECTED, { history, object, options });
   const maxStates = Math.min(options.limits?.states ?? 1_000_000, MAX_SET_SIZE);
   // The object is only called with calls of this history, and with states that it returned.
-  const normalized = normalizeObject(object as unknown as AnyObject);
+  const specification = normalizeObject(object as unknown as AnyObject);
   const endGuard = guardBuiltIns();
   try {
     return callNamed(
       () => `object "${object.name}"`,
       () =>
         checkCalls(
-          history.map((call) => normalizeCall(normalized, call)),
-          normalized,
+          history.map((call) => normalizeCall(specification, call)),
+          specification,
           maxStates,
         ),
     );
@@ -98,8 +98,8 @@ function checkCalls(
   object: AnyObject,
   maxStates: number,
 ): CheckedHistory {
-  const completed = calls.filter(({ to }) => to !== undefined).length;
-  if (completed === 0)
+  const completedCount = calls.filter(({ to }) => to !== undefined).length;
+  if (completedCount === 0)
     return { outcome: 'inconclusive', text: 'no operation completed.', contradiction: [] };
   const contradiction = findContradiction(calls, object, maxStates);
   if (contradiction === undefined) {
@@ -107,12 +107,12 @@ function checkCalls(
     return { outcome: 'inconclusive', text, contradiction: [] };
   }
   if (contradiction.length === 0) {
-    const text = `linearizable, with ${counted(completed, 'completed operation')}.`;
+    const text = `linearizable, with ${counted(completedCount, 'completed operation')}.`;
     return { outcome: 'holds', text, contradiction };
   }
-  const these =
+  const responses =
     contradiction.length === 1 ? 'this response' : `these ${contradiction.length} responses`;
-  const title = `not linearizable, because no ordering of the ${counted(calls.length, 'operation')} produces ${these}`;
+  const title = `not linearizable, because no ordering of the ${counted(calls.length, 'operation')} produces ${responses}`;
   const rows = contradiction.map(({ from, to, client, call, answer }) => {
     const text = clip(formatResult(call, answer), 200);
     return [`${from}–${to}`, client, text];

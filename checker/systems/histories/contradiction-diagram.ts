@@ -53,12 +53,12 @@ export function drawContradiction(
     const left = x(call.from) - (call.from < start ? PADDING : 0);
     const width = x(completionTime(call)) + (completionTime(call) > end ? PADDING : 0) - left;
     const top = TOP + clients.indexOf(call.client) * LANE + 4;
-    const look = {
+    const style = {
       ...callStyle(isCulprit ? 'unlinearizable' : 'pending'),
       dashed: call.to === undefined,
     };
     const text = [paragraph(barLabel(call), isCulprit ? TITLE : CHANGE, Infinity)];
-    return boxAt(`call_${index + 1}`, { left, top, width, height: LANE - 8 }, text, look);
+    return boxAt(`call_${index + 1}`, { left, top, width, height: LANE - 8 }, text, style);
   });
   const lines = [...columns.values()].map((column, index): Polyline => {
     const points = [TOP - 8, bottom + 4].map((y) => ({ x: column, y }));

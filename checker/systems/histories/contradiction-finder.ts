@@ -86,16 +86,16 @@ export class ContradictionFinder {
       operation: this.#object.operationOf(call),
       response: call.to === undefined ? undefined : this.#object.responses.idOf(call.answer),
     }));
-    const known = new Map<string, number>();
+    const representatives = new Map<string, number>();
     for (const state of states) {
       const effects = steps.map(({ operation, response }) => {
         const effect = this.#object.effectOf(state, operation);
         const next = effect?.state === state ? 'same' : effect?.state;
         return `${next} ${effect?.answer === response}`;
       });
-      known.set(effects.join(), state);
+      representatives.set(effects.join(), state);
     }
-    return [...known.values()];
+    return [...representatives.values()];
   }
 
   /** Delta debugging: removes calls as long as the rest still contradict one another, first half of them at a time and finally one. */
@@ -125,10 +125,12 @@ export class ContradictionFinder {
     if (!isFirst && this.#states.length > MAX_CONFIGURATIONS) return false;
     const others = overlappingCalls(subset, concurrent).filter((call) => !subset.includes(call));
     const lanes = packIntoLanes(subset);
-    const initials = isFirst ? [this.#object.initial] : this.#states;
+    const initialStates = isFirst ? [this.#object.initial] : this.#states;
     const isLinearizable = (repeats: boolean) => {
       const threads = buildThreads(lanes, others, this.#object, repeats);
-      return new LinearizationSearch(threads, this.#object, initials).succeeds(MAX_CONFIGURATIONS);
+      return new LinearizationSearch(threads, this.#object, initialStates).succeeds(
+        MAX_CONFIGURATIONS,
+      );
     };
     return (isLinearizable(repeats) ?? isLinearizable(true)) === false;
   }

@@ -28,8 +28,8 @@ export function parseCustomEntries(
   for (const { text, line: number, isLast } of splitEntries(lines, true)) {
     if (text.trim() === '') continue;
     const entry = guard(number, () => {
-      const read = line(jsonOrString(text));
-      return read && validateEntry(read, true);
+      const parsedLine = line(jsonOrString(text));
+      return parsedLine && validateEntry(parsedLine, true);
     });
     if (!entry) continue;
     entries.push({ ...entry, line: number });

@@ -25,9 +25,9 @@ export function findContradiction(
   limit: number,
 ): readonly RecordedCall[] | undefined {
   validateKeyFunction(history, object);
-  const recorded = new Map<KeyedCall, RecordedCall>();
+  const originals = new Map<KeyedCall, RecordedCall>();
   for (const call of history.toSorted((a, b) => a.from - b.from))
-    recorded.set({ ...call, client: clientId(call.client) }, call);
+    originals.set({ ...call, client: clientId(call.client) }, call);
   const briefBacktracking: Search = (calls, memoised) =>
     searchByBacktracking(calls, memoised, Math.min(limit, 20_000 + 2 * calls.length));
   const slidingWindow: Search = (calls, memoised) =>
@@ -38,14 +38,14 @@ export function findContradiction(
   };
   const fullBacktracking: Search = (calls, memoised) =>
     searchByBacktracking(calls, memoised, limit);
-  let partitions = partitionByKey([...recorded.keys()], object);
+  let partitions = partitionByKey([...originals.keys()], object);
   // The long searches come last, because they are not needed if another key or a few consecutive calls already have a contradiction.
   for (const search of [briefBacktracking, slidingWindow, justInTime, fullBacktracking]) {
     const undecided: (readonly TimedCall[])[] = [];
     for (const partition of partitions) {
       const found = search(partition, new MemoisedObject(object));
       if (found === undefined) undecided.push(partition);
-      else if (found.length > 0) return found.map((call) => recorded.get(call)!);
+      else if (found.length > 0) return found.map((call) => originals.get(call)!);
     }
     partitions = undecided;
   }

@@ -38,7 +38,7 @@ export function findFirstNonLinearizable(
   limit: number,
 ): readonly TimedCall[] | undefined {
   let running: readonly RunningCall[] = [];
-  let invoked = 0;
+  let nextIndex = 0;
   let budget = limit + CONFIGURATIONS_PER_CALL * calls.length;
   let configs: readonly Config[] = [object.initial * STATE_UNIT];
   const completed = calls
@@ -46,9 +46,9 @@ export function findFirstNonLinearizable(
     .sort((a, b) => completionTime(a) - completionTime(b));
   for (const call of completed) {
     for (
-      let next = calls[invoked];
+      let next = calls[nextIndex];
       next && next.from <= completionTime(call);
-      next = calls[++invoked]
+      next = calls[++nextIndex]
     )
       running = [...running, startCall(next, running, object)];
     if (running.length > MAX_RUNNING) return undefined;
@@ -77,7 +77,7 @@ function expandUntil(
   limit: number,
 ): readonly Config[] | undefined {
   const all = new Set(configs);
-  const pending = running.filter(({ answer }) => answer === undefined);
+  const pending = running.filter(({ answer: response }) => response === undefined);
   /** Whether a call without a response has taken effect needlessly, because the state is the same without it. */
   const isRedundant = (config: Config) =>
     pending.some((other) => isLinearized(config, other.bit) && all.has(config - other.bit));
@@ -97,8 +97,8 @@ function startCall(
 ): RunningCall {
   let bit = 1;
   while (running.some((other) => other.bit === bit)) bit *= 2;
-  const answer = call.to === undefined ? undefined : object.responses.idOf(call.answer);
-  return { call, operation: object.operationOf(call), answer, bit };
+  const response = call.to === undefined ? undefined : object.responses.idOf(call.answer);
+  return { call, operation: object.operationOf(call), answer: response, bit };
 }
 
 /** The configurations after one more call. A call without a response that changes nothing is skipped. */
@@ -109,10 +109,10 @@ function* successors(
 ): Iterable<Config> {
   const linearized = config % STATE_UNIT;
   const state = (config - linearized) / STATE_UNIT;
-  for (const { operation, answer, bit } of running) {
+  for (const { operation, answer: response, bit } of running) {
     if ((linearized & bit) !== 0) continue;
     const effect = object.effectOf(state, operation);
-    const fits = answer === undefined ? effect?.state !== state : effect?.answer === answer;
-    if (effect !== null && fits) yield effect.state * STATE_UNIT + linearized + bit;
+    const isValid = response === undefined ? effect?.state !== state : effect?.answer === response;
+    if (effect !== null && isValid) yield effect.state * STATE_UNIT + linearized + bit;
   }
 }

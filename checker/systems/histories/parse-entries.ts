@@ -98,11 +98,11 @@ const TYPE_IN_LOG = /(?<!:type\s*)\s:(invoke|ok|fail|info)\s+(?=:)/;
 const TYPE_IN_MAP = /(:type\s+:|"type"\s*:\s*")(invoke|ok|fail|info)\b/;
 
 function* locateEntries(lines: readonly string[]): Generator<LocatedEntry> {
-  const inJson = locateJsonEntries(lines);
-  if (inJson !== undefined) return yield* inJson;
+  const jsonEntries = locateJsonEntries(lines);
+  if (jsonEntries !== undefined) return yield* jsonEntries;
   const text = lines.join('\n');
-  const logged = text.search(TYPE_IN_LOG);
-  if (logged < 0 || TYPE_IN_MAP.test(text.slice(0, logged)))
+  const logOffset = text.search(TYPE_IN_LOG);
+  if (logOffset < 0 || TYPE_IN_MAP.test(text.slice(0, logOffset)))
     return yield* locateMaps(text, 1, lines.at(-1) !== '');
   for (const [index, line] of lines.entries()) {
     const isLast = index === lines.length - 1;
@@ -164,8 +164,9 @@ function* locateMaps(
     gapStart ??= json.from;
     if (!isMap && index < all.length - 1) continue;
     // An entry that is misparsed, as after an unbalanced quote, leaves its type in the text between maps.
-    const lost = text.slice(gapStart, isMap ? json.from : json.to).search(TYPE_OUTSIDE_MAP);
-    if (lost >= 0) yield { line: lineAt(gapStart + lost + 1), read: rejectTypeOutsideMap };
+    const typeOffset = text.slice(gapStart, isMap ? json.from : json.to).search(TYPE_OUTSIDE_MAP);
+    if (typeOffset >= 0)
+      yield { line: lineAt(gapStart + typeOffset + 1), read: rejectTypeOutsideMap };
     if (!isMap) continue;
     gapStart = undefined;
     const source = text.slice(json.from, json.to);

@@ -91,13 +91,13 @@ export function readHistory(
   }: PairedEntries): RecordedCall | readonly [] => {
     if (invocation.type === 'info') return [];
     const { process, line, logicalTime: from, key } = invocation;
-    const invoked = guard(line, () => invokedCall(invocation));
-    const pending = { client: String(process), call: invoked, from, ...(isKeyed && { key }) };
+    const operation = guard(line, () => invokedCall(invocation));
+    const pending = { client: String(process), call: operation, from, ...(isKeyed && { key }) };
     if (completion === undefined || completion.type === 'info') return pending;
     const response = guard(completion.line, () =>
       answer
         ? answer(completion)
-        : parseResponse(completion, invocation, returnsOk(object, invoked)),
+        : parseResponse(completion, invocation, returnsOk(object, operation)),
     );
     return completion.type === 'fail' && response === undefined
       ? []

@@ -35,15 +35,15 @@ export function validateKeyFunction(
 ): void {
   const states = new Map([['', initial]]);
   for (const { client, call } of key ? history.slice(0, KEY_TEST_CALLS) : []) {
-    const [together, alone] = ['', keyOf(key?.(call))].map((partition) => {
+    const [sharedResponse, isolatedResponse] = ['', keyOf(key?.(call))].map((partition) => {
       const before = states.has(partition) ? states.get(partition) : initial;
       const effect = apply(before, call, clientId(client));
       states.set(partition, effect ? effect[0] : before);
       return effect?.[1];
     });
-    if (!isSame(together, alone))
+    if (!isSame(sharedResponse, isolatedResponse))
       throw new ModelError(
-        `object "${name}": operations on different keys affect each other. After operations on other keys, the result is "${formatResult(call, together)}"; without them, it is "${formatResult(call, alone)}". Fix the \`key\` function, or remove it.`,
+        `object "${name}": operations on different keys affect each other. After operations on other keys, the result is "${formatResult(call, sharedResponse)}"; without them, it is "${formatResult(call, isolatedResponse)}". Fix the \`key\` function, or remove it.`,
       );
   }
 }

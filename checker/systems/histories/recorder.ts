@@ -45,9 +45,9 @@ export function recorder<C extends Call, Answer, State>(
 ): Recorder<C, Answer> {
   validateArguments('recorder', { object: anObject }, { object });
   // The object is only called with calls of its own type.
-  const untyped = object as unknown as AnyObject;
+  const anyObject = object as unknown as AnyObject;
   const calls = new Map<number, RecordedCall<C>>();
-  const busy = new Set<string>();
+  const busyClients = new Set<string>();
   // A logical clock that orders invocations and completions as this process observes them.
   let now = 0;
   return {
@@ -55,11 +55,11 @@ export function recorder<C extends Call, Answer, State>(
       return [...calls.values()];
     },
     async call(client, call, run) {
-      if (busy.has(client))
+      if (busyClients.has(client))
         throw new UsageError(
           `${client} starts an operation before its previous one has completed. Concurrent clients need different names.`,
         );
-      busy.add(client);
+      busyClients.add(client);
       const invocation = { client, call: toPlainData(call, 'The operation contains'), from: now++ };
       calls.set(invocation.from, invocation);
       try {
@@ -67,14 +67,14 @@ export function recorder<C extends Call, Answer, State>(
         calls.set(invocation.from, {
           ...invocation,
           to: now++,
-          answer: normalizeResponse(untyped, invocation.call, result),
+          answer: normalizeResponse(anyObject, invocation.call, result),
         });
         return result;
       } catch (error) {
         if (isRefusal(error)) calls.delete(invocation.from);
         throw error;
       } finally {
-        busy.delete(client);
+        busyClients.delete(client);
       }
     },
   };

@@ -20,9 +20,9 @@ export const completionTime = (call: Pick<TimedCall, 'to'> | undefined): number 
 export function packIntoLanes(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
   const lanes: TimedCall[][] = [];
   for (const call of calls) {
-    const free = lanes.find((lane) => completionTime(lane.at(-1)) < call.from);
-    if (free === undefined) lanes.push([call]);
-    else free.push(call);
+    const freeLane = lanes.find((lane) => completionTime(lane.at(-1)) < call.from);
+    if (freeLane === undefined) lanes.push([call]);
+    else freeLane.push(call);
   }
   return lanes;
 }

@@ -10,7 +10,7 @@ import {
   type TraceMismatch,
 } from '../../search/trace/mismatch.ts';
 import type { LinePart } from './line-matcher.ts';
-import type { Discrepancy } from './process-tracker.ts';
+import type { MismatchValues } from './process-tracker.ts';
 
 interface ClosestMatch {
   /** The fields that differ; undefined if the model has nothing to compare with. */
@@ -20,7 +20,7 @@ interface ClosestMatch {
 }
 
 export function findClosestMatch(
-  { logged, expected, alreadyReceived: received }: Discrepancy,
+  { logged, expected, alreadyReceived: received }: MismatchValues,
   part: LinePart,
 ): ClosestMatch {
   // A log must contain all fields of a sent (`sends`) or received (`unsent`) message, but only some of a state. In a mismatch, `trace` is

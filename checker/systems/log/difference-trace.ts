@@ -21,20 +21,20 @@ export function traceToDifference(
 ): Trace {
   const { spec, parameters } = configuration;
   const name = (process: number) => String(protocol.processes[process]!.id);
-  const involved = [
+  const processIndices = [
     ...new Set([processIndex, ...recentSteps.map((step) => step.processIndex)]),
   ].sort((a, b) => a - b);
-  const firstSteps = involved.flatMap(
+  const firstSteps = processIndices.flatMap(
     (process) => recentSteps.find((step) => step.processIndex === process) ?? [],
   );
   const states = new Map(firstSteps.map((first) => [first.processIndex, first.before]));
   // `meanwhile` is the state to which omitted steps had led.
-  const changesOf = ({ processIndex, before, after }: LocalStep) => {
-    const known = states.get(processIndex);
+  const stateChanges = ({ processIndex, before, after }: LocalStep) => {
+    const previous = states.get(processIndex);
     states.set(processIndex, after);
     return {
       changed: before === after ? {} : { [name(processIndex)]: canonicalJson(after) },
-      ...(known !== before && { meanwhile: { [name(processIndex)]: canonicalJson(before) } }),
+      ...(previous !== before && { meanwhile: { [name(processIndex)]: canonicalJson(before) } }),
     };
   };
   const isReceived = (sent: Envelope) => recentSteps.some(({ received }) => received === sent);
@@ -49,7 +49,7 @@ export function traceToDifference(
       shows: 'violation',
       reason,
     },
-    processes: involved.map(name),
+    processes: processIndices.map(name),
     initial: Object.fromEntries(
       firstSteps.map((first) => [name(first.processIndex), canonicalJson(first.before)]),
     ),
@@ -62,7 +62,7 @@ export function traceToDifference(
       const sentAt = 1 + recentSteps.findIndex(({ sent }) => received && sent.includes(received));
       return {
         transition: transitionOf(step, name(step.processIndex)),
-        ...changesOf(step),
+        ...stateChanges(step),
         sent: step.sent
           .filter((envelope) => step === recentSteps.at(-1) || isReceived(envelope))
           .map(({ to, message }) => ({ to: String(to), message: jsonOfMessage(message) })),

@@ -41,7 +41,7 @@ export class InFlightMessages {
   /** @param key the message's key in the log */
   add(sent: SentMessage, key = this.#projection.keyOf(sent.message)): void {
     const { contents, count } = this.#groups.get(key) ?? { contents: [], count: 0 };
-    const others = contents.filter((known) => !isSame(known.message, sent.message));
+    const others = contents.filter((other) => !isSame(other.message, sent.message));
     if (key !== '') this.#groups.set(key, { contents: [...others, sent], count: count + 1 });
   }
 

@@ -50,7 +50,7 @@ const MAX_GUESSED_STATES = 10;
 export class LineMatcher {
   readonly #steps: ProcessSteps;
   readonly #projection: Projection;
-  readonly #arriving: InFlightMessages;
+  readonly #inFlight: InFlightMessages;
   readonly #actions: readonly string[];
 
   /** @param inFlight the messages in flight to the process */
@@ -58,11 +58,11 @@ export class LineMatcher {
     processIndex: number,
     steps: ProcessSteps,
     projection: Projection,
-    arriving: InFlightMessages,
+    inFlight: InFlightMessages,
   ) {
     this.#steps = steps;
     this.#projection = projection;
-    this.#arriving = arriving;
+    this.#inFlight = inFlight;
     this.#actions = steps.actionsOf(processIndex);
   }
 
@@ -82,26 +82,26 @@ export class LineMatcher {
   /** Guesses a step: returns up to `MAX_GUESSED_STATES` states that satisfy a predicate and are at most one step of any kind away. */
   afterAnyStep(
     before: Candidates,
-    isWanted: (state: CandidateState) => boolean,
+    predicate: (state: CandidateState) => boolean,
     line: number,
   ): Candidates {
     const found = new Map<string, CandidateState>();
     for (const state of this.#successors(before, line)) {
       if (found.size === MAX_GUESSED_STATES) break;
-      if (isWanted(state)) found.set(keyOf(state), state);
+      if (predicate(state)) found.set(keyOf(state), state);
     }
     return [...found.values()];
   }
 
   *#successors(before: Candidates, line: number): Generator<CandidateState> {
     yield* before;
-    const arriving = this.#arriving.all.slice(-MAX_GUESSED_MESSAGES);
+    const inFlight = this.#inFlight.all.slice(-MAX_GUESSED_MESSAGES);
     for (const from of before) {
       const steps = [
         ...this.#steps
           .namesOf(from.processIndex)
           .map((name) => () => this.#steps.act(from, name, line)),
-        ...arriving.map(
+        ...inFlight.map(
           ({ message, sentIn }) =>
             () =>
               this.#steps.receive(from, message, sentIn, line),
@@ -140,7 +140,7 @@ export class LineMatcher {
       yield ['before', before, (from) => this.#closeUnderUnlogged(from, line)];
     if (before !== undefined) yield ['before', before, matching(before)];
     if (receives !== undefined) {
-      const all = this.#arriving.matching(this.#projection.keyOfFields(receives));
+      const all = this.#inFlight.matching(this.#projection.keyOfFields(receives));
       const received = (from: CandidateState) =>
         all.flatMap(({ message, sentIn }) => this.#steps.receive(from, message, sentIn, line));
       yield ['unsent', receives, (from) => next(from.flatMap(received))];
@@ -192,19 +192,21 @@ export class LineMatcher {
 
   /** The states, and those to which unlogged actions lead. */
   #closeUnderUnlogged(from: Candidates, line: number): Candidates {
-    const hidden = this.#projection.unlogged.filter((name) => this.#actions.includes(name));
-    if (hidden.length === 0) return from;
+    const unloggedActions = this.#projection.unlogged.filter((name) =>
+      this.#actions.includes(name),
+    );
+    if (unloggedActions.length === 0) return from;
     const all = new Map(from.map((state) => [keyOf(state), state]));
     // The iteration also visits the entries that it adds.
     for (const state of all.values()) {
       if (!this.#isFullyLogged(state)) continue;
-      for (const reached of hidden.flatMap((name) => this.#steps.act(state, name, line))) {
+      for (const reached of unloggedActions.flatMap((name) => this.#steps.act(state, name, line))) {
         const next = { ...this.#candidate(reached), unmatched: [] };
         if (!all.has(keyOf(next))) all.set(keyOf(next), next);
       }
       if (all.size > MAX_CANDIDATES)
         throw new ModelError(
-          `more than ${MAX_CANDIDATES} states match, because the log contains too little information. Log the actions listed in unlogged: ${hidden.join(', ')}.`,
+          `more than ${MAX_CANDIDATES} states match, because the log contains too little information. Log the actions listed in unlogged: ${unloggedActions.join(', ')}.`,
         );
     }
     return [...all.values()];

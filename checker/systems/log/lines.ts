@@ -11,7 +11,7 @@ export class LogLines implements Iterable<unknown> {
   readonly #parse: LogMapping['parse'];
   readonly #files: Readonly<Record<string, Iterable<string>>>;
   /** The files opened so far, the number of entries before each, and the locations of entries that are not simply one per line. */
-  readonly #opened: { file: string; before: number; locations: Map<number, string> }[] = [];
+  readonly #openedFiles: { file: string; before: number; locations: Map<number, string> }[] = [];
   readonly #truncationNotes: string[] = [];
   /** The locations of lines that are not JSON or part of it, such as a title. */
   readonly #nonJsonLines: string[] = [];
@@ -25,7 +25,7 @@ export class LogLines implements Iterable<unknown> {
     let number = 0;
     for (const [file, lines] of Object.entries(this.#files)) {
       const [before, locations] = [number, new Map<number, string>()];
-      this.#opened.push({ file, before, locations });
+      this.#openedFiles.push({ file, before, locations });
       for (const entry of splitEntries(lines, this.#parse === parseJsonLine)) {
         const { line, index } = entry;
         number++;
@@ -55,7 +55,7 @@ export class LogLines implements Iterable<unknown> {
       file = '',
       before = 0,
       locations,
-    } = this.#opened.findLast((opened) => opened.before < number) ?? {};
+    } = this.#openedFiles.findLast((opened) => opened.before < number) ?? {};
     return `${file}:${locations?.get(number) ?? number - before}`;
   }
 

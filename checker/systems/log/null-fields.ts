@@ -4,8 +4,8 @@ import { isObject } from '../../language/validators.ts';
 import type { LogEvent } from './mapping.ts';
 
 /** The interpretations that a mapping returned for a line, as a list. A null field counts as absent. */
-export const normalizeEvents = (read: LogEvent | readonly LogEvent[] | null | undefined) =>
-  [read]
+export const normalizeEvents = (events: LogEvent | readonly LogEvent[] | null | undefined) =>
+  [events]
     .flat()
     .flatMap((event) => (event === undefined || event === null ? [] : withoutNulls(event)));
 

@@ -78,10 +78,10 @@ export class ProcessSteps {
 
   /** @throws ModelError if a process can read a clock */
   constructor(protocol: ProtocolInstance) {
-    const timed = protocol.processes.find(({ role }) => role.clock !== undefined);
-    if (timed !== undefined)
+    const clockedProcess = protocol.processes.find(({ role }) => role.clock !== undefined);
+    if (clockedProcess !== undefined)
       throw new ModelError(
-        `${protocol.name}: role ${timed.roleName} has a clock, but a log does not record clock readings. Trace validation supports only models without clocks.`,
+        `${protocol.name}: role ${clockedProcess.roleName} has a clock, but a log does not record clock readings. Trace validation supports only models without clocks.`,
       );
     this.#protocol = protocol;
     const ids = [...protocol.processes.map(({ id }) => id), ...protocol.symmetricValues.flat()];
@@ -165,13 +165,17 @@ export class ProcessSteps {
     const role = this.#protocol.processes[from.processIndex]!.role;
     const { durable = [], durableTimers = [], timers = {}, recover } = role;
     // This includes timers that are not known to be running.
-    const stopped = Object.keys(timers)
+    const cancellations = Object.keys(timers)
       .filter((timer) => !durableTimers.includes(timer))
       .map((timer) => ({ timer, ticks: null }));
     return initialStepsOfProcess(this.#protocol, from.processIndex).flatMap(({ next }) => {
       const local = afterCrash(from.local, next, durable);
-      const down = this.#applyStep(from, { kind: 'crash', line }, new Step(local, [], stopped));
-      return this.#runOrStay(down, { kind: 'restart', line }, (context) =>
+      const crashedState = this.#applyStep(
+        from,
+        { kind: 'crash', line },
+        new Step(local, [], cancellations),
+      );
+      return this.#runOrStay(crashedState, { kind: 'restart', line }, (context) =>
         recover?.(local, context),
       );
     });
@@ -192,11 +196,11 @@ export class ProcessSteps {
     run: (context: AnyContext) => unknown,
   ): readonly ReachedState[] {
     const process = this.#protocol.processes[from.processIndex]!;
-    const returned = callNamed(
+    const result = callNamed(
       () => `${process.id}: ${cause.action ?? cause.received?.message.kind ?? cause.kind}`,
       () => run(contextOf(this.#protocol, from.processIndex, from)),
     );
-    return stepsOf({ protocol: this.#protocol, process }, returned).map((step) =>
+    return stepsOf({ protocol: this.#protocol, process }, result).map((step) =>
       this.#applyStep(from, cause, step),
     );
   }

@@ -17,7 +17,7 @@ import { type LocalStep, type ProcessSteps, stepKindName } from './process-steps
 import type { Projection } from './projection.ts';
 
 /** The logged value that does not match, and the values that the model has instead. */
-export interface Discrepancy {
+export interface MismatchValues {
   readonly logged: Json;
   /** States or messages. */
   readonly expected: readonly Json[];
@@ -39,7 +39,7 @@ const REPORTED_STEPS = 6;
 
 export class ProcessTracker {
   /** The messages in flight to the process. */
-  readonly arriving: InFlightMessages;
+  readonly inFlight: InFlightMessages;
   readonly #projection: Projection;
   readonly #matcher: LineMatcher;
   readonly #actions: readonly string[];
@@ -54,8 +54,8 @@ export class ProcessTracker {
     mayDuplicate: boolean,
   ) {
     this.#projection = projection;
-    this.arriving = new InFlightMessages(projection, mayDuplicate);
-    this.#matcher = new LineMatcher(processIndex, steps, projection, this.arriving);
+    this.inFlight = new InFlightMessages(projection, mayDuplicate);
+    this.#matcher = new LineMatcher(processIndex, steps, projection, this.inFlight);
     this.#actions = steps.actionsOf(processIndex);
     this.#candidates = steps.starts(processIndex).map((start) => ({ ...start, unmatched: [] }));
   }
@@ -76,7 +76,7 @@ export class ProcessTracker {
     this.#candidates = candidates.map((state) => ({ ...state, steps: [] }));
     this.#recentSteps.push(...steps);
     if (this.#recentSteps.length > 2 * RETAINED_STEPS) this.#recentSteps.splice(0, RETAINED_STEPS);
-    if (receives !== undefined) this.arriving.arrive(this.#projection.keyOfFields(receives));
+    if (receives !== undefined) this.inFlight.arrive(this.#projection.keyOfFields(receives));
     return { steps, sent: sentByAny(candidates) };
   }
 
@@ -116,8 +116,8 @@ export class ProcessTracker {
    */
   resumeFrom(event: LogEvent, states: Candidates, isBefore: boolean) {
     if (isBefore) {
-      const settled = states.map((state) => ({ ...state, unmatched: [] }));
-      return { ...this.accept({ process: event.process }, settled), replaced: [] };
+      const cleanStates = states.map((state) => ({ ...state, unmatched: [] }));
+      return { ...this.accept({ process: event.process }, cleanStates), replaced: [] };
     }
     const replaced: (readonly [key: string, replacement: Envelope | undefined])[] = [];
     const [first, ...others] = states;
@@ -152,29 +152,31 @@ export class ProcessTracker {
   /** The name of the step in a mismatching line. */
   stepName({ act, receives }: LogEvent, { from }: LineMismatch): string {
     const key = receives && this.#projection.keyOfFields(receives);
-    const known = [...(from[0]?.steps ?? []), ...this.#recentSteps].findLast(
+    const earlierStep = [...(from[0]?.steps ?? []), ...this.#recentSteps].findLast(
       ({ received }) => received !== undefined && this.#projection.keyOf(received) === key,
     );
-    if (receives !== undefined) return known ? stepKindName(known) : 'receive an unsent message';
+    if (receives !== undefined)
+      return earlierStep ? stepKindName(earlierStep) : 'receive an unsent message';
     if (act === undefined) return 'restart';
     return this.#actions.includes(act) ? nameOfAction(act) : `timer ${act}`;
   }
 
   /** Pairs the logged part that does not match with the model's values. */
-  discrepancy({ part, logged, from }: LineMismatch): Discrepancy {
+  mismatchValues({ part, logged, from }: LineMismatch): MismatchValues {
     /** Empty for a message that is never logged. */
     const project = (envelope: Envelope) => this.#projection.message(envelope) ?? [];
     const messages =
       part === 'unsent'
-        ? this.arriving.all.map(({ message }) => message)
+        ? this.inFlight.all.map(({ message }) => message)
         : from.flatMap(({ unmatched }) => unmatched);
-    const nearby = part === 'sends' ? nearest(messages, this.#distanceTo(logged)) : messages;
+    const closestMessages =
+      part === 'sends' ? nearest(messages, this.#distanceTo(logged)) : messages;
     return {
       logged: this.#projection.toLogValue(logged),
       expected:
         part === 'before' || part === 'after'
           ? from.map((state) => this.#projection.state(state))
-          : nearby.flatMap(project),
+          : closestMessages.flatMap(project),
       alreadyReceived:
         part === 'unsent'
           ? this.#recentSteps.flatMap(({ received }) => (received ? project(received) : []))
@@ -208,10 +210,10 @@ function sentByAny(candidates: Candidates): readonly SentMessage[] {
   );
   if (all.length === 1) return all.flat();
   // Equal messages from one candidate have different positions, so they all count.
-  const keyed = all.flatMap((sent) =>
+  const entries = all.flatMap((sent) =>
     sent.map(
       (outgoing, position) => [`${position} ${canonicalKey(outgoing.message)}`, outgoing] as const,
     ),
   );
-  return [...new Map(keyed).values()];
+  return [...new Map(entries).values()];
 }

@@ -25,7 +25,7 @@ const MAX_WORK = 3e13;
 const BASE_LENGTH = 17_000;
 
 /** The result for a property: the line where it is violated or reached, or why it cannot be checked. */
-type PropertyFinding =
+type PropertyResult =
   | { readonly line: number; readonly reason: string }
   | { readonly unchecked: string };
 
@@ -36,7 +36,7 @@ class NotInLog extends Error {}
 
 /** Follows the matching execution step by step, evaluates the properties in every state, and records which kinds of steps occur. */
 export class PropertyMonitor {
-  readonly findings = new Map<string, PropertyFinding>();
+  readonly findings = new Map<string, PropertyResult>();
   /** The kinds of steps that have happened, by the names of `actionNames`. */
   readonly seen = new Set<string>();
   /** The number of changes of the state. */
@@ -72,8 +72,8 @@ export class PropertyMonitor {
     this.seen.add(stepKindName(localStep));
     const { kind, processIndex, line, before, after } = localStep;
     const condition = kind === 'crash' ? 'down' : 'up';
-    const isSwitched = condition !== this.#state.processes[processIndex]!.status;
-    if (before === after && !isSwitched) return;
+    const hasNewStatus = condition !== this.#state.processes[processIndex]!.status;
+    if (before === after && !hasNewStatus) return;
     this.changes++;
     if (this.#work > MAX_WORK) return;
     this.checkedChanges++;
@@ -82,23 +82,23 @@ export class PropertyMonitor {
     const step = { self, role, kind, before, after };
     const { processes, history: previousHistory } = this.#state;
     const history = historyAfter(this.#protocol, previousHistory, step);
-    const changed = processes.with(processIndex, {
+    const nextProcesses = processes.with(processIndex, {
       ...processes[processIndex]!,
       local: after,
       status: condition,
     });
-    this.#state = { ...this.#state, processes: changed, history };
+    this.#state = { ...this.#state, processes: nextProcesses, history };
     this.#work += weightedLength(this.#state) ** 2;
-    const old = this.#view;
+    const previousView = this.#view;
     this.#view = this.#createView();
-    this.#evaluate(line, { state: this.#view, before: old, step });
+    this.#evaluate(line, { state: this.#view, before: previousView, step });
   }
 
-  #evaluate(line: number, moment: PredicateInput): void {
+  #evaluate(line: number, input: PredicateInput): void {
     for (const property of this.#undecided) {
-      const finding = evaluateProperty(property, line, moment);
-      if (finding === undefined) continue;
-      this.findings.set(property.name, finding);
+      const result = evaluateProperty(property, line, input);
+      if (result === undefined) continue;
+      this.findings.set(property.name, result);
       this.#undecided.delete(property);
     }
   }
@@ -127,10 +127,10 @@ const weightedLength = ({ processes, history }: ProtocolState): number =>
 function evaluateProperty(
   property: AnyProperty,
   line: number,
-  moment: PredicateInput,
-): PropertyFinding | undefined {
+  input: PredicateInput,
+): PropertyResult | undefined {
   try {
-    const reason = reasonOf(property, moment);
+    const reason = reasonOf(property, input);
     return reason === undefined ? undefined : { line, reason };
   } catch (error) {
     if (error instanceof NotInLog) return { unchecked: error.message };

@@ -5,7 +5,7 @@
 
 import { findClosestMatch } from './closest-match.ts';
 import type { LinePart } from './line-matcher.ts';
-import type { Discrepancy } from './process-tracker.ts';
+import type { MismatchValues } from './process-tracker.ts';
 
 /** How many steps of one kind the log has, and how many of them match the model completely. `--format json` prints these fields. */
 export interface StepTally {
@@ -52,7 +52,7 @@ export class MatchStatistics<Example> {
   recordDifference(
     processIndex: number,
     part: LinePart,
-    discrepancy: Discrepancy,
+    values: MismatchValues,
     example: () => Example,
   ): void {
     const current = this.#current[processIndex];
@@ -63,7 +63,7 @@ export class MatchStatistics<Example> {
     }
     if (current?.mayBeConsequence) return;
     const name = current?.tally.name ?? 'start';
-    const fields = findClosestMatch(discrepancy, part).fields?.map(({ path }) =>
+    const fields = findClosestMatch(values, part).fields?.map(({ path }) =>
       path.replace(/\d+/g, ''),
     );
     const key = [name, part, ...new Set(fields)].join('\n');

@@ -14,12 +14,12 @@ import { isStep, type LineMismatch } from './line-matcher.ts';
 import type { LogEvent, LogMapping } from './mapping.ts';
 import { mappingErrorHint, normalizeEvents } from './null-fields.ts';
 import { type LocalStep, ProcessSteps, stepKindName } from './process-steps.ts';
-import { type DifferenceContext, type Discrepancy, ProcessTracker } from './process-tracker.ts';
+import { type DifferenceContext, type MismatchValues, ProcessTracker } from './process-tracker.ts';
 import { Projection } from './projection.ts';
 import { type DifferenceGroup, MatchStatistics, type StepTally } from './statistics.ts';
 
 /** A line that matches no step of the model. */
-export interface LogDifference extends Discrepancy, DifferenceContext {
+export interface LogDifference extends MismatchValues, DifferenceContext {
   readonly line: number;
   /** The line as it was read. */
   readonly text: unknown;
@@ -87,16 +87,16 @@ export class TraceValidator {
   readonly #logs: readonly ProcessLog[];
   readonly #byId: ReadonlyMap<unknown, ProcessLog>;
   readonly #byName: ReadonlyMap<string, ProcessLog>;
-  readonly #woken: ProcessLog[] = [];
+  readonly #ready: ProcessLog[] = [];
   readonly #statistics = new MatchStatistics<LogDifference>();
   /** The keys of logged messages that the model sends differently or not at all. */
-  readonly #replaced = new Set<string>();
+  readonly #replacedKeys = new Set<string>();
   readonly #locationOf: (line: number) => string;
   readonly #onStep: (step: LocalStep) => void;
   #isPastDifferences = false;
   #lines = 0;
   #matched = 0;
-  #differing = 0;
+  #differenceCount = 0;
   #skipped = 0;
   #isAmbiguous: boolean;
 
@@ -170,7 +170,7 @@ export class TraceValidator {
    */
   end(): ValidationResult {
     const differences = this.#blockedLogs().map((log) => this.#differenceOf(log));
-    const found = {
+    const summary = {
       lines: this.#lines,
       skipped: this.#skipped,
       differences,
@@ -179,13 +179,13 @@ export class TraceValidator {
         hasLines ? [] : [name],
       ),
       unloggedFields: [...new Set(this.#logs.flatMap(({ tracker }) => tracker.unloggedFields))],
-      neverReceived: sumOf(this.#logs, ({ tracker }) => tracker.arriving.count),
+      neverReceived: sumOf(this.#logs, ({ tracker }) => tracker.inFlight.count),
     };
     this.#continuePastDifferences();
     return {
-      ...found,
+      ...summary,
       matched: this.#matched,
-      notCompared: this.#lines - this.#skipped - this.#matched - this.#differing,
+      notCompared: this.#lines - this.#skipped - this.#matched - this.#differenceCount,
       tallies: this.#statistics.tallies,
       differenceGroups: this.#statistics.differenceGroups,
     };
@@ -201,14 +201,14 @@ export class TraceValidator {
   }
 
   #wake(log: ProcessLog): void {
-    this.#woken.push(log);
-    for (let woken = this.#woken.pop(); woken !== undefined; woken = this.#woken.pop()) {
+    this.#ready.push(log);
+    for (let readyLog = this.#ready.pop(); readyLog !== undefined; readyLog = this.#ready.pop()) {
       try {
-        if (!woken.isStateUnknown) this.#drain(woken);
+        if (!readyLog.isStateUnknown) this.#drain(readyLog);
       } catch (error) {
         // After a difference a process may be in a state that the model never reaches, and in which its functions fail.
         if (!this.#isPastDifferences) throw error;
-        woken.isStateUnknown = true;
+        readyLog.isStateUnknown = true;
       }
     }
   }
@@ -222,7 +222,7 @@ export class TraceValidator {
         log.mismatches = mismatches;
         return;
       }
-      if (log.first.isRetry) this.#differing++;
+      if (log.first.isRetry) this.#differenceCount++;
       else this.#matched++;
     }
   }
@@ -263,8 +263,8 @@ export class TraceValidator {
   #send(sent: SentMessage, key?: string): void {
     const receiver = this.#byId.get(sent.message.to);
     if (receiver === undefined) return;
-    receiver.tracker.arriving.add(sent, key);
-    if (isWaiting(receiver)) this.#woken.push(receiver);
+    receiver.tracker.inFlight.add(sent, key);
+    if (isWaiting(receiver)) this.#ready.push(receiver);
   }
 
   /** Also compares the lines after the first differences, as long as the state of their process can be recovered. */
@@ -289,7 +289,7 @@ export class TraceValidator {
         tracker.stepName(event, mismatch),
         this.#mayBeConsequence(event, part),
       );
-    this.#statistics.recordDifference(processIndex, part, tracker.discrepancy(mismatch), () =>
+    this.#statistics.recordDifference(processIndex, part, tracker.mismatchValues(mismatch), () =>
       this.#differenceOf(log),
     );
     const { resume } = this.#mapping;
@@ -301,19 +301,20 @@ export class TraceValidator {
     );
     if (next.length === 0) {
       log.isStateUnknown = true;
-      this.#differing++;
+      this.#differenceCount++;
       return;
     }
     log.mismatches = [];
     const { sent, replaced } = tracker.resumeFrom(event, next, isBefore);
     for (const outgoing of sent) this.#send(outgoing);
     for (const [key, message] of replaced) {
-      if (message === undefined || this.#projection.keyOf(message) !== key) this.#replaced.add(key);
+      if (message === undefined || this.#projection.keyOf(message) !== key)
+        this.#replacedKeys.add(key);
       if (message !== undefined) this.#send({ message }, key);
     }
     line.isRetry = true;
     if (isBefore) return;
-    this.#differing++;
+    this.#differenceCount++;
     log.first = line.next;
   }
 
@@ -336,14 +337,16 @@ export class TraceValidator {
   #mayBeConsequence({ receives }: LogEvent, part?: LineMismatch['part']): boolean {
     if (receives === undefined) return false;
     if (part === 'unsent' && this.#logs.some(({ isStateUnknown }) => isStateUnknown)) return true;
-    return this.#replaced.size > 0 && this.#replaced.has(this.#projection.keyOfFields(receives));
+    return (
+      this.#replacedKeys.size > 0 && this.#replacedKeys.has(this.#projection.keyOfFields(receives))
+    );
   }
 
   /** The difference of a process, for the interpretation that matches furthest. */
   #differenceOf({ processIndex, tracker, first, mismatches }: ProcessLog): LogDifference {
     const { number: line, text } = first!;
     const [, furthest] = furthestMatch(first!, mismatches);
-    const details = { ...tracker.discrepancy(furthest), ...tracker.differenceContext(furthest) };
+    const details = { ...tracker.mismatchValues(furthest), ...tracker.differenceContext(furthest) };
     return { line, text, processIndex, part: furthest.part, ...details };
   }
 }

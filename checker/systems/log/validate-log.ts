@@ -28,7 +28,7 @@ interface LogSource {
   readonly notes: readonly string[];
 }
 
-const UNNAMED: LogSource = { locationOf: (line) => `line ${line}`, notes: [] };
+const DEFAULT_SOURCE: LogSource = { locationOf: (line) => `line ${line}`, notes: [] };
 
 /**
  * Validates a log against the model of its mapping, and evaluates the properties of the spec in every state of the matching execution.
@@ -37,7 +37,7 @@ const UNNAMED: LogSource = { locationOf: (line) => `line ${line}`, notes: [] };
 export function validateLog(
   mapping: LogMapping,
   log: Iterable<unknown>,
-  source: LogSource = UNNAMED,
+  source: LogSource = DEFAULT_SOURCE,
 ): ValidatedLog {
   const locationOf = (line: number) => source.locationOf(line);
   const configuration = configure(withoutRanges(mapping.spec), { set: mapping.set });
@@ -65,9 +65,9 @@ export function validateLog(
   return { configuration, protocol, result, monitor, source };
 }
 
-type Numbered = readonly [number: number, line: unknown];
+type NumberedLine = readonly [number: number, line: unknown];
 
-function* numbered(log: Iterable<unknown>): Generator<Numbered> {
+function* numberLines(log: Iterable<unknown>): Generator<NumberedLine> {
   let number = 0;
   for (const line of log) {
     number++;
@@ -80,9 +80,9 @@ function sortedLines(
   log: Iterable<unknown>,
   order: LogMapping['order'],
   locationOf: (line: number) => string,
-): Iterable<Numbered> {
-  if (order === undefined) return numbered(log);
-  return List(numbered(log)).sortBy(([number, line]) => {
+): Iterable<NumberedLine> {
+  if (order === undefined) return numberLines(log);
+  return List(numberLines(log)).sortBy(([number, line]) => {
     const rank = order(line);
     if (typeof rank === 'number' && !Number.isNaN(rank)) return rank;
     throw new ModelError(`${locationOf(number)}: order returned ${rank}; it must return a number.`);

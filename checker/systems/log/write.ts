@@ -37,10 +37,10 @@ function* randomExecution(
 ): Generator<readonly LocalStep[], undefined> {
   const { processes } = protocol;
   const processSteps = new ProcessSteps(protocol);
-  const oneOf = <Item>(all: readonly Item[]) => all[random(all.length)];
+  const pick = <Item>(all: readonly Item[]) => all[random(all.length)];
   const isFault = (fault: keyof FaultBudget) => budget[fault] > 0 && random(FAULT_INTERVAL) === 0;
   const starts = processes.flatMap(
-    (_, processIndex) => oneOf(processSteps.starts(processIndex)) ?? [],
+    (_, processIndex) => pick(processSteps.starts(processIndex)) ?? [],
   );
   const states: ReachedState[] = [...starts];
   const inFlight: Envelope[] = starts.flatMap(({ sent }) => sent);
@@ -66,7 +66,7 @@ function* randomExecution(
   };
   for (;;) {
     const isAction = random(inFlight.length + BALANCED_IN_FLIGHT) < BALANCED_IN_FLIGHT;
-    const next = oneOf(isFault('crash') ? restart() : isAction ? act() : deliver());
+    const next = pick(isFault('crash') ? restart() : isAction ? act() : deliver());
     if (next !== undefined) states[next.processIndex] = { ...next, steps: [] };
     inFlight.push(...(next?.steps ?? []).flatMap(({ sent }) => sent));
     yield next?.steps ?? [];

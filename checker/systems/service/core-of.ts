@@ -143,7 +143,7 @@ export function coreOf<
     timers: steps.flatMap((step) => step.timers),
     lines: projection && log ? logLinesForStep(steps, projection, log, input) : [],
   });
-  const react = createEventHandler(protocol, processIndex, processSteps, json, types);
+  const handleEvent = createEventHandler(protocol, processIndex, processSteps, json, types);
 
   const start = processSteps.starts(processIndex)[0]!;
   return {
@@ -157,7 +157,7 @@ export function coreOf<
       const from = { processIndex, local, timers, steps: [], stepCount: 0 };
       const hasEffect = ({ local: next, steps }: ReachedState) =>
         next !== local || steps.some(({ sent, timers }) => sent.length + timers.length > 0);
-      return react(from, event)
+      return handleEvent(from, event)
         .filter(hasEffect)
         .map((step) => toPublicStep(step, 'act' in event ? event.input : undefined));
     },

@@ -36,10 +36,10 @@ export function findProcessIndex(
   self?: string,
 ): number {
   const ids = processes.filter(({ roleName }) => roleName === role).map(({ id }) => String(id));
-  const wanted = self ?? ids[0] ?? role;
-  if (!ids.includes(wanted))
-    throw new ModelError(`${name}: ${unknownName(`process of role ${role}`, wanted, ids)}`);
-  return processes.findIndex(({ id }) => String(id) === wanted);
+  const selfId = self ?? ids[0] ?? role;
+  if (!ids.includes(selfId))
+    throw new ModelError(`${name}: ${unknownName(`process of role ${role}`, selfId, ids)}`);
+  return processes.findIndex(({ id }) => String(id) === selfId);
 }
 
 /** Returns a function that computes the possible states of a process after an event. */

@@ -25,10 +25,10 @@ export class ObservedTypes {
   /** @throws ModelError for the first part whose type never occurred at its path */
   validate(path: string, value: unknown): void {
     for (const [part, type] of typesByPath(value, path)) {
-      const seen = this.#types.get(part);
-      if (type !== 'null' && seen?.has(type) === false)
+      const sampledTypes = this.#types.get(part);
+      if (type !== 'null' && sampledTypes?.has(type) === false)
         throw new ModelError(
-          `${part} is ${type}, but in the model it is ${[...seen].join(' or ')}.`,
+          `${part} is ${type}, but in the model it is ${[...sampledTypes].join(' or ')}.`,
         );
     }
   }

@@ -60,9 +60,9 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
     if (states[processIndex]!.has(canonicalKey(local))) return;
     states[processIndex]!.set(canonicalKey(local), state);
     const { actions, timers = {} } = processes[processIndex]!.role;
-    const due = fromKeys(Object.keys(timers), () => 0);
+    const expiredTimers = fromKeys(Object.keys(timers), () => 0);
     for (const name of Object.keys({ ...actions, ...timers }))
-      pending.push(() => processSteps.act({ ...state, timers: due }, name, 0));
+      pending.push(() => processSteps.act({ ...state, timers: expiredTimers }, name, 0));
     pending.push(() => processSteps.restart(state, 0));
     for (const envelope of inboxes[processIndex]!) receive(state, envelope);
   };

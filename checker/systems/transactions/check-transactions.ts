@@ -53,7 +53,7 @@ export function checkTransactions(
 ): CheckedTransactions {
   validateArguments('checkTransactions', EXPECTED, { history, level });
   const noAnomaly = { anomaly: undefined, contradiction: [] };
-  if (!history.some(({ answers }) => answers?.some((answer) => answer !== undefined)))
+  if (!history.some(({ answers }) => answers?.some((response) => response !== undefined)))
     return {
       outcome: 'inconclusive',
       strongest: undefined,
@@ -63,11 +63,16 @@ export function checkTransactions(
   const { strongest, anomaly } = strongestLevel(history);
   const total = counted(history.length, 'transaction');
   const requirement = level.endsWith('serializable') ? level : `valid under ${level}`;
-  const best = strongest
+  const summary = strongest
     ? `The strongest level that the history satisfies is ${strongest}.`
     : 'The history satisfies no isolation level.';
   if (anomaly === undefined || rankOf(level) <= rankOf(strongest))
-    return { outcome: 'holds', strongest, text: `${total}, ${requirement}. ${best}`, ...noAnomaly };
+    return {
+      outcome: 'holds',
+      strongest,
+      text: `${total}, ${requirement}. ${summary}`,
+      ...noAnomaly,
+    };
   if (rankOf(level) < rankOf(ANOMALIES[anomaly.name].forbiddenBy)) {
     const text = `${total}, undecided whether ${requirement}, because the last appends were never read. Read every list at the end of the test.`;
     return { outcome: 'inconclusive', strongest, text, ...noAnomaly };
@@ -75,7 +80,7 @@ export function checkTransactions(
   return {
     outcome: 'violated',
     strongest,
-    text: [`${total}, not ${requirement}. ${best}`, ...formatAnomaly(history, anomaly)].join(
+    text: [`${total}, not ${requirement}. ${summary}`, ...formatAnomaly(history, anomaly)].join(
       '\n  ',
     ),
     anomaly: anomaly.name,

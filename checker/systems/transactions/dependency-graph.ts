@@ -27,11 +27,11 @@ export interface DependencyGraph extends Graph {
 
 class GraphBuilder {
   readonly #ends: (readonly [from: number, to: number])[] = [];
-  readonly #about: Partial<Dependency>[] = [];
+  readonly #info: Partial<Dependency>[] = [];
 
   add(from: number, to: number, about: Partial<Dependency> = {}): void {
     this.#ends.push([from, to]);
-    this.#about.push(about);
+    this.#info.push(about);
   }
 
   build(transactions: Int32Array): DependencyGraph {
@@ -47,7 +47,7 @@ class GraphBuilder {
       targets[edge] = to;
       labels[edge] = label;
     }
-    const about = (edge: number) => this.#about[labels[edge]!]!;
+    const about = (edge: number) => this.#info[labels[edge]!]!;
     return { size, roots: new Int32Array(0), starts, targets, labels, transactions, about };
   }
 }
@@ -57,7 +57,7 @@ export function buildGraph(
   history: readonly RecordedTransaction[],
   lists: readonly OrderedList[],
   level: GraphLevel,
-  assumed: readonly Dependency[] = [],
+  extraEdges: readonly Dependency[] = [],
 ): DependencyGraph {
   const edges = new GraphBuilder();
   const nodesPerTxn = level === 'snapshots' ? 2 : 1;
@@ -78,7 +78,7 @@ export function buildGraph(
   for (const [txn, { answers, isLast }] of history.entries())
     if (isLast) edges.add(end, readNode(txn), { reason: 'ended before' });
     else if (answers) edges.add(appendNode(txn), end);
-  for (const { from, to, ...about } of assumed) edges.add(appendNode(from), readNode(to), about);
+  for (const { from, to, ...about } of extraEdges) edges.add(appendNode(from), readNode(to), about);
   const transactions = Int32Array.from({ length: size }, (_, node) =>
     node < nodesPerTxn * history.length ? Math.floor(node / nodesPerTxn) : -1,
   );

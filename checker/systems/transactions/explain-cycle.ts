@@ -9,15 +9,16 @@ import type { Dependency } from './version-order.ts';
 
 /** The anomaly that a cycle proves: each of its transactions would have to precede itself. */
 export function explainCycle(path: readonly Dependency[]): Anomaly {
-  const ended = path.findIndex(({ reason }) => reason === 'ended before');
-  if (ended >= 0) return explainLostAppend([...path.slice(ended + 1), ...path.slice(0, ended)]);
+  const finalIndex = path.findIndex(({ reason }) => reason === 'ended before');
+  if (finalIndex >= 0)
+    return explainLostAppend([...path.slice(finalIndex + 1), ...path.slice(0, finalIndex)]);
   const transactions = transactionsOf(path);
-  const each = transactions.length === 2 ? 'the other' : 'the others';
-  const why = describePath(path, transactions);
+  const rest = transactions.length === 2 ? 'the other' : 'the others';
+  const explanation = describePath(path, transactions);
   return {
     name: classifyCycle(path),
     transactions,
-    why: [...why, `So each would have to come before ${each}.`],
+    why: [...explanation, `So each would have to come before ${rest}.`],
   };
 }
 
@@ -25,8 +26,12 @@ export function explainCycle(path: readonly Dependency[]): Anomaly {
 function explainLostAppend(path: readonly Dependency[]): Anomaly {
   const transactions = transactionsOf(path);
   const [{ append } = {}, ...others] = path;
-  const why = `T2 appended ${append?.value} to ${append?.key}, but the value is missing from T1's final read.`;
-  return { name: 'lost append', transactions, why: [...describePath(others, transactions), why] };
+  const explanation = `T2 appended ${append?.value} to ${append?.key}, but the value is missing from T1's final read.`;
+  return {
+    name: 'lost append',
+    transactions,
+    why: [...describePath(others, transactions), explanation],
+  };
 }
 
 /** The anomaly that a path proves if its last transaction had ended before its first began. */

@@ -41,11 +41,12 @@ function checkElements(
   for (const value of read.values) {
     const append = appends.get(value);
     if (append === undefined) {
-      const why = `T1 read ${value} in ${key}, but no transaction appended it.`;
-      return wrong('unknown value', [read.txn], why);
+      const reason = `T1 read ${value} in ${key}, but no transaction appended it.`;
+      return createAnomaly('unknown value', [read.txn], reason);
     }
-    const found = checkWriter(history, append, read) ?? checkPosition(append, previous, read, next);
-    if (found !== undefined) return found;
+    const anomaly =
+      checkWriter(history, append, read) ?? checkPosition(append, previous, read, next);
+    if (anomaly !== undefined) return anomaly;
     previous = append;
   }
   return undefined;
@@ -53,14 +54,14 @@ function checkElements(
 
 function checkWriter(
   history: readonly RecordedTransaction[],
-  { key, value, txn: writer, opIndex: appended }: Append,
+  { key, value, txn: writer, opIndex: appendIndex }: Append,
   { txn, opIndex }: ListRead,
 ): Anomaly | undefined {
-  if (writer === txn && appended > opIndex)
-    return wrong('early append', [txn], `T1 read ${value} in ${key} before appending it.`);
+  if (writer === txn && appendIndex > opIndex)
+    return createAnomaly('early append', [txn], `T1 read ${value} in ${key} before appending it.`);
   if (!isAborted(history[writer]!)) return undefined;
-  const why = `T1 read ${value} in ${key}, but T2, which appended it, was aborted.`;
-  return wrong('dirty read', [txn, writer], why);
+  const reason = `T1 read ${value} in ${key}, but T2, which appended it, was aborted.`;
+  return createAnomaly('dirty read', [txn, writer], reason);
 }
 
 /** Records the position of an append. It must be the same in all reads, and the appends of one transaction must be adjacent. */
@@ -73,22 +74,22 @@ function checkPosition(
   const { txn } = read;
   append.previous ??= previous;
   append.reader ??= txn;
-  if (append.previous !== previous) return twoPositions(append, previous, read);
+  if (append.previous !== previous) return positionConflict(append, previous, read);
   if (append.earlier !== undefined)
     return append.earlier === previous ? undefined : intermediateRead(txn, append.earlier, append);
   if (previous !== START && previous.later) return intermediateRead(txn, previous, previous.later);
   const other = next.get(previous) ?? append;
   next.set(previous, other);
-  return other === append ? undefined : twoSuccessors(append, other, previous, read);
+  return other === append ? undefined : successorConflict(append, other, previous, read);
 }
 
-function twoPositions(
+function positionConflict(
   { key, value, ...known }: Append,
   previous: ListPosition,
   { txn, values }: ListRead,
 ) {
   if (values.indexOf(value) < values.lastIndexOf(value))
-    return wrong(
+    return createAnomaly(
       'repeated append',
       [txn],
       `T1 read ${value} in ${key} twice, but it was appended only once.`,
@@ -96,32 +97,32 @@ function twoPositions(
   const [first, second] = [previous, known.previous].map((position) =>
     typeof position === 'object' ? `after ${position.value}` : 'first',
   );
-  const who = known.reader === txn ? 'T1' : 'T2';
-  return wrong(
+  const label = known.reader === txn ? 'T1' : 'T2';
+  return createAnomaly(
     'two orders',
     [txn, known.reader ?? txn],
-    `In ${key}, T1 read ${value} ${first}, and ${who} read it ${second}.`,
+    `In ${key}, T1 read ${value} ${first}, and ${label} read it ${second}.`,
   );
 }
 
-function twoSuccessors(
+function successorConflict(
   { key, value }: Append,
   other: Append,
   previous: ListPosition,
   { txn }: ListRead,
 ): Anomaly {
-  const where = previous === START ? 'first' : `after ${previous.value}`;
-  return wrong(
+  const position = previous === START ? 'first' : `after ${previous.value}`;
+  return createAnomaly(
     'two orders',
     [txn, other.reader ?? txn],
-    `In ${key}, T1 read ${value} ${where}, and T2 read ${other.value} there.`,
+    `In ${key}, T1 read ${value} ${position}, and T2 read ${other.value} there.`,
   );
 }
 
 function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
   const { txn, values, ownAppend } = read;
   if (ownAppend !== undefined && !values.includes(ownAppend.value))
-    return wrong(
+    return createAnomaly(
       'forgotten append',
       [txn],
       `T1 appended ${ownAppend.value} to ${list.key}, but its next read did not contain that value.`,
@@ -133,16 +134,20 @@ function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
 }
 
 function intermediateRead(txn: number, first: Append, second: Append): Anomaly {
-  const who = first.txn === txn ? 'T1' : 'T2';
-  return wrong(
+  const label = first.txn === txn ? 'T1' : 'T2';
+  return createAnomaly(
     'half a transaction',
     [txn, first.txn],
-    `${who} appended ${first.value} and then ${second.value} to ${first.key}, but T1 did not read them next to each other.`,
+    `${label} appended ${first.value} and then ${second.value} to ${first.key}, but T1 did not read them next to each other.`,
   );
 }
 
-const wrong = (name: Anomaly['name'], transactions: readonly number[], why: string): Anomaly => ({
+const createAnomaly = (
+  name: Anomaly['name'],
+  transactions: readonly number[],
+  reason: string,
+): Anomaly => ({
   name,
   transactions: [...new Set(transactions)],
-  why: [why],
+  why: [reason],
 });

@@ -60,12 +60,12 @@ export function indexLists(history: readonly RecordedTransaction[]): readonly Li
   const lists = new Map<string, MutableListHistory>();
   for (const [txn, { operations, answers, isLast = false }] of history.entries()) {
     // The transaction's latest append to each list, and its latest read of it.
-    const appended = new Map<string, Append>();
+    const lastAppends = new Map<string, Append>();
     const read = new Map<string, ListRead>();
     for (const [opIndex, { key, value }] of operations.entries()) {
       const list: MutableListHistory = lists.get(key) ?? { key, appends: new Map(), reads: [] };
       lists.set(key, list);
-      const ownAppend = appended.get(key);
+      const ownAppend = lastAppends.get(key);
       const values = answers?.[opIndex];
       if (value !== undefined) {
         const append: Append = {
@@ -77,7 +77,7 @@ export function indexLists(history: readonly RecordedTransaction[]): readonly Li
           read: read.get(key),
         };
         addAppend(history, list, append);
-        appended.set(key, append);
+        lastAppends.set(key, append);
       } else if (values !== undefined) {
         const listRead = { txn, opIndex, values, ownAppend, isLast };
         list.reads.push(listRead);

@@ -29,7 +29,7 @@ export function findRealTimeViolation(
       inDegree[target]!--;
       if (inDegree[target] === 0) ready.push(target);
     }
-  const late = latest.filter((transaction, node) => hadEnded(node, transaction));
-  const path = findShortestPath(graph, [...new Set(late)], () => true, hadEnded);
+  const violators = latest.filter((transaction, node) => hadEnded(node, transaction));
+  const path = findShortestPath(graph, [...new Set(violators)], () => true, hadEnded);
   return path && explainRealTimeViolation(path);
 }

@@ -21,24 +21,24 @@ export function findSnapshotAnomaly(
 ): Anomaly | 'undecided' | undefined {
   // Only the first append of each transaction, which has no `earlier` one.
   const unread = lists.map((list) => list.unread.filter(({ earlier }) => earlier === undefined));
-  const cycle = (assumed: readonly Dependency[]) =>
-    findCycle(buildGraph(history, lists, 'snapshots', assumed));
-  let tried = 0;
+  const cycle = (assumptions: readonly Dependency[]) =>
+    findCycle(buildGraph(history, lists, 'snapshots', assumptions));
+  let attempts = 0;
   /** The dependencies that contradict the assumed ones; none if these are consistent with the history. */
-  const findConflict = (assumed: readonly Dependency[]): readonly Dependency[] => {
-    const found = cycle(assumed);
-    if (found !== undefined || ++tried > MAX_ATTEMPTS) return found ?? [];
-    const likely = unread.flatMap((appends) => likelyOrders(appends, assumed));
+  const findConflict = (assumptions: readonly Dependency[]): readonly Dependency[] => {
+    const found = cycle(assumptions);
+    if (found !== undefined || ++attempts > MAX_ATTEMPTS) return found ?? [];
+    const guesses = unread.flatMap((appends) => likelyOrders(appends, assumptions));
     const next =
-      likely.length > 0 &&
-      cycle(likely)?.find((edge) => isAmong(likely, edge) && !isAmong(assumed, edge));
+      guesses.length > 0 &&
+      cycle(guesses)?.find((edge) => isAmong(guesses, edge) && !isAmong(assumptions, edge));
     if (!next) return [];
     const other = unread
       .flat()
       .find(({ txn, key }) => txn === next.from && key === next.append?.key);
     const proof: Dependency[] = [];
     for (const edge of [next, writeEdge(next.to, other)]) {
-      const conflict = findConflict([...assumed, edge]);
+      const conflict = findConflict([...assumptions, edge]);
       // The opposite order need not be tried if this one does not matter.
       if (!isAmong(conflict, edge)) return conflict;
       proof.push(...conflict.filter((order) => !isAmong([edge], order)));
@@ -46,7 +46,7 @@ export function findSnapshotAnomaly(
     return [...proof, { ...next, reason: 'either way' }];
   };
   const proof = findConflict([]);
-  if (tried > MAX_ATTEMPTS) return 'undecided';
+  if (attempts > MAX_ATTEMPTS) return 'undecided';
   return proof.length === 0 ? undefined : explainCycle(proof);
 }
 
@@ -68,14 +68,14 @@ const isAmong = (
 /** Orders the appends by the completion of their transactions, except where another order is assumed. */
 function likelyOrders(
   appends: readonly Append[],
-  assumed: readonly Dependency[],
+  assumptions: readonly Dependency[],
 ): readonly Dependency[] {
   const rest = [...appends];
   const dependencies: Dependency[] = [];
-  const isFree = (append: Append) =>
-    !rest.some(({ txn }) => isAmong(assumed, writeEdge(txn, append)));
+  const isReady = (append: Append) =>
+    !rest.some(({ txn }) => isAmong(assumptions, writeEdge(txn, append)));
   for (let last: Append | undefined; rest.length > 0; ) {
-    const [next] = rest.splice(Math.max(0, rest.findIndex(isFree)), 1);
+    const [next] = rest.splice(Math.max(0, rest.findIndex(isReady)), 1);
     if (last !== undefined) dependencies.push(writeEdge(last.txn, next));
     last = next;
   }

@@ -36,22 +36,23 @@ export function strongestLevel(history: readonly RecordedTransaction[]): Isolati
   const lists = indexLists(history);
   const invalidRead = findInvalidRead(history, lists);
   if (invalidRead !== undefined) return verdictFor(invalidRead);
-  const observed = inferVersionOrders(history, lists);
+  const observedOrders = inferVersionOrders(history, lists);
   const basicCycle =
-    findReadPastOwnAppend(observed) ?? findCycle(buildGraph(history, observed, 'all levels'));
+    findReadPastOwnAppend(observedOrders) ??
+    findCycle(buildGraph(history, observedOrders, 'all levels'));
   if (basicCycle !== undefined) return verdictFor(explainCycle(basicCycle));
-  const lostUpdate = findLostUpdate(observed);
+  const lostUpdate = findLostUpdate(observedOrders);
   if (lostUpdate !== undefined) return verdictFor(explainCycle(lostUpdate));
-  const ordered = extendVersionOrders(observed);
-  const skew = findSnapshotAnomaly(history, ordered);
+  const extendedOrders = extendVersionOrders(observedOrders);
+  const skew = findSnapshotAnomaly(history, extendedOrders);
   if (skew !== undefined && skew !== 'undecided') return verdictFor(skew);
-  const serial = buildGraph(history, ordered, 'serial');
-  const cycle = findCycle(serial);
+  const serialGraph = buildGraph(history, extendedOrders, 'serial');
+  const cycle = findCycle(serialGraph);
   if (cycle !== undefined) {
     const verdict = verdictFor(explainCycle(cycle));
     return skew === undefined ? verdict : { ...verdict, strongest: 'read committed' };
   }
-  const realTimeViolation = findRealTimeViolation(history, serial);
+  const realTimeViolation = findRealTimeViolation(history, serialGraph);
   return realTimeViolation
     ? verdictFor(realTimeViolation)
     : { strongest: LEVELS.at(-1), anomaly: undefined };

@@ -120,9 +120,9 @@ export async function transactions(
     if (result.status === 'rejected') throw result.reason;
   if (!hasCommitted('append') && errors.length > 0) throw errors[0];
   // Only final reads (`isLast`) show that an append was lost.
-  const used = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
+  const keys = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
   const deadline = hasCommitted('read') ? Date.now() + RESTART_TIMEOUT : 0;
-  for (const key of used) {
+  for (const key of keys) {
     const invocation = {
       client: 'at the end',
       operations: [{ kind: 'read', key }],

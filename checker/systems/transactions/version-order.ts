@@ -47,12 +47,12 @@ export function inferVersionOrders(
   history: readonly RecordedTransaction[],
   lists: readonly ListHistory[],
 ): readonly OrderedList[] {
-  const seen = new Set<number>();
+  const readWriters = new Set<number>();
   for (const { appends } of lists)
-    for (const { txn, reader } of appends.values()) if (reader !== undefined) seen.add(txn);
+    for (const { txn, reader } of appends.values()) if (reader !== undefined) readWriters.add(txn);
   const completionTime = ({ txn }: Append) => history[txn]!.to ?? Number.POSITIVE_INFINITY;
   const isUnread = ({ txn, reader }: Append) =>
-    reader === undefined && (history[txn]!.answers !== undefined || seen.has(txn));
+    reader === undefined && (history[txn]!.answers !== undefined || readWriters.has(txn));
   return lists.map(({ key, appends, reads }) => {
     const longest = reads.reduce<readonly number[]>(
       (best, { values }) => (values.length > best.length ? values : best),
@@ -94,12 +94,12 @@ export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependen
     // A transaction that had read the whole known order comes next in it. There can be only one.
     const next = updates.find(({ readLength }) => readLength === order.length)?.append;
     for (const { append, readLength } of updates) {
-      const unseen = order[readLength] ?? next;
-      if (unseen === undefined || unseen.txn === append.txn) continue;
+      const missedAppend = order[readLength] ?? next;
+      if (missedAppend === undefined || missedAppend.txn === append.txn) continue;
       const reason = readLength < order.length ? 'appended before' : 'did not see';
       return [
-        { from: append.txn, to: unseen.txn, reason: 'did not see', append: unseen },
-        { from: unseen.txn, to: append.txn, reason, append },
+        { from: append.txn, to: missedAppend.txn, reason: 'did not see', append: missedAppend },
+        { from: missedAppend.txn, to: append.txn, reason, append },
       ];
     }
   }

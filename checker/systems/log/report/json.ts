@@ -38,18 +38,18 @@ export function logResultToJson(log: ValidatedLog): object {
     steps: tallies,
     differences: differenceGroups.map((group) => serializeGroup(log, group)),
     properties: configuration.properties.map(({ name, kind }) => {
-      const found = monitor.findings.get(name);
+      const propertyResult = monitor.findings.get(name);
       const status = isWitness(kind) ? ['reached', 'not reached'] : ['violated', 'holds'];
-      if (found === undefined) return { name, kind, status: status[1] };
-      return 'line' in found
+      if (propertyResult === undefined) return { name, kind, status: status[1] };
+      return 'line' in propertyResult
         ? {
             name,
             kind,
             status: status[0],
-            place: source.locationOf(found.line),
-            reason: found.reason,
+            place: source.locationOf(propertyResult.line),
+            reason: propertyResult.reason,
           }
-        : { name, kind, status: 'not judged', reason: found.unchecked };
+        : { name, kind, status: 'not judged', reason: propertyResult.unchecked };
     }),
     judgedStates: monitor.checkedChanges,
     // After a difference, they may be in the lines that were not checked.

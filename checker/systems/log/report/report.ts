@@ -49,7 +49,7 @@ function missingSenders({ result }: ValidatedLog): string | undefined {
 }
 
 /** @param traceText the formatted steps that led to the first difference */
-export function formatLogReport(log: ValidatedLog, paint: Colours, traceText?: string): string {
+export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?: string): string {
   const { result, protocol, source, configuration } = log;
   const [first] = result.differences;
   const describeLine = ({ line, processIndex, part }: LogDifference) =>
@@ -58,8 +58,8 @@ export function formatLogReport(log: ValidatedLog, paint: Colours, traceText?: s
   const missingNote = missingSenders(log);
   const headline =
     first !== undefined
-      ? `  ${paint.bold(paint.red('DIFFERS'))}  ${paint.bold(missingNote ?? describeLine(first))}`
-      : `  ${paint.bold(isViolated ? paint.red('VIOLATED') : paint.green('EXPLAINED'))}  ${paint.bold(`the log matches ${configuration.spec}`)}`;
+      ? `  ${colours.bold(colours.red('DIFFERS'))}  ${colours.bold(missingNote ?? describeLine(first))}`
+      : `  ${colours.bold(isViolated ? colours.red('VIOLATED') : colours.green('EXPLAINED'))}  ${colours.bold(`the log matches ${configuration.spec}`)}`;
   return [
     '',
     headline,
@@ -70,15 +70,15 @@ export function formatLogReport(log: ValidatedLog, paint: Colours, traceText?: s
     ...(traceText === undefined ? [] : ['', traceText.trimEnd()]),
     '',
     ...[formatCounts(result), ...source.notes].flatMap((text) => hanging('  ', text)),
-    ...formatStatistics(log, paint),
+    ...formatStatistics(log, colours),
     ...section(
       `Properties, checked in ${describeCheckedStates(log)} of the log`,
-      formatProperties(log, paint),
-      paint,
+      formatProperties(log, colours),
+      colours,
     ),
     // After a difference, they may be in the lines that were not compared.
     ...(first === undefined
-      ? section('Not in this log', hanging('  ', notExercised(log).join(', ')), paint)
+      ? section('Not in this log', hanging('  ', notExercised(log).join(', ')), colours)
       : []),
     '',
     '',
@@ -110,26 +110,28 @@ export const isValidLog = (log: ValidatedLog): boolean =>
 /** The properties that are violated in a state of the matching execution. */
 const violatedProperties = ({ configuration, monitor }: ValidatedLog): readonly string[] =>
   configuration.properties.flatMap(({ name, kind }) => {
-    const found = monitor.findings.get(name);
-    return !isWitness(kind) && found !== undefined && 'line' in found ? [name] : [];
+    const propertyResult = monitor.findings.get(name);
+    return !isWitness(kind) && propertyResult !== undefined && 'line' in propertyResult
+      ? [name]
+      : [];
   });
 
 function formatProperties(
   { configuration, monitor, source }: ValidatedLog,
-  paint: Colours,
+  colours: Colours,
 ): readonly string[] {
   const { findings } = monitor;
   return configuration.properties.flatMap(({ name, kind }) => {
-    const found = findings.get(name);
-    if (found !== undefined && 'unchecked' in found)
-      return [`  ? unchecked   ${name}: ${found.unchecked}`];
+    const propertyResult = findings.get(name);
+    if (propertyResult !== undefined && 'unchecked' in propertyResult)
+      return [`  ? unchecked   ${name}: ${propertyResult.unchecked}`];
     if (isWitness(kind))
-      return found === undefined ? [] : [`  ${paint.green('✓ reached')}     ${name}`];
-    return found === undefined
-      ? [`  ${paint.green('✓ holds')}       ${name}`]
+      return propertyResult === undefined ? [] : [`  ${colours.green('✓ reached')}     ${name}`];
+    return propertyResult === undefined
+      ? [`  ${colours.green('✓ holds')}       ${name}`]
       : [
-          `  ${paint.red('✗ violated')}    ${name}`,
-          ...`${source.locationOf(found.line)}: ${found.reason}`
+          `  ${colours.red('✗ violated')}    ${name}`,
+          ...`${source.locationOf(propertyResult.line)}: ${propertyResult.reason}`
             .split('\n')
             .flatMap((line) => hanging('      ', line)),
         ];
@@ -143,7 +145,7 @@ const describeCheckedStates = ({ monitor: { checkedChanges, changes } }: Validat
 
 /** The witnesses, actions, messages, faults and state fields of the spec that never occur in the log. */
 export function notExercised({ configuration, monitor, result }: ValidatedLog): readonly string[] {
-  const seen = (name: string) =>
+  const occurs = (name: string) =>
     monitor.seen.has(name) || (name === 'loss' && result.neverReceived > 0);
   const witnesses = configuration.properties.flatMap(({ name, kind }) =>
     isWitness(kind) && !monitor.findings.has(name) && monitor.checkedChanges === monitor.changes
@@ -151,7 +153,7 @@ export function notExercised({ configuration, monitor, result }: ValidatedLog): 
       : [],
   );
   return [
-    ...actionNames(configuration).filter((name) => !seen(name) && isLogged(name)),
+    ...actionNames(configuration).filter((name) => !occurs(name) && isLogged(name)),
     ...witnesses,
     ...result.silentProcesses.map((name) => `lines from ${name}`),
     ...result.unloggedFields,

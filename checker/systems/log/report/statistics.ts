@@ -16,7 +16,7 @@ const MAX_FIELDS = 3;
  */
 export function formatStatistics(
   { result, source }: ValidatedLog,
-  paint: Colours,
+  colours: Colours,
 ): readonly string[] {
   const { differenceGroups, tallies } = result;
   const total = sumOf(differenceGroups, (group) => group.count);
@@ -32,7 +32,7 @@ export function formatStatistics(
     });
   return [
     // A single difference is already described above.
-    ...section('Most frequent mismatches', total > 1 ? groupLines : [], paint),
+    ...section('Most frequent mismatches', total > 1 ? groupLines : [], colours),
     ...section(
       'Matched steps',
       alignColumns(
@@ -41,7 +41,7 @@ export function formatStatistics(
           matched < steps ? `${count(matched)} of ${count(steps)}` : count(steps),
         ]),
       ),
-      paint,
+      colours,
     ),
   ];
 }
