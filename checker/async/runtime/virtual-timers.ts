@@ -15,7 +15,7 @@ export interface PendingTimer {
   readonly due: number;
   /** False after `unref()`: the process may then end before the timer fires. */
   readonly hasRef: boolean;
-  /** The label that the scheduler gave it when it was started. */
+  /** The label of the call that started it, for traces. */
   readonly call: string;
   /** Whether Node.js may fire it before all other pending timers of its process. */
   readonly isNext: boolean;

@@ -32,7 +32,7 @@ export interface FaultsSoFar {
   readonly pause: number;
   /** Jumps of a clock. */
   readonly jump: number;
-  /** Timers that were handled late. */
+  /** Messages that were late: ticks that passed in a synchronous network while one was in flight. */
   readonly late: number;
   readonly byzantine: number;
 }

@@ -50,6 +50,7 @@ export function withoutDurableFields(
       throw new ModelError(
         `forgets: ${name}.${volatileField} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
       );
+    // A `mutableRole` stores each field a second time, as a snapshot.
     const lost = [...fields, ...fields.map(jsonField)];
     const remaining = allDurableFields(instance, role, name).filter(
       (field) => !lost.includes(field),

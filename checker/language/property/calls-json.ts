@@ -17,6 +17,7 @@ export interface CallJson {
   readonly from: number;
   /** The number of the step that ends the call, if one does. */
   readonly to?: number;
+  /** Whether the call has returned (`answered`), was interrupted (`cut off`), or is still running. */
   readonly end: 'answered' | 'cut off' | 'pending';
   /** The position in the linearization, from 1. A completed call without one fits nowhere. */
   readonly place?: number;

@@ -28,8 +28,8 @@ export type EqualMessages = 'kept' | 'merged';
 export const COMMON_FAULTS = ['loss', 'duplication', 'crash', 'restart'] as const;
 
 /**
- * All faults that have a budget; `jump` moves a clock, and `late` delays a timer. The uncommon ones are parameters only if a spec names
- * them.
+ * All faults that have a budget; `jump` moves a clock, and `late` delays a message in a synchronous network. The uncommon ones are
+ * parameters only if a spec names them.
  */
 export const FAULTS = [
   ...COMMON_FAULTS,

@@ -1,6 +1,6 @@
 /**
- * Runs one handler of a mutable role. The handler's context (`send`, `choose`, `when`, …) records its effects in the current call, from
- * which `pure-role.ts` builds a step.
+ * Runs one handler of a `mutableRole`, whose state is an ordinary mutable object. The handler's context (`send`, `choose`, `when`, …)
+ * records its effects in the current call, from which `pure-role.ts` builds a step.
  */
 
 import { describeValue, ModelError } from '../../errors.ts';
@@ -20,9 +20,9 @@ export interface CallSetup {
   readonly context: AnyContext;
   /** The index that each `choose` returns; 0 after the last one. */
   readonly picks: readonly number[];
-  /** Selects the sequence of random numbers. */
+  /** The number of earlier steps that drew random numbers. It seeds the generator. */
   readonly draws: number;
-  /** Undefined in a service, which has the real clock and real random numbers. */
+  /** Creates the virtual clock and the seeded random numbers. Undefined in production (`holds/core`), which has the real ones. */
   readonly sourcesFor: ((seed: string) => VirtualSources) | undefined;
   readonly freezeMessage: (message: object) => Message;
 }
@@ -43,7 +43,7 @@ export class HandlerCall {
     this.setup = setup;
   }
 
-  /** Whether `when` or `choose` has found that there is no step. */
+  /** Whether the call is abandoned: `when` or `choose` has found that there is no step. */
   get isAbandoned(): boolean {
     return this.optionCounts.includes(0);
   }

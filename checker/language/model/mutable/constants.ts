@@ -1,5 +1,5 @@
 /**
- * Names the constants that the objects of a mutable role refer to: prototypes, symbols, and the functions and objects of modules. A stored
+ * Names the constants that the state of a `mutableRole` refers to: prototypes, symbols, and the functions and objects of modules. A stored
  * state has their names instead of copies, so that they keep their identity.
  */
 
@@ -12,6 +12,7 @@ import { hasIdentity, isAtom, reject } from './frozen-json.ts';
 const BUILT_INS = [Array, Map, Set, Date, Uint8Array, ...(node ? [node.Buffer] : [])];
 
 export class ConstantRegistry {
+  /** The objects that are known to be constants. */
   readonly known = new WeakSet<object>();
   readonly #byKey = new Map<string, unknown>();
   readonly #keys = new Map<unknown, string>();

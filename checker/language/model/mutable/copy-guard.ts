@@ -1,7 +1,7 @@
 /**
- * Tests that copying the objects of a mutable role loses no state, which would make the search miss violations. The calls of a search form
- * a graph of local states, in which a call without a visible effect is a loop. Seeded random walks through it repeat the calls on one
- * object that is never copied, so that state accumulates wherever it hides. Each result must equal the recorded one.
+ * Tests that copying the state object of a `mutableRole` loses nothing, which would make the search miss violations. The handler calls of a
+ * search form a graph of local states. Seeded random walks through it repeat the calls on one object that is never copied, so that state
+ * accumulates wherever it hides. Each result must equal the recorded one.
  */
 
 import { thrownMessage } from '../../errors.ts';
@@ -16,12 +16,12 @@ import type { CallSetup } from './call.ts';
 import { formatPath, type JsonFields, reject, USE_REPLAY } from './frozen-json.ts';
 import type { HandlerInput, ObjectSlot } from './storage.ts';
 
-/** A call on a copy, with its result and a function that repeats it on the object in a slot. */
+/** A call on a copy, with its result and a function that repeats it on the uncopied object, which a slot holds. */
 interface Edge {
   readonly setup: CallSetup;
   readonly local: JsonFields | undefined;
   readonly input: HandlerInput | undefined;
-  /** Undefined if the call was abandoned or threw. */
+  /** The next local state; undefined if the call threw, or was abandoned because it is not enabled. */
   readonly next?: JsonFields | undefined;
   readonly result: JsonFields;
   readonly repeat: (slot: ObjectSlot) => JsonFields;
@@ -69,7 +69,7 @@ export class CopyGuard {
     for (let budget = MAX_CALLS + all.length, walk = 0; budget > 0; budget--, walk++) {
       const slot: ObjectSlot = {};
       const names: string[] = [];
-      // Every other walk begins with a thawed object, as after a crash, and so reaches deep states. The lengths cycle from 2 to 256.
+      // Every other walk begins with a restored object, as after a crash, and so reaches deep states. The lengths cycle from 2 to 256.
       let edge = anyOf(walk % 2 === 0 ? from('') : all);
       for (let length = 2 << ((walk >> 1) % 8); edge && length >= 0; length--, budget--) {
         const { repeat, result } = edge;

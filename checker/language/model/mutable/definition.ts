@@ -41,7 +41,7 @@ export interface MutableRole<Live, View, M extends Message, TimerName extends st
   readonly unordered?: boolean;
   /** Stores the inputs of a process instead of its object, if that cannot be copied. Its states never repeat. */
   readonly replay?: boolean;
-  /** Classes and other constants that a state may refer to, if `holds/core` does not meet them in its sample of steps. */
+  /** Classes and other constants that a state may refer to, if the production runtime (`holds/core`) does not find them by sampling steps. */
   readonly constants?: readonly (object | symbol)[];
   readonly on?: {
     readonly [Kind in M['kind']]?: (live: Live, message: Delivered<M, Kind>, context: C) => unknown;

@@ -1,6 +1,6 @@
 /**
- * Serialises the objects of a mutable role to immutable forms (see `frozen-json.ts`), which the search can store and compare. It rejects objects
- * that cannot be copied.
+ * Serialises ("freezes") the state object of a `mutableRole` to an immutable snapshot (see `snapshot.ts`), which the search can store and
+ * compare. It rejects objects that cannot be copied.
  */
 
 import * as immutable from 'immutable';
@@ -27,7 +27,7 @@ const MAX_UNORDERED = 8;
 /** The prototypes whose instances have nothing that reflection misses. */
 const reflectable = new WeakSet<object>([Object.prototype]);
 
-/** Converts the live objects of one state, message or view to their forms. Only a state can refer to functions and objects of modules. */
+/** Takes the snapshot of one state, message or view (the data that a role shows to properties). Only a state can refer to constants. */
 export class Freezer {
   /** Where each object was first met. */
   readonly paths = new Map<object, JsonPath>();
@@ -36,7 +36,7 @@ export class Freezer {
   readonly #root: 'state' | 'message' | 'view';
   readonly #constants: ConstantRegistry;
   readonly #isOrdered: boolean;
-  /** Whether the form of the current top-level field is also the value that properties see. */
+  /** Whether the snapshot of the current top-level field is also the value that properties see. */
   #isPlainData = true;
 
   constructor(root: 'state' | 'message' | 'view', constants: ConstantRegistry, isOrdered: boolean) {
@@ -46,7 +46,7 @@ export class Freezer {
   }
 
   /**
-   * The fields of an object as properties see them, and hidden fields with whatever that omits.
+   * The fields of an object as properties see them, and internal (hidden) fields, named `~…`, with whatever that omits.
    * @param durable fields that a crash keeps. They come first, so that they never link to others.
    */
   record(root: object, durable: readonly string[] | 'everything' = []): JsonFields {
@@ -90,7 +90,7 @@ export class Freezer {
     return { '~': 'constant', key: this.#constants.keyOf(value) };
   }
 
-  /** The form of an object that is not copied here; undefined for all others. */
+  /** The snapshot of an object that is not copied here; undefined for all others. */
   #referenceTo(object: object, path: JsonPath): Tagged | undefined {
     const isState = this.#root === 'state';
     if (immutable.isImmutable(object)) return { '~': 'immutable', value: object };

@@ -1,4 +1,7 @@
-/** Converts the objects of a mutable role to the immutable data that properties and diagrams see. */
+/**
+ * Converts the state object of a `mutableRole` to the immutable data that properties and diagrams see. Atoms (primitives, process ids and
+ * rising numbers) are unchanged, and the checker's internal (hidden) fields are omitted.
+ */
 
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable } from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';

@@ -16,10 +16,10 @@ import { type JsonFields, jsonField, reject } from './frozen-json.ts';
 import { toPlainData } from './plain-data.ts';
 import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';
 
-/** The hidden field that counts the steps whose results depended on random numbers. It survives crashes, so that no id is drawn twice. */
+/** The internal field that counts the steps whose results depended on random numbers. It survives crashes, so that no id is drawn twice. */
 const DRAWS = '~ draws';
 
-/** Describes the code that is calling a role's function: a search with its guard, or a service. */
+/** The caller of a role's functions: a search, whose `guard` tests that copies lose no state, or a service in production. */
 export const activeCaller: { guard?: CopyGuard | undefined; isService?: boolean } = {};
 
 const definitions = new WeakMap<object, AnyMutableRole>();
@@ -64,7 +64,7 @@ const adaptAll = <Pure extends object>(
     ),
   );
 
-/** A local state without the hidden fields that belong to the object, such as `~ draws`. Those of the view begin with `~ .`. */
+/** The view (the data that properties see) in a local state: omits internal fields such as `~ draws`, but not the view's own `~ .NAME`. */
 const savedView = (local: JsonFields): JsonFields =>
   filterEntries(local, ([name]) => !/^~ \w/.test(name));
 
@@ -95,7 +95,7 @@ function stepsOf(storage: Storage, context: AnyContext, state?: JsonFields, inpu
   return input?.[0] === 'actions' || effective.length === 0 ? effective : steps;
 }
 
-/** Runs a call, records it for the guard, and returns the next local state; undefined if the call is abandoned. */
+/** Runs a call, records it for the guard, and returns the next local state; undefined if the call is abandoned (not enabled). */
 function nextState(storage: Storage, call: HandlerCall, local?: JsonFields, input?: HandlerInput) {
   const { setup } = call;
   let { draws } = setup;
@@ -122,7 +122,7 @@ function nextState(storage: Storage, call: HandlerCall, local?: JsonFields, inpu
   }
 }
 
-/** The next combination of choices, as on an odometer; undefined after the last. */
+/** The next combination of indices for the calls of `choose`, in lexicographic order; undefined after the last. */
 function nextPicks({ optionCounts, setup }: HandlerCall): readonly number[] | undefined {
   const picks = optionCounts.map((_, index) => setup.picks[index] ?? 0);
   const last = picks.findLastIndex((pick, index) => pick + 1 < optionCounts[index]!);

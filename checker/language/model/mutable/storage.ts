@@ -1,4 +1,7 @@
-/** Stores the object of a mutable role's process in an immutable local state: as a frozen copy, or with `replay` as a list of its calls. */
+/**
+ * Stores the state object of a `mutableRole` in an immutable local state: as a snapshot, or with `replay` as a list of its calls. To freeze
+ * is to take a snapshot, and to thaw is to restore the object. A role's `view` is the data that properties see instead of the object.
+ */
 
 import { ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
@@ -21,7 +24,7 @@ export type HandlerInput = readonly [
   data: JsonFields | undefined,
 ];
 
-/** The object of a process. Its closures are restored by calling `initial` again with the same choices. */
+/** The object of a process (`live`). Its closures are restored by calling `initial` again with the same choices (`picks`). */
 interface Instance {
   readonly live: object;
   readonly closures: Map<object, JsonPath>;
@@ -45,11 +48,11 @@ interface PastCall extends Pick<CallSetup, 'picks' | 'draws'> {
 const MAX_IDLE = 10;
 const ENDLESS = `${MAX_IDLE} actions in a row have no visible effect. With replay, each call leads to a new state, so the search would never end. Disable the action with when(condition).`;
 
-/** The hidden field for the form of an object that has a view. */
+/** The internal field for the snapshot of an object that has a view. */
 const OBJECT = '~ object';
-/** The hidden field for the choices of an `initial` that creates closures. */
+/** The internal field for the choices of an `initial` that creates closures. */
 const PICKS = '~ picks';
-/** The hidden field for the calls to replay. */
+/** The internal field for the calls to replay. */
 const CALLS = '~ calls';
 
 /** Its methods must be called inside `HandlerCall.run`. A call without a local state is a call of `initial`. */
@@ -75,7 +78,7 @@ export class Storage {
     return toStateValue(fields) as JsonFields & Message;
   };
 
-  /** Runs a call on a new copy of the object. Returns the next local state; undefined if the call is abandoned. */
+  /** Runs a call on a new copy of the object. Returns the next local state; undefined if the call is abandoned (not enabled). */
   callOnCopy(call: HandlerCall, local?: JsonFields, input?: HandlerInput): JsonFields | undefined {
     if (this.role.replay) return this.#callAfterReplay(call, local, input);
     if (!local || !input) return this.callInPlace({}, call);

@@ -1,4 +1,7 @@
-/** Deserialises the forms of a mutable role (see `frozen-json.ts`) to new objects, on which a handler can run. */
+/**
+ * Restores ("thaws") the state object of a `mutableRole` from its snapshot (see `snapshot.ts`), so that a handler can run on it. In a
+ * snapshot, the field `~` is a type tag, a link is a shared reference, and an atom is a value without identity.
+ */
 
 import * as immutable from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';
@@ -9,7 +12,7 @@ import { defineField, formatPath, isAtom, jsonField, reject } from './frozen-jso
 
 const HIDDEN = jsonField('');
 
-/** The form of the object behind a result of `Freezer.record`. */
+/** The snapshot in a result of `Freezer.record`, whose internal (hidden) fields take precedence over those that properties see. */
 export function jsonOfRecord(record: JsonFields): unknown {
   const fields = {};
   for (const name of Object.keys(record)) {
@@ -29,11 +32,11 @@ export type ObjectsByPath = ReadonlyMap<string, object>;
 export const byPath = (paths: Iterable<readonly [object, JsonPath]>): ObjectsByPath =>
   new Map(Array.from(paths, ([object, path]) => [formatPath(path), object]));
 
-/** Builds new live objects from the form of one state or message. */
+/** Builds new objects from the snapshot of one state or message. */
 export class Thawer {
   readonly #paths = new Map<object, JsonPath>();
   readonly #constants: ConstantRegistry;
-  /** If not, fields keep the order of the form, which the purity test varies. */
+  /** If not, fields keep the order of the snapshot, which the purity test varies. */
   readonly #isOrdered: boolean;
   /** The parts of a new initial state. Its closures refer to its objects, so these are refilled instead of replaced. */
   readonly #template: ObjectsByPath | undefined;
@@ -66,7 +69,7 @@ export class Thawer {
       return map;
     }
     if (immutable.isImmutable(json)) return json;
-    // Every other form is an object: either a tagged one, or the fields of a plain object.
+    // Every other snapshot is an object: either a tagged one, or the fields of a plain object.
     const fields = json as JsonFields;
     const tagged: Tagged = '~' in fields ? (json as Tagged) : { '~': 'object', fields };
     return tagged['~'] === 'object' ? this.#object(tagged, path) : this.#resolve(tagged);
