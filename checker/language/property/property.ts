@@ -224,7 +224,7 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
 };
 
 /** For each predicate that `some` has made, its equivalent in `reachable`, where the report can name the process. */
-const witnessJsons = new WeakMap<object, { readonly over: 'each' }>();
+const witnessPredicates = new WeakMap<object, { readonly over: 'each' }>();
 
 /**
  * A predicate that is true if it holds for at least one process of a role:
@@ -246,7 +246,7 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
       perProcess.holds(local, { self: self as ProcessId, world }) === true;
     return locals.some(isTrue) || because(`the condition is false for every ${role}`);
   };
-  witnessJsons.set(predicate, perProcess);
+  witnessPredicates.set(predicate, perProcess);
   return markAsWrapper(predicate, holds);
 };
 
@@ -419,7 +419,7 @@ function createProperty(
   const validator = over === 'state' ? OVER_STATE : OVER_STEP;
   const expected = { name: aString, predicate: validator, others: noExtraArguments };
   validateArguments(describeProperty(kind, name), expected, { name, predicate, others });
-  const declared = (kind === 'reachable' && witnessJsons.get(predicate)) || predicate;
+  const declared = (kind === 'reachable' && witnessPredicates.get(predicate)) || predicate;
   const checked =
     typeof declared === 'function' ? { over, holds: withVerdictCheck(declared) } : declared;
   return { kind, name, predicate: erase(checked), declaration: new Declaration() };

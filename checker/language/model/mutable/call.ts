@@ -50,17 +50,17 @@ export class HandlerCall {
 
   /** Makes this the current call, which the context, the clock and the random numbers serve. */
   run<Result>(action: () => Result): Result {
-    const outer = running;
+    const outer = activeCall;
     const { note, count } = createdEffects;
     const { ofStep } = providers;
     const { context, draws, sourcesFor } = this.setup;
-    running = this;
+    activeCall = this;
     if (sourcesFor)
       useVirtualSources(() => (this.sources ??= sourcesFor(`${context.self} ${draws}`)));
     try {
       return action();
     } finally {
-      running = outer;
+      activeCall = outer;
       providers.ofStep = ofStep;
       createdEffects.note = note;
       createdEffects.count = count;
@@ -68,16 +68,16 @@ export class HandlerCall {
   }
 }
 
-let running: HandlerCall | undefined;
+let activeCall: HandlerCall | undefined;
 const current = (): HandlerCall =>
-  running ?? reject('the context was used outside a step of its role.');
+  activeCall ?? reject('the context was used outside a step of its role.');
 
 /** Calls a function of the user within the current call. If it returns a `step`, the effects of that are added. */
 export function invoke(handler: (...args: never[]) => unknown, ...args: unknown[]): unknown {
   const call = current();
-  const unsent = new Set<unknown>();
+  const createdMessages = new Set<unknown>();
   createdEffects.note = (effect) => {
-    if (!(effect instanceof Step)) unsent.add(effect);
+    if (!(effect instanceof Step)) createdMessages.add(effect);
   };
   const pendingWork = currentInspector()?.watchPendingWork();
   let result: unknown;
@@ -86,13 +86,13 @@ export function invoke(handler: (...args: never[]) => unknown, ...args: unknown[
   } catch (error) {
     if (!call.isAbandoned) call.failure ??= error ?? String(error);
   }
-  const pending = pendingWork?.();
+  const leftover = pendingWork?.();
   if (result instanceof Promise) throw asyncRejection('the function', handler, result);
   if (call.failure !== undefined) throw call.failure;
-  if (pending) reject(`leaves ${pending} behind, but a step is atomic. ${USE_CONTEXT}`);
+  if (leftover) reject(`leaves ${leftover} behind, but a step is atomic. ${USE_CONTEXT}`);
   const { next, sends, timers } = result instanceof Step ? result : new Step(result, []);
-  for (const send of sends) if (unsent.delete(send)) COMMANDS.send(send.to, send.message);
-  if (unsent.size > 0)
+  for (const send of sends) if (createdMessages.delete(send)) COMMANDS.send(send.to, send.message);
+  if (createdMessages.size > 0)
     reject(`calls the send of the vocabulary, which only creates a value. ${USE_CONTEXT}`);
   call.timers.push(...timers);
   return next;
@@ -157,8 +157,8 @@ export const CONTEXT = Object.defineProperties(
     isRunning: (timer: string) => current().setup.context.isRunning(timer),
   },
   {
-    self: { get: () => running?.setup.context.self, enumerable: true },
-    peers: { get: () => running && processesOf(null), enumerable: true },
+    self: { get: () => activeCall?.setup.context.self, enumerable: true },
+    peers: { get: () => activeCall && processesOf(null), enumerable: true },
     now: { get: () => current().setup.context.now },
   },
 );

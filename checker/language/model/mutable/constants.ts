@@ -29,11 +29,11 @@ export class ConstantRegistry {
 
   /** Finds the constants in two results of the same call. All other objects are new each time. */
   learn(first: object, second: object): void {
-    const inside = (part: object) =>
+    const getChildren = (part: object) =>
       typeof part === 'function' || this.known.has(part) ? [] : childrenOf(part);
-    const inFirst = new Set(reachable([first], inside));
-    for (const part of [...reachable([second], inside)])
-      if (typeof part !== 'symbol' && inFirst.has(part)) this.known.add(part);
+    const firstParts = new Set(reachable([first], getChildren));
+    for (const part of [...reachable([second], getChildren)])
+      if (typeof part !== 'symbol' && firstParts.has(part)) this.known.add(part);
   }
 
   /** The key is made from the name, so that it is the same in another copy of the program. */
@@ -50,19 +50,22 @@ export class ConstantRegistry {
   /** A key that this copy of the program has not issued yet is looked up among everything that the roles can reach. */
   get(key: string): unknown {
     if (this.#byKey.has(key)) return this.#byKey.get(key);
-    for (const constant of reachable(this.#definitions, usedBy))
+    for (const constant of reachable(this.#definitions, referencesOf))
       if (nameOf(constant) === key && this.keyOf(constant) === key) return constant;
     return reject(`the state refers to ${key}, which is unknown. Add it to the role's constants.`);
   }
 }
 
 /** A breadth-first traversal of an object graph. */
-function* reachable(roots: readonly object[], inside: (constant: object) => readonly unknown[]) {
-  const found = new Set<object | symbol>(roots);
-  for (const constant of found) {
+function* reachable(
+  roots: readonly object[],
+  getChildren: (constant: object) => readonly unknown[],
+) {
+  const visited = new Set<object | symbol>(roots);
+  for (const constant of visited) {
     yield constant;
-    for (const part of typeof constant === 'symbol' ? [] : inside(constant))
-      if (hasIdentity(part) && !isImmutable(part)) found.add(part);
+    for (const part of typeof constant === 'symbol' ? [] : getChildren(constant))
+      if (hasIdentity(part) && !isImmutable(part)) visited.add(part);
   }
 }
 
@@ -75,7 +78,7 @@ function childrenOf(object: object): readonly unknown[] {
 }
 
 /** The children of an object, its prototype, and the outer variables of a function. */
-function usedBy(constant: object): readonly unknown[] {
+function referencesOf(constant: object): readonly unknown[] {
   const variables =
     typeof constant === 'function' ? currentInspector()?.hiddenVariablesOf(constant) : [];
   return [

@@ -63,25 +63,27 @@ export class CopyGuard {
   /** @param run runs each repeated call @throws ModelError if an object and its copy behave differently */
   check(role: string, run: (call: () => JsonFields) => JsonFields): void {
     const random = randomNumbers(1);
-    const anyOf = (edges: readonly Edge[]) => edges[random(edges.length)];
+    const pickRandom = (edges: readonly Edge[]) => edges[random(edges.length)];
     const from = (node: string) => [...(this.#edges.get(node)?.values() ?? [])];
     const all = [...this.#edges.keys()].flatMap(from);
     for (let budget = MAX_CALLS + all.length, walk = 0; budget > 0; budget--, walk++) {
       const slot: ObjectSlot = {};
       const names: string[] = [];
       // Every other walk begins with a restored object, as after a crash, and so reaches deep states. The lengths cycle from 2 to 256.
-      let edge = anyOf(walk % 2 === 0 ? from('') : all);
+      let edge = pickRandom(walk % 2 === 0 ? from('') : all);
       for (let length = 2 << ((walk >> 1) % 8); edge && length >= 0; length--, budget--) {
         const { repeat, result } = edge;
-        const repeated = run(() => attempt(() => repeat(slot)));
+        const actual = run(() => attempt(() => repeat(slot)));
         names.push(nameOf(edge));
-        if (canonicalKey(repeated) !== canonicalKey(result)) {
-          const [change] = differences(exactJson(result), exactJson(repeated));
+        if (canonicalKey(actual) !== canonicalKey(result)) {
+          const [change] = differences(exactJson(result), exactJson(actual));
           rejectLostState(role, names, change ?? 'a hidden field differs', slot);
         }
         // An abandoned call may have changed the object, so it can only come last.
-        const later = edge.next ? from(nodeOf(edge, edge.next)) : [];
-        edge = anyOf(later.filter(({ next }) => next || length === 1)) ?? anyOf(later);
+        const successors = edge.next ? from(nodeOf(edge, edge.next)) : [];
+        edge =
+          pickRandom(successors.filter(({ next }) => next || length === 1)) ??
+          pickRandom(successors);
       }
     }
   }

@@ -27,16 +27,16 @@ export type MutableContext<
   Time extends Rising,
 > = Context<R, T, Time> & Commands<M, T>;
 
-type Unchanged = 'initialTimers' | 'durableTimers' | 'clock' | 'alphabet';
+type CommonFields = 'initialTimers' | 'durableTimers' | 'clock' | 'alphabet';
 
 /** A role whose functions change an ordinary object. A call that changes nothing and has no effects is not a step. */
-export interface MutableRole<Live, View, M extends Message, TimerName extends string, C>
-  extends Pick<Role<unknown, M, string, TimerName>, Unchanged> {
-  readonly initial: (context: C) => Live;
+export interface MutableRole<State, View, M extends Message, TimerName extends string, C>
+  extends Pick<Role<unknown, M, string, TimerName>, CommonFields> {
+  readonly initial: (context: C) => State;
   // The compiler checks this before it has inferred the type of the state.
   readonly durable?: NoInfer<object extends View ? Durable<JsonFields> : Durable<View>>;
   /** Returns the data that properties, diagrams and `durable` see instead of the fields. It never merges states. */
-  readonly view?: (live: Live) => View;
+  readonly view?: (state: State) => View;
   /** Ignores the order of insertion of Maps, Sets and fields, on which the code must then not depend. Symmetry usually needs this. */
   readonly unordered?: boolean;
   /** Stores the inputs of a process instead of its object, if that cannot be copied. Its states never repeat. */
@@ -44,19 +44,23 @@ export interface MutableRole<Live, View, M extends Message, TimerName extends st
   /** Classes and other constants that a state may refer to, if the production runtime (`holds/core`) does not find them by sampling steps. */
   readonly constants?: readonly (object | symbol)[];
   readonly on?: {
-    readonly [Kind in M['kind']]?: (live: Live, message: Delivered<M, Kind>, context: C) => unknown;
+    readonly [Kind in M['kind']]?: (
+      state: State,
+      message: Delivered<M, Kind>,
+      context: C,
+    ) => unknown;
   };
-  readonly actions?: { readonly [name: string]: (live: Live, context: C) => unknown };
-  readonly timers?: { readonly [Name in TimerName]?: (live: Live, context: C) => unknown };
+  readonly actions?: { readonly [name: string]: (state: State, context: C) => unknown };
+  readonly timers?: { readonly [Name in TimerName]?: (state: State, context: C) => unknown };
   /** With a `view`, the object is a new one, and `saved` is the view with its `durable` fields. */
-  readonly recover?: (live: Live, context: C, saved: NoInfer<View>) => unknown;
+  readonly recover?: (state: State, context: C, saved: NoInfer<View>) => unknown;
 }
 
-type Atom = string | number | bigint | boolean | null | undefined | ProcessId | Rising;
+type Scalar = string | number | bigint | boolean | null | undefined | ProcessId | Rising;
 type Method = (...args: never[]) => unknown;
 
 /** An object as properties and diagrams see it: its fields, with Immutable.js collections and without methods. */
-export type Data<V> = V extends Atom | { asImmutable: Method }
+export type Data<V> = V extends Scalar | { asImmutable: Method }
   ? V
   : V extends Uint8Array | Date
     ? Readonly<V extends Date ? { time: number } : { hex: string }>
@@ -69,4 +73,4 @@ export type Data<V> = V extends Atom | { asImmutable: Method }
           : { readonly [Name in keyof V as V[Name] extends Method ? never : Name]: Data<V[Name]> };
 
 type Items<List> = { readonly [Index in keyof List]: Data<List[Index]> };
-type Keyed<Key, Collection, Entry> = [Key] extends [Atom] ? Collection : readonly Data<Entry>[];
+type Keyed<Key, Collection, Entry> = [Key] extends [Scalar] ? Collection : readonly Data<Entry>[];

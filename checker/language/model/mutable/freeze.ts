@@ -25,7 +25,7 @@ import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-da
 const MAX_UNORDERED = 8;
 
 /** The prototypes whose instances have nothing that reflection misses. */
-const reflectable = new WeakSet<object>([Object.prototype]);
+const inspectedPrototypes = new WeakSet<object>([Object.prototype]);
 
 /** Takes the snapshot of one state, message or view (the data that a role shows to properties). Only a state can refer to constants. */
 export class Freezer {
@@ -68,9 +68,9 @@ export class Freezer {
 
   #store(record: Record<string, unknown>, root: object, name: string): void {
     this.#isPlainData = !isHiddenField(name);
-    const json = this.#field(root, name, [name]);
-    if (this.#isPlainData) return void defineField(record, name, json);
-    record[jsonField(name)] = [json];
+    const snapshot = this.#field(root, name, [name]);
+    if (this.#isPlainData) return void defineField(record, name, snapshot);
+    record[jsonField(name)] = [snapshot];
     const value = toPlainData(Reflect.get(root, name), new Map([[root, undefined]]));
     if (value !== undefined && !isHiddenField(name)) defineField(record, name, value);
   }
@@ -78,12 +78,12 @@ export class Freezer {
   /** @throws ModelError with the path of a part that cannot be copied */
   jsonOf(value: unknown, path: JsonPath): unknown {
     if (!hasIdentity(value)) return value;
-    const json =
+    const snapshot =
       typeof value === 'symbol'
         ? this.#constant(value)
         : (this.#referenceTo(value, path) ?? this.#copyOf(value, path));
-    if (Object.hasOwn(json, '~') || immutable.isOrdered(json)) this.#isPlainData = false;
-    return json;
+    if (Object.hasOwn(snapshot, '~') || immutable.isOrdered(snapshot)) this.#isPlainData = false;
+    return snapshot;
   }
 
   #constant(value: object | symbol): Tagged {
@@ -113,8 +113,8 @@ export class Freezer {
     const isList = Array.isArray(object) && prototype === Array.prototype;
     if (isList && keys.length === object.length + 1 && keys.at(-1) === 'length')
       return object.map((item, index) => this.jsonOf(item, [...path, index]));
-    const isBare = keys.length === 0 && [Map.prototype, Set.prototype].includes(prototype);
-    const isCollection = isBare && (object instanceof Map || object instanceof Set);
+    const hasNoFields = keys.length === 0 && [Map.prototype, Set.prototype].includes(prototype);
+    const isCollection = hasNoFields && (object instanceof Map || object instanceof Set);
     if (isCollection && [...object.keys()].every(isAtom)) return this.#collection(object, path);
     const all = object instanceof Uint8Array ? [] : Object.getOwnPropertyNames(object);
     const names = Array.isArray(object) ? all.filter((name) => name !== 'length') : all;
@@ -159,7 +159,7 @@ export class Freezer {
     const items = itemsOf(object)?.map((item, index) =>
       this.jsonOf(item, [...path, 'items()', index]),
     );
-    if (prototype && !reflectable.has(prototype))
+    if (prototype && !inspectedPrototypes.has(prototype))
       this.#rejectInternalState(object, items !== undefined, path);
     const symbols = Object.getOwnPropertySymbols(object).map((symbol) => {
       const key = this.#constants.keyOf(symbol);
@@ -181,7 +181,7 @@ export class Freezer {
     const slots = currentInspector()?.hiddenSlotsOf(object);
     const hidden = isOrdinary ? slots?.find((slot) => slot.startsWith('#')) : 'internal state';
     if (hidden) this.#reject(path, `is an instance of ${object.constructor.name} with ${hidden}`);
-    if (slots) reflectable.add(Object.getPrototypeOf(object));
+    if (slots) inspectedPrototypes.add(Object.getPrototypeOf(object));
   }
 
   #reject(path: JsonPath, problem: string): never {

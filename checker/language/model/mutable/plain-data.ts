@@ -17,29 +17,29 @@ export const hexOf = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** The result has the type `Data`. A reference back to an enclosing object becomes undefined. */
-export function toPlainData(value: unknown, converted = new Map<object, unknown>()): unknown {
+export function toPlainData(value: unknown, cache = new Map<object, unknown>()): unknown {
   if (isAtom(value) || isImmutable(value)) return value;
   if (typeof value !== 'object' || value === null)
     return typeof value === 'symbol' ? String(value) : undefined;
-  if (converted.has(value) || processLists.has(value)) return converted.get(value);
-  converted.set(value, undefined);
-  const data = contentsOf(value, (part) => toPlainData(part, converted));
-  converted.set(value, data);
+  if (cache.has(value) || processLists.has(value)) return cache.get(value);
+  cache.set(value, undefined);
+  const data = contentsOf(value, (part) => toPlainData(part, cache));
+  cache.set(value, data);
   return data;
 }
 
-function contentsOf(live: object, convert: (part: unknown) => unknown): unknown {
-  if (live instanceof Uint8Array) return { hex: hexOf(live) };
-  if (live instanceof Date) return { time: live.getTime() };
-  if (live instanceof Map && [...live.keys()].every(isAtom))
-    return ImmutableMap([...live].map(([key, item]) => [key, convert(item)]));
-  if (live instanceof Set && [...live].every(isAtom)) return ImmutableSet(live);
-  if (Array.isArray(live) || live instanceof Map || live instanceof Set)
-    return [...live].map(convert);
-  const fields = Object.entries(live).filter(
+function contentsOf(object: object, convert: (part: unknown) => unknown): unknown {
+  if (object instanceof Uint8Array) return { hex: hexOf(object) };
+  if (object instanceof Date) return { time: object.getTime() };
+  if (object instanceof Map && [...object.keys()].every(isAtom))
+    return ImmutableMap([...object].map(([key, item]) => [key, convert(item)]));
+  if (object instanceof Set && [...object].every(isAtom)) return ImmutableSet(object);
+  if (Array.isArray(object) || object instanceof Map || object instanceof Set)
+    return [...object].map(convert);
+  const fields = Object.entries(object).filter(
     ([name, part]) => typeof part !== 'function' && !isHiddenField(name),
   );
   const record = Object.fromEntries(fields.map(([name, part]) => [name, convert(part)]));
-  originalPrototypes.set(record, Object.getPrototypeOf(live));
+  originalPrototypes.set(record, Object.getPrototypeOf(object));
   return record;
 }

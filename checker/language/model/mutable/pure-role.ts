@@ -28,14 +28,14 @@ const definitions = new WeakMap<object, AnyMutableRole>();
 export const definitionOf = (role: Role<unknown>) => definitions.get(unwrapFunction(role.initial));
 
 /** Each function of the result restores the object from the local state, runs the user's function on it, and stores it again. */
-export function pureRole(role: AnyMutableRole, shared: ConstantRegistry): Role<JsonFields> {
+export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): Role<JsonFields> {
   const { view, replay, unordered, constants, durable = [], ...plain } = role;
   const { initial, recover, on = {}, actions = {}, timers, ...others } = plain;
   if (replay && !view) reject('mutableRole: replay needs a view, which is what properties read.');
   if (view && durable !== 'everything' && durable.length > 0 && !recover)
     reject('mutableRole: with a view, add recover(object, context, saved) for the durable fields.');
   definitions.set(initial, role);
-  const storage = new Storage(role, shared);
+  const storage = new Storage(role, registry);
   const handler = (name: string) => (local: JsonFields, message: object, context: AnyContext) =>
     stepsOf(storage, context, local, ['on', name, { ...message }]);
   const action =
@@ -88,11 +88,11 @@ function stepsOf(storage: Storage, context: AnyContext, state?: JsonFields, inpu
     picks = nextPicks(call);
   }
   if (!local) return steps.length > 0 ? steps : reject('initial has abandoned every state.');
-  const effective = steps.filter(
+  const nonEmpty = steps.filter(
     ({ next, sends, timers }) =>
       sends.length > 0 || timers.length > 0 || canonicalKey(next) !== canonicalKey(local),
   );
-  return input?.[0] === 'actions' || effective.length === 0 ? effective : steps;
+  return input?.[0] === 'actions' || nonEmpty.length === 0 ? nonEmpty : steps;
 }
 
 /** Runs a call, records it for the guard, and returns the next local state; undefined if the call is abandoned (not enabled). */
@@ -100,9 +100,9 @@ function nextState(storage: Storage, call: HandlerCall, local?: JsonFields, inpu
   const { setup } = call;
   let { draws } = setup;
   const repeat = bindCurrentRules((slot: ObjectSlot) => {
-    const again = new HandlerCall(setup);
-    const stored = again.run(() => storage.callInPlace(slot, again, local, input));
-    return resultOf(again, stored && { ...stored, [DRAWS]: draws });
+    const repeatedCall = new HandlerCall(setup);
+    const stored = repeatedCall.run(() => storage.callInPlace(slot, repeatedCall, local, input));
+    return resultOf(repeatedCall, stored && { ...stored, [DRAWS]: draws });
   });
   const guard = storage.role.replay ? undefined : activeCaller.guard;
   try {

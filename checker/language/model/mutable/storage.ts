@@ -13,7 +13,7 @@ import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
 import { Freezer } from './freeze.ts';
 import { type JsonFields, type JsonPath, reject, USE_REPLAY } from './frozen-json.ts';
-import { byPath, jsonOfRecord, type ObjectsByPath, Thawer } from './thaw.ts';
+import { byPath, type ObjectsByPath, snapshotOf, Thawer } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
 
@@ -46,7 +46,7 @@ interface PastCall extends Pick<CallSetup, 'picks' | 'draws'> {
 }
 
 const MAX_IDLE = 10;
-const ENDLESS = `${MAX_IDLE} actions in a row have no visible effect. With replay, each call leads to a new state, so the search would never end. Disable the action with when(condition).`;
+const IDLE_ERROR = `${MAX_IDLE} actions in a row have no visible effect. With replay, each call leads to a new state, so the search would never end. Disable the action with when(condition).`;
 
 /** The internal field for the snapshot of an object that has a view. */
 const OBJECT = '~ object';
@@ -62,7 +62,7 @@ export class Storage {
   readonly #shared: ConstantRegistry;
   readonly #constants = new ConstantRegistry();
   /** The processes and choices whose initial states have been searched for constants and closures. */
-  readonly #examined = new Set<string>();
+  readonly #checkedInitials = new Set<string>();
 
   constructor(role: AnyMutableRole, shared: ConstantRegistry) {
     this.role = role;
@@ -83,11 +83,11 @@ export class Storage {
     if (this.role.replay) return this.#callAfterReplay(call, local, input);
     if (!local || !input) return this.callInPlace({}, call);
     const { instance, paths: before } = this.#thaw(local, call.setup);
-    const received = this.#apply(instance.live, input);
+    const inputParts = this.#apply(instance.live, input);
     if (call.isAbandoned) return undefined;
     try {
       const { local: next, paths } = this.#freeze(instance);
-      if ([...paths.keys()].every((part) => before.has(part) || received.has(part))) return next;
+      if ([...paths.keys()].every((part) => before.has(part) || inputParts.has(part))) return next;
     } catch (error) {
       // A new part that cannot be copied may turn out to be a constant.
       if (!(error instanceof ModelError)) throw error;
@@ -104,7 +104,7 @@ export class Storage {
     if (!local || !input) {
       const live = this.#create();
       if (call.isAbandoned) return undefined;
-      const initial = this.#adopt(call.setup, live);
+      const initial = this.#freezeInitial(call.setup, live);
       slot.instance = initial.instance;
       return initial.local;
     }
@@ -120,27 +120,27 @@ export class Storage {
     const { context: original, sourcesFor, picks, draws } = call.setup;
     if (!sourcesFor) reject('holds/core cannot use replay, which stores every input forever.');
     // Only this method writes the field.
-    const past = (local?.[CALLS] ?? []) as readonly PastCall[];
+    const history = (local?.[CALLS] ?? []) as readonly PastCall[];
     const get = () => reject('with replay, a role cannot read its timers or its clock.');
-    const timeless = { ...original, remaining: get, isRunning: get };
-    const context = Object.defineProperty(timeless, 'now', { get });
+    const withoutTimers = { ...original, remaining: get, isRunning: get };
+    const context = Object.defineProperty(withoutTimers, 'now', { get });
     let live = {};
-    const take = (next?: HandlerInput) => {
+    const applyCall = (next?: HandlerInput) => {
       if (next) this.#apply(live, next);
       else live = this.#create();
     };
-    for (const earlier of past)
-      new HandlerCall({ ...call.setup, ...earlier, context }).run(() => take(earlier.input));
-    take(input);
+    for (const pastCall of history)
+      new HandlerCall({ ...call.setup, ...pastCall, context }).run(() => applyCall(pastCall.input));
+    applyCall(input);
     if (call.isAbandoned) return undefined;
     const view = this.#freezeView(live);
     const isIdle =
       input?.[0] === 'actions' &&
       call.sends.length === 0 &&
       canonicalKey({ ...local, ...view }) === canonicalKey(local);
-    const idle = isIdle ? (past.at(-1)?.idle ?? 0) + 1 : 0;
-    if (idle > MAX_IDLE) reject(ENDLESS);
-    return { ...view, [CALLS]: [...past, { picks, draws, input, idle }] };
+    const idle = isIdle ? (history.at(-1)?.idle ?? 0) + 1 : 0;
+    if (idle > MAX_IDLE) reject(IDLE_ERROR);
+    return { ...view, [CALLS]: [...history, { picks, draws, input, idle }] };
   }
 
   readonly #create = (): object => toObject(invoke(this.role.initial, CONTEXT));
@@ -148,12 +148,12 @@ export class Storage {
   /** Runs a handler on a live object. Returns the objects of its input. */
   #apply(live: object, [table, name, data]: HandlerInput): ReadonlyMap<object, JsonPath> {
     const thawer = new Thawer(this.#shared, !this.role.unordered);
-    const received = thawer.thaw(data && jsonOfRecord(data));
-    const [input] = received.keys();
+    const inputParts = thawer.thaw(data && snapshotOf(data));
+    const [input] = inputParts.keys();
     const handler = Reflect.get(table === 'recover' ? this.role : this.role[table]!, name);
     if (table === 'on') invoke(handler, live, input, CONTEXT);
     else invoke(handler, live, CONTEXT, input);
-    return received;
+    return inputParts;
   }
 
   #freezeView(live: object): JsonFields {
@@ -176,9 +176,11 @@ export class Storage {
   }
 
   /** Freezes a result of `initial`. The first time, it is compared with a second result, which shares only constants with it. */
-  #adopt(setup: CallSetup, live: object) {
+  #freezeInitial(setup: CallSetup, live: object) {
     const key = `${setup.context.self} ${setup.picks}`;
-    const second = this.#examined.has(key) ? undefined : new HandlerCall(setup).run(this.#create);
+    const second = this.#checkedInitials.has(key)
+      ? undefined
+      : new HandlerCall(setup).run(this.#create);
     if (second === live) reject('initial must create a new object each time: () => new Server().');
     if (second) this.#constants.learn(live, second);
     const freezeInitial = (object: object) => {
@@ -188,16 +190,16 @@ export class Storage {
     };
     const first = freezeInitial(live);
     if (second) rejectClosureState(first.parts, freezeInitial(second).parts);
-    this.#examined.add(key);
+    this.#checkedInitials.add(key);
     return first;
   }
 
   #thaw(local: JsonFields, setup: CallSetup) {
     const picks = local[PICKS];
     const start = Array.isArray(picks) ? new HandlerCall({ ...setup, picks, draws: 0 }) : undefined;
-    const template = start?.run(() => this.#adopt(start.setup, this.#create()));
+    const template = start?.run(() => this.#freezeInitial(start.setup, this.#create()));
     const thawer = new Thawer(this.#constants, !this.role.unordered, template?.parts);
-    const paths = thawer.thaw(this.role.view ? local[OBJECT] : jsonOfRecord(local));
+    const paths = thawer.thaw(this.role.view ? local[OBJECT] : snapshotOf(local));
     const [live = {}] = paths.keys();
     return { instance: { closures: new Map(), picks: [], ...template?.instance, live }, paths };
   }
@@ -214,14 +216,14 @@ const toObject = (value: unknown): object => Object(value);
 function rejectClosureState(parts: ObjectsByPath, second: ObjectsByPath): void {
   const variablesOf = (part: unknown) =>
     (typeof part === 'function' && currentInspector()?.hiddenVariablesOf(part)) || [];
-  const reached = new Map<unknown, readonly [path: string, counterpart: unknown]>();
-  for (const [path, part] of parts) reached.set(part, [path, second.get(path)]);
-  for (const [part, [path, counterpart]] of reached)
+  const visited = new Map<unknown, readonly [path: string, counterpart: unknown]>();
+  for (const [path, part] of parts) visited.set(part, [path, second.get(path)]);
+  for (const [part, [path, counterpart]] of visited)
     for (const [index, { name, value, isAssigned }] of variablesOf(part).entries()) {
       const other = variablesOf(counterpart)[index]?.value;
-      const isCopied = Object.is(value, other) || reached.has(value);
+      const isCopied = Object.is(value, other) || visited.has(value);
       if (isAssigned || (!isCopied && typeof value !== 'function'))
         reject(`state${path} closes over ${name}, so it cannot be copied. ${USE_REPLAY}`);
-      if (!isCopied) reached.set(value, [path, other]);
+      if (!isCopied) visited.set(value, [path, other]);
     }
 }

@@ -13,7 +13,7 @@ import { defineField, formatPath, isAtom, jsonField, reject } from './frozen-jso
 const HIDDEN = jsonField('');
 
 /** The snapshot in a result of `Freezer.record`, whose internal (hidden) fields take precedence over those that properties see. */
-export function jsonOfRecord(record: JsonFields): unknown {
+export function snapshotOf(record: JsonFields): unknown {
   const fields = {};
   for (const name of Object.keys(record)) {
     const hidden = name.startsWith(HIDDEN) && record[name];
@@ -51,36 +51,37 @@ export class Thawer {
   }
 
   /** Returns the objects with their paths, the root first. */
-  thaw(json: unknown): ReadonlyMap<object, JsonPath> {
-    this.#build(json, []);
+  thaw(snapshot: unknown): ReadonlyMap<object, JsonPath> {
+    this.#build(snapshot, []);
     if (!this.#hasLinks || this.#targets) return this.#paths;
     this.#targets = byPath(this.#paths);
-    return this.thaw(json);
+    return this.thaw(snapshot);
   }
 
-  #build(json: unknown, path: JsonPath): unknown {
-    if (isAtom(json)) return json;
+  #build(snapshot: unknown, path: JsonPath): unknown {
+    if (isAtom(snapshot)) return snapshot;
     const child = (part: unknown, key: unknown) => this.#build(part, [...path, key]);
-    if (Array.isArray(json)) return Object.assign(this.#allocate([], path), json.map(child));
-    if (immutable.isSet(json)) return add(this.#allocate(new Set(), path), json.toArray());
-    if (immutable.isMap(json)) {
+    if (Array.isArray(snapshot))
+      return Object.assign(this.#allocate([], path), snapshot.map(child));
+    if (immutable.isSet(snapshot)) return add(this.#allocate(new Set(), path), snapshot.toArray());
+    if (immutable.isMap(snapshot)) {
       const map = this.#allocate(new Map(), path);
-      json.forEach((item, key) => void add(map, [key, child(item, key)]));
+      snapshot.forEach((item, key) => void add(map, [key, child(item, key)]));
       return map;
     }
-    if (immutable.isImmutable(json)) return json;
+    if (immutable.isImmutable(snapshot)) return snapshot;
     // Every other snapshot is an object: either a tagged one, or the fields of a plain object.
-    const fields = json as JsonFields;
-    const tagged: Tagged = '~' in fields ? (json as Tagged) : { '~': 'object', fields };
+    const fields = snapshot as JsonFields;
+    const tagged: Tagged = '~' in fields ? (snapshot as Tagged) : { '~': 'object', fields };
     return tagged['~'] === 'object' ? this.#object(tagged, path) : this.#resolve(tagged);
   }
 
-  #resolve(json: Exclude<Tagged, ObjectJson>): unknown {
-    if (json['~'] === 'immutable') return json.value;
-    if (json['~'] === 'constant') return this.#constants.get(json.key);
-    if (json['~'] === 'processes') return processesOf(json.role);
-    const path = formatPath(json.path);
-    if (json['~'] === 'closure') return this.#template?.get(path);
+  #resolve(snapshot: Exclude<Tagged, ObjectJson>): unknown {
+    if (snapshot['~'] === 'immutable') return snapshot.value;
+    if (snapshot['~'] === 'constant') return this.#constants.get(snapshot.key);
+    if (snapshot['~'] === 'processes') return processesOf(snapshot.role);
+    const path = formatPath(snapshot.path);
+    if (snapshot['~'] === 'closure') return this.#template?.get(path);
     this.#hasLinks = true;
     if (this.#targets?.has(path) === false) reject(`a crash erases state${path}, which is in use.`);
     return this.#targets?.get(path);
@@ -98,13 +99,17 @@ export class Thawer {
     add(object, items?.map((item, index) => this.#build(item, [...path, 'items()', index])) ?? []);
     const names = Object.keys(fields);
     for (const name of this.#isOrdered ? new Set([...order, ...names.sort()]) : names) {
-      const json = fields[name];
-      defineField(object, name, isAtom(json) ? json : this.#build(json, [...path, name]));
+      const snapshot = fields[name];
+      defineField(
+        object,
+        name,
+        isAtom(snapshot) ? snapshot : this.#build(snapshot, [...path, name]),
+      );
     }
-    for (const [name, json] of Object.entries(symbols)) {
+    for (const [name, snapshot] of Object.entries(symbols)) {
       // These names are the keys of symbols.
       const symbol = this.#constants.get(name) as symbol;
-      defineField(object, symbol, this.#build(json, [...path, name]));
+      defineField(object, symbol, this.#build(snapshot, [...path, name]));
     }
     return object;
   }
@@ -137,12 +142,13 @@ function overwrite(old: object, created: object): boolean {
 
 /** An object of a class, with the contents of a Date or a byte array but without fields or members. */
 function create(prototype: object | null, items: readonly unknown[] | undefined): object {
-  const like = Object.create(prototype);
-  if (items === undefined) return like;
-  let object: object = like instanceof Map ? new Map() : like instanceof Set ? new Set() : [];
-  if (like instanceof Date) object = new Date(Number(items[0]));
-  if (like instanceof Uint8Array)
-    object = Uint8Array.from(String(items[0]).match(/../g) ?? [], (two) => Number(`0x${two}`));
+  const instance = Object.create(prototype);
+  if (items === undefined) return instance;
+  let object: object =
+    instance instanceof Map ? new Map() : instance instanceof Set ? new Set() : [];
+  if (instance instanceof Date) object = new Date(Number(items[0]));
+  if (instance instanceof Uint8Array)
+    object = Uint8Array.from(String(items[0]).match(/../g) ?? [], (hex) => Number(`0x${hex}`));
   return Object.setPrototypeOf(object, prototype);
 }
 
