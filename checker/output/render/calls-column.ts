@@ -1,4 +1,7 @@
-/** Draws the call history of a linearizability check beside a sequence diagram, to show which call cannot be linearized. */
+/**
+ * Draws the call history of a linearizability check beside a sequence diagram, to show which call cannot be linearized. In a saved call,
+ * `place` is its rank in the linearization, `instead` is the correct result if it had another, and `'answered'` means that it returned.
+ */
 
 import { groupBy } from '../../language/collections.ts';
 import type { CallJson } from '../../language/property/calls-json.ts';
@@ -24,12 +27,12 @@ export interface Timeline {
   readonly header: number;
   /** The y coordinate of the initial state, then of each step. */
   readonly steps: readonly number[];
-  /** The edges of the chart. */
+  /** The edges of the diagram. */
   readonly right: number;
   readonly bottom: number;
 }
 
-/** Space between the chart and the calls, and between the lanes of calls. */
+/** Space between the diagram and the calls, and between the lanes of calls. */
 const GAP = 26;
 const MAX_TEXT_WIDTH = 150;
 
@@ -90,7 +93,7 @@ function drawHeader({ client, left, width }: Lane, index: number, { top, header 
 
 /** The label of a bar: the call, and how it ended unless its response agrees with the linearization. */
 function barLabel(call: CallJson): readonly Paragraph[] {
-  const { text, end, instead } = call;
+  const { text, end, instead: expected } = call;
   const title = paragraph(text, TITLE, MAX_TEXT_WIDTH);
   if (isUnlinearizable(call))
     return [title, paragraph('cannot be linearized', UNLINEARIZABLE, MAX_TEXT_WIDTH)];
@@ -98,7 +101,7 @@ function barLabel(call: CallJson): readonly Paragraph[] {
   const ending = end === 'pending' ? 'no response' : interruptedText(call);
   return [
     title,
-    paragraph(instead === undefined ? ending : `${ending}: ${instead}`, CHANGE, MAX_TEXT_WIDTH),
+    paragraph(expected === undefined ? ending : `${ending}: ${expected}`, CHANGE, MAX_TEXT_WIDTH),
   ];
 }
 
@@ -128,7 +131,7 @@ const startOf = ({ from }: CallJson, { steps, bottom }: Timeline): number =>
 const endOf = ({ to }: CallJson, { steps, bottom }: Timeline): number =>
   ((to === undefined ? undefined : steps[to]) ?? bottom) - BAR_MARGIN;
 
-/** Lines from the chart to a bar, at the steps that invoke and end the call. */
+/** Lines from the diagram to a bar, at the steps that invoke and end the call. */
 function drawGuides(
   call: CallJson,
   index: number,
@@ -168,11 +171,11 @@ function linearizationPoints(
   { calls: history }: Trace,
   timeline: Timeline,
 ): ReadonlyMap<number, number> {
-  const { keeps, calls = [] } = history ?? {};
+  const { keeps: ordering, calls = [] } = history ?? {};
   const order = calls
     .flatMap((call) => (call.place === undefined ? [] : [{ call, place: call.place }]))
     .toSorted((a, b) => a.place - b.place);
-  if (keeps === 'program')
+  if (ordering === 'program')
     return new Map(
       order.map(({ call, place }) => [
         place,

@@ -1,4 +1,8 @@
-/** Draws the message arrows of a sequence diagram, with their labels and the marks of lost and duplicated messages. */
+/**
+ * Draws the message arrows of a sequence diagram (a chart), with their labels and the marks of lost and duplicated messages. An arrow's
+ * `into` is the kind of its end, where `'next round'` is the next iteration of a cycle; a row's `port` is the height at which its arrow
+ * arrives.
+ */
 
 import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
 import type { IncomingArrow } from './chart-rows.ts';
@@ -66,7 +70,7 @@ function routeArrow(arrow: Arrow, layout: ChartLayout): readonly Point[] {
 
 /**
  * The route of a message that arrives in the next iteration of a cycle: to the gutter before the receiver's lane, then down to the end.
- * @param share how far into the gutter it turns, so that such arrows do not overlap
+ * @param fraction how far into the gutter it bends, so that such arrows do not overlap
  */
 function routeToCycleEnd(arrow: Arrow, layout: ChartLayout, share: number): readonly Point[] {
   const start = startOf(arrow, layout);

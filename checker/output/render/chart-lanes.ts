@@ -1,5 +1,7 @@
 /**
  * Chooses the lanes of a sequence diagram, one for each process that takes part, and builds their headers, which show the initial state.
+ * `Trace.starts` lists the fields in which the initial states differ; the members of a state-machine model are its processes; `shapeOf`
+ * decodes a value's JSON.
  */
 
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
@@ -23,7 +25,7 @@ function globalLaneName(trace: Trace): string {
 
 /**
  * The lanes to draw, apart from that of a refinement's abstract system: the processes that take part or that the violation names, or all
- * processes in the explorer (`isLive`). A state-machine model whose actions belong to no process has a single lane.
+ * processes in the explorer (`isInteractive`). A state-machine model whose actions belong to no process has a single lane.
  */
 export function lanesToDraw(
   trace: Trace,

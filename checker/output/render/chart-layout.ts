@@ -1,4 +1,4 @@
-/** Computes the coordinates of a sequence diagram's lanes and rows from the sizes of their labels. */
+/** Computes the coordinates of the lanes and rows of a sequence diagram (a chart) from the sizes of their labels. */
 
 import type { ChartRow } from './chart-rows.ts';
 import { PADDING } from './diagram.ts';
@@ -32,6 +32,7 @@ export interface ChartLayout {
 }
 
 const MIN_LANE_WIDTH = 84;
+/** The width of an arrow's diagonal segment. */
 const SLANT = 40;
 const ROW_GAP = 9;
 

@@ -1,4 +1,4 @@
-/** Builds and measures the rows of a sequence diagram, one for each step, so that the layout can position them. */
+/** Builds and measures the rows of a sequence diagram (a chart), one for each step, so that the layout can position them. */
 
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
 import { abstractStyle, CHANGE, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
@@ -11,7 +11,7 @@ import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
 export interface ChartRow {
   readonly step: DisplayStep;
   readonly lane: number;
-  /** None for a loss, a duplication or an idle step. */
+  /** Empty for a step without an effect (idle), and for a loss or a duplication, which is drawn as a small mark. */
   readonly cells: readonly Cell[];
   readonly arrival: IncomingArrow | undefined;
   /** The distance from the top to the arrow of the arrival. */
@@ -21,7 +21,7 @@ export interface ChartRow {
   readonly height: number;
 }
 
-/** A box in one lane: the step itself, its accesses to shared fields, or the matching step of the abstract system. */
+/** A box in one lane: the step itself, its accesses to shared fields, or the matching step of a refinement's abstract system. */
 export interface Cell {
   readonly name: 'step' | 'shared' | 'abstract';
   readonly lane: number;

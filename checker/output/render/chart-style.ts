@@ -74,7 +74,10 @@ export function messageColours({ steps }: Trace): (kind: string) => string {
 
 export const messageName = (colour: string): TextStyle => ({ size: 9.5, colour, bold: true });
 
-/** The style of a step's box. */
+/**
+ * The style of a step's box. `lie` is a Byzantine process's arbitrary message, `late` a message delay, and `jump` and `drift` are clock
+ * faults.
+ */
 export function stepStyle(transition: Transition): BoxStyle {
   switch (transition.kind) {
     case 'act':
@@ -120,7 +123,7 @@ export const RANK: BoxStyle = { fill: GREEN, border: GREEN };
 /** The line from a step to the call that it invokes or completes. */
 export const GUIDE = { colour: '#B5B5B5', style: 'dotted', thickness: 1 } as const;
 
-/** The style of a call's bar. */
+/** The style of a call's bar in a linearizability history: it returned (`answered`), is pending, or was interrupted (`cut off`). */
 export function callStyle(end: CallJson['end'] | 'unlinearizable'): BoxStyle {
   switch (end) {
     case 'answered':
@@ -133,7 +136,7 @@ export function callStyle(end: CallJson['end'] | 'unlinearizable'): BoxStyle {
   }
 }
 
-/** The colour of a violation or a witness. */
+/** The colour for the kind of trace (`shows`): a violation, a witness or a pruned execution. */
 export const verdictColour = ({ property }: Trace): string => VERDICT_STYLES[property.shows].border;
 
 const VERDICT_STYLES = { violation: BAD, witness: GOOD, pruned: SHARED };
@@ -151,6 +154,7 @@ export const lastStepStyle = (trace: Trace, style: BoxStyle): BoxStyle =>
     ? style
     : { ...style, border: verdictColour(trace), thickness: 3 };
 
+// The styles of a storyboard, whose frames show each process as a row of parts: badges, values and cells.
 export const FRAME: BoxStyle = { fill: '#FFFFFF', border: '#8A8A8A' };
 export const FRAME_TITLE: TextStyle = { size: 13, colour: INK, bold: true };
 export const FRAME_DECISION: TextStyle = { size: 11.5, colour: VERMILION, bold: true };

@@ -14,7 +14,7 @@ import { faultBudgets } from '../report/fault-budgets.ts';
 export const headline = ({ spec, variant, steps, loop }: Trace): string =>
   `${spec}${variant === null ? '' : `, variant ${variant}`}: ${describeLength(steps.length, loop)}`;
 
-/** The title of a diagram: `Violation of Election Safety (“at most one leader is elected in a term”)`. */
+/** The title of a diagram, by the kind of trace (`shows`): `Violation of Election Safety (“at most one leader is elected in a term”)`. */
 export function diagramTitle({ property: { shows, name, label } }: Trace): string {
   const property = label === undefined ? `“${name}”` : `${label} (“${name}”)`;
   return `${LABELS[shows].title} ${property}`;
@@ -50,10 +50,10 @@ const isBudget = (name: string, value: ParameterValue): boolean =>
 export function variantChanges({
   format,
   parameters,
-  instead = {},
+  instead: originals = {},
   steps,
 }: Trace): readonly string[] {
-  const set = Object.entries(instead).map(
+  const set = Object.entries(originals).map(
     ([name, original]) =>
       `${currentName(name, parameters, format === 'holds-trace/2')} to ${parameters[name]} instead of ${original}`,
   );

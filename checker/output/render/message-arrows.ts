@@ -15,8 +15,8 @@ export interface Arrow {
   /** Whether it starts at the mark of a duplication, not at the box of its sender. */
   readonly fromMark: boolean;
   /**
-   * Where it ends: at its receiver's box, at the mark of a loss or a duplication, or at the end of a cycle if it arrives in the next
-   * iteration.
+   * Where it ends: at its receiver's box, at the symbol (mark) of a loss or a duplication, or at the end of a cycle if it arrives in the
+   * next iteration (`'next round'`).
    */
   readonly into: 'box' | 'loss' | 'duplication' | 'next round';
 }

@@ -8,7 +8,7 @@ const WIDTH = 100;
  * Formats JSON for committed files, so that diffs are easy to read: a value that fits on one line stays on one line, and keys keep their
  * order.
  * @param indent the indentation of the line where the value starts
- * @param used the number of characters before it on that line
+ * @param column the number of characters before it on that line
  */
 export function prettyJson(json: Json, indent = '', used = 0): string {
   const line = oneLine(json);

@@ -1,4 +1,4 @@
-/** Draws a trace as a sequence diagram: a lane for each process, time running downward, and an arrow for each message. */
+/** Draws a trace as a sequence diagram (a chart): a lane for each process, time running downward, and an arrow for each message. */
 
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -33,7 +33,8 @@ const MIN_STEPS_FOR_FOOTER = 12;
 
 /**
  * Draws the diagram downward from `top`. In a state-machine model, each process that acts has a lane, and shared fields have their own.
- * @param live the label widths in the explorer, where the user can extend the trace, so that every process and every step is drawn
+ * @param explorerWidths the label widths in the explorer, where the user can extend the trace, so that every process and every step is drawn, even
+ * one without an effect (idle)
  */
 export function drawSequenceDiagram(trace: Trace, top: number, live?: LabelWidths): Drawing {
   const isLive = live !== undefined;

@@ -11,7 +11,10 @@ import { ASIDE, CHANGE, DECISION, messageName, SMALL, TITLE } from './chart-styl
 import type { Arrow } from './message-arrows.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
-/** The text of a step's box: its number and transition, the changes, and the sent messages that never arrive. */
+/**
+ * The label of a step's box: its number and transition, the changes, a variant's wrong results (`overruled`), and the sent messages that
+ * never arrive.
+ */
 export function stepText(step: DisplayStep, width: number): readonly Paragraph[] {
   return [
     paragraph(`${step.number}. ${stepTitle(step)}`, TITLE, width),
@@ -21,7 +24,7 @@ export function stepText(step: DisplayStep, width: number): readonly Paragraph[]
   ];
 }
 
-/** The title of a step: `receives vote`. */
+/** The title of a step: `receives vote`. A `lie` is a Byzantine process's arbitrary message. */
 export const stepTitle = ({ transition, isByzantine }: DisplayStep): string =>
   transition.kind === 'lie'
     ? `lies to ${transition.to}`
@@ -41,29 +44,25 @@ export interface ArrowText {
 }
 
 export function arrowText(
-  { lifetime: journey, into, toStep }: Arrow,
+  { lifetime, into: end, toStep }: Arrow,
   { sends }: DisplayStep,
   colour: string,
   width: number,
 ): ArrowText {
-  const { message, isCopy } = journey;
+  const { message, isCopy } = lifetime;
   const fields = briefFields(message);
   const name = isCopy ? `${message.kind} (copy)` : message.kind;
   const mark = {
     box: '',
     loss: `${toStep}. lost`,
     duplication: `${toStep}. duplicated`,
-    'next round': '',
-  }[into];
+    'next round': '', // It arrives in the next iteration of a cycle.
+  }[end];
   return {
     above: [...paragraphs(mark, TITLE, width), paragraph(name, messageName(colour), width)],
     below: [
       ...paragraphs(fields, SMALL, width),
-      ...paragraphs(
-        into === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '',
-        ASIDE,
-        width,
-      ),
+      ...paragraphs(end === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '', ASIDE, width),
     ],
   };
 }

@@ -1,6 +1,7 @@
 /**
  * Draws the storyboard that a spec declares: a grid of frames above a long sequence diagram, each a snapshot of the processes at a key
- * step.
+ * step. A frame's `shows` maps each process to its parts: badges, values, rows of cells (the first `framed` are highlighted), and timers
+ * with their ticks `left`.
  */
 
 import { filterEntries, sumOf } from '../../language/collections.ts';
@@ -97,7 +98,7 @@ function dropEmptyRows(frames: readonly StoryboardFrame[]): readonly StoryboardF
   }));
 }
 
-/** The number of a step, followed by its milestone or else by its event. */
+/** The number of a step, followed by the frame's caption or else by its event. */
 export function frameHeading({ step, text }: StoryboardFrame, displayed: DisplayStep): string {
   const { transition, lane = '' } = displayed;
   const what =
@@ -107,7 +108,7 @@ export function frameHeading({ step, text }: StoryboardFrame, displayed: Display
   return `${step}. ${text ?? what}`;
 }
 
-/** The heading of a frame, then the results in which the variant differs from the original model. */
+/** The heading of a frame, then the rule results in which the variant differs from the original model (`overruled`). */
 function frameTitle(
   frame: StoryboardFrame,
   displayed: DisplayStep,

@@ -1,6 +1,6 @@
 /**
  * Draws the default storyboard: a table of the key steps and fields above a long sequence diagram, so that the first screen shows the
- * cause.
+ * cause. A column is a field of one process (its owner); `isRead` says that the property reads it.
  */
 
 import { differences } from '../../language/values/differences.ts';
@@ -136,7 +136,7 @@ export function drawStoryboardTable(
 const stepName = ({ number, lane = '' }: DisplayStep) =>
   paragraph(`${number}. ${lane}`, TABLE_NAME, CELL_WIDTH);
 
-/** Describes a step, with its milestone and its changes to the fields that have no column. */
+/** Describes a step, with its caption, its changes to the fields that have no column, and a variant's wrong results (`overruled`). */
 function describeStep(
   { frames }: Trace,
   displayed: DisplayStep,

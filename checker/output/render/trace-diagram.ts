@@ -1,4 +1,7 @@
-/** Composes the diagram of a counterexample or witness: its title, a storyboard if it is long, the sequence diagram, and the verdict. */
+/**
+ * Composes the diagram of a counterexample or witness: its title, a storyboard if it is long, the sequence diagram (the chart), and the
+ * verdict. A trace against a real database, which has `primaryKeys`, is drawn as a list of statements instead.
+ */
 
 import { displayStepsOf } from '../../search/trace/display-steps.ts';
 import { describeFairness, reasonSummary } from '../../search/trace/phrases.ts';
@@ -38,6 +41,7 @@ const SCREEN = { width: 965, height: 550 };
 /** Draws a trace. Unless its chart fits on the first screen, a storyboard comes first, with the verdict below it. */
 export function traceToDiagram(trace: Trace): Diagram {
   const chart = (trace.primaryKeys ? drawStatements : drawSequenceDiagram)(trace, 0);
+  // A declared storyboard's frames hold (in `shows`) what to draw for each process.
   const hasFrames = trace.frames?.some(({ shows }) => Object.keys(shows).length > 0);
   const chartWidth = Math.max(MIN_WIDTH, chart.right);
   const top = heightOf(titleText(trace, chartWidth, 1));

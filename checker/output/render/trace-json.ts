@@ -1,4 +1,7 @@
-/** Writes and reads the JSON files in which counterexamples are saved, committed and replayed. Reading validates every field. */
+/**
+ * Writes and reads the JSON files in which counterexamples are saved, committed and replayed. Reading validates every field. The field
+ * names are a fixed file format, and `Trace` documents each.
+ */
 
 import { UsageError } from '../../language/errors.ts';
 import {
@@ -86,7 +89,10 @@ const ofProcess = { process: aString };
 const ofMessage = { ...ofProcess, from: aString, message: aMessage };
 const ofClock = { ...ofProcess, by: aWholeNumber };
 
-/** The members that each kind of transition must have. */
+/**
+ * The members that each kind of transition must have. `lie` is a Byzantine process's arbitrary message, `late` a message delay, and `away`
+ * the isolated side of a partition.
+ */
 const TRANSITIONS: Readonly<Record<Transition['kind'], Readonly<Record<string, Validator>>>> = {
   act: { ...ofProcess, action: aString },
   action: { action: aString },
@@ -120,7 +126,10 @@ const aTransition: Validator = (value, path) => {
   );
 };
 
-/** The members of a step, in the order in which files have them. */
+/**
+ * The members of a step, in file order. `overruled`: rule calls whose original result (`answer`) a variant replaced (with `instead`);
+ * `rewritten`: fields overwritten with the same value; `meanwhile`: changes in omitted steps; `mark`: why the step matters.
+ */
 const STEP: Readonly<Record<keyof TraceStep, Validator>> = {
   transition: aTransition,
   choice: () => undefined,
@@ -147,7 +156,7 @@ const STEP: Readonly<Record<keyof TraceStep, Validator>> = {
   source: optional(havingFields({ file: aString, line: aWholeNumber })),
 };
 
-/** A part of a process in a frame. */
+/** A part of a process in a storyboard frame. `framed` counts the highlighted cells, and `left` a timer's remaining ticks. */
 const aPart = either(
   'a badge, a value, cells or ticks',
   havingFields({ badge: aString }),
@@ -156,6 +165,7 @@ const aPart = either(
   havingFields({ name: aString, left: aWholeNumber }),
 );
 
+/** A call that returned (`answered`), was interrupted (`cut off`) or is pending, with its linearization rank (`place`) and correct result (`instead`). */
 const aCall = havingFields({
   client: aString,
   text: aString,
@@ -166,7 +176,11 @@ const aCall = havingFields({
   instead: optional(aString),
 });
 
-/** The members of a trace, in the order in which files have them. */
+/**
+ * The members of a trace, in file order. `instead`: the parameter values without the variant; `shows`: the kind of trace, or a frame's
+ * contents; `outline`: not replayed in full; `rises`: counters' growth per cycle; `keeps`: the order that a linearization preserves;
+ * `starts`: the fields in which initial states differ; `focus`: the tables that are always shown.
+ */
 const TRACE: Readonly<Record<keyof Trace, Validator>> = {
   format: oneOf('holds-trace/1', 'holds-trace/2'),
   spec: aString,

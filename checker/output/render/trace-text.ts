@@ -22,7 +22,10 @@ import { statementLines } from './statements/text.ts';
 /** The maximum width of a line that joins several parts, in columns. */
 const WIDTH = 100;
 
-/** A trace as text for the terminal: its execution, then the verdict. */
+/**
+ * A trace as text for the terminal: its execution, then the verdict. One against a real database (with `primaryKeys`) is condensed unless
+ * `isWhole`.
+ */
 export const traceToText = (trace: Trace, options: { readonly isWhole?: boolean } = {}): string =>
   [
     executionToText(trace, options),
@@ -96,6 +99,7 @@ export function causeToText(trace: Trace, lines: number): string {
     .join('\n');
 }
 
+/** The note for a trace that is only an `outline`. */
 const NOT_REPLAYED_NOTE =
   '  There was no time to replay this trace in full. The replay command confirms and completes it.';
 
@@ -120,6 +124,7 @@ function stepLines(trace: Trace, step: DisplayStep, lane: number): readonly stri
 const stepLine = (step: DisplayStep, lane: number): string =>
   `${String(step.number).padStart(4)}  ${(step.lane ?? '').padEnd(lane)}${transitionText(step)}`;
 
+/** The rule results in which a variant differs from the original model (`overruled`). */
 const wrongResults = ({ overruled }: DisplayStep): readonly string[] =>
   overruled.map((line) => `✗ ${line}`);
 
@@ -138,7 +143,7 @@ function joinParts(head: string, parts: readonly string[], indent: string): read
 /** The line before the first step of a cycle. */
 const CYCLE_START = '   ⟳  repeats forever:';
 
-/** The abstract initial state. A trace without steps shows that it is a wrong one. */
+/** The initial state of a refinement's abstract system. A trace without steps means that it is a mismatch. */
 const abstractStart = (
   { system, initial }: NonNullable<Trace['abstract']>,
   isMismatch: boolean,

@@ -9,6 +9,7 @@ export function checkCommand(
   extraOptions: readonly string[] = [],
 ): string {
   const { name, file = 'specs/' } = spec;
+  // `set` holds the overridden settings; `withCurrentNames` replaces their deprecated names.
   const options = [
     ...(variant === undefined ? [] : ['--variant', variant]),
     ...(scope === undefined ? [] : ['--scope', scope]),

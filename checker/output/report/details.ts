@@ -43,10 +43,10 @@ export function propertyLines(report: CheckReport, paint: Colours): readonly str
   const { result } = report;
   const statusWidth = maxLength(result.properties.map(statusText));
   return result.properties.flatMap((property) => {
-    const { scope, status, by } = property;
+    const { scope, status, by: process } = property;
     const [mark, colour] = markOf(property, paint);
     const scopeNote = status === 'reached' && scope !== undefined ? [`(in '${scope}')`] : [];
-    const processNote = by === undefined ? [] : [`(by ${by})`];
+    const processNote = process === undefined ? [] : [`(by ${process})`];
     const [first, ...others] = wrapItems(
       [titleOf(property, report), ...processNote, ...scopeNote],
       WIDTH - statusWidth - 6,
@@ -60,6 +60,7 @@ export function propertyLines(report: CheckReport, paint: Colours): readonly str
 
 type Mark = readonly [symbol: string, colour: Colours['green']];
 
+/** The symbol for a property's status. `untested` is set if it holds vacuously. */
 function markOf({ status, untested }: PropertyResult, paint: Colours): Mark {
   if (untested !== undefined) return ['!', paint.yellow];
   switch (status) {
@@ -116,15 +117,15 @@ const ruleResultCounts = ({
 }: CheckResult): readonly { readonly name: string; readonly results: number }[] =>
   Object.entries(rules).map(([name, callers]) => ({
     name,
-    results: uniqueJson(Object.values(callers).flatMap(({ results: answers }) => answers)).length,
+    results: uniqueJson(Object.values(callers).flatMap(({ results }) => results)).length,
   }));
 
-/** How often each action and fault was taken. */
+/** How often each action and fault occurred (its `taken` count). */
 export function transitionLines(result: CheckResult): readonly string[] {
-  const taken = result.actions.filter(({ taken }) => taken > 0);
-  const isDiscarded = taken.some(({ name }) => name === 'discard');
+  const actions = result.actions.filter(({ taken }) => taken > 0);
+  const isDiscarded = actions.some(({ name }) => name === 'discard');
   return [
-    ...alignColumns(taken.map(({ name, taken }) => [name, taken] as const)),
+    ...alignColumns(actions.map(({ name, taken }) => [name, taken] as const)),
     ...(isDiscarded ? [DISCARD] : []),
   ];
 }
@@ -135,7 +136,9 @@ const DISCARD = '  discard: a message is dropped because its receiver is down or
 /** The number of transitions that each bound pruned. */
 export const prunedLines = (result: CheckResult): readonly string[] =>
   alignColumns(
-    boundsToShow(result).map(({ name, limit, cut }) => [`${name} ≤ ${limit}`, cut] as const),
+    boundsToShow(result).map(
+      ({ name, limit, cut: pruned }) => [`${name} ≤ ${limit}`, pruned] as const,
+    ),
   );
 
 /** Lays out names and numbers in up to three columns, ordered downward. */

@@ -1,4 +1,7 @@
-/** Formats diagnostics, the warnings and notes about likely modelling errors, for text and JSON reports. */
+/**
+ * Formats diagnostics, the warnings and notes about likely modelling errors, for text and JSON reports. A `message` consists of the
+ * observation (`seen`), why it matters (`why`) and the `remedy`. A spec suppresses a finding by listing it under `accept`.
+ */
 
 import { groupBy } from '../../language/collections.ts';
 import type { FindingCode } from '../../language/findings/codes.ts';

@@ -6,7 +6,11 @@ import { notesOf } from './diagnostics.ts';
 import { rounded } from './numbers.ts';
 import { type CheckReport, continuationOf, shorteningOf } from './outcome.ts';
 
-/** Converts the result of a check to the object that `--format json` prints for scripts and CI. Its field names are public. */
+/**
+ * Converts the result of a check to the object that `--format json` prints for scripts and CI. Its field names are public. `failsAnyway`:
+ * the original model violates the variant's property too; `unreduced`: without symmetry reduction; `parts`: statistics on the state's
+ * fields; `levels`: new states per depth; `by`: the process that reached a witness; `untested`: why a pass is vacuous.
+ */
 export function jsonReport(report: CheckReport): object {
   const { result, violates, failsAnyway, seed } = report;
   return {

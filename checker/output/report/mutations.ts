@@ -10,7 +10,10 @@ import { hanging, table } from './layout.ts';
 import { count, counted } from './numbers.ts';
 import { scopeLine } from './widening.ts';
 
-/** The result of checking a mutant, in which one rule or durable field is replaced. */
+/**
+ * The result of checking a mutant, in which one rule or durable field (its `subject`) is replaced `by` a value, possibly only `within` one
+ * caller. It is killed (`breaks`) or survives (`nothing breaks`).
+ */
 export type MutationResult =
   | {
       readonly kind: 'breaks';
@@ -37,10 +40,7 @@ export interface MutationRow {
   readonly reason: string | undefined;
 }
 
-/**
- * Whether the mutant survives without an explanation. A mutation that is confined to one caller, and changes no result there, does not
- * count.
- */
+/** Whether the mutant survives without an explanation. A mutation of a single caller that changes no result there does not count. */
 export const isUnexplained = ({ mutant, effect, reason }: MutationRow): boolean =>
   reason === undefined &&
   (['nothing breaks', 'too large'].includes(effect.kind) ||
@@ -106,6 +106,7 @@ const violationText = ({ name, path }: PropertyResult): string =>
   `"${name}", ${counted(path?.steps.length ?? 0, 'step')}`;
 
 function survivorText({ searched }: WideningResult['exhaustive']): string {
+  // A search ends as `refused` if the model rejects its settings.
   const searches = searched.filter(({ end }) => end !== 'refused');
   const complete = searches.filter(({ end }) => end === 'complete').length;
   return searches.length === 0
@@ -117,17 +118,17 @@ function survivorText({ searched }: WideningResult['exhaustive']): string {
 export const largerScopeHeading = (paint: Colours): string =>
   `\n${paint.bold('Beyond the scopes')}  larger settings for the surviving mutants\n`;
 
-/** The result of searching a surviving mutant with larger settings. */
+/** The result of searching a surviving mutant with larger settings. With `failsAnyway`, the original model fails with them too. */
 export function largerScopeLine(
   spec: Spec,
   { subject, within, by }: Mutant,
-  { exhaustive: situation, violated, failsAnyway }: WideningResult,
+  { exhaustive, violated, failsAnyway }: WideningResult,
   paint: Colours,
 ): string {
   const property = violated?.properties.find(({ status }) => status === 'violated');
   const isFound = property !== undefined && !failsAnyway;
   const caller = within === undefined ? '' : `, only in ${within}`;
-  const text = property === undefined ? survivorText(situation) : violationText(property);
+  const text = property === undefined ? survivorText(exhaustive) : violationText(property);
   const advice = failsAnyway ? 'the original model also fails in the scope' : 'add the scope';
   const start = `${spec.name}  ${subject}${caller}  ${by}  `;
   const [first = '', ...others] = hanging(`  ${start}`, text);

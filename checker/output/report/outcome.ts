@@ -147,11 +147,12 @@ export const sizeText = (result: Size): string => counted(result.states, unitOf(
 /** Sentences on the interleavings that an unfinished search of async code did complete; none for a search of states. */
 export function progressNotes({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] {
   if (reexecution === undefined) return [];
-  const { awaited, completedCost } = reexecution;
+  const { awaited: pendingCall, completedCost } = reexecution;
   const completed = completedText(completedCost);
-  return [awaited ? `The check was still waiting for ${awaited}. ${completed}` : completed];
+  return [pendingCall ? `The check was still waiting for ${pendingCall}. ${completed}` : completed];
 }
 
+/** @param cost the number of preemptions and faults up to which all interleavings were run */
 function completedText(cost: number): string {
   if (cost < 0) return 'Not even the interleavings without preemptions were completed.';
   if (cost === 0) return 'Every interleaving without preemptions or faults was run.';
@@ -161,7 +162,7 @@ function completedText(cost: number): string {
 /** Sentences on the behaviour that a pass does not cover. */
 export const caveatsOf = ({ reexecution }: Size): readonly string[] => reexecution?.caveats ?? [];
 
-/** Whether a search is of async code, which alone has built-in bounds. */
+/** Whether a search is of async code, which alone has built-in bounds. Only these have a description (`words`). */
 export const isAsync = ({ limits }: CheckResult): boolean =>
   limits.some(({ words }) => words !== undefined);
 

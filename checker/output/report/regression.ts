@@ -122,7 +122,7 @@ export const fileProblems = (files: readonly ComparedFile[]): readonly string[] 
 /**
  * The summary: the number of passed checks, and how to update outdated files.
  * @param planned the number of checks, some of which may not have run after an interruption
- * @param shared the generated files that cover all specs
+ * @param sharedFiles the generated files that cover all specs
  */
 export function regressionSummary(
   rows: readonly RegressionRow[],

@@ -43,8 +43,8 @@ export function scopeLines(result: CheckResult, isDetailed: boolean): readonly s
       labels.includes(name),
     );
     const pruned = boundsToShow(search)
-      .filter(({ cut }) => cut > 0)
-      .map(({ name, cut }) => `${count(cut)} by ${name}`);
+      .filter(({ cut: prunedCount }) => prunedCount > 0)
+      .map(({ name, cut: prunedCount }) => `${count(prunedCount)} by ${name}`);
     return [
       lines[index]!,
       ...hanging('      ', settings.map(formatSetting).join(', ')),

@@ -4,8 +4,8 @@ import { hanging } from './layout.ts';
 import { counted, duration } from './numbers.ts';
 
 /**
- * The notes of a text report on the search itself: actions not taken so far, the chance of a fingerprint collision, states restored from
- * disk, and the function that made it slow.
+ * The notes of a text report on the search itself: actions that have not occurred (`taken` is 0), the chance of a fingerprint collision,
+ * states restored from disk, and the most frequently called function (`busiest`) if it made the search slow.
  */
 export const searchNotes = (result: CheckResult): readonly string[] =>
   [
@@ -53,5 +53,5 @@ function restoredNote({ restored, isOutdated }: CheckResult): readonly string[] 
 const COLLISION_NOTE_STATES = 10_000_000;
 
 /** The evidence that a declared symmetry is wrong. */
-export const asymmetryLines = ({ asymmetry: report }: CheckResult): readonly string[] =>
-  report === undefined ? [] : report.split('\n').flatMap((line) => hanging('  ', line));
+export const asymmetryLines = ({ asymmetry }: CheckResult): readonly string[] =>
+  asymmetry === undefined ? [] : asymmetry.split('\n').flatMap((line) => hanging('  ', line));

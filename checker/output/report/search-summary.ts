@@ -21,7 +21,10 @@ import {
 } from './outcome.ts';
 import { searchesOf } from './scopes-section.ts';
 
-/** Lists the parameters, bounds, faults and network, summarised over all scopes, and then the strategy and size of the search. */
+/**
+ * Lists the parameters, bounds, faults and network, summarised over all scopes but covering searches, and then the strategy and size of the
+ * search.
+ */
 export function searchSummary(report: CheckReport, areScopesListed: boolean): readonly string[] {
   const { result, kind, choices, hasFaults = kind === 'protocol' } = report;
   const all = searchesOf(result);
@@ -38,7 +41,7 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
   const parameters = Object.keys(result.parameters)
     .filter((name) => !listedElsewhere.has(name))
     .map((name) => `${name} = ${formatValues(valuesOf(name))}`);
-  // A bound that the model declares itself does not qualify the result unless it pruned something.
+  // A built-in bound, which has a description (`words`), qualifies the result only if it pruned (`cut`) some transitions.
   const mayPrune = unitOf(result) === 'execution' && !result.complete;
   const relevant = limits.filter(({ words, cut }) => words === undefined || cut > 0 || mayPrune);
   const bounds = [...new Set(relevant.map(({ name }) => name))].map((name) => {
@@ -149,7 +152,7 @@ function sizeTexts(result: CheckResult): readonly string[] {
     return [sizeText(result), counted(transitions, 'step'), duration(seconds)];
   if (result.isCovering)
     return [`${sizeText(result)} (each stands for many states)`, duration(seconds)];
-  // Rounds, and the episodes within them, do not know which states the others have visited.
+  // The rounds of a guided search do not share their visited states, so the total may count a state twice.
   const isSum =
     result.rounds !== undefined && !result.complete && !continuationOf(result)?.exhausted;
   return [

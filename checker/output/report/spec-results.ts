@@ -8,7 +8,7 @@ export interface SpecResults {
   readonly spec: string;
   /** Results of async code have format 2. Earlier versions wrote no format, and counted states and steps differently. */
   readonly format?: 2 | undefined;
-  /** Present if the figures named `states` count executions. */
+  /** Present for a search by re-execution, in which the figures named `states` count executions. */
   readonly isReexecuted?: true | undefined;
   readonly about: string;
   /** The section of the user's own document about this protocol. */

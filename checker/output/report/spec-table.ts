@@ -14,7 +14,7 @@ const END = '<!-- end: specs -->';
 /** Returns the path of the folder with a spec's diagrams. */
 type FolderOf = (spec: string) => string;
 
-/** Replaces the index of all specs between the two marks in a document; undefined if there are no marks. */
+/** Replaces the index of all specs between the two markers in a document; undefined if there are no markers. */
 export const withSpecTable = (
   document: string,
   results: readonly SpecResults[],
@@ -54,6 +54,7 @@ function formatTable(results: readonly SpecResults[], folderOf: FolderOf): strin
 const hasDiagram = ({ picture: diagram, variants }: SpecResults): boolean =>
   diagram !== null || variants.some(({ steps }) => steps !== null);
 
+/** Covering searches are left out if there are others (the ordinary ones). */
 const totalStates = (scopes: SpecResults['scopes']): number =>
   sumOf(ordinarySearches(scopes), ({ states }) => states);
 

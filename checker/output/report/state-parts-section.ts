@@ -1,5 +1,6 @@
 /**
- * Formats the part of a report that explains a state-space explosion: where an unfinished search stopped, and which fields kept growing.
+ * Formats the section of a report that explains a state-space explosion: where an unfinished search stopped, and which parts (fields) of
+ * the state kept growing. A part's `most` is its maximum size in the first half of the search and in all of it.
  */
 
 import { FAULTS } from '../../language/spec/faults.ts';

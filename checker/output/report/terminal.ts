@@ -43,7 +43,7 @@ export interface ReportOptions {
 }
 
 /**
- * Formats a check for `--format text`. The verdict comes last, after the conditions and the counterexample, because a terminal shows the
+ * Formats a check for `--format text`. The verdict comes last, after the settings and the counterexample, because a terminal shows the
  * end of the output. Anything that qualifies the verdict is always included; long lists need `isDetailed`.
  */
 export function terminalReport(

@@ -186,7 +186,7 @@ function modelBoundsText(result: CheckResult): string {
   return descriptions.length === 0 ? '' : ` The search covered ${joinNames(descriptions)}.`;
 }
 
-/** The failed properties. The one with the counterexample comes first. */
+/** Describes the failed properties. The one with the counterexample comes first. */
 function failureTexts(report: CheckReport, isTraceShown: boolean): readonly string[] {
   const shown = failureToShow(report);
   const elsewhere = isSingleScope(report) ? missingWitnesses(report) : [];
@@ -290,7 +290,7 @@ function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
   return `: ${reasonSummary(reason).replace(/\.?$/, '.')}${thrown}`;
 }
 
-/** If a step is enabled where an execution stops, the property cannot already assume `weak(anyStep)`. */
+/** Explains an execution that stutters forever. Unless it is deadlocked (`isStuck`), the property cannot already assume `weak(anyStep)`. */
 function explainStuttering({ isStuck }: PropertyResult, { result }: CheckReport): string {
   // That finding already explains why a task cannot continue.
   if (result.diagnostics?.some(({ code }) => code === 'task-waits-forever')) return '';
@@ -321,6 +321,7 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   const faults = FAULTS.filter((fault) => fault !== 'restart' && kinds.has(fault));
   const without = faults.map((fault) => `${fault}=0`).join();
   const remedy =
+    // A `spread` bound limits the distance between the rising numbers of one family.
     bound.measure.over === 'spread'
       ? `make the model wait for whatever falls behind, or use ordinary numbers and a guard (${bound.measure.family} < limit && …)`
       : 'add a guard to the pruned step, so that the model itself stays within the bound';
@@ -330,7 +331,7 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   ];
 }
 
-/** A remark on the counterexample of a variant whose change plays no part in it. */
+/** A remark on the counterexample of a variant whose change plays no part in it (`isUnchanged`). */
 const unchangedRemark = ({ isUnchanged }: CheckReport): readonly string[] =>
   isUnchanged
     ? [
@@ -345,7 +346,7 @@ function unexpectedResult(report: CheckReport): readonly string[] {
       return [`${expected}, but only other violations were found.`];
     case 'not violated':
       return [`${expected}, but within these bounds it does not.`];
-    case 'fails anyway':
+    case 'fails anyway': // Even without the variant's change.
       return [
         `The original model also violates "${report.violates}", so the variant does not show that its change matters.`,
       ];
@@ -371,7 +372,7 @@ function unfinishedRemark(report: CheckReport): readonly string[] {
       ];
 }
 
-/** Says which `--disk` search ran out of memory, how much it needs, and how to resume it. */
+/** Says which `--disk` search ran out of memory, how much it needs (its `lacking` field), and how to resume it. */
 function outOfMemoryText(
   { scope, scopes = [] }: CheckResult,
   { states, megabytes }: NonNullable<CheckResult['lacking']>,
@@ -381,7 +382,9 @@ function outOfMemoryText(
   return `The search${where} ran out of memory, because the model's values stay in memory even with --disk. It needs about ${count(megabytes)} MB. Repeat the command with --memory ${megabytes} to resume from the ${counted(states, 'state')} on disk.`;
 }
 
-/** Why a search ended early, and which option extends it. */
+/**
+ * Why a search ended early, and which option extends it. `isUnchecked` means that it ended during the checks that follow the exploration.
+ */
 function explainStop(report: CheckReport): string {
   const { result, limits, seed, isBudgeted, declaredLimit } = report;
   if (declaredLimit !== undefined && missesDeclaredLimit(report))

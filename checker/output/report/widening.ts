@@ -29,9 +29,9 @@ const MAX_TARGETS = 4;
 
 /** Lists the searches that used the remaining time: first the exhaustive ones, then the partial ones. */
 export function wideningReport(spec: Spec, widened: WideningResult, paint: Colours): string {
-  const { scopes, exhaustive: situation, errors: faults, isOutdated, violated } = widened;
+  const { scopes, exhaustive, errors, isOutdated, violated } = widened;
   const isWithinScopes = scopes.unfinished.length > 0;
-  if (!isWithinScopes && situation.raisable.length === 0)
+  if (!isWithinScopes && exhaustive.raisable.length === 0)
     return '  There are no larger configurations to try: the spec has no bounds, and no parameter sets a\n  number of processes.\n\n';
   const heading = [
     ...(isWithinScopes ? hanging('', scopesText(widened)) : [largerTitle(widened)]).map(paint.bold),
@@ -43,7 +43,7 @@ export function wideningReport(spec: Spec, widened: WideningResult, paint: Colou
     ...heading,
     ...(isWithinScopes ? [] : [...frontierTable(spec, widened), ...nextSearchLines(spec, widened)]),
     ...guided.flatMap((title) => ['', title, ...guidedTable(spec, widened)]),
-    ...faults.flatMap((error) => [
+    ...errors.flatMap((error) => [
       '',
       ...hanging('  not checked  ', error.replaceAll(/\s+/g, ' ')),
     ]),
@@ -65,10 +65,11 @@ export function wideningNotes(spec: Spec, widened: WideningResult): readonly str
 }
 
 function largerTitle(widened: WideningResult): string {
-  const { exhaustive: situation, seconds, resumed, violated } = widened;
-  const { searched } = situation;
+  const { exhaustive, seconds, resumed, violated } = widened;
+  const { searched } = exhaustive;
   const countOf = (end: ExhaustiveSummary['end']) =>
     searched.filter((search) => search.end === end).length;
+  // A search ends as `refused` if the model rejects its settings.
   const searches = searched.length - countOf('refused') - resumed.searches;
   const outcome = violated === undefined ? noViolationText(widened) : 'one violation';
   return `Beyond the scopes: ${counted(searches, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(countOf('complete'))} complete, ${outcome}`;
@@ -97,15 +98,13 @@ const noViolationText = ({ scopes }: WideningResult): string =>
 const resumedText = (resumed: number): string =>
   resumed === 0 ? '' : ` (plus ${count(resumed)} resumed from --keep)`;
 
-const frontierTable = (
-  spec: Spec,
-  { exhaustive: situation }: WideningResult,
-): readonly string[] => [
+/** The table of how far each scope was searched in each setting that can be raised (`raisable`). */
+const frontierTable = (spec: Spec, { exhaustive }: WideningResult): readonly string[] => [
   '',
   ...table([
-    ['', ...situation.raisable.map(({ name }) => settingName(spec, name))],
-    ...searchedExtents(situation).map((reaches, index) => [
-      clip(situation.scopes[index]?.scope ?? OWN_SETTINGS, MAX_NAME_WIDTH),
+    ['', ...exhaustive.raisable.map(({ name }) => settingName(spec, name))],
+    ...searchedExtents(exhaustive).map((reaches, index) => [
+      clip(exhaustive.scopes[index]?.scope ?? OWN_SETTINGS, MAX_NAME_WIDTH),
       ...reaches.map((reach) => frontierCell(spec, reach)),
     ]),
   ]).map((line) => `  ${line}`.trimEnd()),
@@ -157,11 +156,8 @@ const frontierCell = (
   ].join(' ');
 
 /** The command for the smallest exhaustive search that did not finish. */
-function nextSearchLines(
-  spec: Spec,
-  { exhaustive: situation, scopes }: WideningResult,
-): readonly string[] {
-  const search = smallestUnfinished(situation);
+function nextSearchLines(spec: Spec, { exhaustive, scopes }: WideningResult): readonly string[] {
+  const search = smallestUnfinished(exhaustive);
   if (search === undefined) return [];
   return [
     '',
@@ -175,10 +171,10 @@ function fromNearestScope(
   scopes: WideningResult['scopes']['complete'],
   parameters: ParameterValues,
 ): Partial<Selection> {
-  const all = scopes.map(({ variant, scope, set, parameters: own }) => ({
+  const all = scopes.map(({ variant, scope, set, parameters: scopeValues }) => ({
     variant,
     scope,
-    set: { ...set, ...changedParameters(own, parameters) },
+    set: { ...set, ...changedParameters(scopeValues, parameters) },
   }));
   return minBy(all, ({ set }) => Object.keys(set).length) ?? { set: parameters };
 }
@@ -230,19 +226,19 @@ const formatSetting = ([name, value]: readonly [string, ParameterValue]): string
 /** The report for `--format json`. */
 export const jsonWidening = ({
   scopes,
-  exhaustive: situation,
+  exhaustive,
   guided,
-  errors: faults,
+  errors,
   seconds,
 }: WideningResult): object => ({
-  searches: situation.searched.length,
-  complete: situation.searched.filter(({ end }) => end === 'complete').length,
+  searches: exhaustive.searched.length,
+  complete: exhaustive.searched.filter(({ end }) => end === 'complete').length,
   seconds: rounded(seconds, 1000),
-  scopes: searchedExtents(situation).map((settings, index) => ({
-    name: situation.scopes[index]?.scope ?? null,
+  scopes: searchedExtents(exhaustive).map((settings, index) => ({
+    name: exhaustive.scopes[index]?.scope ?? null,
     settings,
   })),
-  next: smallestUnfinished(situation) ?? null,
+  next: smallestUnfinished(exhaustive) ?? null,
   unfinishedScopes: scopes.unfinished.map(({ scope }) => scope ?? null),
   guided: guided.map(({ scope, parameters, isComplete, rounds, states, seconds }) => ({
     scope: scope ?? null,
@@ -252,5 +248,5 @@ export const jsonWidening = ({
     states,
     seconds: rounded(seconds, 1000),
   })),
-  faults,
+  faults: errors,
 });

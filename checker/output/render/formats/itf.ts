@@ -23,7 +23,7 @@ export function traceToItf(trace: Trace): string {
       format: 'ITF',
       'format-description': 'https://apalache-mc.org/docs/adr/015adr-trace.html',
       source: headline(trace),
-      status: trace.property.shows,
+      status: trace.property.shows, // The kind of trace: violation, witness or pruned.
       description: [verdictLine(trace), trace.property.reason, describeEnding(trace) ?? []]
         .flat()
         .join('\n'),
@@ -85,7 +85,7 @@ function actionVariables(step: TraceStep | undefined, names: readonly string[]):
 
 const NONE: Json = { tag: 'None', value: { '#tup': [] } };
 
-/** Converts a value to an ITF expression. The format has neither null nor fractions. */
+/** Converts a value, as decoded by `shapeOf`, to an ITF expression. The format has neither null nor fractions. */
 export function toItfValue(json: Json): Json {
   if (json === null) return NONE;
   if (typeof json === 'string' || typeof json === 'boolean') return json;

@@ -21,7 +21,10 @@ export function toJUnit(checks: readonly Suite[]): string {
   )}`;
 }
 
-/** JUnit has no warnings, so those that fail a check become failed cases. */
+/**
+ * JUnit has no warnings, so those that fail a check (with `--strict`, or by making it UNTESTED) become failed cases, named by their keys in
+ * a spec's `accept`.
+ */
 const withStrictCases = ({ warnings = [], ...suite }: Suite): Suite => ({
   ...suite,
   cases: [

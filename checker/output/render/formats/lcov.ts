@@ -19,7 +19,8 @@ export function toLcov(checks: readonly CheckResult[]): string {
     throw new Error('branch coverage was not measured');
   const hits = new Set(hitsIn(results));
   const probes = code.probesAround([...hits]);
-  // Some functions are called by no search, but declare the model or create its initial states.
+  // A probe is a counter in the instrumented code, `within` is that of its function, and `sink` holds the counts. Some functions are called
+  // by no search, but declare the model or create its initial states.
   const declaring = probes.filter(({ id, within }) => !hits.has(within) && sink.hits[id] === 1);
   const ran = new Set([...hits, ...declaring.map(({ id }) => id)]);
   const located = probes.flatMap((probe) => {

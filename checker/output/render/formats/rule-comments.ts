@@ -22,7 +22,7 @@ const RULEBOOK = /\brulebook\(\{$.*?^\}\)/gms;
 /** A comment, the name of the rule after it, and its parameters. */
 const COMMENTED = /\/\*\*((?:(?!\*\/).)*)\*\/\s*(\w+)(?:: \(([^)]*)\))?/gs;
 
-/** The documented rules in a source file, each with its parameters: `mayBeCounted(entry, own): Only entries of …`. */
+/** The documented rules in a source file, each with its parameters: `mayBeCounted(entry, term): Only entries of …`. */
 function ruleComments(source: string): readonly { readonly name: string; readonly text: string }[] {
   const rulebooks = source.match(RULEBOOK) ?? [];
   return rulebooks.flatMap((rules) =>

@@ -1,5 +1,6 @@
 /**
- * Condenses a long trace against a real database to the statements that are marked as relevant, by folding the others into summary lines.
+ * Condenses a long trace against a real database to the statements that are marked as relevant (`mark`), by folding the others into summary
+ * lines. These list only the changes to the tables in the trace's `focus`.
  */
 
 import { formatLocation } from '../../../language/findings/source-location.ts';
@@ -24,6 +25,7 @@ interface StatementEntry {
 /** A trace of up to this many steps fits on a screen. */
 const MAX_UNFOLDED = 12;
 
+/** The task (`member`) that takes a step. */
 const taskOf = ({ transition }: TraceStep): string =>
   transition.kind === 'action' ? String(transition.member ?? '') : '';
 
