@@ -69,9 +69,9 @@ export function drawCalls(trace: Trace, timeline: Timeline): Diagram & { readonl
 function layOutLanes(calls: readonly CallJson[], start: number): readonly Lane[] {
   const lanes: Lane[] = [];
   let left = start + GAP;
-  for (const [client, ownCalls] of groupBy(calls, (call) => call.client)) {
-    const texts = ownCalls.map(barLabel);
-    const inner = Math.max(...texts.map(widthOfAll)) + RANK_WIDTH;
+  for (const [client, clientCalls] of groupBy(calls, (call) => call.client)) {
+    const labels = clientCalls.map(barLabel);
+    const inner = Math.max(...labels.map(widthOfAll)) + RANK_WIDTH;
     const width = Math.max(inner, widthOf(laneName(client), LANE_NAME)) + 2 * PADDING;
     lanes.push({ client, left, width });
     left += width + GAP / 2;
@@ -98,10 +98,10 @@ function barLabel(call: CallJson): readonly Paragraph[] {
   if (isUnlinearizable(call))
     return [title, paragraph('cannot be linearized', UNLINEARIZABLE, MAX_TEXT_WIDTH)];
   if (end === 'answered') return [title];
-  const ending = end === 'pending' ? 'no response' : interruptedText(call);
+  const status = end === 'pending' ? 'no response' : interruptedText(call);
   return [
     title,
-    paragraph(expected === undefined ? ending : `${ending}: ${expected}`, CHANGE, MAX_TEXT_WIDTH),
+    paragraph(expected === undefined ? status : `${status}: ${expected}`, CHANGE, MAX_TEXT_WIDTH),
   ];
 }
 
@@ -117,9 +117,9 @@ function drawBar(call: CallJson, index: number, { left, width }: Lane, timeline:
   const top = startOf(call, timeline);
   const height = endOf(call, timeline) - top;
   const text = barLabel(call);
-  const fitting = heightOf(text) + INSET / 2 <= height ? text : text.slice(0, 1);
+  const label = heightOf(text) + INSET / 2 <= height ? text : text.slice(0, 1);
   const style = callStyle(isUnlinearizable(call) ? 'unlinearizable' : call.end);
-  return boxAt(`call_${index + 1}`, { left, top, width, height }, fitting, style, 'centre');
+  return boxAt(`call_${index + 1}`, { left, top, width, height }, label, style, 'centre');
 }
 
 /** Half the space between the bars of two successive calls. */
@@ -191,10 +191,10 @@ function linearizationPoints(
   return new Map(
     order.map(({ place }, index) => {
       const step = steps[index]!;
-      const simultaneous = steps.filter((other) => other === step).length;
+      const ties = steps.filter((other) => other === step).length;
       const nth = index - steps.indexOf(step);
       const [start, end] = [timeline.steps[step] ?? 0, timeline.steps[step + 1] ?? timeline.bottom];
-      return [place, start + ((nth + 1) * (end - start)) / (simultaneous + 1)];
+      return [place, start + ((nth + 1) * (end - start)) / (ties + 1)];
     }),
   );
 }

@@ -29,7 +29,7 @@ export function drawArrows(
 ): { readonly lines: readonly Polyline[]; readonly boxes: readonly Box[] } {
   const { rows } = layout;
   const arrivals = rows.flatMap(({ arrival }) => (arrival === undefined ? [] : [arrival]));
-  const onward = rows.flatMap(({ departures }) =>
+  const carryOvers = rows.flatMap(({ departures }) =>
     departures.flatMap(({ arrow }) => (arrow.into === 'next round' ? [arrow] : [])),
   );
   const lineOf = (arrow: Arrow, points: readonly Point[], to: number | string): Polyline => ({
@@ -43,9 +43,9 @@ export function drawArrows(
   return {
     lines: [
       ...arrivals.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, layout), arrow.toStep)),
-      ...onward.map((arrow, index) => {
-        const share = (index + 1) / (onward.length + 1);
-        return lineOf(arrow, routeToCycleEnd(arrow, layout, share), `on_${index + 1}`);
+      ...carryOvers.map((arrow, index) => {
+        const fraction = (index + 1) / (carryOvers.length + 1);
+        return lineOf(arrow, routeToCycleEnd(arrow, layout, fraction), `on_${index + 1}`);
       }),
     ],
     boxes: arrivals.flatMap((arrival) => drawLabels(arrival, layout)),
@@ -72,10 +72,10 @@ function routeArrow(arrow: Arrow, layout: ChartLayout): readonly Point[] {
  * The route of a message that arrives in the next iteration of a cycle: to the gutter before the receiver's lane, then down to the end.
  * @param fraction how far into the gutter it bends, so that such arrows do not overlap
  */
-function routeToCycleEnd(arrow: Arrow, layout: ChartLayout, share: number): readonly Point[] {
+function routeToCycleEnd(arrow: Arrow, layout: ChartLayout, fraction: number): readonly Point[] {
   const start = startOf(arrow, layout);
   const { from, to } = slantOf(arrow, layout);
-  const x = from + share * (to - from);
+  const x = from + fraction * (to - from);
   return [start, { x, y: start.y }, { x, y: layout.bottom }];
 }
 

@@ -14,7 +14,7 @@ import { membersOf, ownFields, sharedFields } from '../../search/trace/members.t
 import { reasonTokens } from '../../search/trace/phrases.ts';
 import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { ASIDE, CHANGE, LANE_NAME } from './chart-style.ts';
+import { CHANGE, LANE_NAME, NOTE } from './chart-style.ts';
 import { type Paragraph, paragraph, widthOf } from './text.ts';
 
 /** The name of the first lane, which has global transitions and shared fields. Diagrams without these omit it. */
@@ -30,7 +30,7 @@ function globalLaneName(trace: Trace): string {
 export function lanesToDraw(
   trace: Trace,
   steps: readonly DisplayStep[],
-  isLive: boolean,
+  isInteractive: boolean,
 ): readonly string[] {
   const { starts = [] } = trace;
   const [globalLane, all] = [globalLaneName(trace), lanesOf(trace)];
@@ -39,11 +39,11 @@ export function lanesToDraw(
   const active = new Set(
     visibleSteps.flatMap(({ lane = globalLane, received }) => [lane, received?.from]),
   );
-  const named = new Set([...starts, ...reasonTokens(trace)]);
-  const lanes = all.filter((name) => isLive || active.has(name) || named.has(name));
+  const mentioned = new Set([...starts, ...reasonTokens(trace)]);
+  const lanes = all.filter((name) => isInteractive || active.has(name) || mentioned.has(name));
   const hasGlobalLane =
     active.has(globalLane) ||
-    starts.some((slot) => !all.includes(slot)) ||
+    starts.some((field) => !all.includes(field)) ||
     steps.some(({ shared, reads }) => shared.length > 0 || reads !== undefined);
   return [...(hasGlobalLane ? [globalLane] : []), ...(lanes.length === 0 ? all : lanes)];
 }
@@ -64,7 +64,7 @@ export const laneHeaders = (
   ),
   ...(trace.abstract === undefined
     ? []
-    : [[nameText(trace.abstract.system), ...fieldTexts(trace.abstract.initial, width)] as const]),
+    : [[nameText(trace.abstract.system), ...fieldLines(trace.abstract.initial, width)] as const]),
 ];
 
 const nameText = (name: string): Paragraph => paragraph(name, LANE_NAME, Infinity);
@@ -74,18 +74,18 @@ function initialStateText(
   trace: Trace,
   lane: string,
   width: number,
-  used: number,
+  usedWidth: number,
 ): readonly Paragraph[] {
   const globalLane = globalLaneName(trace);
   if (trace.processes.length > 0) {
-    const varied = describeInitialState(trace).filter(
+    const variations = describeInitialState(trace).filter(
       ({ process = globalLane }) => process === lane,
     );
     if (lane === globalLane)
-      return varied.map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
+      return variations.map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
     return [
-      ...processStateText(trace.initial[lane], Math.max(used, 0.7 * width)),
-      ...varied.map(() => paragraph(SEVERAL_STARTS, ASIDE, width)),
+      ...processStateText(trace.initial[lane], Math.max(usedWidth, 0.7 * width)),
+      ...variations.map(() => paragraph(SEVERAL_INITIAL, NOTE, width)),
     ];
   }
   const { initial, starts } = trace;
@@ -95,14 +95,14 @@ function initialStateText(
   const fields =
     lane === globalLane ? sharedFields(initial, members) : ownFields(initial, lane, members);
   return [
-    ...fieldTexts(fields, width),
+    ...fieldLines(fields, width),
     ...(lane === globalLane && starts !== undefined
-      ? [paragraph(SEVERAL_STARTS, ASIDE, width)]
+      ? [paragraph(SEVERAL_INITIAL, NOTE, width)]
       : []),
   ];
 }
 
-const SEVERAL_STARTS = 'one of several initial states';
+const SEVERAL_INITIAL = 'one of several initial states';
 
 /** The initial state of a process, with as many fields on a line as fit. */
 function processStateText(json: Json | undefined, width: number): readonly Paragraph[] {
@@ -116,14 +116,14 @@ function processStateText(json: Json | undefined, width: number): readonly Parag
       : [formatAbbreviated(local, 90)];
   const lines: string[] = [];
   for (const part of [...parts, ...describeTimers(timers)]) {
-    const isFitting = lines.length > 0 && widthOf(`${lines.at(-1)}, ${part}`, CHANGE) <= width;
-    lines.push(isFitting ? `${lines.pop()}, ${part}` : part);
+    const fits = lines.length > 0 && widthOf(`${lines.at(-1)}, ${part}`, CHANGE) <= width;
+    lines.push(fits ? `${lines.pop()}, ${part}` : part);
   }
   return lines.map((line) => paragraph(line, CHANGE, width));
 }
 
 /** Each field of an initial state, in about three lines. The fields of a record are listed one by one: `orders.settled = 0`. */
-const fieldTexts = (fields: StateJson, width: number): readonly Paragraph[] =>
+const fieldLines = (fields: StateJson, width: number): readonly Paragraph[] =>
   Object.entries(fields)
     .flatMap(([name, json]) => {
       const shape = shapeOf(json);

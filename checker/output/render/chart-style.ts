@@ -9,22 +9,22 @@ import type { TextStyle } from './text.ts';
 
 // The colours are distinguishable with any kind of colour vision (Okabe and Ito). No information is conveyed by colour alone: a label or a
 // line style repeats it.
-const INK = '#1A1A1A';
+const BLACK = '#1A1A1A';
 const GREY = '#666666';
 const VERMILION = '#C04A00';
 const GREEN = '#00785A';
 
-export const HEADING: TextStyle = { size: 17, colour: INK, bold: true };
-export const SUBHEADING: TextStyle = { size: 12, colour: INK };
+export const HEADING: TextStyle = { size: 17, colour: BLACK, bold: true };
+export const SUBHEADING: TextStyle = { size: 12, colour: BLACK };
 export const SMALL: TextStyle = { size: 9, colour: GREY };
-export const LANE_NAME: TextStyle = { size: 12, colour: INK, bold: true };
-export const TITLE: TextStyle = { size: 10.5, colour: INK, bold: true };
-export const CHANGE: TextStyle = { size: 9.5, colour: INK };
+export const LANE_NAME: TextStyle = { size: 12, colour: BLACK, bold: true };
+export const TITLE: TextStyle = { size: 10.5, colour: BLACK, bold: true };
+export const CHANGE: TextStyle = { size: 9.5, colour: BLACK };
 /** A result in which a variant differs from the original model. */
-export const DECISION: TextStyle = { size: 10, colour: VERMILION, bold: true };
-export const ASIDE: TextStyle = { size: 8.5, colour: GREY };
+export const WRONG_RESULT: TextStyle = { size: 10, colour: VERMILION, bold: true };
+export const NOTE: TextStyle = { size: 8.5, colour: GREY };
 export const CROSS: TextStyle = { size: 22, colour: VERMILION, bold: true };
-export const REASON: TextStyle = { size: 12, colour: INK };
+export const REASON: TextStyle = { size: 12, colour: BLACK };
 export const FAIRNESS: TextStyle = { size: 10, colour: GREY };
 export const LOOP_LABEL: TextStyle = { size: 11, colour: '#5B3A8C', bold: true };
 /** Nearly transparent. */
@@ -69,7 +69,7 @@ const MESSAGE_COLOURS = ['#0060A0', '#8F3F71', '#00785A', '#8A5A00', '#444444'] 
 /** The colour of each kind of message, in the order in which they are first sent. */
 export function messageColours({ steps }: Trace): (kind: string) => string {
   const kinds = [...new Set(steps.flatMap(({ sent }) => sent.map(({ message }) => message.kind)))];
-  return (kind) => MESSAGE_COLOURS[kinds.indexOf(kind) % MESSAGE_COLOURS.length] ?? INK;
+  return (kind) => MESSAGE_COLOURS[kinds.indexOf(kind) % MESSAGE_COLOURS.length] ?? BLACK;
 }
 
 export const messageName = (colour: string): TextStyle => ({ size: 9.5, colour, bold: true });
@@ -156,17 +156,17 @@ export const lastStepStyle = (trace: Trace, style: BoxStyle): BoxStyle =>
 
 // The styles of a storyboard, whose frames show each process as a row of parts: badges, values and cells.
 export const FRAME: BoxStyle = { fill: '#FFFFFF', border: '#8A8A8A' };
-export const FRAME_TITLE: TextStyle = { size: 13, colour: INK, bold: true };
-export const FRAME_DECISION: TextStyle = { size: 11.5, colour: VERMILION, bold: true };
-export const PROCESS_NAME: TextStyle = { size: 11.5, colour: INK, bold: true };
+export const FRAME_TITLE: TextStyle = { size: 13, colour: BLACK, bold: true };
+export const FRAME_WRONG: TextStyle = { size: 11.5, colour: VERMILION, bold: true };
+export const PROCESS_NAME: TextStyle = { size: 11.5, colour: BLACK, bold: true };
 /** The row of a process that has changed since the frame before. */
 export const CHANGED_ROW: BoxStyle = { fill: SHARED.fill, border: SHARED.fill };
-export const PART: TextStyle = { size: 11.5, colour: INK };
+export const PART: TextStyle = { size: 11.5, colour: BLACK };
 export const BADGE_NAME: TextStyle = { size: 11, colour: '#FFFFFF', bold: true };
 export const BADGE: BoxStyle = { fill: '#0060A0', border: '#0060A0' };
 /** The badge of a process that is down or paused. */
 export const DOWN_BADGE: BoxStyle = { fill: GREY, border: GREY };
-export const CELL_TEXT: TextStyle = { size: 11, colour: INK };
+export const CELL_TEXT: TextStyle = { size: 11, colour: BLACK };
 export const CELL: BoxStyle = { fill: '#FFFFFF', border: '#8A8A8A' };
 /** A cell that stands out, such as a committed entry. */
 export const FRAMED_CELL: BoxStyle = { ...GOOD, thickness: 2.5 };

@@ -40,7 +40,7 @@ function boxText({ name, centre, width, height, text, align, style }: Box): read
         ];
   const slack = height - heightOf(text);
   let top = centre.y - height / 2 + (align === 'left' ? Math.min(slack, 2 * INSET) : slack) / 2;
-  const texts = text.map((paragraph, index) => {
+  const labels = text.map((paragraph, index) => {
     const textHeight = heightOf([paragraph]);
     const middle = { x: centre.x, y: top + textHeight / 2 };
     top += textHeight;
@@ -48,7 +48,7 @@ function boxText({ name, centre, width, height, text, align, style }: Box): read
     const extent = size(width - 2 * PADDING, textHeight);
     return `  ${name}_text_${index} [${position(middle)}, ${extent}, shape=none, ${font(paragraph.style)},\n    label=${label}];`;
   });
-  return [...shape, ...texts];
+  return [...shape, ...labels];
 }
 
 const labelOf = ({ lines }: Paragraph, align: Box['align']): string =>

@@ -30,8 +30,8 @@ export function diagramToSvg(diagram: Diagram): string {
 export const svgElements = ({ boxes, lines }: Diagram): string =>
   [...lines.flatMap(lineToSvg), ...boxes.flatMap(boxToSvg)].join('\n');
 
-const min = (all: readonly number[]): number => all.reduce((a, b) => Math.min(a, b));
-const max = (all: readonly number[]): number => all.reduce((a, b) => Math.max(a, b));
+const min = (values: readonly number[]): number => values.reduce((a, b) => Math.min(a, b));
+const max = (values: readonly number[]): number => values.reduce((a, b) => Math.max(a, b));
 
 const cornersOf = ({ centre: { x, y }, width, height }: Box): readonly Point[] => [
   { x: x - width / 2, y: y - height / 2 },
@@ -60,18 +60,18 @@ function boxToSvg(box: Box): readonly string[] {
   const slack = height - heightOf(text);
   const x = align === 'left' ? left + PADDING : centre.x;
   let top = upper + (align === 'left' ? Math.min(slack, 2 * INSET) : slack) / 2;
-  const texts = text.flatMap(({ lines, style }) =>
+  const labels = text.flatMap(({ lines, style }) =>
     lines.map((line) => {
       top += style.size * LINE_HEIGHT;
       // The baseline is a quarter of the size above the lower edge of a line.
       return textToSvg(line, style, { x, y: top - style.size / 4 }, align);
     }),
   );
-  if (boxStyle === undefined) return texts;
+  if (boxStyle === undefined) return labels;
   const geometry = `x="${formatNumber(left)}" y="${formatNumber(upper)}" width="${formatNumber(width)}" height="${formatNumber(height)}" rx="4"`;
   const border = `stroke="${boxStyle.border}" stroke-width="${formatNumber(boxStyle.thickness ?? 1)}"`;
   const dashes = boxStyle.dashed ? DASHES.dashed : '';
-  return [`<rect ${geometry} fill="${boxStyle.fill}" ${border}${dashes}/>`, ...texts];
+  return [`<rect ${geometry} fill="${boxStyle.fill}" ${border}${dashes}/>`, ...labels];
 }
 
 const textToSvg = (

@@ -5,29 +5,29 @@ export type Graphviz = (dot: string) => Promise<string>;
 
 /** Renders DOT source as SVG. Deterministic, byte for byte. */
 export async function dotToSvg(dot: string, graphviz: Graphviz): Promise<string> {
-  const unknown = [...new Set(dot.match(UNKNOWN))];
-  return decode(await graphviz(encode(dot, unknown)), unknown);
+  const characters = [...new Set(dot.match(UNMEASURED))];
+  return decode(await graphviz(encode(dot, characters)), characters);
 }
 
 /** The characters that Graphviz has no width for, and `|`, which starts a code. */
-const UNKNOWN = /[|\u0080-\u{10ffff}]/gu;
+const UNMEASURED = /[|\u0080-\u{10ffff}]/gu;
 
 /** The digits of the codes. They are narrow characters, so that a label does not become much wider. */
 const DIGITS = 'ijl.,:;!';
 
 /** Replaces the characters that Graphviz cannot measure, and would warn about, by codes. `decode` puts them back. */
-const encode = (dot: string, unknown: readonly string[]): string =>
+const encode = (dot: string, characters: readonly string[]): string =>
   dot.replaceAll(
-    UNKNOWN,
-    (character) => `|${code(unknown.indexOf(character), digitsFor(unknown))}`,
+    UNMEASURED,
+    (character) => `|${code(characters.indexOf(character), digitsFor(characters))}`,
   );
 
-function decode(svg: string, unknown: readonly string[]): string {
+function decode(svg: string, characters: readonly string[]): string {
   const codes = new Map(
-    unknown.map((character, index) => [code(index, digitsFor(unknown)), character]),
+    characters.map((character, index) => [code(index, digitsFor(characters)), character]),
   );
-  const coded = new RegExp(`\\|([${DIGITS}]{${digitsFor(unknown)}})`, 'g');
-  return svg.replaceAll(coded, (text, digits: string) => codes.get(digits) ?? text);
+  const pattern = new RegExp(`\\|([${DIGITS}]{${digitsFor(characters)}})`, 'g');
+  return svg.replaceAll(pattern, (text, digits: string) => codes.get(digits) ?? text);
 }
 
 const digitsFor = ({ length }: readonly string[]): number =>

@@ -33,7 +33,7 @@ export const verdictLine = ({ property: { shows, name, label } }: Trace): string
     : `${LABELS[shows].verdict}: ${name}${label === undefined ? '' : ` (${label})`}`;
 
 /** The parameters worth showing, then the fault budgets. A state-machine model has no network. */
-export const settingTexts = ({ format, parameters, processes }: Trace): readonly string[] => [
+export const describeSettings = ({ format, parameters, processes }: Trace): readonly string[] => [
   ...headingSettings(parameters, format === 'holds-trace/2')
     .filter(([name]) => name !== 'network' || processes.length > 0)
     .filter(([name, value]) => !isBudget(name, value))
@@ -53,7 +53,7 @@ export function variantChanges({
   instead: originals = {},
   steps,
 }: Trace): readonly string[] {
-  const set = Object.entries(originals).map(
+  const overrides = Object.entries(originals).map(
     ([name, original]) =>
       `${currentName(name, parameters, format === 'holds-trace/2')} to ${parameters[name]} instead of ${original}`,
   );
@@ -62,7 +62,7 @@ export function variantChanges({
     for (const rule of brokenRules(step))
       if (!firstSteps.has(rule)) firstSteps.set(rule, index + 1);
   return [
-    ...(set.length === 0 ? [] : [`This variant sets ${joinNames(set)}.`]),
+    ...(overrides.length === 0 ? [] : [`This variant sets ${joinNames(overrides)}.`]),
     ...Array.from(
       firstSteps,
       ([rule, step]) => `This variant breaks the rule ${rule} in step ${step}.`,
@@ -74,7 +74,7 @@ export function variantChanges({
 export const correctRules = ({ rules = [] }: Trace): readonly string[] =>
   rules.map((rule) => `Correct rule: ${rule}`);
 
-export const variantTexts = (trace: Trace): readonly string[] => [
+export const describeVariant = (trace: Trace): readonly string[] => [
   ...variantChanges(trace),
   ...correctRules(trace),
 ];

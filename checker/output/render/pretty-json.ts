@@ -10,10 +10,10 @@ const WIDTH = 100;
  * @param indent the indentation of the line where the value starts
  * @param column the number of characters before it on that line
  */
-export function prettyJson(json: Json, indent = '', used = 0): string {
+export function prettyJson(json: Json, indent = '', column = 0): string {
   const line = oneLine(json);
   // A comma may follow.
-  if (used + line.length + 1 <= WIDTH) return line;
+  if (column + line.length + 1 <= WIDTH) return line;
   const inner = `${indent}  `;
   if (isList(json)) {
     const items = json.map((item) => inner + prettyJson(item, inner, inner.length));

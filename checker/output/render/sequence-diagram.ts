@@ -36,21 +36,28 @@ const MIN_STEPS_FOR_FOOTER = 12;
  * @param explorerWidths the label widths in the explorer, where the user can extend the trace, so that every process and every step is drawn, even
  * one without an effect (idle)
  */
-export function drawSequenceDiagram(trace: Trace, top: number, live?: LabelWidths): Drawing {
-  const isLive = live !== undefined;
-  const steps = displayStepsOf(trace).map((step) => (isLive ? { ...step, isIdle: false } : step));
-  const lanes = lanesToDraw(trace, steps, isLive);
+export function drawSequenceDiagram(
+  trace: Trace,
+  top: number,
+  explorerWidths?: LabelWidths,
+): Drawing {
+  const isInteractive = explorerWidths !== undefined;
+  const steps = displayStepsOf(trace).map((step) =>
+    isInteractive ? { ...step, isIdle: false } : step,
+  );
+  const lanes = lanesToDraw(trace, steps, isInteractive);
   const isDrawn = ({ toStep }: Arrow) => !steps[toStep - 1]?.isIdle;
   const messages = collectArrows(steps, lanes).filter(isDrawn);
-  const widths = lanesOf(trace).length === 0 ? SINGLE_LANE : (live ?? widthsFor(lanes.length));
+  const widths =
+    lanesOf(trace).length === 0 ? SINGLE_LANE : (explorerWidths ?? widthsFor(lanes.length));
   const colourOf = messageColours(trace);
-  const common = { lanes: lanes.length, arrows: messages, widths, colourOf };
-  const rows = steps.map((step) => buildRow(step, laneIndex(lanes, step), common));
+  const context = { lanes: lanes.length, arrows: messages, widths, colourOf };
+  const rows = steps.map((step) => buildRow(step, laneIndex(lanes, step), context));
   const cells = rows.flatMap((row) => row.cells);
-  const used = lanes.map((_, index) =>
+  const usedWidths = lanes.map((_, index) =>
     widthOfAll(cells.flatMap(({ lane, text }) => (lane === index ? text : []))),
   );
-  const headers = laneHeaders(trace, lanes, widths.box, used);
+  const headers = laneHeaders(trace, lanes, widths.box, usedWidths);
   const header = Math.max(HEADER_HEIGHT, ...headers.map(outerHeight));
   const gap = trace.loop === undefined ? undefined : { row: trace.loop, height: LOOP_GAP };
   const layout = layOutChart(headers, rows, top + header + 10, gap);

@@ -15,9 +15,9 @@ const MAX_LINE_LENGTH = 48;
 
 /** Formats a small model's whole state graph for Graphviz, for `--format graph`. Nodes show only the fields that vary between states. */
 export function stateGraphToDot({ states, initial, steps }: StateGraph): string {
-  const varying = varyingFields(states);
+  const fields = varyingFields(states);
   const nodes = states.map((state, number) => {
-    const lines = varying.flatMap((name) => partText(name, state[name] ?? null));
+    const lines = fields.flatMap((name) => fieldLines(name, state[name] ?? null));
     const all = Object.entries(state).map(([name, value]) => `${name} ${formatJson(value)}`);
     const attributes = number < initial ? ', penwidth=2.5' : '';
     return `  s${number} [label="${labelOf(lines)}", tooltip="${labelOf(all)}"${attributes}];`;
@@ -43,7 +43,7 @@ export function stateGraphToDot({ states, initial, steps }: StateGraph): string 
 }
 
 /** One line for a field of a state; none for an empty network. A message shows only its kind and its receiver. */
-function partText(name: string, value: Json): readonly string[] {
+function fieldLines(name: string, value: Json): readonly string[] {
   const isNetwork = name === 'network' && isList(value);
   const messages = messagesIn(value).map(({ to, message }) => `${message.kind} to ${to}`);
   if (isNetwork && messages.length === 0) return [];

@@ -7,7 +7,7 @@ import {
   isIgnored,
 } from '../../search/trace/display-steps.ts';
 import { briefFields } from '../../search/trace/phrases.ts';
-import { ASIDE, CHANGE, DECISION, messageName, SMALL, TITLE } from './chart-style.ts';
+import { CHANGE, messageName, NOTE, SMALL, TITLE, WRONG_RESULT } from './chart-style.ts';
 import type { Arrow } from './message-arrows.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
@@ -19,8 +19,8 @@ export function stepText(step: DisplayStep, width: number): readonly Paragraph[]
   return [
     paragraph(`${step.number}. ${stepTitle(step)}`, TITLE, width),
     ...step.changes.map((line) => paragraph(line, CHANGE, width)),
-    ...step.overruled.map((line) => paragraph(line, DECISION, width)),
-    ...asidesOf(step).map((line) => paragraph(line, ASIDE, width)),
+    ...step.overruled.map((line) => paragraph(line, WRONG_RESULT, width)),
+    ...notesOf(step).map((line) => paragraph(line, NOTE, width)),
   ];
 }
 
@@ -31,7 +31,7 @@ export const stepTitle = ({ transition, isByzantine }: DisplayStep): string =>
     : describeEvent(transition, isByzantine, ({ kind }) => kind);
 
 /** The effects of a step that its arrows do not show. */
-const asidesOf = (step: DisplayStep): readonly string[] => [
+const notesOf = (step: DisplayStep): readonly string[] => [
   ...(isIgnored(step) ? ['no effect'] : []),
   ...step.historyChanges,
   ...describeUndelivered(step),
@@ -62,7 +62,7 @@ export function arrowText(
     above: [...paragraphs(mark, TITLE, width), paragraph(name, messageName(colour), width)],
     below: [
       ...paragraphs(fields, SMALL, width),
-      ...paragraphs(end === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '', ASIDE, width),
+      ...paragraphs(end === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '', NOTE, width),
     ],
   };
 }

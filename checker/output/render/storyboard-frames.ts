@@ -16,8 +16,8 @@ import {
   CHANGED_ROW,
   DOWN_BADGE,
   FRAME,
-  FRAME_DECISION,
   FRAME_TITLE,
+  FRAME_WRONG,
   FRAMED_CELL,
   lastStepStyle,
   PART,
@@ -99,25 +99,25 @@ function dropEmptyRows(frames: readonly StoryboardFrame[]): readonly StoryboardF
 }
 
 /** The number of a step, followed by the frame's caption or else by its event. */
-export function frameHeading({ step, text }: StoryboardFrame, displayed: DisplayStep): string {
-  const { transition, lane = '' } = displayed;
-  const what =
+export function frameHeading({ step, text }: StoryboardFrame, displayStep: DisplayStep): string {
+  const { transition, lane = '' } = displayStep;
+  const event =
     transition.kind === 'loss' || transition.kind === 'duplication'
-      ? `${stepTitle(displayed)} to ${lane}`
-      : `${lane} ${stepTitle(displayed)}`.trim();
-  return `${step}. ${text ?? what}`;
+      ? `${stepTitle(displayStep)} to ${lane}`
+      : `${lane} ${stepTitle(displayStep)}`.trim();
+  return `${step}. ${text ?? event}`;
 }
 
 /** The heading of a frame, then the rule results in which the variant differs from the original model (`overruled`). */
 function frameTitle(
   frame: StoryboardFrame,
-  displayed: DisplayStep,
+  displayStep: DisplayStep,
   width: number,
   scale: number,
 ): readonly Paragraph[] {
   return [
-    paragraph(frameHeading(frame, displayed), scaleFont(FRAME_TITLE, scale), width),
-    ...displayed.overruled.map((line) => paragraph(line, scaleFont(FRAME_DECISION, scale), width)),
+    paragraph(frameHeading(frame, displayStep), scaleFont(FRAME_TITLE, scale), width),
+    ...displayStep.overruled.map((line) => paragraph(line, scaleFont(FRAME_WRONG, scale), width)),
   ];
 }
 
@@ -133,14 +133,14 @@ interface FrameLayout {
 /** A row for each process: its name, then its parts. Rows that have changed since the previous frame are highlighted. */
 const drawRows = (
   { step, shows }: StoryboardFrame,
-  before: StoryboardFrame | undefined,
+  previous: StoryboardFrame | undefined,
   { left, top, width, names, scale }: FrameLayout,
 ): readonly Box[] =>
   Object.entries(shows).flatMap(([process, parts], index) => {
     const height = scale * ROW_HEIGHT;
     const rect = { left: left + 3, top: top + index * height, width: width - 6, height };
     const name = `frame_${step}_${index + 1}`;
-    const isChanged = JSON.stringify(parts) !== JSON.stringify(before?.shows[process] ?? parts);
+    const isChanged = JSON.stringify(parts) !== JSON.stringify(previous?.shows[process] ?? parts);
     const title = [paragraph(process, scaleFont(PROCESS_NAME, scale), Infinity)];
     let x = PADDING / scale + names;
     return [
@@ -212,8 +212,8 @@ function drawPart(
       const rect = { left: x, top: top + 3, width: outerWidth - 3, height: height - 6 };
       x += outerWidth;
       const font = scaleFont('badge' in part ? BADGE_NAME : CELL_TEXT, scale);
-      const inside = text === '' ? [] : [paragraph(text, font, Infinity)];
-      return boxAt(`${name}_${index + 1}`, rect, inside, boxStyle, 'centre');
+      const content = text === '' ? [] : [paragraph(text, font, Infinity)];
+      return boxAt(`${name}_${index + 1}`, rect, content, boxStyle, 'centre');
     }),
   ];
 }

@@ -23,7 +23,6 @@ import { clip } from '../report/layout.ts';
 import {
   CHANGE,
   CHANGED_ROW,
-  DECISION,
   FAULT_ROW,
   FRAME,
   LOOP_LABEL,
@@ -33,6 +32,7 @@ import {
   TABLE_HEADER,
   TABLE_NAME,
   UNCHANGED,
+  WRONG_RESULT,
 } from './chart-style.ts';
 import { type BoxStyle, boxAt, PADDING } from './diagram.ts';
 import type { Drawing } from './sequence-diagram.ts';
@@ -66,19 +66,19 @@ export function drawStoryboardTable(
 ): Drawing {
   const steps = displayStepsOf(trace);
   const all = columnsOf(trace);
-  const ranked = stepsByImportance(trace, steps, all).slice(
+  const keySteps = stepsByImportance(trace, steps, all).slice(
     0,
     Math.max(MIN_STEPS, height / rowHeight([])),
   );
-  const names = widthOfAll([INITIALLY, ...ranked.map(stepName)]) + PADDING;
+  const names = widthOfAll([INITIAL_LABEL, ...keySteps.map(stepName)]) + PADDING;
   const widths = fitColumns(
     all,
-    [0, ...ranked.map(({ number }) => number)],
+    [0, ...keySteps.map(({ number }) => number)],
     width - names - EVENT_WIDTH,
   );
   const columns = [...widths.keys()];
-  const hidden = all.filter((column) => !widths.has(column));
-  const free = width - names - sum([...widths.values()]) - 2 * PADDING;
+  const hiddenColumns = all.filter((column) => !widths.has(column));
+  const freeWidth = width - names - sum([...widths.values()]) - 2 * PADDING;
   const owners = columns.map(({ owner }, index) =>
     owner === columns[index - 1]?.owner ? [] : [paragraph(owner, TABLE_NAME, Infinity)],
   );
@@ -87,19 +87,19 @@ export function drawStoryboardTable(
     { name: 'fields', cells: [[], [], ...columns.map(headerOf)], style: TABLE_HEADER },
     {
       name: 'frame_0',
-      cells: [[INITIALLY], [], ...columns.map((column) => cellOf(column, 0))],
+      cells: [[INITIAL_LABEL], [], ...columns.map((column) => cellOf(column, 0))],
       style: ROW,
     },
   ].filter(() => columns.length > 0);
   const end = describeEnding(trace);
   let remaining =
     height - sum(head.map(({ cells }) => rowHeight(cells))) - (end ? 3 : 1) * rowHeight([]);
-  const shown = ranked
-    .map((displayed) => {
-      const { number: step, transition } = displayed;
-      const event = describeStep(trace, displayed, hidden, free);
+  const stepRows = keySteps
+    .map((displayStep) => {
+      const { number: step, transition } = displayStep;
+      const event = describeStep(trace, displayStep, hiddenColumns, freeWidth);
       const cells = [
-        [stepName(displayed)],
+        [stepName(displayStep)],
         event,
         ...columns.map((column) => cellOf(column, step)),
       ];
@@ -116,20 +116,22 @@ export function drawStoryboardTable(
       return remaining >= 0 || index < MIN_STEPS;
     })
     .sort((a, b) => a.step - b.step);
-  const cycle = shown.filter(({ step }) => step > (trace.loop ?? Infinity));
+  const cycle = stepRows.filter(({ step }) => step > (trace.loop ?? Infinity));
   const legend = [
     columns.some(({ isRead }) => isRead) ? 'The property reads the orange fields.' : '',
-    shown.length < steps.length ? `These are ${shown.length} of the ${steps.length} steps.` : '',
+    stepRows.length < steps.length
+      ? `These are ${stepRows.length} of the ${steps.length} steps.`
+      : '',
   ];
   const rows = [
     ...head,
-    ...shown.filter((row) => !cycle.includes(row)),
+    ...stepRows.filter((row) => !cycle.includes(row)),
     ...noteRow('frames_loop', cycle.length > 0 ? 'repeats forever:' : ''),
     ...cycle,
     ...noteRow('frames_end', end),
     ...noteRow('legend', legend.join(' ').trim(), SMALL),
   ];
-  const events = widthOfAll(shown.flatMap(({ cells }) => cells[1]!)) + 2 * PADDING;
+  const events = widthOfAll(stepRows.flatMap(({ cells }) => cells[1]!)) + 2 * PADDING;
   return drawRows(rows, [names, events, ...widths.values()], columns, top);
 }
 
@@ -139,24 +141,24 @@ const stepName = ({ number, lane = '' }: DisplayStep) =>
 /** Describes a step, with its caption, its changes to the fields that have no column, and a variant's wrong results (`overruled`). */
 function describeStep(
   { frames }: Trace,
-  displayed: DisplayStep,
-  hidden: readonly Column[],
+  displayStep: DisplayStep,
+  hiddenColumns: readonly Column[],
   width: number,
 ) {
-  const milestone = frames?.find(({ step }) => step === displayed.number)?.text ?? [];
-  const effects = [milestone, changesIn(hidden, displayed), describeUndelivered(displayed)]
+  const caption = frames?.find(({ step }) => step === displayStep.number)?.text ?? [];
+  const effects = [caption, changesIn(hiddenColumns, displayStep), describeUndelivered(displayStep)]
     .flat()
     .join(', ');
   return [
-    paragraph(`${transitionText(displayed)}${effects && `: ${effects}`}`, CHANGE, width),
-    ...displayed.overruled.map((line) => paragraph(line, DECISION, width)),
+    paragraph(`${transitionText(displayStep)}${effects && `: ${effects}`}`, CHANGE, width),
+    ...displayStep.overruled.map((line) => paragraph(line, WRONG_RESULT, width)),
   ];
 }
 
 const noteRow = (name: string, text = '', style = LOOP_LABEL): readonly Row[] =>
   text === '' ? [] : [{ name, cells: [[paragraph(text, style, Infinity)]] }];
 
-const INITIALLY = paragraph('initially', UNCHANGED, Infinity);
+const INITIAL_LABEL = paragraph('initially', UNCHANGED, Infinity);
 
 const sum = (all: readonly number[]): number => all.reduce((total, value) => total + value, 0);
 
@@ -173,9 +175,9 @@ function fitColumns(
     const group = all.filter(({ field }) => field === name);
     const groupWidths = group.map((column) => {
       const isFirst = ![...widths.keys()].some(({ owner }) => owner === column.owner);
-      const texts = [...headerOf(column), ...steps.flatMap((step) => cellOf(column, step))];
+      const labels = [...headerOf(column), ...steps.flatMap((step) => cellOf(column, step))];
       return (
-        Math.max(widthOfAll(texts), isFirst ? widthOf(column.owner, TABLE_NAME) : 0) + PADDING + 4
+        Math.max(widthOfAll(labels), isFirst ? widthOf(column.owner, TABLE_NAME) : 0) + PADDING + 4
       );
     });
     if (sum([...widths.values(), ...groupWidths]) > width) continue;
@@ -187,18 +189,18 @@ function fitColumns(
 const headerOf = ({ field, isRead }: Column): readonly Paragraph[] =>
   (field || 'state')
     .split(' ')
-    .map((word) => paragraph(word, isRead ? DECISION : CHANGE, CELL_WIDTH));
+    .map((word) => paragraph(word, isRead ? WRONG_RESULT : CHANGE, CELL_WIDTH));
 
 function cellOf({ values, changes, isRead }: Column, step: number): readonly Paragraph[] {
   const [before = null, value] = [values[step - 1], values[step]];
   const text = value === undefined ? '–' : formatJson(value);
-  const isDecisive = isRead && step === values.length - 1;
-  if (!changes.has(step) && !isDecisive)
+  const isFinalRead = isRead && step === values.length - 1;
+  if (!changes.has(step) && !isFinalRead)
     return [paragraph(clip(text, MAX_VALUE_LENGTH), UNCHANGED, Infinity)];
-  const isWhole = text.length <= (isDecisive ? 3 : 1) * MAX_VALUE_LENGTH || !changes.has(step);
-  const shown = isWhole ? text : differences(before, value ?? null).join(', ');
+  const showsAll = text.length <= (isFinalRead ? 3 : 1) * MAX_VALUE_LENGTH || !changes.has(step);
+  const label = showsAll ? text : differences(before, value ?? null).join(', ');
   return [
-    paragraph(clip(shown, 3 * MAX_VALUE_LENGTH), isDecisive ? TABLE_NAME : CHANGE, CELL_WIDTH),
+    paragraph(clip(label, 3 * MAX_VALUE_LENGTH), isFinalRead ? TABLE_NAME : CHANGE, CELL_WIDTH),
   ];
 }
 
@@ -214,7 +216,7 @@ function drawRows(
   const boxes = rows.flatMap(({ name, cells, style, step = 0 }) => {
     const row = { top: bottom, height: rowHeight(cells) };
     bottom += row.height;
-    const texts = cells.flatMap((text, index) => {
+    const labels = cells.flatMap((text, index) => {
       const rect = {
         left: sum(widths.slice(0, index)) + 1,
         top: row.top + 1.5,
@@ -236,7 +238,7 @@ function drawRows(
             FRAME,
           ),
     );
-    return [boxAt(name, { ...row, left: 0, width: right }, [], style), ...texts, ...borders];
+    return [boxAt(name, { ...row, left: 0, width: right }, [], style), ...labels, ...borders];
   });
   return { boxes, lines: [], right, bottom: bottom + 8 };
 }

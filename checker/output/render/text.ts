@@ -38,17 +38,17 @@ export function paragraph(text: string, style: TextStyle, width: number): Paragr
   for (const word of escapeInvisible(text.slice(0, MAX_CHARACTERS))
     .split(' ')
     .flatMap((token) => splitWord(token, style, width))) {
-    const longer = line === '' ? word : `${line} ${word}`;
-    if (line === '' || widthOf(longer, style) <= width) {
-      line = longer;
+    const candidate = line === '' ? word : `${line} ${word}`;
+    if (line === '' || widthOf(candidate, style) <= width) {
+      line = candidate;
     } else {
       lines.push(line);
       line = `${INDENT}${word}`;
     }
   }
   lines.push(line);
-  const shown = lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), '…'] : lines;
-  return { lines: shown, style };
+  const visibleLines = lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), '…'] : lines;
+  return { lines: visibleLines, style };
 }
 
 export const heightOf = (paragraphs: readonly Paragraph[]): number =>

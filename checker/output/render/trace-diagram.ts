@@ -8,7 +8,7 @@ import { describeFairness, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
   FAIRNESS,
-  FRAME_DECISION,
+  FRAME_WRONG,
   HEADING,
   PART,
   REASON,
@@ -20,10 +20,10 @@ import {
 import { boxAt, type Diagram, INSET, PADDING } from './diagram.ts';
 import {
   correctRules,
+  describeSettings,
   diagramTitle,
   headline,
   omittedText,
-  settingTexts,
   variantChanges,
   verdictLine,
 } from './heading.ts';
@@ -76,20 +76,20 @@ export function traceToDiagram(trace: Trace): Diagram {
     ? drawStoryboardTable(trace, start, width, SCREEN.height - start - height - 8)
     : drawStoryboard(trace, start, width, scale);
   const steps = [paragraph('Step by step', scaleFont(HEADING, scale), width)];
-  const below = {
+  const subheading = {
     left: 0,
     top: frames.bottom + height + 26,
     width: MIN_WIDTH,
     height: heightOf(steps),
   };
-  const { lines, boxes } = drawSequenceDiagram(trace, below.top + below.height + 10);
+  const { lines, boxes } = drawSequenceDiagram(trace, subheading.top + subheading.height + 10);
   return {
     lines,
     boxes: [
       heading,
       ...frames.boxes,
       verdictAt(frames.bottom, Math.max(frames.right, widthOfAll(verdict) + 2 * PADDING)),
-      boxAt('steps', below, steps),
+      boxAt('steps', subheading, steps),
       ...boxes,
     ],
   };
@@ -103,16 +103,16 @@ const UNSCALED_WIDTH = 900;
 const MAX_SCALE = 1.7;
 
 function titleText(trace: Trace, width: number, scale: number): readonly Paragraph[] {
-  const omitted = omittedText(displayStepsOf(trace));
+  const omissionNote = omittedText(displayStepsOf(trace));
   return [
     paragraph(diagramTitle(trace), scaleFont(HEADING, scale), width),
     paragraph(headline(trace), scaleFont(SUBHEADING, scale), width),
-    ...variantChanges(trace).map((text) =>
-      paragraph(text, scaleFont(FRAME_DECISION, scale), width),
-    ),
+    ...variantChanges(trace).map((text) => paragraph(text, scaleFont(FRAME_WRONG, scale), width)),
     ...correctRules(trace).map((text) => paragraph(text, scaleFont(PART, scale), width)),
-    paragraph(settingTexts(trace).join(',  '), scaleFont(SMALL, scale), width),
-    ...(omitted === undefined ? [] : [paragraph(omitted, scaleFont(SMALL, scale), width)]),
+    paragraph(describeSettings(trace).join(',  '), scaleFont(SMALL, scale), width),
+    ...(omissionNote === undefined
+      ? []
+      : [paragraph(omissionNote, scaleFont(SMALL, scale), width)]),
   ];
 }
 
@@ -120,7 +120,7 @@ function verdictText(trace: Trace, width: number, scale: number): readonly Parag
   const inner = width - 2 * PADDING;
   const fairness = describeFairness(trace);
   const style = { ...HEADING, size: 14, colour: verdictColour(trace) };
-  const aside = scaleFont(FAIRNESS, scale);
+  const noteStyle = scaleFont(FAIRNESS, scale);
   return [
     paragraph(verdictLine(trace), scaleFont(style, scale), inner),
     paragraph(
@@ -128,8 +128,8 @@ function verdictText(trace: Trace, width: number, scale: number): readonly Parag
       scaleFont(REASON, scale),
       inner,
     ),
-    ...(trace.calls === undefined ? [] : [paragraph(LINEARIZATION_LEGEND, aside, inner)]),
-    ...(fairness === undefined ? [] : [paragraph(fairness, aside, inner)]),
+    ...(trace.calls === undefined ? [] : [paragraph(LINEARIZATION_LEGEND, noteStyle, inner)]),
+    ...(fairness === undefined ? [] : [paragraph(fairness, noteStyle, inner)]),
   ];
 }
 

@@ -16,7 +16,7 @@ import { describeInitialState } from '../../search/trace/initial-state.ts';
 import { briefMessage, describeEnding, describeFairness } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { hanging } from '../report/layout.ts';
-import { headline, omittedText, variantTexts, verdictLine } from './heading.ts';
+import { describeVariant, headline, omittedText, verdictLine } from './heading.ts';
 import { statementLines } from './statements/text.ts';
 
 /** The maximum width of a line that joins several parts, in columns. */
@@ -37,10 +37,10 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
   const lane = laneWidth(trace);
   const end = describeEnding(trace);
   const steps = displayStepsOf(trace);
-  const omitted = omittedText(steps);
+  const omissionNote = omittedText(steps);
   return [
     headline(trace),
-    ...hanging('  ', variantTexts(trace).join(' ')).filter((line) => line.trim() !== ''),
+    ...hanging('  ', describeVariant(trace).join(' ')).filter((line) => line.trim() !== ''),
     '',
     ...(trace.abstract === undefined
       ? []
@@ -51,7 +51,7 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
     ...(trace.primaryKeys
       ? statementLines(trace, isWhole)
       : steps.flatMap((step) => (step.isIdle ? [] : stepLines(trace, step, lane)))),
-    ...(omitted === undefined ? [] : [`      ${omitted}`]),
+    ...(omissionNote === undefined ? [] : [`      ${omissionNote}`]),
     ...(end === undefined ? [] : [`   ⟲  ${end}`]),
     '',
   ]
@@ -117,7 +117,7 @@ const laneWidth = (trace: Trace): number =>
 
 function stepLines(trace: Trace, step: DisplayStep, lane: number): readonly string[] {
   const opening = step.number - 1 === trace.loop ? [CYCLE_START] : [];
-  const parts = [...effectTexts(step), ...abstractStep(trace, step)];
+  const parts = [...describeEffects(step), ...abstractStep(trace, step)];
   return [...opening, ...joinParts(stepLine(step, lane), parts, ' '.repeat(6 + lane))];
 }
 
@@ -133,8 +133,8 @@ function joinParts(head: string, parts: readonly string[], indent: string): read
   const lines = [head];
   for (const part of parts) {
     const last = lines.at(-1)!;
-    const longer = `${last}${lines.length === 1 && last === head ? ': ' : '; '}${part}`;
-    if (longer.length <= WIDTH) lines[lines.length - 1] = longer;
+    const candidate = `${last}${lines.length === 1 && last === head ? ': ' : '; '}${part}`;
+    if (candidate.length <= WIDTH) lines[lines.length - 1] = candidate;
     else lines.push(`${indent}${part}`);
   }
   return lines;
@@ -171,7 +171,7 @@ export function transitionText({ number, transition, isByzantine, received }: Di
 /**
  * The changes, a variant's wrong results, and the sent messages that never arrive. Other messages appear in the step that receives them.
  */
-const effectTexts = (step: DisplayStep): readonly string[] => [
+const describeEffects = (step: DisplayStep): readonly string[] => [
   ...(isIgnored(step) ? ['no effect'] : []),
   ...[...step.changes, ...step.shared, ...step.historyChanges]
     .join(', ')

@@ -28,9 +28,9 @@ export const errorLines = ({ message }: CheckError): readonly string[] =>
   wrapLines(escapeInvisibleInLines(message)).map((line) => `    ${line}`);
 
 /** The text that a report shows instead of a result. */
-export const errorReport = (error: CheckError, paint: Colours): string => {
+export const errorReport = (error: CheckError, ansi: Colours): string => {
   const name = error.variant === undefined ? error.spec : `${error.spec}, variant ${error.variant}`;
-  const heading = `  ${paint.bold(paint.red('NOT CHECKED'))}  ${paint.bold(escapeInvisible(name))}`;
+  const heading = `  ${ansi.bold(ansi.red('NOT CHECKED'))}  ${ansi.bold(escapeInvisible(name))}`;
   return ['', heading, '', ...errorLines(error), '', ''].join('\n');
 };
 

@@ -9,11 +9,11 @@ import { count, counted, perSecond } from './numbers.ts';
 import { boundsToShow, type CheckReport, titleOf, unitOf } from './outcome.ts';
 
 /** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
-export function checklistLines(report: CheckReport, paint: Colours): readonly string[] {
+export function checklistLines(report: CheckReport, ansi: Colours): readonly string[] {
   const { properties: all, complete } = report.result;
   if (!complete && !all.some(({ status }) => status === 'holds')) return [];
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
-  const reached = witnesses.filter(({ status }) => status === 'reached').length;
+  const reachedCount = witnesses.filter(({ status }) => status === 'reached').length;
   const branches = coverageSummary(report.result);
   const line = ([mark, colour]: Mark, text: string) =>
     hanging('    ', text).map((part, index) =>
@@ -24,27 +24,27 @@ export function checklistLines(report: CheckReport, paint: Colours): readonly st
       .filter((property) => !witnesses.includes(property))
       .flatMap((property) => {
         const status = statusText(property) === 'holds' ? '' : ` (${statusText(property)})`;
-        return line(markOf(property, paint), `${titleOf(property, report)}${status}`);
+        return line(markOf(property, ansi), `${titleOf(property, report)}${status}`);
       }),
     ...(witnesses.length === 0
       ? []
       : line(
-          reached === witnesses.length ? ['✓', paint.green] : ['!', paint.yellow],
-          `${reached} of ${counted(witnesses.length, 'witness', 'witnesses')} reached (situations that must be possible)`,
+          reachedCount === witnesses.length ? ['✓', ansi.green] : ['!', ansi.yellow],
+          `${reachedCount} of ${counted(witnesses.length, 'witness', 'witnesses')} reached (situations that must be possible)`,
         )),
     ...(branches
-      ? line(branches.isComplete ? ['✓', paint.green] : ['·', String], branches.text)
+      ? line(branches.isComplete ? ['✓', ansi.green] : ['·', String], branches.text)
       : []),
   ];
 }
 
 /** The properties, each after its status. Names are never truncated, since `--show` and `--scope` take them as arguments. */
-export function propertyLines(report: CheckReport, paint: Colours): readonly string[] {
+export function propertyLines(report: CheckReport, ansi: Colours): readonly string[] {
   const { result } = report;
   const statusWidth = maxLength(result.properties.map(statusText));
   return result.properties.flatMap((property) => {
     const { scope, status, by: process } = property;
-    const [mark, colour] = markOf(property, paint);
+    const [mark, colour] = markOf(property, ansi);
     const scopeNote = status === 'reached' && scope !== undefined ? [`(in '${scope}')`] : [];
     const processNote = process === undefined ? [] : [`(by ${process})`];
     const [first, ...others] = wrapItems(
@@ -61,17 +61,17 @@ export function propertyLines(report: CheckReport, paint: Colours): readonly str
 type Mark = readonly [symbol: string, colour: Colours['green']];
 
 /** The symbol for a property's status. `untested` is set if it holds vacuously. */
-function markOf({ status, untested }: PropertyResult, paint: Colours): Mark {
-  if (untested !== undefined) return ['!', paint.yellow];
+function markOf({ status, untested }: PropertyResult, ansi: Colours): Mark {
+  if (untested !== undefined) return ['!', ansi.yellow];
   switch (status) {
     case 'holds':
     case 'reached':
-      return ['✓', paint.green];
+      return ['✓', ansi.green];
     case 'violated':
     case 'unreachable':
-      return ['✗', paint.red];
+      return ['✗', ansi.red];
     case 'undecided':
-      return ['?', paint.yellow];
+      return ['?', ansi.yellow];
   }
 }
 
@@ -103,11 +103,11 @@ const lassoText = (steps: number, loop: number): string =>
 /** A line that says how many of the model's rules returned more than one value. */
 export function ruleLines(result: CheckResult): readonly string[] {
   const all = ruleResultCounts(result);
-  const deciding = all.filter(({ results }) => results > 1);
+  const varyingRules = all.filter(({ results }) => results > 1);
   return all.length === 0 || !result.complete
     ? []
     : [
-        `  ${count(deciding.length)} of ${counted(all.length, 'rule')} returned more than one value`,
+        `  ${count(varyingRules.length)} of ${counted(all.length, 'rule')} returned more than one value`,
       ];
 }
 
@@ -123,10 +123,10 @@ const ruleResultCounts = ({
 /** How often each action and fault occurred (its `taken` count). */
 export function transitionLines(result: CheckResult): readonly string[] {
   const actions = result.actions.filter(({ taken }) => taken > 0);
-  const isDiscarded = actions.some(({ name }) => name === 'discard');
+  const hasDiscards = actions.some(({ name }) => name === 'discard');
   return [
     ...alignColumns(actions.map(({ name, taken }) => [name, taken] as const)),
-    ...(isDiscarded ? [DISCARD] : []),
+    ...(hasDiscards ? [DISCARD] : []),
   ];
 }
 

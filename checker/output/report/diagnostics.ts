@@ -19,34 +19,34 @@ const MAX_WARNINGS = 8;
 /** The warnings and notes of a text report. Accepted findings appear only in a detailed one. */
 export function diagnosticLines(
   result: CheckResult,
-  paint: Colours,
+  ansi: Colours,
   isDetailed: boolean,
 ): readonly string[] {
   const warnings = warningsOf(result);
-  const shown = isDetailed ? warnings : warnings.slice(0, MAX_WARNINGS);
-  const hidden = warnings.length - shown.length;
+  const visible = isDetailed ? warnings : warnings.slice(0, MAX_WARNINGS);
+  const hiddenCount = warnings.length - visible.length;
   const notes = (result.diagnostics ?? []).filter(
     ({ severity, accepted }) => severity === 'note' && (isDetailed || accepted === undefined),
   );
   return [
-    ...shown.flatMap((warning, index) => [
+    ...visible.flatMap((warning, index) => [
       // Not wrapped, so that the key can be copied.
-      paint.bold(paint.yellow(`  ! ${escapeInvisible(headingOf(warning))}`)),
+      ansi.bold(ansi.yellow(`  ! ${escapeInvisible(headingOf(warning))}`)),
       // Consecutive warnings with the same explanation need it only once.
       ...hanging(
         '    ',
-        shown[index - 1]?.why === warning.why && shown[index - 1]?.remedy === warning.remedy
+        visible[index - 1]?.why === warning.why && visible[index - 1]?.remedy === warning.remedy
           ? warning.seen
           : warning.message,
       ),
     ]),
-    ...(hidden > 0 ? [`  ${counted(hidden, 'more warning')}; --details shows all.`] : []),
-    ...noteTexts(notes, isDetailed).flatMap((text) => hanging('  ', text)),
+    ...(hiddenCount > 0 ? [`  ${counted(hiddenCount, 'more warning')}; --details shows all.`] : []),
+    ...formatNotes(notes, isDetailed).flatMap((text) => hanging('  ', text)),
   ];
 }
 
 /** A short report has one paragraph for all notes with the same code. */
-function noteTexts(notes: readonly Diagnostic[], isDetailed: boolean): readonly string[] {
+function formatNotes(notes: readonly Diagnostic[], isDetailed: boolean): readonly string[] {
   if (isDetailed) return notes.map(diagnosticText);
   return Array.from(
     groupBy(notes, ({ code }) => code),

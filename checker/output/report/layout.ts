@@ -32,8 +32,10 @@ export const wrapItems = (
   width: number,
   separator = ' ',
 ): readonly string[] => {
-  const glued = items.map((item) => (item.length > width ? item : item.replaceAll(' ', '\u00a0')));
-  return wrap(glued.join(separator), width).map((line) => line.replaceAll('\u00a0', ' '));
+  const unbreakable = items.map((item) =>
+    item.length > width ? item : item.replaceAll(' ', '\u00a0'),
+  );
+  return wrap(unbreakable.join(separator), width).map((line) => line.replaceAll('\u00a0', ' '));
 };
 
 /** Splits a string into lines. Lines that are too long are wrapped with an indent, after a record or a comma if possible. */
@@ -49,7 +51,7 @@ export const wrapLines = (text: string): readonly string[] =>
       const indent = ' '.repeat(start.length + 2);
       const parts =
         [/(?<!\}(?:,| and)) /g, /(?<!,) /g]
-          .map((glued) => wrap(rest.replaceAll(glued, '\u00a0'), width))
+          .map((noBreak) => wrap(rest.replaceAll(noBreak, '\u00a0'), width))
           .find((clauses) => maxLength(clauses) <= width) ?? wrap(rest, width);
       return parts.map(
         (part, index) => (index === 0 ? start : indent) + part.replaceAll('\u00a0', ' '),
@@ -61,18 +63,18 @@ const LINE_PREFIX = /^(?:\*? +\d+ {2}(?:\S+ {2,})?| *)/;
 
 /**
  * Lays out a table whose columns are as wide as their widest cells. Control characters are escaped.
- * @param right the indices of the right-aligned columns
+ * @param rightAligned the indices of the right-aligned columns
  */
 export function table(
   cells: readonly (readonly string[])[],
-  right: readonly number[] = [],
+  rightAligned: readonly number[] = [],
 ): readonly string[] {
   const rows = cells.map((row) => row.map(escapeInvisible));
   const widths = rows[0]?.map((_, index) => maxLength(rows.map((row) => row[index]!))) ?? [];
   return rows.map((row) =>
     row
       .map((cell, index) =>
-        right.includes(index) ? cell.padStart(widths[index]!) : cell.padEnd(widths[index]!),
+        rightAligned.includes(index) ? cell.padStart(widths[index]!) : cell.padEnd(widths[index]!),
       )
       .join('  '),
   );
@@ -90,6 +92,6 @@ export const maxLength = (strings: readonly string[]): number =>
 export const section = (
   heading: string,
   lines: readonly string[],
-  paint: Colours,
+  ansi: Colours,
 ): readonly string[] =>
-  lines.every((line) => line.trim() === '') ? [] : ['', paint.bold(heading), ...lines];
+  lines.every((line) => line.trim() === '') ? [] : ['', ansi.bold(heading), ...lines];

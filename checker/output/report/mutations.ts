@@ -54,9 +54,9 @@ export const isUndecided = ({ effect, reason }: MutationRow): boolean =>
 export const mutationHeading = (
   spec: string,
   mutations: readonly Mutant[],
-  paint: Colours,
+  ansi: Colours,
 ): string =>
-  `\n${paint.bold(escapeInvisible(spec))}  ${counted(mutations.length, 'mutation')} of rules and durable fields\n`;
+  `\n${ansi.bold(escapeInvisible(spec))}  ${counted(mutations.length, 'mutation')} of rules and durable fields\n`;
 
 const mutationName = ({ subject, within }: Mutant): string =>
   within === undefined ? subject : `  only in ${within}`;
@@ -65,21 +65,21 @@ const mutationName = ({ subject, within }: Mutant): string =>
 const UNTESTED: readonly MutationResult['kind'][] = ['rejected', 'equivalent'];
 
 /** One line of the table. @param all all mutations of the table, which determine the column widths */
-export function mutationLine(row: MutationRow, all: readonly Mutant[], paint: Colours): string {
+export function mutationLine(row: MutationRow, all: readonly Mutant[], ansi: Colours): string {
   const { mutant, effect, reason } = row;
-  const starts = table(all.map((mutation) => [mutationName(mutation), mutation.by]));
+  const prefixes = table(all.map((mutation) => [mutationName(mutation), mutation.by]));
   const text =
     reason === undefined || effect.kind === 'breaks'
       ? effectText(effect)
       : `${effectText(effect)}: ${reason}`;
-  const [first = '', ...others] = hanging(`  ${starts[all.indexOf(mutant)]}  `, text);
-  return [`${markOf(row, paint)}${first.slice(1)}`, ...others, ''].join('\n');
+  const [first = '', ...others] = hanging(`  ${prefixes[all.indexOf(mutant)]}  `, text);
+  return [`${markOf(row, ansi)}${first.slice(1)}`, ...others, ''].join('\n');
 }
 
-function markOf(row: MutationRow, paint: Colours): string {
-  if (isUnexplained(row)) return paint.red('✗');
-  if (isUndecided(row)) return paint.yellow('?');
-  return UNTESTED.includes(row.effect.kind) ? '-' : paint.green('✓');
+function markOf(row: MutationRow, ansi: Colours): string {
+  if (isUnexplained(row)) return ansi.red('✗');
+  if (isUndecided(row)) return ansi.yellow('?');
+  return UNTESTED.includes(row.effect.kind) ? '-' : ansi.green('✓');
 }
 
 function effectText(effect: MutationResult): string {
@@ -115,25 +115,25 @@ function survivorText({ searched }: WideningResult['exhaustive']): string {
 }
 
 /** The heading above the lines of `largerScopeLine`. */
-export const largerScopeHeading = (paint: Colours): string =>
-  `\n${paint.bold('Beyond the scopes')}  larger settings for the surviving mutants\n`;
+export const largerScopeHeading = (ansi: Colours): string =>
+  `\n${ansi.bold('Beyond the scopes')}  larger settings for the surviving mutants\n`;
 
 /** The result of searching a surviving mutant with larger settings. With `failsAnyway`, the original model fails with them too. */
 export function largerScopeLine(
   spec: Spec,
   { subject, within, by }: Mutant,
   { exhaustive, violated, failsAnyway }: WideningResult,
-  paint: Colours,
+  ansi: Colours,
 ): string {
   const property = violated?.properties.find(({ status }) => status === 'violated');
-  const isFound = property !== undefined && !failsAnyway;
+  const isKilled = property !== undefined && !failsAnyway;
   const caller = within === undefined ? '' : `, only in ${within}`;
   const text = property === undefined ? survivorText(exhaustive) : violationText(property);
   const advice = failsAnyway ? 'the original model also fails in the scope' : 'add the scope';
   const start = `${spec.name}  ${subject}${caller}  ${by}  `;
   const [first = '', ...others] = hanging(`  ${start}`, text);
   return [
-    `${isFound ? paint.green('✓') : paint.red('✗')}${first.slice(1)}`,
+    `${isKilled ? ansi.green('✓') : ansi.red('✗')}${first.slice(1)}`,
     ...others,
     ...(violated === undefined ? [] : [`    ${advice}  ${scopeLine(spec, violated.parameters)}`]),
     '',
@@ -141,20 +141,20 @@ export function largerScopeLine(
 }
 
 /** The summary: how many mutations break a property, and what to do about the others. */
-export function mutationSummary(rows: readonly MutationRow[], paint: Colours): string {
+export function mutationSummary(rows: readonly MutationRow[], ansi: Colours): string {
   const [unexplained, undecided] = [isUnexplained, isUndecided].map(
     (predicate) => rows.filter(predicate).length,
   );
-  const breaking = rows.filter(({ effect }) => effect.kind === 'breaks').length;
+  const killCount = rows.filter(({ effect }) => effect.kind === 'breaks').length;
   const line = [
-    `${count(breaking)} of ${counted(rows.length, 'mutation')} break a property`,
+    `${count(killCount)} of ${counted(rows.length, 'mutation')} break a property`,
     ...(unexplained
       ? [`${counted(unexplained, 'survives', 'survive')} without an explanation`]
       : []),
     ...(undecided ? [`${counted(undecided, 'is', 'are')} undecided`] : []),
   ].join('; ');
-  const colour = unexplained ? paint.red : undecided ? paint.yellow : paint.green;
+  const colour = unexplained ? ansi.red : undecided ? ansi.yellow : ansi.green;
   const advice =
     'If a mutation breaks nothing, either the model does not need the rule or the spec does not test it. Remove the rule, add a scope or property that depends on it, or give the reason under spare in the spec.';
-  return `\n${paint.bold(colour(line))}\n${unexplained ? `${hanging('', advice).join('\n')}\n` : ''}`;
+  return `\n${ansi.bold(colour(line))}\n${unexplained ? `${hanging('', advice).join('\n')}\n` : ''}`;
 }

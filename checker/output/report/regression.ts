@@ -64,11 +64,11 @@ export const checkName = ({ spec, variant }: Selection): string =>
  * The line of a check, followed by its problems.
  * @param width the width of the name column
  */
-export function regressionLines(row: RegressionRow, width: number, paint: Colours): string {
+export function regressionLines(row: RegressionRow, width: number, ansi: Colours): string {
   const [mark, colour] = {
-    passed: ['✓', paint.green] as const,
-    failed: ['✗', paint.red] as const,
-    undecided: ['?', paint.yellow] as const,
+    passed: ['✓', ansi.green] as const,
+    failed: ['✗', ansi.red] as const,
+    undecided: ['?', ansi.yellow] as const,
   }[rowStatus(row)];
   if (isCheckError(row)) {
     const name = escapeInvisible(checkName(row)).padEnd(width);
@@ -95,8 +95,8 @@ export function regressionLines(row: RegressionRow, width: number, paint: Colour
 function counterexampleCells({ report, files }: Regression): readonly string[] {
   const path = failureToShow(report)?.path;
   if (path === undefined) return [];
-  const written = files.some(({ state }) => state === 'written') ? ['written'] : [];
-  return [counted(path.steps.length, 'step').padStart(8), ...written];
+  const writtenCell = files.some(({ state }) => state === 'written') ? ['written'] : [];
+  return [counted(path.steps.length, 'step').padStart(8), ...writtenCell];
 }
 
 const STRICT = 'With --strict, a warning fails the check.';
@@ -127,18 +127,18 @@ export const fileProblems = (files: readonly ComparedFile[]): readonly string[] 
 export function regressionSummary(
   rows: readonly RegressionRow[],
   planned: number,
-  shared: readonly ComparedFile[],
-  paint: Colours,
+  sharedFiles: readonly ComparedFile[],
+  ansi: Colours,
 ): string {
-  const problems = fileProblems(shared);
+  const problems = fileProblems(sharedFiles);
   const passed = rows.filter((row) => rowStatus(row) === 'passed').length;
-  const files = [...shared, ...rows.flatMap((row) => (isCheckError(row) ? [] : row.files))];
+  const files = [...sharedFiles, ...rows.flatMap((row) => (isCheckError(row) ? [] : row.files))];
   const equivalent = files.filter(({ state }) => state === 'equivalent').length;
   const line = `${passed} of ${counted(planned, 'check')} as expected`;
   return [
     '',
-    paint.bold(passed === planned ? paint.green(line) : paint.red(line)),
-    ...problems.map((problem) => paint.red(problem)),
+    ansi.bold(passed === planned ? ansi.green(line) : ansi.red(line)),
+    ...problems.map((problem) => ansi.red(problem)),
     ...(files.every(isCurrent)
       ? []
       : ['If the change is intended, update the files: npm run check -- --all --update']),
@@ -171,15 +171,15 @@ export const obsoleteText = (paths: readonly string[], isRemoved: boolean): stri
 export const jsonRegression = (
   rows: readonly RegressionRow[],
   planned: number,
-  shared: readonly ComparedFile[],
+  sharedFiles: readonly ComparedFile[],
   obsolete: readonly string[],
 ): object => ({
   passed:
     rows.length === planned &&
     rows.every((row) => rowStatus(row) === 'passed') &&
-    shared.every(isCurrent),
+    sharedFiles.every(isCurrent),
   planned,
-  files: shared,
+  files: sharedFiles,
   obsolete,
   checks: rows.map((row) =>
     isCheckError(row)

@@ -35,10 +35,12 @@ export function scopeLines(result: CheckResult, isDetailed: boolean): readonly s
   const lines = table(all.map(rowOf), [1, 2]).map((line) => `  ${line}`.trimEnd());
   if (!isDetailed) return lines;
   return all.flatMap((search, index) => {
-    const differing = Object.keys(search.parameters).filter((name) =>
+    const varyingNames = Object.keys(search.parameters).filter((name) =>
       all.some((other) => other.parameters[name] !== search.parameters[name]),
     );
-    const labels = differing.map((name) => currentName(name, search.parameters, isAsync(search)));
+    const labels = varyingNames.map((name) =>
+      currentName(name, search.parameters, isAsync(search)),
+    );
     const settings = headingSettings(search.parameters, isAsync(search)).filter(([name]) =>
       labels.includes(name),
     );
@@ -82,10 +84,10 @@ export function anyNetworkRemarks(result: CheckResult): readonly string[] {
       'conjunction',
       Infinity,
     );
-  const [undecided, elsewhere] = [listSkipped(true), listSkipped(false)];
+  const [undecided, checkedElsewhere] = [listSkipped(true), listSkipped(false)];
   return [
     ...provedRemarks(complete, complete.length < all.length),
-    ...(elsewhere === '' ? [] : [`Only the other scopes check ${elsewhere}.`]),
+    ...(checkedElsewhere === '' ? [] : [`Only the other scopes check ${checkedElsewhere}.`]),
     ...(undecided === ''
       ? []
       : [
@@ -101,19 +103,19 @@ function provedRemarks(
   searches: readonly CheckResult[],
   hasOtherScopes: boolean,
 ): readonly string[] {
-  const holding = searches[0]!.properties.filter((_, index) =>
+  const proved = searches[0]!.properties.filter((_, index) =>
     searches.every(({ properties }) => properties[index]?.status === 'holds'),
   );
-  if (holding.length === 0) return [];
+  if (proved.length === 0) return [];
   const isUnlimited = (fault: string) =>
     searches.every(({ parameters }) => parameters[fault] === UNLIMITED);
   const crashes =
     isUnlimited('crash') && isUnlimited('restart')
       ? ', and any number of crashes and restarts'
       : '';
-  const where = hasOtherScopes
+  const prefix = hasOtherScopes
     ? `In ${searches.length === 1 ? 'scope' : 'the scopes'} ${joinNames(searches.map(({ scope }) => `'${scope}'`))}, `
     : '';
-  const subject = `${counted(holding.length, 'safety property', 'safety properties')} ${holding.length === 1 ? 'holds' : 'hold'}`;
-  return [`${where}${subject} for any number of lost, duplicated and delayed messages${crashes}.`];
+  const subject = `${counted(proved.length, 'safety property', 'safety properties')} ${proved.length === 1 ? 'holds' : 'hold'}`;
+  return [`${prefix}${subject} for any number of lost, duplicated and delayed messages${crashes}.`];
 }

@@ -9,7 +9,7 @@ import { counted, duration } from './numbers.ts';
  */
 export const searchNotes = (result: CheckResult): readonly string[] =>
   [
-    ...untakenActionsNote(result),
+    ...unusedActionsNote(result),
     ...(result.hashBits !== undefined && result.states >= COLLISION_NOTE_STATES
       ? [
           `${collisionText(result.states, result.hashBits)}. --engine reference compares them in full.`,
@@ -23,19 +23,19 @@ export const searchNotes = (result: CheckResult): readonly string[] =>
         ]),
   ].flatMap((note) => hanging('  ', note));
 
-function untakenActionsNote({
+function unusedActionsNote({
   actions,
   complete,
   outcome,
   stopped,
 }: CheckResult): readonly string[] {
-  const untaken = actions.filter(({ taken }) => taken === 0).map(({ name }) => name);
+  const unusedActions = actions.filter(({ taken }) => taken === 0).map(({ name }) => name);
   return complete ||
     stopped === 'continuations exhausted' ||
     outcome === 'violated' ||
-    untaken.length === 0
+    unusedActions.length === 0
     ? []
-    : [`Not taken so far: ${untaken.join(', ')}.`];
+    : [`Not taken so far: ${unusedActions.join(', ')}.`];
 }
 
 /** A note on the states that a `--disk` search restored from its folder. */

@@ -69,8 +69,8 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
     ...(result.prefix === undefined
       ? []
       : listLines('from', [`the end of a trace of ${counted(result.prefix, 'step')}`])),
-    ...listLines('search', searchText(report)),
-    ...listLines('explored', sizeTexts(result)),
+    ...listLines('search', describeSearch(report)),
+    ...listLines('explored', describeSize(result)),
     ...all
       .filter((search) => !searches.includes(search))
       .flatMap((search) => listLines('also', coveringSettings(search), '; ')),
@@ -99,7 +99,7 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
   return listLines('audit', [`${subject}${extent} by the reference semantics in ${size}`]);
 }
 
-function searchText({ result, seed }: CheckReport): readonly string[] {
+function describeSearch({ result, seed }: CheckReport): readonly string[] {
   if (result.method) return result.method;
   if (result.isCovering) return ['covering search', symmetryText(result)];
   return [
@@ -146,7 +146,7 @@ function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): str
 }
 
 /** The numbers of states and transitions; with symmetry also the number of states that the orbits contain. */
-function sizeTexts(result: CheckResult): readonly string[] {
+function describeSize(result: CheckResult): readonly string[] {
   const { states, transitions, depth, symmetry, seconds } = result;
   if (unitOf(result) === 'execution')
     return [sizeText(result), counted(transitions, 'step'), duration(seconds)];

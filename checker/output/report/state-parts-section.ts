@@ -19,13 +19,13 @@ const MAX_DEPTHS = 5;
  * @param isMerging whether equal messages are merged already
  */
 export function growingPartsText({ parts = [] }: CheckResult, isMerging = false): string {
-  const growing = parts.filter((part) => growthOf(part) > 1).sort(byGrowth);
-  const named = growing
+  const growingParts = parts.filter((part) => growthOf(part) > 1).sort(byGrowth);
+  const labels = growingParts
     .slice(0, MAX_NAMED)
     .map((part) => `${nameOf(part)} (up to ${count(part.most[1])} so far)`);
-  const canMerge = !isMerging && growing.some(({ name }) => name === 'network');
+  const canMerge = !isMerging && growingParts.some(({ name }) => name === 'network');
   return [
-    ...(named.length === 0 ? [] : [`Still growing: ${named.join(', ')}.`]),
+    ...(labels.length === 0 ? [] : [`Still growing: ${labels.join(', ')}.`]),
     ...(canMerge ? ["To merge equal messages, add equalMessages: 'merged' to the spec."] : []),
     'To reduce the state space, see docs/endless-searches.md.',
   ].join(' ');
@@ -33,8 +33,8 @@ export function growingPartsText({ parts = [] }: CheckResult, isMerging = false)
 
 /** The frontier of an unfinished search, the sizes of its last depths, and its use of memory. */
 export function frontierLines(result: CheckResult): readonly string[] {
-  const stopped = result.scopes?.find((scope) => scope.stopped !== undefined) ?? result;
-  const { frontier, levels = [], bytesPerState, strategy } = stopped;
+  const search = result.scopes?.find((scope) => scope.stopped !== undefined) ?? result;
+  const { frontier, levels = [], bytesPerState, strategy } = search;
   if (frontier === undefined) return [];
   const last = levels.slice(-MAX_DEPTHS);
   const depths = `${count(levels.length - last.length + 1)}–${count(levels.length)}`;

@@ -18,7 +18,7 @@ export interface SweepRow {
 }
 
 /** A line for each combination: its values, the outcome, the number of states, and the steps of the counterexample. */
-export function sweepTable(subject: string, rows: readonly SweepRow[], paint: Colours): string {
+export function sweepTable(subject: string, rows: readonly SweepRow[], ansi: Colours): string {
   const [first] = rows;
   if (first === undefined) return '';
   const heading = [
@@ -35,10 +35,10 @@ export function sweepTable(subject: string, rows: readonly SweepRow[], paint: Co
   const lines = rows.map(({ report }, index) => {
     const text = hanging(`  ${others[index]}  `, noteText(report)).join('\n').trimEnd();
     const [outcome] = resultCells(report);
-    const colour = isCheckError(report) ? paint.red : colourOf(verdictOf(report), paint);
+    const colour = isCheckError(report) ? ansi.red : colourOf(verdictOf(report), ansi);
     return text.replace(outcome, colour);
   });
-  const title = `  ${paint.bold(escapeInvisible(subject))}`;
+  const title = `  ${ansi.bold(escapeInvisible(subject))}`;
   return ['', title, '', `  ${top}`, ...lines, '', ''].join('\n');
 }
 

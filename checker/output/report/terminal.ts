@@ -48,28 +48,28 @@ export interface ReportOptions {
  */
 export function terminalReport(
   report: CheckReport,
-  paint: Colours,
+  ansi: Colours,
   { traces = [], cause, isDetailed = false }: ReportOptions = {},
 ): string {
   const { result } = report;
   return [
     '',
-    ...titleLines(report, paint),
+    ...titleLines(report, ansi),
     '',
     ...searchSummary(report, isDetailed),
     ...section(
       'Scopes',
       isDetailed || !result.complete ? scopeLines(result, isDetailed) : [],
-      paint,
+      ansi,
     ),
-    ...(isDetailed ? detailSections(report, paint) : afterBlankLine(checklistLines(report, paint))),
-    ...section('Where the search stopped', frontierLines(result), paint),
-    ...section('Largest parts of the state', statePartLines(result), paint),
-    ...section('Asymmetry', asymmetryLines(result), paint),
-    ...afterBlankLine([...diagnosticLines(result, paint, isDetailed), ...searchNotes(result)]),
+    ...(isDetailed ? detailSections(report, ansi) : afterBlankLine(checklistLines(report, ansi))),
+    ...section('Where the search stopped', frontierLines(result), ansi),
+    ...section('Largest parts of the state', statePartLines(result), ansi),
+    ...section('Asymmetry', asymmetryLines(result), ansi),
+    ...afterBlankLine([...diagnosticLines(result, ansi, isDetailed), ...searchNotes(result)]),
     ...traces.flatMap((trace) => ['', ...wrapLines(trace)]),
     '',
-    headline(report, paint),
+    headline(report, ansi),
     '',
     ...explainVerdict(report, traces.length > 0).flatMap((text, index) => [
       ...hanging('  ', text.replaceAll('\n', ' ')),
@@ -81,22 +81,22 @@ export function terminalReport(
 }
 
 /** The name of the spec, and what it checks. */
-const titleLines = ({ result: { spec }, about }: CheckReport, paint: Colours): readonly string[] =>
-  wrap(about ? `${spec}: ${about}` : spec, WIDTH).map((line) => paint.bold(line));
+const titleLines = ({ result: { spec }, about }: CheckReport, ansi: Colours): readonly string[] =>
+  wrap(about ? `${spec}: ${about}` : spec, WIDTH).map((line) => ansi.bold(line));
 
-const detailSections = (report: CheckReport, paint: Colours): readonly string[] => [
-  ...section('Properties', propertyLines(report, paint), paint),
-  ...section('Rules', ruleLines(report.result), paint),
-  ...section('Transitions taken', transitionLines(report.result), paint),
-  ...section('Transitions pruned by bounds', prunedLines(report.result), paint),
-  ...section('Search', performanceLines(report.result), paint),
+const detailSections = (report: CheckReport, ansi: Colours): readonly string[] => [
+  ...section('Properties', propertyLines(report, ansi), ansi),
+  ...section('Rules', ruleLines(report.result), ansi),
+  ...section('Transitions taken', transitionLines(report.result), ansi),
+  ...section('Transitions pruned by bounds', prunedLines(report.result), ansi),
+  ...section('Search', performanceLines(report.result), ansi),
 ];
 
 /** Puts an empty line before the lines, if there are any. */
 const afterBlankLine = (lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : ['', ...lines];
 
-function headline(report: CheckReport, paint: Colours): string {
+function headline(report: CheckReport, ansi: Colours): string {
   const { spec, variant } = report.result;
   const verdict = verdictOf(report);
   const name = variant === undefined ? spec : `${spec}, variant ${variant}`;
@@ -104,28 +104,28 @@ function headline(report: CheckReport, paint: Colours): string {
   const notesText =
     notes === ''
       ? ''
-      : `  ${expectationOf(report) === 'as expected' ? paint.green(notes) : paint.bold(paint.red(notes))}`;
+      : `  ${expectationOf(report) === 'as expected' ? ansi.green(notes) : ansi.bold(ansi.red(notes))}`;
   const title = [
-    paint.bold(escapeInvisible(name)),
-    ...warningCountText(report).map((text) => paint.bold(paint.yellow(text))),
+    ansi.bold(escapeInvisible(name)),
+    ...warningCountText(report).map((text) => ansi.bold(ansi.yellow(text))),
   ];
-  return `  ${paint.bold(colourOf(verdict, paint)(VERDICT_LABELS[verdict]))}  ${title.join(', ')}${notesText}`;
+  return `  ${ansi.bold(colourOf(verdict, ansi)(VERDICT_LABELS[verdict]))}  ${title.join(', ')}${notesText}`;
 }
 
 /** The lines about written files. */
-export const savedFileLines = (files: readonly SavedFile[], paint: Colours): string =>
+export const savedFileLines = (files: readonly SavedFile[], ansi: Colours): string =>
   [
     ...files.map(({ path, failure }) =>
       failure === undefined
         ? escapeInvisible(`  written  ${path}`)
-        : writeErrorLine(path, failure, paint),
+        : writeErrorLine(path, failure, ansi),
     ),
     '',
     '',
   ].join('\n');
 
-const writeErrorLine = (path: string, failure: string, paint: Colours): string =>
-  paint.red(escapeInvisible(`  not written  ${path}: ${failure}`));
+const writeErrorLine = (path: string, failure: string, ansi: Colours): string =>
+  ansi.red(escapeInvisible(`  not written  ${path}: ${failure}`));
 
 /**
  * The last lines of a report with a trace: the path of its diagram, and the commands that open it.
@@ -134,14 +134,14 @@ const writeErrorLine = (path: string, failure: string, paint: Colours): string =
 export function savedTraceLines(
   path: string,
   files: readonly SavedFile[],
-  paint: Colours,
+  ansi: Colours,
   canExplore = true,
 ): string {
   const isSaved = (extension: string) =>
     files.some((file) => file.path === `${path}.${extension}` && file.failure === undefined);
   return [
     ...files.flatMap(({ path, failure }) =>
-      failure === undefined ? [] : writeErrorLine(path, failure, paint),
+      failure === undefined ? [] : writeErrorLine(path, failure, ansi),
     ),
     ...(isSaved('svg') ? [escapeInvisible(`  diagram  ${path}.svg`)] : []),
     ...(isSaved('json')

@@ -51,12 +51,12 @@ export const verdictOf = (report: CheckReport): keyof typeof VERDICT_LABELS =>
 const isSingleScope = ({ result, hasDeclaredSettings }: CheckReport): boolean =>
   result.scope !== undefined && !hasDeclaredSettings;
 
-export const colourOf = (verdict: keyof typeof VERDICT_LABELS, paint: Colours): Colours['green'] =>
+export const colourOf = (verdict: keyof typeof VERDICT_LABELS, ansi: Colours): Colours['green'] =>
   ({
-    holds: paint.green,
-    violated: paint.red,
-    inconclusive: paint.yellow,
-    untested: paint.yellow,
+    holds: ansi.green,
+    violated: ansi.red,
+    inconclusive: ansi.yellow,
+    untested: ansi.yellow,
   })[verdict];
 
 /**
@@ -68,30 +68,30 @@ export function explainVerdict(report: CheckReport, isTraceShown = false): reado
     case 'holds':
       return [
         ...explainPass(report),
-        ...failureTexts(report, isTraceShown),
+        ...explainFailures(report, isTraceShown),
         ...unexpectedResult(report),
       ];
     case 'violated':
       return [
-        ...failureTexts(report, isTraceShown),
+        ...explainFailures(report, isTraceShown),
         ...unchangedRemark(report),
         ...unexpectedResult(report),
         ...unfinishedRemark(report),
         ...growthRemarks(report),
-        ...undecidedTexts(report),
+        ...explainUndecided(report),
       ];
     case 'inconclusive':
       if (report.result.complete && report.result.stopped === undefined)
         return [
-          ...failureTexts(report, isTraceShown),
+          ...explainFailures(report, isTraceShown),
           ...anyNetworkRemarks(report.result),
-          ...undecidedTexts(report),
+          ...explainUndecided(report),
           ...prunedAdvice(report),
         ];
       if (report.result.stopped === 'continuations exhausted')
         return [
           `${explainStop(report)} No violation was found, but executions that begin differently were not checked.`,
-          ...undecidedTexts(report),
+          ...explainUndecided(report),
         ];
       if (report.result.isUnchecked) return [`${explainStop(report)} No violation was found.`];
       return [
@@ -120,7 +120,7 @@ export function warningCountText({ result }: CheckReport): readonly string[] {
 export function headlineRemarks(report: CheckReport): readonly string[] {
   const missing = missingWitnesses(report).length;
   const expectation = expectationOf(report);
-  const isSurprise =
+  const isUnexpected =
     expectation === 'another violated' ||
     expectation === 'not violated' ||
     missesDeclaredLimit(report);
@@ -134,7 +134,7 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
       ? ['searched only from the end of the trace']
       : []),
     ...(failureToShow(report)?.unconfirmed ? ['not confirmed'] : []),
-    ...(expectation === 'as expected' ? ['as expected'] : isSurprise ? ['NOT as expected'] : []),
+    ...(expectation === 'as expected' ? ['as expected'] : isUnexpected ? ['NOT as expected'] : []),
     ...(expectation === 'fails anyway' ? ['the original model violates it too'] : []),
   ];
 }
@@ -171,12 +171,12 @@ function warningAdvice({ result, isStrict }: CheckReport): readonly string[] {
 function faultAdvice(result: CheckResult): readonly string[] {
   const { parameters, scopes = [] } = result;
   const all = [parameters, ...scopes.map((scope) => scope.parameters)];
-  const known = faultSettings(result).filter((fault) => parameters[fault] !== undefined);
-  if (known.length === 0 || known.some((fault) => all.some((settings) => settings[fault] !== 0)))
+  const faults = faultSettings(result).filter((fault) => parameters[fault] !== undefined);
+  if (faults.length === 0 || faults.some((fault) => all.some((settings) => settings[fault] !== 0)))
     return [];
-  const suggested = (['crash', 'pause'] as const).filter((fault) => known.includes(fault));
+  const suggestions = (['crash', 'pause'] as const).filter((fault) => faults.includes(fault));
   return [
-    `No faults were injected. To allow one, add ${suggested.map((fault) => `--set ${fault}=1`).join(' or ')}.`,
+    `No faults were injected. To allow one, add ${suggestions.map((fault) => `--set ${fault}=1`).join(' or ')}.`,
   ];
 }
 
@@ -187,22 +187,22 @@ function modelBoundsText(result: CheckResult): string {
 }
 
 /** Describes the failed properties. The one with the counterexample comes first. */
-function failureTexts(report: CheckReport, isTraceShown: boolean): readonly string[] {
-  const shown = failureToShow(report);
-  const elsewhere = isSingleScope(report) ? missingWitnesses(report) : [];
+function explainFailures(report: CheckReport, isTraceShown: boolean): readonly string[] {
+  const mainFailure = failureToShow(report);
+  const outOfScope = isSingleScope(report) ? missingWitnesses(report) : [];
   const all = report.result.properties.filter(
-    (property) => isFailed(property) && !elsewhere.includes(property),
+    (property) => isFailed(property) && !outOfScope.includes(property),
   );
   const isTypeError = all.some(({ reason }) => reason?.includes('failed: TypeError: '));
   return [
     ...all
-      .sort((a, b) => Number(b === shown) - Number(a === shown))
+      .sort((a, b) => Number(b === mainFailure) - Number(a === mainFailure))
       .flatMap((property) =>
-        isTraceShown && property === shown && property.path && !property.unconfirmed
+        isTraceShown && property === mainFailure && property.path && !property.unconfirmed
           ? announceFailure(property, report)
           : failureText(property, report),
       ),
-    ...(elsewhere.length > 0 ? [notInScopeText(elsewhere, report)] : []),
+    ...(outOfScope.length > 0 ? [notInScopeText(outOfScope, report)] : []),
     ...(isTypeError ? [NOT_TYPE_CHECKED] : []),
   ];
 }
@@ -286,8 +286,8 @@ const isShortest = (result: CheckResult): boolean =>
 /** The end of a sentence about a violation: its reason, and where an exception was thrown. */
 function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
   if (reason === undefined) return '.';
-  const thrown = frame === undefined ? '' : ` It was thrown ${formatFrame(frame)}.`;
-  return `: ${reasonSummary(reason).replace(/\.?$/, '.')}${thrown}`;
+  const location = frame === undefined ? '' : ` It was thrown ${formatFrame(frame)}.`;
+  return `: ${reasonSummary(reason).replace(/\.?$/, '.')}${location}`;
 }
 
 /** Explains an execution that stutters forever. Unless it is deadlocked (`isStuck`), the property cannot already assume `weak(anyStep)`. */
@@ -300,16 +300,16 @@ function explainStuttering({ isStuck }: PropertyResult, { result }: CheckReport)
 }
 
 /** The liveness properties that the bounds leave undecided: one sentence for all with the same reason. */
-function undecidedTexts({ result }: CheckReport): readonly string[] {
+function explainUndecided({ result }: CheckReport): readonly string[] {
   const names = new Map<string, string[]>();
   for (const { name, status, reason, scope, isSkipped } of result.properties) {
     if (status !== 'undecided' || isSkipped || reason === undefined) continue;
-    const why = `undecided within the bounds${scope === undefined ? '' : ` of scope '${scope}'`}: ${reason}.`;
-    addTo(names, why, `"${name}"`);
+    const reasonPhrase = `undecided within the bounds${scope === undefined ? '' : ` of scope '${scope}'`}: ${reason}.`;
+    addTo(names, reasonPhrase, `"${name}"`);
   }
   return Array.from(
     names,
-    ([why, all]) => `${joinNames(all)} ${all.length === 1 ? 'is' : 'are'} ${why}`,
+    ([reasonPhrase, all]) => `${joinNames(all)} ${all.length === 1 ? 'is' : 'are'} ${reasonPhrase}`,
   );
 }
 
@@ -319,7 +319,7 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   const { trace, bound, isShortest } = pruned;
   const kinds = new Set<string>(trace.steps.map(({ transition }) => transition.kind));
   const faults = FAULTS.filter((fault) => fault !== 'restart' && kinds.has(fault));
-  const without = faults.map((fault) => `${fault}=0`).join();
+  const noFaults = faults.map((fault) => `${fault}=0`).join();
   const remedy =
     // A `spread` bound limits the distance between the rising numbers of one family.
     bound.measure.over === 'spread'
@@ -327,7 +327,7 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
       : 'add a guard to the pruned step, so that the model itself stays within the bound';
   return [
     `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. If a few more steps would settle the property, raise the bound: --set ${bound.label}=${bound.limit + 1}.`,
-    `If it can continue like this forever, no bound is large enough. In that case, ${without && `leave out its faults (--set ${without}), or `}${remedy}.`,
+    `If it can continue like this forever, no bound is large enough. In that case, ${noFaults && `leave out its faults (--set ${noFaults}), or `}${remedy}.`,
   ];
 }
 

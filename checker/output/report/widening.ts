@@ -28,21 +28,23 @@ const MAX_NAME_WIDTH = 36;
 const MAX_TARGETS = 4;
 
 /** Lists the searches that used the remaining time: first the exhaustive ones, then the partial ones. */
-export function wideningReport(spec: Spec, widened: WideningResult, paint: Colours): string {
-  const { scopes, exhaustive, errors, isOutdated, violated } = widened;
+export function wideningReport(spec: Spec, widening: WideningResult, paint: Colours): string {
+  const { scopes, exhaustive, errors, isOutdated, violated } = widening;
   const isWithinScopes = scopes.unfinished.length > 0;
   if (!isWithinScopes && exhaustive.raisable.length === 0)
     return '  There are no larger configurations to try: the spec has no bounds, and no parameter sets a\n  number of processes.\n\n';
   const heading = [
-    ...(isWithinScopes ? hanging('', scopesText(widened)) : [largerTitle(widened)]).map(paint.bold),
+    ...(isWithinScopes ? hanging('', scopesText(widening)) : [largerTitle(widening)]).map(
+      paint.bold,
+    ),
     ...(isOutdated ? [OUTDATED_NOTE] : []),
   ];
-  const guided = widened.guided.length === 0 ? [] : [paint.bold(guidedTitle(widened))];
+  const guided = widening.guided.length === 0 ? [] : [paint.bold(guidedTitle(widening))];
   if (violated !== undefined) return [...heading, ...guided, ''].join('\n');
   return [
     ...heading,
-    ...(isWithinScopes ? [] : [...frontierTable(spec, widened), ...nextSearchLines(spec, widened)]),
-    ...guided.flatMap((title) => ['', title, ...guidedTable(spec, widened)]),
+    ...(isWithinScopes ? [] : [...extentTable(spec, widening), ...nextSearchLines(spec, widening)]),
+    ...guided.flatMap((title) => ['', title, ...guidedTable(spec, widening)]),
     ...errors.flatMap((error) => [
       '',
       ...hanging('  not checked  ', error.replaceAll(/\s+/g, ' ')),
@@ -53,10 +55,10 @@ export function wideningReport(spec: Spec, widened: WideningResult, paint: Colou
 }
 
 /** Sentences for the CI formats that say which configurations were searched exhaustively, and which only partly. */
-export function wideningNotes(spec: Spec, widened: WideningResult): readonly string[] {
-  const { scopes, guided } = widened;
+export function wideningNotes(spec: Spec, widening: WideningResult): readonly string[] {
+  const { scopes, guided } = widening;
   return [
-    scopes.unfinished.length > 0 ? scopesText(widened) : largerTitle(widened),
+    scopes.unfinished.length > 0 ? scopesText(widening) : largerTitle(widening),
     ...guided.map(
       (target) => `Guided search of ${targetText(spec, target)}: ${effortText(target)}`,
     ),
@@ -64,14 +66,14 @@ export function wideningNotes(spec: Spec, widened: WideningResult): readonly str
   ].map((text) => text.replace(/\.?$/, '.'));
 }
 
-function largerTitle(widened: WideningResult): string {
-  const { exhaustive, seconds, resumed, violated } = widened;
+function largerTitle(widening: WideningResult): string {
+  const { exhaustive, seconds, resumed, violated } = widening;
   const { searched } = exhaustive;
   const countOf = (end: ExhaustiveSummary['end']) =>
     searched.filter((search) => search.end === end).length;
   // A search ends as `refused` if the model rejects its settings.
   const searches = searched.length - countOf('refused') - resumed.searches;
-  const outcome = violated === undefined ? noViolationText(widened) : 'one violation';
+  const outcome = violated === undefined ? noViolationText(widening) : 'one violation';
   return `Beyond the scopes: ${counted(searches, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(countOf('complete'))} complete, ${outcome}`;
 }
 
@@ -84,12 +86,12 @@ function scopesText({ scopes: { complete, unfinished } }: WideningResult): strin
   return `The exhaustive search ${joinNames([...before, `stopped in scope '${first.scope}'`, ...after])}.`;
 }
 
-function guidedTitle(widened: WideningResult): string {
-  const { guided, resumed, violated } = widened;
+function guidedTitle(widening: WideningResult): string {
+  const { guided, resumed, violated } = widening;
   const rounds = sumOf(guided, (target) => target.rounds);
-  const before = Math.min(rounds, resumed.rounds);
+  const resumedRounds = Math.min(rounds, resumed.rounds);
   const outcome = violated?.strategy === 'guided' ? ', one violation' : '';
-  return `Guided search: ${counted(rounds - before, 'round')}${resumedText(before)} in ${counted(guided.length, 'configuration')}${violated ? outcome : `, ${noViolationText(widened)}`}`;
+  return `Guided search: ${counted(rounds - resumedRounds, 'round')}${resumedText(resumedRounds)} in ${counted(guided.length, 'configuration')}${violated ? outcome : `, ${noViolationText(widening)}`}`;
 }
 
 const noViolationText = ({ scopes }: WideningResult): string =>
@@ -99,13 +101,13 @@ const resumedText = (resumed: number): string =>
   resumed === 0 ? '' : ` (plus ${count(resumed)} resumed from --keep)`;
 
 /** The table of how far each scope was searched in each setting that can be raised (`raisable`). */
-const frontierTable = (spec: Spec, { exhaustive }: WideningResult): readonly string[] => [
+const extentTable = (spec: Spec, { exhaustive }: WideningResult): readonly string[] => [
   '',
   ...table([
     ['', ...exhaustive.raisable.map(({ name }) => settingName(spec, name))],
-    ...searchedExtents(exhaustive).map((reaches, index) => [
-      clip(exhaustive.scopes[index]?.scope ?? OWN_SETTINGS, MAX_NAME_WIDTH),
-      ...reaches.map((reach) => frontierCell(spec, reach)),
+    ...searchedExtents(exhaustive).map((extents, index) => [
+      clip(exhaustive.scopes[index]?.scope ?? DEFAULT_SCOPE, MAX_NAME_WIDTH),
+      ...extents.map((extent) => extentCell(spec, extent)),
     ]),
   ]).map((line) => `  ${line}`.trimEnd()),
   '',
@@ -114,13 +116,13 @@ const frontierTable = (spec: Spec, { exhaustive }: WideningResult): readonly str
   '  * the bound prunes nothing, so raising it has no effect',
 ];
 
-type Guided = WideningResult['guided'][number];
+type GuidedTarget = WideningResult['guided'][number];
 
 function guidedTable(spec: Spec, { guided }: WideningResult): readonly string[] {
-  const shown = guided.length > MAX_TARGETS ? guided.slice(0, MAX_TARGETS - 1) : guided;
-  const rest = guided.length - shown.length;
+  const visible = guided.length > MAX_TARGETS ? guided.slice(0, MAX_TARGETS - 1) : guided;
+  const rest = guided.length - visible.length;
   return [
-    ...table(shown.map((target) => [effortText(target), targetText(spec, target)])).map((line) =>
+    ...table(visible.map((target) => [effortText(target), targetText(spec, target)])).map((line) =>
       clip(`  ${line}`.trimEnd(), WIDTH),
     ),
     ...(rest === 0 ? [] : [`  and ${count(rest)} more, which --format json lists`]),
@@ -128,26 +130,23 @@ function guidedTable(spec: Spec, { guided }: WideningResult): readonly string[] 
   ];
 }
 
-const effortText = ({ isComplete, states }: Guided): string =>
+const effortText = ({ isComplete, states }: GuidedTarget): string =>
   isComplete ? 'complete' : `partial, ${counted(states, 'state')}`;
 
-const targetText = (spec: Spec, { scope, set = {} }: Guided): string =>
+const targetText = (spec: Spec, { scope, set = {} }: GuidedTarget): string =>
   [
-    clip(scope ?? OWN_SETTINGS, MAX_NAME_WIDTH),
+    clip(scope ?? DEFAULT_SCOPE, MAX_NAME_WIDTH),
     ...Object.entries(set).map(([name, value]) => `${settingName(spec, name)}=${value}`),
   ].join(', ');
 
-const OWN_SETTINGS = 'own settings';
+const DEFAULT_SCOPE = 'own settings';
 
 const PARTIAL = 'A partial search can find a violation, but cannot show that there is none.';
 
 const OUTDATED_NOTE =
   '  Started from scratch: the --keep file is from another version of the model or of Holds.';
 
-const frontierCell = (
-  spec: Spec,
-  { own, to, with: others, isBegun, isAll }: SettingExtent,
-): string =>
+const extentCell = (spec: Spec, { own, to, with: others, isBegun, isAll }: SettingExtent): string =>
   [
     to === own ? `${own}` : `${own} → ${to}`,
     ...Object.entries(others).map(([name, value]) => `(${settingName(spec, name)}=${value})`),
@@ -182,12 +181,12 @@ function fromNearestScope(
 /** The command that reproduces a violation. */
 export function reproduceCommand(spec: Spec, { result, seed }: CheckReport): string {
   const { variant, strategy, parameters } = result;
-  const declared = spec.variants[variant ?? '']?.search;
+  const variantSearch = spec.variants[variant ?? '']?.search;
   const search = [
-    ...(strategy === 'guided' || declared?.strategy ? ['--strategy', strategy] : []),
+    ...(strategy === 'guided' || variantSearch?.strategy ? ['--strategy', strategy] : []),
     ...(strategy === 'guided' ? ['--seed', String(seed)] : []),
     // The variant's own state limit was chosen for other settings.
-    ...(declared?.maxStates ? ['--max-states', String(10 ** 12)] : []),
+    ...(variantSearch?.maxStates ? ['--max-states', String(10 ** 12)] : []),
   ];
   if (strategy === 'guided') return checkCommand(spec, result, search);
   // Without --scope, every scope would be searched with these settings.

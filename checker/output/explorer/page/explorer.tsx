@@ -10,7 +10,7 @@ import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { displayStepsOf } from '../../../search/trace/display-steps.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
-import { variantTexts, verdictLine } from '../../render/heading.ts';
+import { describeVariant, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
 import type { FindResponse, PageData } from '../page-data.ts';
 import type { ReplayedWalk, WalkReplayer } from '../replayed-walk.ts';
@@ -159,7 +159,7 @@ function Verdict({ trace }: PaneProps): JSX.Element | null {
   return (
     <p class={`message ${property.shows === 'witness' ? 'reached' : 'violated'}`}>
       <b>{verdictLine(trace)}</b> · {text}
-      <small>{[...variantTexts(trace), describeFairness(trace) ?? []].flat().join(' ')}</small>
+      <small>{[...describeVariant(trace), describeFairness(trace) ?? []].flat().join(' ')}</small>
     </p>
   );
 }

@@ -76,26 +76,26 @@ export const MAX_SUMMARY_BYTES = 2 ** 20;
  * @param maxBytes the size limit; counterexamples are the first thing to be left out
  */
 export function toSummary(suites: readonly Suite[], maxBytes = MAX_SUMMARY_BYTES): string {
-  const shown = suites.filter(
+  const listed = suites.filter(
     ({ cases, warnings = [] }) =>
       suites.length === 1 || warnings.length > 0 || cases.some(({ state }) => state !== 'passed'),
   );
-  const rest = suites.length - shown.length;
-  let remaining = maxBytes - LEFT_OUT.length - 100;
-  let isWhole = true;
-  const sections = shown.flatMap((suite) => {
+  const passCount = suites.length - listed.length;
+  let remaining = maxBytes - OVERFLOW_NOTE.length - 100;
+  let isComplete = true;
+  const sections = listed.flatMap((suite) => {
     const versions = [formatSuite(suite, counterexampleBlocks), formatSuite(suite, () => [])];
     const index = versions.findIndex((text) => bytesOf(text) <= remaining);
     const text = versions[index];
-    isWhole &&= index === 0;
+    isComplete &&= index === 0;
     remaining -= bytesOf(text ?? '');
     return text ?? [];
   });
-  const others = rest === 0 ? [] : [`${counted(rest, 'check')} passed.\n`];
-  return [...sections, ...others, ...(isWhole ? [] : [LEFT_OUT])].join('\n');
+  const passNote = passCount === 0 ? [] : [`${counted(passCount, 'check')} passed.\n`];
+  return [...sections, ...passNote, ...(isComplete ? [] : [OVERFLOW_NOTE])].join('\n');
 }
 
-const LEFT_OUT = 'The remaining results did not fit into this summary.\n';
+const OVERFLOW_NOTE = 'The remaining results did not fit into this summary.\n';
 
 const bytesOf = (text: string): number => new TextEncoder().encode(`${text}\n`).length;
 

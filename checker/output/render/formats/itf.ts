@@ -16,7 +16,7 @@ import { prettyJson } from '../pretty-json.ts';
 export function traceToItf(trace: Trace): string {
   const states = statesOf(trace);
   const names = [...new Set(states.flatMap(Object.keys))];
-  const picked = new Set(trace.steps.flatMap((step) => Object.keys(picksOf(step))));
+  const pickNames = new Set(trace.steps.flatMap((step) => Object.keys(picksOf(step))));
   const { loop } = trace;
   return `${prettyJson({
     '#meta': {
@@ -32,7 +32,7 @@ export function traceToItf(trace: Trace): string {
     states: states.map((state, index) => ({
       '#meta': { index },
       ...fromKeys(names, (name) => toItfValue(state[name] ?? null)),
-      ...actionVariables(trace.steps[index - 1], [...picked]),
+      ...actionVariables(trace.steps[index - 1], [...pickNames]),
     })),
     // The last state of a cycle is its first once more.
     ...(loop === undefined ? {} : { loop }),
@@ -42,11 +42,11 @@ export function traceToItf(trace: Trace): string {
 /** Reconstructs every state of a trace in full, with the messages in flight. */
 function statesOf(trace: Trace): readonly JsonObject[] {
   // Reversed, so that the earliest message is at the end.
-  const journeys = [...messageLifetimes(trace)].reverse();
+  const lifetimes = [...messageLifetimes(trace)].reverse();
   let inFlight: readonly MessageLifetime[] = [];
   const inFlightAfter = (step: number): Json => {
     const next = [...inFlight];
-    while (journeys.at(-1)?.start === step) next.push(...journeys.splice(-1));
+    while (lifetimes.at(-1)?.start === step) next.push(...lifetimes.splice(-1));
     inFlight = next.filter(({ end, lostAt = end?.step ?? Infinity }) => lostAt > step);
     return inFlight.map(({ from, to, message }) => ({ from, to, message }));
   };
@@ -93,21 +93,21 @@ export function toItfValue(json: Json): Json {
     return Number.isInteger(json)
       ? { '#bigint': String(json) }
       : { '#unserializable': String(json) };
-  const shape = shapeOf(json);
-  switch (shape.is) {
+  const decoded = shapeOf(json);
+  switch (decoded.is) {
     case 'atom':
       if (isObject(json) && '#bigint' in json) return json;
-      return isObject(json) && '#id' in json ? shape.text : { '#unserializable': shape.text };
+      return isObject(json) && '#id' in json ? decoded.text : { '#unserializable': decoded.text };
     case 'list':
-      return shape.items.map(toItfValue);
+      return decoded.items.map(toItfValue);
     case 'set':
-      return { '#set': shape.items.map(toItfValue) };
+      return { '#set': decoded.items.map(toItfValue) };
     case 'map':
-      return { '#map': shape.entries.map((entry) => entry.map(toItfValue)) };
+      return { '#map': decoded.entries.map((entry) => entry.map(toItfValue)) };
     case 'record':
       // Names that start with # are reserved: a process that is down is { down: … }.
       return Object.fromEntries(
-        Object.entries(shape.fields).map(([name, value]) => [
+        Object.entries(decoded.fields).map(([name, value]) => [
           name.replace('#', ''),
           toItfValue(value),
         ]),

@@ -21,17 +21,17 @@ export function toLcov(checks: readonly CheckResult[]): string {
   const probes = code.probesAround([...hits]);
   // A probe is a counter in the instrumented code, `within` is that of its function, and `sink` holds the counts. Some functions are called
   // by no search, but declare the model or create its initial states.
-  const declaring = probes.filter(({ id, within }) => !hits.has(within) && sink.hits[id] === 1);
-  const ran = new Set([...hits, ...declaring.map(({ id }) => id)]);
-  const located = probes.flatMap((probe) => {
+  const setupProbes = probes.filter(({ id, within }) => !hits.has(within) && sink.hits[id] === 1);
+  const executed = new Set([...hits, ...setupProbes.map(({ id }) => id)]);
+  const locatedProbes = probes.flatMap((probe) => {
     const span = probe.span();
     return span ? { ...probe, ...span } : [];
   });
-  const files = [...new Set(located.map(({ file }) => file))].sort();
+  const files = [...new Set(locatedProbes.map(({ file }) => file))].sort();
   return files
     .flatMap((file) => {
-      const fileProbes = located.filter((probe) => probe.file === file);
-      return fileRecord(file, code.linesWithCode(file), fileProbes, ran);
+      const fileProbes = locatedProbes.filter((probe) => probe.file === file);
+      return fileRecord(file, code.linesWithCode(file), fileProbes, executed);
     })
     .map((line) => `${line}\n`)
     .join('');
@@ -42,19 +42,23 @@ function fileRecord(
   file: string,
   linesWithCode: readonly number[],
   probes: readonly (Probe & Span)[],
-  ran: ReadonlySet<number>,
+  executed: ReadonlySet<number>,
 ): readonly string[] {
   const counts = new Map(linesWithCode.map((line) => [line, 1]));
   for (const { id, line, isFirstInLine, lastLine } of probes)
-    for (let inner = isFirstInLine ? line : line + 1; !ran.has(id) && inner <= lastLine; inner++)
+    for (
+      let inner = isFirstInLine ? line : line + 1;
+      !executed.has(id) && inner <= lastLine;
+      inner++
+    )
       if (counts.has(inner)) counts.set(inner, 0);
-  for (const { id, line } of probes) if (ran.has(id)) counts.set(line, 1);
+  for (const { id, line } of probes) if (executed.has(id)) counts.set(line, 1);
   const branches = probes.flatMap(({ id, within, kind, guard, line: probeLine }, block) => {
-    if (!ran.has(within)) return [];
+    if (!executed.has(within)) return [];
     const { line } = guard()?.location ?? { line: kind === 'branch' ? probeLine : 0 };
     if (counts.get(line) !== 1) return [];
     // If the branch never ran, the path around it did. genhtml rejects an executed line without any branch taken.
-    return (ran.has(id) ? [1] : [0, 1]).map((taken, arm) => ({ line, block, arm, taken }));
+    return (executed.has(id) ? [1] : [0, 1]).map((taken, arm) => ({ line, block, arm, taken }));
   });
   const lines = [...counts].sort(([a], [b]) => a - b);
   return [

@@ -21,11 +21,11 @@ const MAX_LENGTH = 45_000;
  */
 export function traceToMermaid(trace: Trace): string {
   const { steps, loop = steps.length } = trace;
-  const named = lanesOf(trace);
-  const lanes = named.length === 0 ? [trace.spec] : named;
-  const everywhere = lanes.length === 1 ? 'p0' : `p0,p${lanes.length - 1}`;
+  const laneNames = lanesOf(trace);
+  const lanes = laneNames.length === 0 ? [trace.spec] : laneNames;
+  const allLanes = lanes.length === 1 ? 'p0' : `p0,p${lanes.length - 1}`;
   const participant = (process: string | undefined) =>
-    process === undefined ? everywhere : `p${lanes.indexOf(process)}`;
+    process === undefined ? allLanes : `p${lanes.indexOf(process)}`;
   const blocks = displayStepsOf(withKeyedRows(trace)).map((step) =>
     stepLines(step, participant).join('\n'),
   );
@@ -35,15 +35,15 @@ export function traceToMermaid(trace: Trace): string {
   return [
     'sequenceDiagram',
     ...lanes.map((name, lane) => `  participant p${lane} as ${escapeText(name)}`),
-    note(everywhere, [headline(trace)]),
+    note(allLanes, [headline(trace)]),
     ...describeInitialState(trace).map(({ process, text }) =>
       note(participant(process), [`begins with ${text}`]),
     ),
-    ...(start > 0 ? [note(everywhere, [`steps 1 to ${start} are omitted`])] : []),
+    ...(start > 0 ? [note(allLanes, [`steps 1 to ${start} are omitted`])] : []),
     ...blocks.slice(start, loop),
     ...(cycle.length > 0 ? ['  loop forever', ...cycle, '  end'] : []),
-    ...(end === undefined ? [] : [note(everywhere, [end])]),
-    note(everywhere, [verdictLine(trace), ...reasonSummary(trace.property.reason).split('\n')]),
+    ...(end === undefined ? [] : [note(allLanes, [end])]),
+    note(allLanes, [verdictLine(trace), ...reasonSummary(trace.property.reason).split('\n')]),
     '',
   ].join('\n');
 }
@@ -64,15 +64,15 @@ function stepLines(
   participant: (process: string | undefined) => string,
 ): readonly string[] {
   const { number, transition, lane } = step;
-  const here = participant(lane);
+  const actor = participant(lane);
   const effects = effectsOf(step);
   if (!('message' in transition))
-    return [note(here, [`${number}. ${briefDescriptionOf(transition)}`, ...effects])];
+    return [note(actor, [`${number}. ${briefDescriptionOf(transition)}`, ...effects])];
   const { arrow, prefix } = ARROWS[transition.kind];
   const text = `${number}. ${prefix}${formatMessage(transition.message)}`;
   return [
-    `  ${participant(transition.from)}${arrow}${here}: ${escapeText(text)}`,
-    ...(effects.length === 0 ? [] : [note(here, effects)]),
+    `  ${participant(transition.from)}${arrow}${actor}: ${escapeText(text)}`,
+    ...(effects.length === 0 ? [] : [note(actor, effects)]),
   ];
 }
 

@@ -7,26 +7,26 @@ import { type ReadFile, readSources } from './source-locator.ts';
  * @param file the file of the spec, if known
  */
 export function withRuleComments(trace: Trace, file: string | undefined, read: ReadFile): Trace {
-  const broken = new Set(trace.steps.flatMap(brokenRules));
-  if (file === undefined || broken.size === 0) return trace;
-  const found = readSources(file, read)
+  const ruleNames = new Set(trace.steps.flatMap(brokenRules));
+  if (file === undefined || ruleNames.size === 0) return trace;
+  const comments = readSources(file, read)
     .flatMap(({ text }) => ruleComments(text))
     // The first of each name.
-    .filter(({ name }) => broken.delete(name));
-  return found.length === 0 ? trace : { ...trace, rules: found.map(({ text }) => text) };
+    .filter(({ name }) => ruleNames.delete(name));
+  return comments.length === 0 ? trace : { ...trace, rules: comments.map(({ text }) => text) };
 }
 
 /** Matches the source of a `rulebook({…})` call. */
 const RULEBOOK = /\brulebook\(\{$.*?^\}\)/gms;
 
 /** A comment, the name of the rule after it, and its parameters. */
-const COMMENTED = /\/\*\*((?:(?!\*\/).)*)\*\/\s*(\w+)(?:: \(([^)]*)\))?/gs;
+const DOCUMENTED_RULE = /\/\*\*((?:(?!\*\/).)*)\*\/\s*(\w+)(?:: \(([^)]*)\))?/gs;
 
 /** The documented rules in a source file, each with its parameters: `mayBeCounted(entry, term): Only entries of …`. */
 function ruleComments(source: string): readonly { readonly name: string; readonly text: string }[] {
   const rulebooks = source.match(RULEBOOK) ?? [];
   return rulebooks.flatMap((rules) =>
-    Array.from(rules.matchAll(COMMENTED), ([, comment = '', name = '', parameters = '']) => {
+    Array.from(rules.matchAll(DOCUMENTED_RULE), ([, comment = '', name = '', parameters = '']) => {
       const names = Array.from(
         parameters.matchAll(/\b_?([a-z]\w*)\??:/g),
         ([, parameter]) => parameter,

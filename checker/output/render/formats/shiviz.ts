@@ -25,8 +25,8 @@ export function traceToShiViz(trace: Trace): string {
   const events = displayStepsOf(trace).map((step) => {
     const host = hostOf(trace, step);
     const isShared = trace.processes.length === 0;
-    const sent = (isShared ? clocks.at(-1) : clocks[(step.received?.start ?? 0) - 1]) ?? {};
-    const clock = tick(mergeClocks(hostClocks.get(host) ?? {}, sent), host);
+    const senderClock = (isShared ? clocks.at(-1) : clocks[(step.received?.start ?? 0) - 1]) ?? {};
+    const clock = tick(mergeClocks(hostClocks.get(host) ?? {}, senderClock), host);
     clocks.push(clock);
     hostClocks.set(host, clock);
     return `${eventLine(step)}\n${host} ${JSON.stringify(clock)}\n`;

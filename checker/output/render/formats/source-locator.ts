@@ -28,10 +28,10 @@ export type ReadFile = (path: string) => string | undefined;
 /** Creates a locator for a spec's file and the files that it imports. */
 export function createLocator(file: string, read: ReadFile): SourceLocator {
   const lines = linesOf(file, read);
-  const uniqueLocation = ([found, another]: readonly SourceLine[]): FileLocation =>
-    found === undefined || another !== undefined
+  const uniqueLocation = ([match, duplicate]: readonly SourceLine[]): FileLocation =>
+    match === undefined || duplicate !== undefined
       ? { file }
-      : { file: found.file, line: found.line };
+      : { file: match.file, line: match.line };
   return {
     ofProperty: (name) =>
       uniqueLocation(lines.filter(({ text }) => text.includes(name)).slice(0, 1)),
@@ -81,13 +81,13 @@ const linesOf = (file: string, read: ReadFile): readonly SourceLine[] =>
 export function readSources(
   file: string,
   read: ReadFile,
-  seen: Set<string> = new Set(),
+  visited: Set<string> = new Set(),
 ): readonly { readonly file: string; readonly text: string }[] {
-  if (seen.has(file) || file.startsWith(CHECKER_FOLDER)) return [];
-  seen.add(file);
+  if (visited.has(file) || file.startsWith(CHECKER_FOLDER)) return [];
+  visited.add(file);
   const text = read(file) ?? '';
   const imported = [...text.matchAll(RELATIVE_IMPORT)].flatMap(([, path = '']) =>
-    readSources(new URL(path, `file:///${file}`).pathname.slice(1), read, seen),
+    readSources(new URL(path, `file:///${file}`).pathname.slice(1), read, visited),
   );
   return [{ file, text }, ...imported];
 }

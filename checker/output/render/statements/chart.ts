@@ -1,7 +1,7 @@
 /** Draws the diagram of a trace against a real database: its statements from top to bottom, beside the rows that they changed. */
 
 import type { Trace } from '../../../search/trace/trace.ts';
-import { CHANGE, DECISION, SHARED, SMALL, TITLE } from '../chart-style.ts';
+import { CHANGE, SHARED, SMALL, TITLE, WRONG_RESULT } from '../chart-style.ts';
 import { boxAt, INSET, outerHeight, PADDING } from '../diagram.ts';
 import type { Drawing } from '../sequence-diagram.ts';
 import { heightOf, paragraph, widthOfAll } from '../text.ts';
@@ -24,7 +24,7 @@ export function drawStatements(trace: Trace, start: number): Drawing {
   const rows = entries.map(({ number, task, text, changes, note }) => {
     const font = number === undefined ? SMALL : { ...TITLE, bold: note !== undefined };
     const title = `${number === undefined ? '' : `${number}. `}${task && `${task}: `}${text}`;
-    const notes = note ? [paragraph(note, { ...DECISION, bold: false }, STATEMENT)] : [];
+    const notes = note ? [paragraph(note, { ...WRONG_RESULT, bold: false }, STATEMENT)] : [];
     return {
       lane: tasks.indexOf(task),
       thickness: number === undefined ? undefined : note ? 2 : 0.5,
@@ -33,7 +33,7 @@ export function drawStatements(trace: Trace, start: number): Drawing {
     };
   });
   const width = widthOfAll(rows.flatMap(({ text }) => text)) + 2 * PADDING;
-  const data = {
+  const changeColumn = {
     left: INDENTS + width + 2 * GAP,
     width: widthOfAll(rows.flatMap(({ changes }) => changes)) + 2 * PADDING,
   };
@@ -43,12 +43,12 @@ export function drawStatements(trace: Trace, start: number): Drawing {
     const colours = TASK_STYLES[lane % TASK_STYLES.length];
     const style = colours && thickness ? { ...colours, thickness } : undefined;
     const height = heightOf(text) + (style ? INSET + 2 : 0);
-    const changed = { ...data, top, height: Math.max(0, outerHeight(changes) - 4) };
-    bottom += Math.max(height, changed.height) + GAP;
+    const changeRect = { ...changeColumn, top, height: Math.max(0, outerHeight(changes) - 4) };
+    bottom += Math.max(height, changeRect.height) + GAP;
     return [
       boxAt(`step_${index + 1}`, { left, top, width, height }, text, style),
-      ...(changes.length === 0 ? [] : [boxAt(`shared_${index + 1}`, changed, changes, SHARED)]),
+      ...(changes.length === 0 ? [] : [boxAt(`shared_${index + 1}`, changeRect, changes, SHARED)]),
     ];
   });
-  return { boxes, lines: [], right: data.left + data.width, bottom };
+  return { boxes, lines: [], right: changeColumn.left + changeColumn.width, bottom };
 }

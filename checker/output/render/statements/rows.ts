@@ -18,12 +18,12 @@ type PrimaryKeys = NonNullable<Trace['primaryKeys']>;
 export function keyedRows(state: StateJson, primaryKeys: PrimaryKeys): StateJson {
   const tableFields = (server: string, [table, json]: [string, Json]): [string, Json][] => {
     // `shapeOf` decodes the JSON; a table is a set of rows.
-    const [key, shape] = [primaryKeys[`${server}.${table}`], shapeOf(json)];
-    if (key === undefined || shape.is !== 'set') return [[table, json]];
+    const [key, value] = [primaryKeys[`${server}.${table}`], shapeOf(json)];
+    if (key === undefined || value.is !== 'set') return [[table, json]];
     const nameOf = (row: Json) => key.map((column) => formatJson(Object(row)[column] ?? null));
     const rest = (row: Json) =>
       Object.entries<Json>(Object(row)).filter(([name]) => !key.includes(name));
-    return shape.items.map((row) => [
+    return value.items.map((row) => [
       `${table}[${nameOf(row).join(', ')}]`,
       Object.fromEntries(rest(row)),
     ]);
