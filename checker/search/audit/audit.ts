@@ -24,7 +24,10 @@ import {
 } from './audited-graph.ts';
 import { auditCoveringSearch } from './covering-walks.ts';
 
-/** The audit's budget: a fixed amount of work, plus some for each transition of the search. It never depends on the clock. */
+/**
+ * The audit's budget: a fixed amount of work (an estimate of time), plus some for each transition of the search. It never depends on the
+ * clock.
+ */
 const BASE_WORK = 300_000;
 const WORK_PER_TRANSITION = 0.1;
 const WORK_PER_COVERING_TRANSITION = 3;
@@ -34,7 +37,7 @@ const RANDOM_WALK_SHARE = 0.55;
 /** The factor by which the budget may be exceeded to finish a search that seemed to fit, or the transitions of one state. */
 const SLACK = 1.25;
 
-/** How much the audit of a pass covered; or a corrected exploration, if the engine missed a violation. */
+/** How much the audit covered; or a corrected exploration (the engine's raw result), if the engine missed a violation. */
 type AuditResult = { readonly audit?: Audit | undefined; readonly corrected?: Exploration };
 
 /**
@@ -89,7 +92,7 @@ function explore(
     return { states: graph.nodes.size, isWhole };
   }
   const budget = BASE_WORK + WORK_PER_COVERING_TRANSITION * transitions;
-  // A covering state also stands for the silent steps that follow it.
+  // A covering state also stands for the steps that follow it without changing a local state.
   const states = auditCoveringSearch(configuration, graph, isCovered, {
     budget,
     length: 20 + 3 * depth,
@@ -121,7 +124,7 @@ function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
 function walkRandomly(graph: AuditedGraph, budget: number, length: number): void {
   const random = randomNumbers(1);
   const canContinue = () => graph.work < budget && graph.missed === undefined;
-  // A walk through known states does no work, so the number of walks is limited too.
+  // A random walk through known states does no work, so the number of walks is limited too.
   for (let walks = 0; walks < budget / WORK_OF_TRANSITION && canContinue(); walks++) {
     let choices: readonly AuditNode[] = graph.initial;
     for (let step = 0; step < length && choices.length > 0 && canContinue(); step++) {
@@ -142,7 +145,10 @@ function describeCountMismatch(graph: AuditedGraph, exploration: Exploration): s
   return `${graph.transitions} transitions, not ${transitions}`;
 }
 
-/** Adds a missed violation to an exploration. Its other passes become undecided, since the engine is known to be wrong about this model. */
+/**
+ * Adds a missed violation to an exploration. The other properties that held become undecided, since the engine is known to be wrong about
+ * this model.
+ */
 function corrected(
   exploration: Exploration,
   properties: Configuration['properties'],

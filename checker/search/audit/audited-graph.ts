@@ -14,7 +14,10 @@ import type { StateJson } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
 import { executionTo, type ModelExecution, type SearchTreeNode } from '../trace/execution.ts';
 
-/** The work of a transition is this plus the length of its target's canonical key, which predicts its time well. */
+/**
+ * The cost (work) of a transition, which the audit's budget limits, is this plus the length of its target's canonical key, which predicts
+ * its time well.
+ */
 export const WORK_OF_TRANSITION = 200;
 
 export interface AuditNode extends SearchTreeNode {
@@ -30,7 +33,7 @@ export interface MissedViolation {
   readonly cause: Property<Subject> | FunctionFailed;
 }
 
-/** Any other difference between the engine and the reference semantics, with the execution that leads to it. */
+/** Any other disagreement between the engine and the reference semantics, with the execution that leads to it. */
 interface Disagreement {
   readonly execution: ModelExecution;
   /** A clause that describes the reference semantics' result. */
@@ -50,7 +53,7 @@ export class AuditedGraph {
   readonly #system: TransitionSystem;
   readonly #unrefuted: readonly Property<Subject>[];
 
-  /** @param unrefuted the safety properties and witnesses for which the engine found nothing */
+  /** @param properties the safety properties and witnesses for which the engine found no trace */
   constructor(
     configuration: Configuration,
     system: TransitionSystem,

@@ -10,7 +10,8 @@ import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
 
 /**
  * Audits a covering search, which over-approximates all contents of an unbounded network. The reference semantics has infinitely many
- * states there, so this takes seeded random walks, and checks that the search covered each combination of local states and history.
+ * states there, so this takes seeded random walks, and checks that the search covered each combination of local states and history. The
+ * budget limits `work`, an estimate of time.
  * @returns the number of distinct states that were checked
  */
 export function auditCoveringSearch(
@@ -38,7 +39,7 @@ export function auditCoveringSearch(
         kind === 'restart' ||
         ((kind === 'duplication' || kind === 'crash') && random(4) === 0),
     );
-    // Crashes and timeouts are always possible, and would keep a walk from making progress.
+    // Crashes and timeouts are always possible, and would keep a random walk from making progress.
     const progressing = useful.filter(
       ({ transition: { kind }, step }) => !step || kind === 'deliver',
     );

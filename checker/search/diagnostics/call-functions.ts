@@ -50,7 +50,10 @@ export function callFunctions(
   }
 }
 
-/** Also wraps the observers of a model's history. The function that records their events is not wrapped, since it may belong to Holds. */
+/**
+ * Also wraps the observers (`note`) of a model's history. The function that records their events is not wrapped, since it may belong to
+ * Holds.
+ */
 function wrapHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
   if (model.history === undefined) return model;
   const note = mapValues(

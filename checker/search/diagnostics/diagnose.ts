@@ -1,4 +1,4 @@
-/** Produces the warnings and notes of a check, such as vacuous properties and unused actions, from the evidence of all its scopes. */
+/** Produces the warnings and notes of a check, such as vacuous properties and unused actions, from the findings of all its scopes. */
 
 import { CODES } from '../../language/findings/codes.ts';
 import type { Finding } from '../../language/findings/finding.ts';
@@ -28,7 +28,7 @@ export function diagnose(
   // Only then is it known that something never happens.
   const isExhaustive =
     results.length === configurations.length && results.every(({ complete }) => complete);
-  // A resumed search has not repeated the earlier calls, so it may lack a refutation.
+  // A resumed search has not repeated the earlier calls, so it may have missed an event that disproves a finding.
   const hasSeenAll = isExhaustive && results.every(({ restored }) => restored === undefined);
   const findings = [
     ...unrefutedFindings(hasSeenAll ? results : withoutAbsences(results)),
@@ -46,8 +46,9 @@ export function diagnose(
 }
 
 /**
- * Drops the findings that claim that something never happened in a complete scope, since the rest of the check might have refuted them. An
- * incomplete search reports only findings that are valid regardless.
+ * Drops the findings that claim that something never happened in a complete scope, since the rest of the check might have disproved
+ * (`refuted`) them. A code `needs` only one scope if it claims that something did happen. An incomplete search reports only findings that
+ * are valid regardless.
  */
 function withoutAbsences(results: readonly CheckResult[]): readonly DiagnosticEvidence[] {
   const isConclusive = ({ code }: Finding) => CODES[code].needs === 'one scope';
@@ -91,7 +92,10 @@ const bySeverityAndLocation = (a: Diagnostic, b: Diagnostic): number =>
   Number((a.file ?? '') > (b.file ?? '')) - Number((a.file ?? '') < (b.file ?? '')) ||
   (a.line ?? 0) - (b.line ?? 0);
 
-/** Repeats the findings about a property in its own result. */
+/**
+ * Repeats the findings about a property in its own result. `seen` is a finding's observation, and `untested` says why a property is
+ * vacuous.
+ */
 function withFindings(property: PropertyResult, findings: readonly Finding[]): PropertyResult {
   const related = findings.filter((finding) => finding.property === property.name);
   const vacuous = related.find(({ code }) => code === 'vacuous-property');

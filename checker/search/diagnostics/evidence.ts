@@ -1,4 +1,7 @@
-/** Combines the findings of several scopes. A warning such as "never taken" is valid only if no other scope refutes it. */
+/**
+ * Combines the findings of several scopes. A warning such as "never taken" is valid only if no other scope refutes it, that is, observes
+ * the event after all.
+ */
 
 import { CODES } from '../../language/findings/codes.ts';
 import { type Finding, findingKey } from '../../language/findings/finding.ts';
@@ -23,7 +26,7 @@ export const mergeEvidence = (
 export const reportUnless = (hasHappened: boolean, finding: Finding): DiagnosticEvidence =>
   hasHappened ? { refuted: [findingKey(finding)] } : { findings: [finding] };
 
-/** The distinct findings that remain valid when all scopes are considered. */
+/** The distinct findings that no scope refutes. Some codes are reported only if every scope has the finding (`needs`). */
 export function unrefutedFindings(scopes: readonly DiagnosticEvidence[]): readonly Finding[] {
   const keys = scopes.map(({ findings = [] }) => new Set(findings.map(findingKey)));
   const { findings, refuted } = mergeEvidence(scopes);

@@ -16,7 +16,7 @@ import { findUnhandledMessages, Receivers } from './model/unhandled-messages.ts'
 import { findUnknownFields } from './model/unknown-fields.ts';
 import { readsNothing } from './properties/reads-nothing.ts';
 
-/** The result of examining a finished search. */
+/** The result of examining a finished search: its findings, and those that it disproves for other scopes. */
 export interface Examination extends DiagnosticEvidence {
   /** Why a property cannot fail, by its name. */
   readonly whyVacuous: ReadonlyMap<string, string | undefined>;
@@ -65,6 +65,7 @@ export function examine(configuration: Configuration, exploration: Exploration):
     );
   const findings = [
     ...fields.filter(({ property }) => complete || property === undefined || isViolated(property)),
+    // Fields that a handler reads, but that no message has.
     ...(exploration.unsentFields ?? []),
     ...properties.flatMap((property) => findAmbiguousFairness(configuration, property)),
     ...((model.kind === 'system' && model.findings?.(complete)) || []),

@@ -18,9 +18,9 @@ import { type Premise, premisesOf } from './properties/premises.ts';
 import { trivialWitnesses } from './properties/vacuity.ts';
 import { SearchWatch } from './search-watch.ts';
 
-/** Runs all diagnostics for one search, and gathers their evidence: before it starts, while it runs and after it ends. */
+/** Runs all diagnostics for one search, and gathers their findings (evidence): before it starts, while it runs and after it ends. */
 export class SearchDiagnosis {
-  /** The declared properties are followed by a witness for each premise. */
+  /** The declared properties are followed by a witness for each premise, a situation without which a property is vacuous. */
   readonly configuration: Configuration;
   readonly #premises: readonly Premise[];
   readonly #watch: SearchWatch;
@@ -50,7 +50,7 @@ export class SearchDiagnosis {
   }
 
   /**
-   * @returns the evidence, the replayed samples, and the results with the vacuous ones marked
+   * @returns the evidence, the replayed samples, and the results, in which `untested` says why a property is vacuous
    * @throws ModelError if the model is shown to be impure, or reads a field that cannot exist
    * @throws DeadlinePassed if the deadline passes during these checks
    */
@@ -100,7 +100,7 @@ export class SearchDiagnosis {
 
   #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {
     const functions = this.#outerVariables?.functions ?? [];
-    // The actions of async code belong to the checker.
+    // Holds generates the actions of async code (`checksItself`).
     const isAsync = this.configuration.model.actions.some(({ checksItself }) => checksItself);
     if (isAsync || functions.length === 0) return [];
     const sample = sampleOf(this.configuration, functions, states);

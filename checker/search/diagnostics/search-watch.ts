@@ -20,9 +20,9 @@ import { onePerCannotFail } from './properties/vacuity.ts';
  * for handlers that never have an effect.
  */
 export class SearchWatch {
-  /** By the name of a model function. */
+  /** The trackers of created but unused steps and messages, by the name of a model function. */
   readonly #effects = new Map<string, UnusedEffects>();
-  /** By the name of a property. */
+  /** The monitors of `onePer`, a uniqueness check on recorded events, by the name of a property. */
   readonly #onePers = new Map<string, OnePerWatch>();
   readonly #handlers = new HandlerEffects();
   readonly #ignoredMessages = new IgnoredMessageWatch();
@@ -43,6 +43,7 @@ export class SearchWatch {
     };
   }
 
+  /** The findings of this search, and those that it disproves for other scopes. */
   evidence(
     configuration: Configuration,
     { complete, prunedCounts: pruned, restored }: Exploration,

@@ -1,4 +1,7 @@
-/** Translates a temporal formula (LTL) into a Büchi automaton, which the liveness search multiplies with the state graph. */
+/**
+ * Translates a temporal formula (LTL) into a Büchi automaton, which the liveness search multiplies with the state graph. In a formula, `is`
+ * is the operator, `of` its operands, and `wanted` the truth value that a predicate must have.
+ */
 
 import { ModelError } from '../../language/errors.ts';
 import { type Formula, formatFormula, predicatesIn } from '../../language/property/formula.ts';
@@ -42,12 +45,12 @@ export interface Automaton {
 /** No formula that a person can read needs more states than this. */
 const MAX_STATES = 4096;
 
-/** A move under construction. */
+/** A move under construction, with the formulas for the next state and the keys of those already expanded. */
 type Draft = { readonly [Part in 'now' | 'every' | 'some']: readonly Literal[] } & {
   readonly postponed: readonly string[];
   readonly awaited: readonly AwaitedEventuality<string>[];
   readonly next: ReadonlyMap<string, Formula>;
-  readonly seen: ReadonlySet<string>;
+  readonly expanded: ReadonlySet<string>;
 };
 
 const EMPTY_DRAFT: Draft = {
@@ -57,7 +60,7 @@ const EMPTY_DRAFT: Draft = {
   postponed: [],
   awaited: [],
   next: new Map(),
-  seen: new Set(),
+  expanded: new Set(),
 };
 
 /**
@@ -122,7 +125,7 @@ interface Encoder {
   readonly literal: (atom: AtomicFormula) => Literal;
 }
 
-/** The tableau expansion: all extensions of a draft that make every formula of a list true. */
+/** The tableau expansion: all extensions of a partial move that make every formula of a list true. */
 function expand(
   encoder: Encoder,
   [first, ...rest]: readonly Formula[],
@@ -131,16 +134,16 @@ function expand(
   if (first === undefined) return [draft];
   const key = encoder.keyOf(first);
   const continueWith = (formulas: readonly Formula[], to: Draft) => expand(encoder, formulas, to);
-  if (draft.seen.has(key)) return continueWith(rest, draft);
-  const seen = new Set([...draft.seen, key]);
+  if (draft.expanded.has(key)) return continueWith(rest, draft);
+  const expanded = new Set([...draft.expanded, key]);
   const next = new Map([...draft.next, [key, first]]);
   const recurrence = recurrenceOf(first, encoder.literal);
   if (recurrence !== undefined) {
     const awaited = [...draft.awaited, { ...recurrence, eventuality: key }];
-    return continueWith(rest, { ...draft, seen, next, awaited });
+    return continueWith(rest, { ...draft, expanded, next, awaited });
   }
   const postpone = () =>
-    continueWith(rest, { ...draft, seen, next, postponed: [...draft.postponed, key] });
+    continueWith(rest, { ...draft, expanded, next, postponed: [...draft.postponed, key] });
   const require = (
     part: 'now' | 'every' | 'some',
     atom: AtomicFormula,
@@ -148,7 +151,7 @@ function expand(
   ) => {
     const all = {
       ...draft,
-      seen,
+      expanded,
       next: obligations,
       [part]: [...draft[part], encoder.literal(atom)],
     };
@@ -162,17 +165,19 @@ function expand(
     case 'some step':
       return [...require('some', first), ...postpone()];
     case 'and':
-      return continueWith([...first.of, ...rest], { ...draft, seen });
+      return continueWith([...first.of, ...rest], { ...draft, expanded });
     case 'or':
-      return first.of.flatMap((disjunct) => continueWith([disjunct, ...rest], { ...draft, seen }));
+      return first.of.flatMap((disjunct) =>
+        continueWith([disjunct, ...rest], { ...draft, expanded }),
+      );
     case 'always':
-      return continueWith([first.of, ...rest], { ...draft, seen, next });
+      return continueWith([first.of, ...rest], { ...draft, expanded, next });
     case 'eventually':
-      return [...continueWith([first.of, ...rest], { ...draft, seen }), ...postpone()];
+      return [...continueWith([first.of, ...rest], { ...draft, expanded }), ...postpone()];
   }
 }
 
-/** Leaves out the awaited literals that a draft excludes. An eventuality without any is postponed. */
+/** Leaves out the awaited literals that a partial move excludes. An eventuality without any is postponed. */
 function withoutImpossible(draft: Draft): Draft {
   const { now, every, some, postponed } = draft;
   const all = draft.awaited.map((entry) => ({

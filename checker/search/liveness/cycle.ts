@@ -1,4 +1,4 @@
-/** Constructs the cycle of a liveness counterexample, once a fair component is known. */
+/** Constructs the cycle of a liveness counterexample, once a strongly connected component with a fair cycle is known. */
 
 import { FairnessTally } from './fairness-tally.ts';
 import {
@@ -29,7 +29,10 @@ export function findFairCycle(
 ): readonly number[] {
   const paths = new ShortestPaths(graph);
   const tally = new FairnessTally(graph, fairness);
-  /** A class is satisfied by taking it, by a state that disables it if it is weakly fair, or trivially. */
+  /**
+   * A class is satisfied by taking it, by a state that disables it if it is weakly fair, or trivially, because rising numbers make its
+   * message obsolete.
+   */
   const satisfies = (edge: number, requirement: Requirement): boolean => {
     const target = graph.targets[edge]!;
     if (requirement === 'visit') return isAccepting(target);

@@ -20,8 +20,8 @@ export type LivenessVerdict =
   | { readonly verdict: 'undecided'; readonly isEverTriggered: boolean };
 
 /**
- * Decides whether every fair execution of a graph meets an obligation. It is sound and complete: if there is a violation, it finds either a
- * fair lasso or a state in which a fair execution may stop forever.
+ * Decides whether every fair execution of a graph meets an obligation, which is such a property for one process or for the whole system. It
+ * is sound and complete: if there is a violation, it finds either a fair lasso or a state in which a fair execution may stop forever.
  */
 export function decide(
   graph: Graph,
@@ -37,7 +37,7 @@ export function decide(
 }
 
 /**
- * The nearest fair execution that stays in a region forever; undefined if there is none.
+ * The nearest fair execution that stays in a subgraph (region) forever; undefined if there is none.
  * @param isAccepting the cycle must visit at least one such state, or the execution must stop in one
  */
 export function nearestLasso(

@@ -15,7 +15,7 @@ export interface Graph {
   readonly starts: Int32Array;
   /** The target state of each transition, or PRUNED. */
   readonly targets: Int32Array;
-  /** For each transition its label, an index into `Fairness.classesOf`. */
+  /** For each transition its label, an index into `FairnessConstraints.classesOf`. */
   readonly labels: Int32Array;
   /**
    * If rising numbers are normalised: for each transition the families of numbers whose minimum it raises, as bits. A

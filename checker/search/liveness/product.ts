@@ -12,7 +12,7 @@ import {
 } from './graph.ts';
 import type { Literal } from './recurrence.ts';
 
-/** Evaluates the literals of a formula in the states and transitions of a graph. */
+/** Evaluates the literals of a formula in the states (`now`) and transitions (`step`) of a graph. */
 export interface Valuation {
   now(literal: Literal, state: number): boolean;
   step(literal: Literal, edge: number): boolean;
@@ -20,8 +20,8 @@ export interface Valuation {
 
 /**
  * The synchronous product of a graph and an automaton. Acceptance is encoded as fairness: each eventuality is a class that is always
- * enabled, and is taken by the moves that do not postpone it. The fair executions of the product are therefore the fair executions that the
- * automaton accepts.
+ * enabled, and is taken by the automaton's transitions (moves) that do not postpone it. The fair executions of the product are therefore
+ * the fair executions that the automaton accepts.
  */
 export interface Product {
   readonly graph: Graph;
@@ -61,6 +61,7 @@ class ProductBuilder {
   readonly #starts: number[] = [];
   readonly #targets: number[] = [];
   readonly #labels: number[] = [];
+  /** For each transition, the families of rising numbers whose minimum it raises, as bits. */
   readonly #rises: number[] = [];
   readonly #edges: number[] = [];
   /** The number of each product state plus one, indexed by the automaton's state and then the graph's. */
@@ -85,7 +86,9 @@ class ProductBuilder {
     this.#roots = Int32Array.from(graph.roots, (root) => this.#numberOf(root, 0));
   }
 
-  /** Adds the transitions from a state of the product. */
+  /**
+   * Adds the transitions from a state of the product. A move's `every` literals constrain a step, and its `some` literals also require one.
+   */
   expand(number: number): void {
     const graph = this.#graph;
     const state = this.states[number]!;
@@ -101,7 +104,10 @@ class ProductBuilder {
         this.#add(this.#numberOf(state, move.to), STUTTER, this.#postponed(move, state, STUTTER));
   }
 
-  /** The eventualities that a move postpones when it reads a state and a transition from it. */
+  /**
+   * The eventualities that a move postpones when it reads a state and a transition from it. An `awaited` one is postponed unless one of its
+   * literals holds, in the state (`now`) or for the step (`some`).
+   */
   #postponed(
     { postponed, awaited }: AutomatonMove,
     state: number,

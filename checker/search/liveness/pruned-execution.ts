@@ -74,7 +74,7 @@ export function findPrunedExecution(
   return found;
 }
 
-/** The ending of a trace whose next step a bound prunes. */
+/** The conclusion of a trace whose next step a bound prunes. */
 export const prunedConclusion = (
   { name, kind }: Property<Subject>,
   { transition }: Successor,

@@ -1,4 +1,7 @@
-/** Recognises the `[]<>` and `<>[]` patterns that fairness conditions produce in a formula, so that its Büchi automaton stays small. */
+/**
+ * Recognises the `[]<>` and `<>[]` patterns that fairness conditions produce in a formula, so that its Büchi automaton stays small. In a
+ * formula, `is` is the operator, `of` its operands, `now` a state predicate, and `some step` TLA+'s `<><<A>>_vars`.
+ */
 
 import type { Formula } from '../../language/property/formula.ts';
 

@@ -2,7 +2,10 @@ import type { Graph } from './graph.ts';
 import type { Obligation } from './obligation.ts';
 import { type GraphPath, ShortestPaths } from './shortest-paths.ts';
 
-/** The subgraph in which an execution may violate a liveness obligation. The search for fair cycles is restricted to it. */
+/**
+ * The subgraph in which an execution may violate an obligation, which is a liveness property for one process or for the whole system. The
+ * search for fair cycles is restricted to it.
+ */
 export interface Region {
   /** The states in which a violating execution may stay forever, nearest first. */
   readonly states: Int32Array;

@@ -4,7 +4,7 @@ import type { Graph } from './graph.ts';
 
 type StatePredicate = (state: number) => boolean;
 
-/** A path through a graph: the state where it starts, and its transitions by index. */
+/** A path through a graph: the state where it starts, and its transitions by index, which form the stem of a lasso. */
 export interface GraphPath {
   readonly source: number;
   readonly stem: readonly number[];

@@ -1,5 +1,6 @@
 /**
- * Implements the `keeps` option of `refines`: turns the fairness conditions of the abstract system into a temporal formula on the model.
+ * Implements the `keeps` option of `refines`: turns the fairness conditions of the abstract system into a temporal formula on the model. In
+ * a formula, `is` is the operator, `of` its operands, `now` a state predicate, and `wanted` the truth value that a predicate must have.
  */
 
 import { type Fairness, type FairTerm, termName } from '../../language/property/fairness.ts';

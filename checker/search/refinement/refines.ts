@@ -78,6 +78,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
   const fairnessName = `${name}: fairness`;
   return {
     ...steps,
+    // `also` is a second property, and a predicate over a `run` is a temporal formula.
     also: {
       kind: 'formula',
       name: fairnessName,

@@ -99,7 +99,7 @@ export const enabledAbstractSteps = (
       action.act(state as never),
     ).map((changes) => ({
       transition: transitionOf(action),
-      leadsTo: jsonOfSystemState({ ...state, ...changes }),
+      target: jsonOfSystemState({ ...state, ...changes }),
     })),
   );
 };

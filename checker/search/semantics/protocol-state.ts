@@ -104,7 +104,7 @@ export function viewOfProtocolState(
   const listeners = () =>
     protocol.processes.map(({ id, role }, index) => ({
       process: id,
-      condition: state.processes[index]!.status,
+      status: state.processes[index]!.status,
       kinds: Object.keys(role.on ?? {}),
     }));
   return { view, world, inFlight, locals, listeners };

@@ -176,7 +176,10 @@ export function traceOfExecution(
   };
 }
 
-/** The members of a trace that do not depend on its steps. */
+/**
+ * The fields of a trace that do not depend on its steps. `shows` is the kind of conclusion, and `instead` has the original values of the
+ * parameters that a variant changes.
+ */
 export function headingOf(
   { spec, variant, parameters, replaced, model, labels = {} }: Configuration,
   { name, kind, reason, stack = [], isPruned }: TraceConclusion,
@@ -216,7 +219,9 @@ function callsOf(
   return predicate?.over === 'state' ? predicate.calls?.(pastOf(execution)) : undefined;
 }
 
-/** The refinement of a property by its name, or of the property about its fairness; undefined for other properties. */
+/**
+ * The refinement of a property by its name, or of the temporal formula (`over: 'run'`) about its fairness; undefined for other properties.
+ */
 export function refinementOf(configuration: Configuration, name: string): Refinement | undefined {
   const predicate = predicateOf(configuration, name);
   return predicate?.over === 'run'
@@ -226,7 +231,7 @@ export function refinementOf(configuration: Configuration, name: string): Refine
       : undefined;
 }
 
-/** The step of a trace for the step of an execution with that index, from 0. */
+/** The step of a trace for the step of an execution with that index, from 0. Slots are the top-level entries of a state. */
 export function traceStep(
   execution: ModelExecution,
   index: number,
@@ -263,7 +268,10 @@ export function traceStep(
   };
 }
 
-/** Computes `rewritten` of `TraceStep`. An action that returns the whole state with one change is not considered to write the rest. */
+/**
+ * The scalar (`atom`) fields that an action overwrites with the same value. An action that returns the whole state with one change is not
+ * considered to write the rest.
+ */
 function rewrittenFields(written: object, before: StateJson): readonly string[] {
   const fields = Object.entries(written);
   const same = fields.flatMap(([name, value]) => {
@@ -298,7 +306,10 @@ function findSendingStep(
   return first;
 }
 
-/** The overruled decisions without repetitions. Short arguments of a rule are added to its name. */
+/**
+ * The distinct calls of rules that a variant overrides (`overruled`), with the original result (`answer`) and the variant's (`instead`).
+ * Short arguments of a rule are added to its name.
+ */
 function overruledJsons(all: NonNullable<Successor['overruled']>): readonly OverruledJson[] {
   const jsons = all.map(({ rule, input, result: answer, replacement }) => {
     const argumentJsons = input.map((argument) => jsonOfAnything(argument));

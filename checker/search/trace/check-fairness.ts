@@ -14,14 +14,14 @@ import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
 import { lastStateOf, type ModelExecution, statesOf } from './execution.ts';
 
-/** Whether an infinite execution satisfies one term of a fairness assumption. */
+/** Whether an infinite execution satisfies one term of a fairness assumption, such as an action or a role. */
 interface FairnessCheck {
   /** Describes the term's transitions that are taken infinitely often, if any. If the term is unsatisfied, describes those never taken. */
   readonly text: string;
   readonly isSatisfied: boolean;
 }
 
-/** One fairness class in the repeated states of an execution. */
+/** One fairness class (a set of transitions that must not be starved) in the repeated states of an execution. */
 interface ClassInCycle {
   readonly label: string;
   readonly isTaken: boolean;

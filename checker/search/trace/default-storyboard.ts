@@ -16,7 +16,7 @@ import type { Trace } from './trace.ts';
 
 /** One field throughout a trace. */
 export interface Column {
-  /** The process, member or record that has the field. */
+  /** The process, record, or actor (member) of a state-machine model that has the field. */
   readonly owner: string;
   /** Empty for a local state that is not a record. */
   readonly field: string;
@@ -30,7 +30,7 @@ export interface Column {
   readonly changes: ReadonlySet<number>;
 }
 
-/** The fields that the property reads, followed by the others that change. */
+/** The fields that the property reads, followed by the others that change. `meanwhile` has the changes of omitted steps. */
 export function columnsOf(trace: Trace): readonly Column[] {
   const states = [trace.initial];
   for (const { meanwhile, changed } of trace.steps)
@@ -116,6 +116,7 @@ function sourcesOf(trace: Trace): readonly Source[] {
   ];
 }
 
+/** The fields of a value. `shapeOf` classifies JSON as a record, a collection or a scalar. */
 function fieldsOf(json: Json): JsonObject {
   const shape = shapeOf(json);
   return shape.is === 'record' ? shape.fields : { '': json };
@@ -123,19 +124,20 @@ function fieldsOf(json: Json): JsonObject {
 
 /** The fields that the environment maintains for a process: its status, timers and clock. */
 function runtimeFields(json: Json | undefined): JsonObject {
-  const { condition = 'up', timers, ahead, clock } = decodeProcess(json);
+  const { condition = 'up', timers, ahead: skew, clock } = decodeProcess(json);
   const running = Object.entries(timers).map(([name, left]) => [`timer ${name}`, left || 'due']);
   return {
     '(status)': condition,
     ...Object.fromEntries(running),
-    'clock ahead': ahead,
+    'clock ahead': skew,
     '(clock)': clock,
   };
 }
 
 /**
- * The steps that have an effect, the most important first: the last step and the first wrong result of a variant's rule; then faults,
- * milestones, the last wrong result, and the last change of each field that the property reads; then the causes of those, the nearest first.
+ * The steps that have an effect, the most important first: the last step and the first wrong result of a variant's rule (`overruled`); then
+ * faults, the spec's own key steps (`frames`), the last wrong result, and the last change of each field that the property reads; then the
+ * causes of those, the nearest first.
  */
 export function stepsByImportance(
   { loop = Infinity, frames = [] }: Trace,

@@ -1,5 +1,6 @@
 /**
- * Prepares the steps of a trace for display, with each step's lane, changes and messages. The text report and all diagrams share this form.
+ * Prepares the steps of a trace for display, with each step's lane, changes and messages. The text report and all diagrams share this
+ * representation. The actors of a state-machine model are called members, and the top-level entries of a state slots.
  */
 
 import { addTo, filterEntries, groupBy } from '../../language/collections.ts';
@@ -67,7 +68,7 @@ export const effectsOf = ({
 export const lanesOf = (trace: Trace): readonly string[] =>
   trace.processes.length > 0 ? trace.processes : membersOf(trace).names;
 
-/** The steps of a trace, each with its changes and its messages. */
+/** The steps of a trace, each with its changes and its messages. `meanwhile` has the changes of steps that the trace omits. */
 export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const { reads = [] } = trace.property;
   const members = membersOf(trace);
@@ -241,7 +242,7 @@ function changesOfProcess(
   const [old, now] = [decodeProcess(before), decodeProcess(after)];
   const [from, to] = [withSymbolFields(old.local), withSymbolFields(now.local)];
   const local = transition.kind === 'crash' ? differences(from, to) : localChanges(from, to, reads);
-  // A mutable role may change what its view omits, and such a step must not be omitted as having no effect.
+  // A mutable role (one written as a class) may change what its view omits, and such a step must not be omitted as having no effect.
   if (
     transition.kind === 'deliver' &&
     local.length === 0 &&

@@ -62,7 +62,7 @@ export const pastOf = ({ system, start, steps }: ModelExecution): ProcessTrace =
   ),
 });
 
-/** An execution in the form in which engines return it. */
+/** An execution as plain data, as engines return it. */
 export const pathOf = ({ system, start, steps }: ModelExecution): SearchPath => ({
   initial: system.jsonOf(start),
   steps: steps.map(({ transition, target }) => ({ transition, state: system.jsonOf(target) })),

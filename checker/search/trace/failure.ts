@@ -70,7 +70,9 @@ function evaluateCases(property: Property<Subject>, inputs: readonly PredicateIn
     for (const input of inputs) for (const _ of casesOf(predicate, input));
 }
 
-/** Why the last state of an execution violates `NO_TASK_FAILURE`, whatever the declared properties expect; undefined if it does not. */
+/**
+ * How a task of async code has failed in the last state of an execution, whatever the declared properties expect; undefined if none has.
+ */
 export const taskFailureAt = (
   { model }: Configuration,
   execution: ModelExecution,

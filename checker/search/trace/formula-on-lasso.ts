@@ -1,6 +1,7 @@
 /**
  * Evaluates a temporal formula directly on a lasso. This confirms a counterexample independently of the automaton that found it, and
- * explains which part of the formula fails.
+ * explains which part of the formula fails. In a formula, `is` is the operator, `of` its operands, `now` a state predicate, and `wanted`
+ * the truth value that a predicate must have.
  */
 
 import { getOrCreate } from '../../language/collections.ts';
@@ -110,7 +111,7 @@ class FormulaEvaluator {
     }
   }
 
-  /** Says when a predicate has the wrong value, with the author's reason or else the state that it reads. */
+  /** Says when a predicate has the wrong value, with the author's reason (a `Because`) or else the state that it reads. */
   #detail(subformula: Extract<Formula, { readonly is: 'now' }>, position: number): string {
     const found = this.#caseAt(subformula, position);
     const reason = found?.verdict instanceof Because ? found.verdict.reason : found?.detail;
@@ -118,7 +119,8 @@ class FormulaEvaluator {
   }
 
   /**
-   * The first state that the execution visits from `at` on and that decides a temporal operator: a counterexample for `always`, and so on.
+   * The first state that the execution visits from `position` on and that decides a temporal operator: a counterexample for `always`, and
+   * so on.
    */
   #firstDecisive(subformula: Temporal, position: number): number | undefined {
     const { states, loop } = this.#lasso;

@@ -15,7 +15,7 @@ const MAX_VALUE_LENGTH = 90;
 /** Caches `varyingInitialSlots`, because the explorer builds many traces of one system. */
 const VARYING_SLOTS = new WeakMap<TransitionSystem, readonly string[]>();
 
-/** The slots in which the initial states of a system differ. The history follows from the others, so it is left out. */
+/** The top-level entries (slots) in which the initial states of a system differ. The history follows from the others, so it is left out. */
 export function varyingInitialSlots(system: TransitionSystem): readonly string[] {
   return getOrCreate(VARYING_SLOTS, system, () =>
     varyingFields(system.initial.map(system.jsonOf)).filter((slot) => slot !== 'history'),
@@ -28,7 +28,10 @@ interface InitialStateNote {
   readonly text: string;
 }
 
-/** Describes a trace's initial state, if the model has several: `{barrier false, written false}` for the process `disk`. */
+/**
+ * Describes a trace's initial state, if the model has several, by the slots that vary (`starts`): `{barrier false, written false}` for the
+ * process `disk`.
+ */
 export function describeInitialState(trace: Trace): readonly InitialStateNote[] {
   const { starts = [], initial, processes } = trace;
   const common = starts.filter((slot) => !processes.includes(slot));

@@ -14,7 +14,7 @@ interface Candidate {
 
 /**
  * Selects steps by priority: the last step and the first at which a variant's rule returns a wrong result, then other wrong results, then
- * milestones.
+ * milestones, which are events that the spec names.
  */
 export function selectKeySteps<Step extends Candidate>(steps: readonly Step[]): readonly Step[] {
   const firstWrong = steps.find(({ isOverruled }) => isOverruled)?.step;

@@ -63,6 +63,7 @@ export function confirmLasso(
   if (unfair !== undefined) return `the execution is not fair: ${unfair.text}`;
   const views = states.map((state) => system.view(state));
   const { predicate } = property;
+  // A predicate over a `run` is a temporal formula.
   const reason =
     predicate.over === 'run'
       ? explainFormulaViolation(predicate.formula, {
@@ -84,7 +85,10 @@ export function confirmLasso(
   };
 }
 
-/** The families whose smallest rising number is higher in `after` than in `before`, and by how much. */
+/**
+ * The families whose smallest rising number is higher in `after` than in `before`, and by how much. Each has a bound on its range
+ * (`spread`).
+ */
 function risesBetween(
   { rising, bounds }: Configuration,
   before: ModelState,

@@ -83,7 +83,7 @@ const distance = (transition: Transition, wanted: Transition | undefined): numbe
 const actorOf = (transition: Transition): string =>
   transition.kind === 'action' ? JSON.stringify([transition.action, transition.member]) : '';
 
-/** A task's own steps are named after it, and those of a fault after the fault. */
+/** A task's own steps are named after it (their `member` is the task), and those of a fault after the fault. */
 const isTaskStep = (transition: Transition | undefined): boolean =>
   transition?.kind === 'action' && transition.action === transition.member;
 

@@ -85,7 +85,7 @@ export const describeSince = (state: number): string =>
 export const describePosition = (state: number): string =>
   state === 0 ? 'at the start' : `after step ${state}`;
 
-/** The process, and the author's reason or else its state. */
+/** The process, and the author's reason (a `Because`) or else its state. */
 function describeCase({ label, detail, verdict }: PredicateCase, when: string): string {
   const suffix = label === '' ? '' : ` for ${label}`;
   return verdict instanceof Because

@@ -28,6 +28,7 @@ export function localChanges(
   return differences(old ?? before, now ?? after);
 }
 
+/** Whether a value is null or an empty collection. Its `Shape` is its kind and its parts, and an atom is a scalar. */
 function isEmpty(shape: Shape): boolean {
   switch (shape.is) {
     case 'atom':

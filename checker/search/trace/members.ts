@@ -12,8 +12,8 @@ import type { Trace } from './trace.ts';
 const MAX_LANES = 8;
 
 /**
- * The members of `forEach` that act in a trace. A member counts as an actor if it is an id, or if the state has a part for it: an entry of
- * a Map, an object or a list, or a field of its name.
+ * The members (elements) of the collections that `forEach` declares actions for, as far as they act in a trace. A member counts as an actor
+ * if it is an id, or if the state has a part for it: an entry of a Map, an object or a list, or a field of its name.
  */
 export interface ActingMembers {
   /** Includes members that take no step in this trace, but have a part of the state like the others. */
@@ -93,7 +93,7 @@ function candidatesOf(transition: Transition): readonly Json[] {
   return member === undefined ? [] : [member, ...entriesByName(member).values()];
 }
 
-/** The parts of a Map, an object or a list by the names of their keys. */
+/** The parts of a Map, an object or a list by the names of their keys. `shapeOf` decodes the kind of value from its JSON. */
 function entriesByName(json: Json): ReadonlyMap<string, Json> {
   const shape = shapeOf(json);
   switch (shape.is) {

@@ -132,7 +132,7 @@ const initialLifetimes = ({ initial, processes }: Trace): readonly MutableLifeti
     createLifetime(from, to, message, 0, false),
   );
 
-/** The messages in the slot `network` of a state. */
+/** The messages in the entry `network` of a state. */
 export const messagesIn = (network: Json = []): readonly Omit<LostMessage, 'sentAt'>[] =>
   (isList(network) ? network : []).flatMap((envelope) => {
     const { from, to, message } = isObject(envelope) ? envelope : {};

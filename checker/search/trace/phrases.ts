@@ -37,7 +37,7 @@ export function describeEnding({
   return `${back}${describeRises(rises)}, forever`;
 }
 
-/** The numbers that are higher after each cycle: `, with every term 1 higher`. */
+/** The families of rising numbers that are higher after each cycle (`rises`): `, with every term 1 higher`. */
 const describeRises = (rises: Trace['rises'] = {}): string =>
   Object.entries(rises)
     .map(([family, by], index) => `${index === 0 ? ', with' : ' and'} every ${family} ${by} higher`)
@@ -57,13 +57,16 @@ export function describeFairness(trace: Trace): string | undefined {
     : `${stays}The execution is fair: ${fairness.join('; ')}.`;
 }
 
-/** The names of the rules that return a wrong result in a step, without their arguments. In a crash, `overruled` names fields instead. */
+/**
+ * The names of the rules that return a wrong result in a step (`overruled`), without their arguments. In a crash, `overruled` names fields
+ * instead.
+ */
 export const brokenRules = ({ transition, overruled = [] }: TraceStep): readonly string[] =>
   transition.kind === 'crash' ? [] : overruled.map(({ rule }) => rule.replace(/\(.*/s, ''));
 
 /**
- * Describes how a variant differs: `mayCommit returns true instead of false`, or for a crash `votedFor server-1 is lost, but should be
- * durable`.
+ * Describes a rule's original result (`answer`) and the variant's (`instead`): `mayCommit returns true instead of false`, or for a crash
+ * `votedFor server-1 is lost, but should be durable`.
  */
 export function describeOverruled(
   { rule, answer: original, instead: replacement }: OverruledJson,

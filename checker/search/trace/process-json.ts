@@ -1,10 +1,10 @@
-/** Decodes the JSON form of a process in a trace (see `StateJson`), and describes its timers and clock for display. */
+/** Decodes the JSON of a process in a trace (see `StateJson`), and describes its timers and clock for display. */
 
 import type { Json } from '../../language/values/canonical.ts';
 import { isObject, type JsonObject } from '../../language/values/shape.ts';
 import type { Transition } from '../semantics/transition.ts';
 
-/** The conditions of a process besides being up. */
+/** The statuses of a process other than up. */
 const CONDITIONS: readonly string[] = ['down', 'paused', 'byzantine'];
 
 /** The parts of a process's state in a trace. */
@@ -14,7 +14,7 @@ interface ProcessJson {
   readonly local: Json;
   /** The running timers, with the ticks until they are due. */
   readonly timers: JsonObject;
-  /** The deviation of its clock, in ticks. */
+  /** The skew of its clock: by how many ticks it is ahead of true time. */
   readonly ahead: Json;
   /** The value of its clock; null if its role cannot read the clock. */
   readonly clock: Json;
@@ -31,8 +31,8 @@ export function decodeProcess(json: Json = null): ProcessJson {
 }
 
 /**
- * Describes the changes of a process's timers: `timer lease: 3 ticks`, `timer lease stops`. For a tick, only timers that become due are
- * listed.
+ * Describes the changes of a process's timers: `timer lease: 3 ticks`, `timer lease stops`. For a tick, including one that overtakes
+ * messages (`late`), only timers that become due are listed.
  */
 export function timerChanges(
   before: ProcessJson,

@@ -1,4 +1,7 @@
-/** Replays a saved trace against the current model, for the `replay` command and for checking committed counterexamples. */
+/**
+ * Replays a saved trace against the current model, for the `replay` command and for checking committed counterexamples. A trace's `shows`
+ * is the kind of its conclusion, and an `outline` is a trace that was saved without its messages.
+ */
 
 import { filterEntries } from '../../language/collections.ts';
 import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
@@ -44,7 +47,7 @@ interface Confirmation {
 
 export interface ReplayDifference {
   readonly verdict: 'differs';
-  /** The part of the trace that differs; a step by its number, from 1. */
+  /** The part of the trace that differs: a step by its number, from 1, or `heading` for the metadata. */
   readonly at: number | 'start' | 'property' | 'heading';
   /** One line for each difference: `client-1.token is 3 in the trace, but the model gives 2`. */
   readonly differences: readonly string[];
@@ -103,7 +106,7 @@ export function visibleDifference(trace: Trace, longest: number): ReplayDifferen
 
 /**
  * The executions that have the states and steps of a trace, or the reason why there is none. There are several only if they look the same.
- * @param ignored the slots that are not compared
+ * @param ignored the top-level entries (slots) of a state that are not compared
  */
 export function executionsOfTrace(
   trace: Trace,

@@ -38,4 +38,5 @@ const REMEDY =
 const hasTick = (system: TransitionSystem, state: ModelState): boolean =>
   system.successors(state).some(({ transition }) => isTick(transition));
 
+/** `late` is a tick that passes although messages are still undelivered. */
 const isTick = ({ kind }: Transition): boolean => kind === 'tick' || kind === 'late';

@@ -10,7 +10,7 @@ const MAX_PREFIXES = 20_000;
 /** Longer traces keep their order, because the time to reorder them grows faster than their length. */
 const MAX_STEPS = 256;
 
-/** A set of steps that can start a segment, in their best order. */
+/** A set of steps that can come first among those being reordered, in their best order. */
 interface Prefix {
   /** The number of steps of each process. */
   readonly taken: readonly number[];
@@ -39,11 +39,11 @@ export function readableOrder(steps: readonly TraceStep[], fixedSteps = 0): read
   return order;
 }
 
-/** The process that takes a step; undefined if the step may affect all processes. */
+/** The process that takes a step; undefined if the step may affect all processes, as a Byzantine message (`lie`) may. */
 const processOf = ({ transition }: TraceStep): string | undefined =>
   'process' in transition && transition.kind !== 'lie' ? transition.process : undefined;
 
-/** The best order of neighbouring steps, each of one process, by dynamic programming over the sets of steps that can come first. */
+/** The best order of consecutive steps, each of one process, by dynamic programming over the sets of steps that can come first. */
 function bestOrder(steps: readonly TraceStep[], from: number, end: number): readonly number[] {
   const indices = range(from, end);
   /** The steps of each process. */

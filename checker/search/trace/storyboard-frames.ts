@@ -1,4 +1,7 @@
-/** Builds the frames of a spec's own storyboard, which summarises a long trace by the state of each process after the key steps. */
+/**
+ * Builds the frames of a spec's own storyboard, which summarises a long trace by the state of each process after the key steps. A frame is
+ * one such snapshot, a milestone is an event that the spec names, and `shows` has the parts to display.
+ */
 
 import type { ModelInstance } from '../../language/model/instance.ts';
 import type { World } from '../../language/model/subject.ts';
@@ -14,7 +17,10 @@ import { type ModelExecution, statesOf } from './execution.ts';
 import { isLong, selectKeySteps } from './key-steps.ts';
 import type { StoryboardFrame } from './trace.ts';
 
-/** The storyboard of an execution; empty if it is short, and undefined if its spec has none. */
+/**
+ * The storyboard of an execution; empty if it is short, and undefined if its spec has none. A step is `overruled` if a variant changed a
+ * rule's result in it.
+ */
 export function framesOf(
   { storyboard, model }: Configuration,
   execution: ModelExecution,
@@ -22,17 +28,17 @@ export function framesOf(
   const { steps } = execution;
   if (storyboard === undefined) return undefined;
   if (!isLong(steps)) return [];
-  const reached = storyboard.milestones.map(([name, predicate]) =>
+  const byMilestone = storyboard.milestones.map(([name, predicate]) =>
     findMilestones(execution, name, predicate),
   );
   const chosen = selectKeySteps(
     steps.map(({ overruled }, index) => {
-      const reaches = reached.flatMap((byStep) => byStep[index] ?? []);
+      const reaches = byMilestone.flatMap((byStep) => byStep[index] ?? []);
       return {
         step: index + 1,
         reaches,
         isMilestone: reaches.length > 0,
-        isOverruled: overruled !== undefined,
+        hasWrongResult: overruled !== undefined,
       };
     }),
   );

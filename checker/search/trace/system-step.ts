@@ -5,7 +5,7 @@ import { localChanges } from './local-changes.ts';
 import { type ActingMembers, memberIn, nameOf, ownFields, sharedFields } from './members.ts';
 import type { TraceStep } from './trace.ts';
 
-/** A step of a state-machine model, prepared for display. */
+/** A step of a state-machine model, prepared for display. A member is an actor of the model, such as a thread. */
 interface SystemStep {
   readonly lane: string | undefined;
   /** Without the member that the lane names. */
@@ -17,7 +17,8 @@ interface SystemStep {
 
 /**
  * Prepares a step of a state-machine model for display: the member that takes it, and its changes to the member's own state, to the state
- * of other members, and to shared fields.
+ * of other members, and to shared fields. An action's own description (`words`) replaces the member's own changes, and `rewritten` lists
+ * the fields that it overwrites with the same value.
  */
 export function describeSystemStep(
   { transition, changed, rewritten = [] }: TraceStep,

@@ -37,7 +37,7 @@ export interface TraceStep {
   readonly transition: Transition;
   /** The model's label for the alternative that it chose. It is for display only, since the changes identify the step. */
   readonly choice?: Json;
-  /** The slots that changed, with their new values; without `network`, which follows from the messages. */
+  /** The top-level entries (slots) of the state that changed, with their new values; without `network`, which follows from the messages. */
   readonly changed: StateJson;
   /** The slots that had changed before it, in steps that the trace leaves out, with their values then. */
   readonly meanwhile?: StateJson;
@@ -50,7 +50,7 @@ export interface TraceStep {
   readonly sentAt?: number;
   /** The messages that a crash or restart takes from the network, since their connections end. */
   readonly lost?: readonly LostMessage[];
-  /** The decisions in which the variant differs from the model. */
+  /** The calls of rules whose results the variant overrides. */
   readonly overruled?: readonly OverruledJson[];
   /** In the trace of a refinement: the step of the abstract system. */
   readonly abstract?: AbstractStep;
@@ -63,7 +63,7 @@ export interface TraceStep {
 export interface StoryboardFrame {
   /** The number of the step. */
   readonly step: number;
-  /** The milestone that it reaches: `server-1 becomes leader`. */
+  /** The event, named by the spec, that occurs in it: `server-1 becomes leader`. */
   readonly text?: string;
   /** The displayed parts of each process. */
   readonly shows: Readonly<Record<string, readonly StoryboardPart[]>>;
@@ -71,7 +71,7 @@ export interface StoryboardFrame {
 
 /** An execution that violates a property or is a witness of one, with all that is needed to replay it. */
 export interface Trace {
-  /** Traces of async code have format 2, which has the same members but other hidden state. */
+  /** Traces of async code have format 2, which has the same fields but other hidden state. */
   readonly format: 'holds-trace/1' | 'holds-trace/2';
   readonly spec: string;
   /** The file that exports the spec, if that is not in the folder specs/. `replay` and `explore` load it. */
@@ -80,14 +80,14 @@ export interface Trace {
   readonly parameters: ParameterValues;
   /** The spec's original values of the parameters that the variant changes, if any. (In `OverruledJson`, `instead` is the new value.) */
   readonly instead?: ParameterValues;
-  /** The source comments of the rules that the variant overrules: `mayBeCounted(entry, own): Only entries of …`. */
+  /** The source comments of the rules that the variant overrides: `mayBeCounted(entry, own): Only entries of …`. */
   readonly rules?: readonly string[];
   readonly property: {
     readonly name: string;
     /** Its standard name, if the spec gives one. */
     readonly label?: string;
     readonly kind: string;
-    /** `pruned`: a bound prunes the next step, and so leaves the property undecided. */
+    /** The kind of conclusion. `pruned`: a bound prunes the next step, and so leaves the property undecided. */
     readonly shows: 'violation' | 'witness' | 'pruned';
     readonly reason: string;
     /** The parts of the state that the property read: see `readsOf`. */
@@ -110,7 +110,7 @@ export interface Trace {
   readonly schedule?: readonly string[];
   /** With real servers, the columns that identify the rows of each table, such as `db.accounts`. */
   readonly primaryKeys?: Readonly<Record<string, readonly string[]>>;
-  /** The tables and keys whose changes are shown even for folded steps. */
+  /** The tables and keys whose changes are shown even for steps that a report collapses. */
   readonly focus?: readonly string[];
   readonly steps: readonly TraceStep[];
   /** Present if its spec has a storyboard, and empty if the trace is short. */

@@ -1,4 +1,7 @@
-/** Finds the branches of the user's model and properties that no search reached, from the coverage probes that ran. */
+/**
+ * Finds the branches of the user's model and properties that no search reached, from the coverage probes that ran. A probe has the ids of
+ * the probes that enclose it (`within`) and precede it (`after`).
+ */
 
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import type { Guard, Probe } from '../../../loading/user-code.mjs';
@@ -29,7 +32,8 @@ export const probesAround = (hits: readonly number[]): readonly Probe[] =>
 
 /**
  * Finds the outermost branches that ran in none of the searches, and whose guards depend on the state. Each property must run its own
- * branches, but those of a helper function count wherever they ran. Witnesses are exempt, since they are no longer evaluated once reached.
+ * branches, except those that only choose its result (`isVerdict`), but those of a helper function count wherever they ran. Witnesses are
+ * exempt, since they are no longer evaluated once reached.
  */
 export function findUnreachedBranches(results: readonly CheckResult[]): readonly UnreachedBranch[] {
   const hits = hitsIn(results);

@@ -23,7 +23,7 @@ export function coverageFindings(
   if (results.some(({ coverage }) => coverage === undefined)) return [notMeasured(results)];
   const unreached = findUnreachedBranches(results);
   const modelBranches = unreached.filter(({ property }) => property === undefined);
-  // Only async code has actions that belong to the checker.
+  // Only async code has actions that Holds generates (`checksItself`).
   const isAsync = configuration.model.actions.some(({ checksItself }) => checksItself);
   return [
     ...(isAsync ? unreachedCode(modelBranches) : modelBranches.map(unreachedBranch)),

@@ -1,4 +1,4 @@
-/** Measures branch coverage of the user's model and properties during a search. */
+/** Measures branch coverage of the user's model and properties during a search, with the probes (counters) that the bundler inserts. */
 
 import { getOrCreate, mapValues } from '../../../language/collections.ts';
 import { ignoringErrors } from '../../../language/errors.ts';
@@ -93,6 +93,7 @@ export class CoverageRecorder {
       }),
     );
     const { history } = model;
+    // A built-in history variable (`checksItself`) has no code of the user's. `note` has the observers of the roles.
     if (history === undefined || history.checksItself) return { ...withRoles, actions };
     const note = mapValues(history.note, (fn) => fn && recordHits(fn));
     return {
@@ -117,8 +118,8 @@ export class CoverageRecorder {
 }
 
 /**
- * A speculative call that reaches new code is abandoned. The engine then reads whether the member exists, and repeats the call if it does. So
- * the branch counts exactly if some state runs it, even though the engine memoises.
+ * The engine may call an action speculatively, for an element of a collection that might not exist. If such a call reaches new code, it is
+ * abandoned, and repeated only if the element exists. So the branch counts exactly if some state runs it, even though the engine memoises.
  */
 function onFirstHit(this: ProbeSink, id: number): void {
   abortSpeculation();

@@ -55,7 +55,7 @@ export function withScopes<Result>(
   });
 }
 
-/** Where a function begins in its script, counted from 0; undefined if it is native, bound, or in another script than `neighbour`. */
+/** Where a function begins in its script, counted from 0; undefined if it is native, bound, or in another script than `reference`. */
 export function positionOf(target: object, neighbour: object): ScriptPosition | undefined {
   return withSession((session) => {
     const { script, position } = inspect(session, target);
@@ -133,12 +133,12 @@ interface Inspection {
 
 function inspect(session: Session, target: object): Inspection {
   if (IS_DENO) return { scopes: [] };
-  const mailbox = { asked: target, scopes: [] as object[], fields: {} };
+  const mailbox = { target, scopes: [] as object[], fields: {} };
   let position: (ScriptPosition & { readonly scriptId: string }) | undefined;
   Reflect.set(mainGlobal, MAILBOX, mailbox);
   session.post(
     'Runtime.evaluate',
-    { expression: `globalThis['${MAILBOX}'].asked` },
+    { expression: `globalThis['${MAILBOX}'].target` },
     (_, { result }) =>
       session.post(
         'Runtime.getProperties',

@@ -26,7 +26,7 @@ import { findCachedRead } from './cached-reads.ts';
 export type FreshCopy = (selection: Selection, label: EvaluationRequest) => Iterable<FreshResults>;
 
 interface EvaluationRequest {
-  /** The state to evaluate, encoded by `dataOf`; undefined for the initial states and their successors. */
+  /** The state to evaluate, encoded by `serialiseState`; undefined for the initial states and their successors. */
   readonly data: Json | undefined;
   /** The names of the properties to evaluate. A search may check only some of those in the spec. */
   readonly names: readonly string[];

@@ -18,7 +18,7 @@ type Results = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Evaluates the model and its spec in a state and in its clone.
- * @param call as in `findImpurity`
+ * @param call the number of this test, which selects how the state is cloned
  * @throws ModelError naming the function whose results differ
  */
 export function assertPure(
@@ -81,6 +81,7 @@ function evaluateAll(
     record('a bound', () => String(exceededBound(configuration, target, after)?.name));
     evaluateProperties({ state: after, before, step });
     if (step === undefined || model.kind === 'system') continue;
+    // `note` has each role's observer, which maps a step to an event of the history variable.
     const { role, self, kind } = step;
     record(`history note of role ${role}`, () =>
       canonicalKey(model.history?.note[role]?.(step.before, step.after, self, kind)),
@@ -89,7 +90,10 @@ function evaluateAll(
   return results;
 }
 
-/** Does not stop at the first case that is false: the reason is not needed, and takes longer than the other cases. */
+/**
+ * Evaluates a predicate for each process or pair (case). Does not stop at the first that is false: the reason is not needed, and takes
+ * longer than the other cases.
+ */
 const isEachTrue = (predicate: Predicate, input: PredicateInput): boolean =>
   Array.from(casesOf(predicate, input), ({ verdict }) => verdict === true).every(Boolean);
 

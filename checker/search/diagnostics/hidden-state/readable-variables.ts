@@ -1,4 +1,7 @@
-/** Lists the outer variables that a function can read, so that the checks for hidden mutable state know what to watch. */
+/**
+ * Lists the outer variables that a function can read, so that the checks for hidden mutable state know what to watch. The command compiles
+ * Holds and the user's modules into one bundle.
+ */
 
 import { isObject } from '../../../language/validators.ts';
 import { syntaxOf } from '../../engine/function-syntax.ts';

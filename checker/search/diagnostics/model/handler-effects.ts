@@ -23,7 +23,7 @@ export class HandlerEffects {
     this.#called.set(name, handler);
   }
 
-  /** Meaningful only after a complete search. */
+  /** The findings, and those that this search disproves for other scopes. Meaningful only after a complete search. */
   evidence(): DiagnosticEvidence {
     return mergeEvidence(
       Array.from(this.#called, ([name, { fn, hasEffect }]) => {

@@ -48,6 +48,7 @@ export function findMisspeltWrites({
         checkResult(name, fn, args[0], alternative);
       return outcome;
     }) as typeof fn;
+  // This hook is called with each step that the model creates.
   createdEffects.note = (step) => steps.set(step, callerLocation());
   try {
     callFunctions(configuration, states, () => wrap);
@@ -75,7 +76,7 @@ const shapesOf = (objects: Iterable<object>): readonly Shape[] => [
   ...new Map(Array.from(objects, Object.keys).map((names) => [names.join(), names])).values(),
 ];
 
-/** Finds each field that is the only addition to an earlier shape, paired with the earlier field that it resembles. */
+/** Finds each field that is the only addition to an earlier list of fields, paired with the earlier field that it resembles. */
 const addedFields = (earlier: readonly Shape[], later: readonly Shape[]) =>
   earlier.flatMap((before) =>
     later.flatMap((after) => {

@@ -24,8 +24,8 @@ const INSERTION_ORDER_HINT =
 type PureCall = { readonly name: string; readonly fn: object; outcome?: unknown };
 
 /**
- * Observes the calls of roles' functions during a search. For mutable roles, it tests that cloning their objects preserves their behaviour.
- * For pure roles, it remembers the last call, so that an error can name the likely cause.
+ * Observes the calls of roles' functions during a search. For mutable roles, whose state is ordinary objects, a `CopyGuard` tests that
+ * cloning their objects preserves their behaviour. For pure roles, it stores the last call, so that an error can name the likely cause.
  */
 export function watchRoles(model: ModelInstance) {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));

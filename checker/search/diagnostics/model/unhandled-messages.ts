@@ -20,7 +20,8 @@ export class Receivers {
 }
 
 /**
- * Finds the kinds of messages that were sent only to roles without a handler for them.
+ * Finds the kinds of messages that were sent only to roles without a handler for them. The evidence also lists the handled kinds, which
+ * disprove the findings of other scopes.
  * @param isComplete whether the search was complete. Otherwise a message may yet be sent to a role that handles it
  */
 export function findUnhandledMessages(

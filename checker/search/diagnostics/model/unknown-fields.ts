@@ -25,7 +25,9 @@ const SIZES: readonly unknown[] = ['size', 'length'];
 
 type HasInKey = (parts: readonly string[]) => boolean;
 
-/** A read of a field that the object lacks. */
+/**
+ * A read of a field that the object (`field.of`) lacks. `field.isAsked` marks a test with `in`, and `field.isByUser` excludes libraries.
+ */
 interface Read {
   /** The name of the function. */
   readonly name: string;

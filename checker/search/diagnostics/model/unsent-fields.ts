@@ -9,7 +9,7 @@ import type { Delivered } from '../../../language/model/role.ts';
 import { suggestion } from '../../../language/suggestions.ts';
 import { watchOwnFields } from '../../../language/values/watch-fields.ts';
 
-/** A handler's read of a field that its message lacks. */
+/** A handler's read of a field that its message lacks. `isByUser` is false for reads by libraries. */
 interface MissingRead {
   readonly kind: string;
   readonly field: string;

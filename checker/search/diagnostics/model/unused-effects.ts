@@ -35,7 +35,7 @@ export class UnusedEffects {
     this.#name = name;
   }
 
-  /** Calls the function, and tracks its effects. */
+  /** Calls the function, and tracks its effects, the steps and messages that it creates. `createdEffects.note` is called with each. */
   track<Result>(invoke: () => Result): Result {
     const before = createdEffects.count;
     if (this.#calls++ < TRACKED_CALLS || this.#discardsEffects)
@@ -49,7 +49,10 @@ export class UnusedEffects {
     }
   }
 
-  /** @param isComplete whether the search was complete. Otherwise only a function that used none of its effects is reported */
+  /**
+   * @param isComplete whether the search was complete. Otherwise only a function that used none of its effects is reported
+   * @returns the findings, and those that this search disproves for other scopes
+   */
   evidence(isComplete: boolean): DiagnosticEvidence {
     const sites = [...this.#sites];
     const isKnown = isComplete || sites.every(([, { isUsed }]) => !isUsed);

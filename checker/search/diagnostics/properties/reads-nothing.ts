@@ -2,7 +2,11 @@ import type { Predicate, Verdict } from '../../../language/property/property.ts'
 import type { StateView } from '../../semantics/state-view.ts';
 import { hasNoParameters } from '../has-no-parameters.ts';
 
-/** Whether a predicate reads nothing of the state. A pure predicate then has the same result in every state, so it holds vacuously. */
+/**
+ * Whether a predicate reads nothing of the state. A pure predicate then has the same result in every state, so it holds vacuously. `over`
+ * says what it takes: a state, two `states`, `each` process, a `pair` of processes, or a `step`. Built-in predicates (`checksItself`) are
+ * exempt.
+ */
 export function readsNothing(predicate: Predicate, { view, world }: StateView): boolean {
   switch (predicate.over) {
     case 'state': {

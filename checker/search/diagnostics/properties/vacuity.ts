@@ -4,7 +4,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { CheckResult, PropertyResult } from '../../engine/result.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
 
-/** The properties that hold vacuously in every scope. */
+/** The properties that hold vacuously in every scope, for the reason in `untested`. */
 export const vacuousProperties = ({ properties }: CheckResult): readonly Finding[] =>
   properties.flatMap(({ name, status, untested }): readonly Finding[] =>
     status !== 'holds' || untested === undefined
@@ -38,7 +38,7 @@ export const trivialWitnesses = (properties: readonly PropertyResult[]): Diagnos
       ),
   );
 
-/** The finding for a property whose `onePer` cannot fail. */
+/** The finding for a property whose `onePer`, a uniqueness check on the events (facts) of a history variable, cannot fail. */
 export const onePerCannotFail = (property: string): Finding => ({
   code: 'one-per-cannot-fail',
   subject: property,

@@ -1,4 +1,7 @@
-/** Supports the warning about a `onePer` (a uniqueness check on recorded facts) that cannot fail, by mutating each part of a fact. */
+/**
+ * Supports the warning about a `onePer` (a uniqueness check on recorded facts) that cannot fail, by mutating each part of a fact, which is
+ * an event in the history variable.
+ */
 
 import { ignoringErrors } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
