@@ -1,6 +1,6 @@
 import type { Configuration } from '../language/spec/configuration.ts';
 import { changedSlots } from './semantics/abstract-step.ts';
-import { headingOf, type TraceConclusion } from './trace/build-trace.ts';
+import { type TraceConclusion, traceHeader } from './trace/build-trace.ts';
 import type { SearchPath, Trace } from './trace/trace.ts';
 
 /**
@@ -14,7 +14,7 @@ export function buildTraceOutline(
 ): Trace {
   const { initial, steps, loop } = path;
   return {
-    ...headingOf(configuration, conclusion),
+    ...traceHeader(configuration, conclusion),
     outline: true,
     initial,
     steps: steps.map(({ transition, state }, index) => {

@@ -10,7 +10,7 @@ import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
 import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
-import { membersOf, ownFields, sharedFields } from '../../search/trace/members.ts';
+import { memberFields, membersOf, sharedFields } from '../../search/trace/members.ts';
 import { reasonTokens } from '../../search/trace/phrases.ts';
 import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -93,7 +93,7 @@ function initialStateText(
   if (lane !== globalLane && Object.hasOwn(initial, HIDDEN_FIELD)) return [];
   const members = membersOf(trace);
   const fields =
-    lane === globalLane ? sharedFields(initial, members) : ownFields(initial, lane, members);
+    lane === globalLane ? sharedFields(initial, members) : memberFields(initial, lane, members);
   return [
     ...fieldLines(fields, width),
     ...(lane === globalLane && starts !== undefined

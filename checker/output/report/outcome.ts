@@ -7,7 +7,7 @@ import type { EnvironmentChoices } from '../../language/spec/environment.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from '../../search/engine/result.ts';
-import type { Pruned } from '../../search/liveness/pruned-execution.ts';
+import type { PrunedExecution } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { counted } from './numbers.ts';
 
@@ -40,7 +40,7 @@ export interface CheckReport {
   /** Whether the variant replaces rules, yet they return the original values in every step of the counterexample. */
   readonly isUnchanged?: boolean;
   /** An execution that shows why the bounds leave a liveness property undecided. */
-  readonly pruned?: Pruned | undefined;
+  readonly pruned?: PrunedExecution | undefined;
   readonly limits: SearchLimits;
   /** The state limit, if it is the one that the variant declares. */
   readonly declaredLimit?: number | undefined;

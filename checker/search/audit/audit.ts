@@ -56,26 +56,26 @@ export function auditSearch(
   setActivity('auditing the search');
   const { spec, properties } = configuration;
   const { decisions } = exploration;
-  const unrefuted = properties.filter(
+  const withoutTrace = properties.filter(
     ({ kind }, index) => decisions[index]?.kind === 'nothing' && !isLiveness(kind),
   );
-  const isPass = properties.every(
+  const hasNoViolation = properties.every(
     ({ kind }, index) => isWitness(kind) || decisions[index]?.kind !== 'found',
   );
   return runAttributed(`${spec}: a function of the model or a property`, () => {
     const system = transitionSystemOf(configuration);
-    const graph = new AuditedGraph(configuration, system, [...unrefuted, ...unreached]);
+    const graph = new AuditedGraph(configuration, system, [...withoutTrace, ...unreached]);
     // A breadth-first search goes first, because it finds the shorter counterexample.
-    const audit = isPass ? explore(configuration, graph, exploration) : undefined;
+    const audit = hasNoViolation ? explore(configuration, graph, exploration) : undefined;
     for (const execution of samples) graph.follow(execution);
     const { missed, disagreement } = graph;
     // An impure function is the more likely cause, and this names it.
-    const suspect = missed ?? disagreement;
-    if (suspect !== undefined) assertPureAlong(configuration, [suspect.execution]);
+    const failure = missed ?? disagreement;
+    if (failure !== undefined) assertPureAlong(configuration, [failure.execution]);
     if (missed !== undefined) return { corrected: corrected(exploration, properties, missed) };
     if (disagreement !== undefined)
       throw auditFailure(spec, disagreement.description, disagreement.execution);
-    const counts = audit?.isWhole && describeCountMismatch(graph, exploration);
+    const counts = audit?.isWhole && compareCounts(graph, exploration);
     if (counts) throw auditFailure(spec, counts, undefined);
     return { audit };
   });
@@ -128,15 +128,15 @@ function walkRandomly(graph: AuditedGraph, budget: number, length: number): void
   for (let walks = 0; walks < budget / WORK_OF_TRANSITION && canContinue(); walks++) {
     let choices: readonly AuditNode[] = graph.initial;
     for (let step = 0; step < length && choices.length > 0 && canContinue(); step++) {
-      const fresh = choices.filter(({ next }) => next === undefined);
-      const candidates = fresh.length > 0 ? fresh : choices;
+      const unexpanded = choices.filter(({ next }) => next === undefined);
+      const candidates = unexpanded.length > 0 ? unexpanded : choices;
       choices = graph.expand(candidates[random(candidates.length)]!, SLACK * budget) ?? [];
     }
   }
 }
 
 /** Describes how the totals of the whole state graph differ from the engine's, if they do. With reductions, only some are comparable. */
-function describeCountMismatch(graph: AuditedGraph, exploration: Exploration): string | undefined {
+function compareCounts(graph: AuditedGraph, exploration: Exploration): string | undefined {
   const { states, transitions, symmetry, rising } = exploration;
   if (rising) return undefined;
   const counted = symmetry ? symmetry.unreduced : states;

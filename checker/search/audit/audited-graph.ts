@@ -22,7 +22,7 @@ export const WORK_OF_TRANSITION = 200;
 
 export interface AuditNode extends SearchTreeNode {
   /** The same state in the engine; undefined if the engine cannot represent it. */
-  readonly searched: SearchedState | undefined;
+  readonly engineState: SearchedState | undefined;
   /** The other states that it leads to, once it has been expanded. */
   next?: readonly AuditNode[];
 }
@@ -51,17 +51,17 @@ export class AuditedGraph {
   disagreement: Disagreement | undefined;
   readonly #configuration: Configuration;
   readonly #system: TransitionSystem;
-  readonly #unrefuted: readonly Property<Subject>[];
+  readonly #properties: readonly Property<Subject>[];
 
   /** @param properties the safety properties and witnesses for which the engine found no trace */
   constructor(
     configuration: Configuration,
     system: TransitionSystem,
-    unrefuted: readonly Property<Subject>[],
+    properties: readonly Property<Subject>[],
   ) {
     this.#configuration = configuration;
     this.#system = system;
-    this.#unrefuted = unrefuted;
+    this.#properties = properties;
   }
 
   /** Checks the properties along an execution that the engine has sampled. Its states are not stored, since the engine chose them. */
@@ -79,12 +79,12 @@ export class AuditedGraph {
 
   /** Adds the initial states, as many as the budget allows. Returns whether those are all. */
   start(searched: readonly SearchedState[] | undefined, budget: number): boolean {
-    const counterparts = searched && new Counterparts(searched);
+    const engineIndex = searched && new EngineStateIndex(searched);
     for (const [index, state] of this.#system.initial.entries()) {
       if (this.work >= budget) return false;
       const key = this.#keyOf(state);
       if (this.nodes.has(key)) continue;
-      const node = this.#add(key, { state, view: this.#system.view(state) }, counterparts, index);
+      const node = this.#add(key, { state, view: this.#system.view(state) }, engineIndex, index);
       this.#check('step', node, { state: node.view, isStart: true });
       this.initial.push(node);
     }
@@ -97,8 +97,8 @@ export class AuditedGraph {
     const successors = this.catchFailure(from, () => this.#system.successors(from.state));
     if (successors === undefined) return undefined;
     if (isDeadlock(successors)) this.#check('deadlock', from, { state: from.view });
-    const searched = from.searched?.successors();
-    const counterparts = searched && new Counterparts(searched);
+    const searched = from.engineState?.successors();
+    const engineIndex = searched && new EngineStateIndex(searched);
     const next: AuditNode[] = [];
     for (const successor of successors) {
       if (this.work >= limit) return undefined;
@@ -107,7 +107,7 @@ export class AuditedGraph {
       // A step property gets the target itself and not an equal state, so that it shares the parts that did not change.
       const to = this.#reach(from, successor);
       if (known === undefined && exceededBound(this.#configuration, to.state, to.view)) continue;
-      next.push(known ?? this.#add(key, to, counterparts, next.length));
+      next.push(known ?? this.#add(key, to, engineIndex, next.length));
       if (known !== from) this.#checkStep(to);
     }
     this.transitions += next.length;
@@ -129,16 +129,16 @@ export class AuditedGraph {
     return { state, view: this.#system.view(state), incoming: { from, successor } };
   }
 
-  /** @param position the index at which `counterparts` probably has the state */
+  /** @param position the index at which `engineIndex` probably has the state */
   #add(
     key: string,
     to: SearchTreeNode,
-    counterparts: Counterparts | undefined,
+    engineIndex: EngineStateIndex | undefined,
     position: number,
   ): AuditNode {
     this.#check('state', to, { state: to.view });
-    const searched = counterparts?.find(this.#system.jsonOf(to.state), position);
-    if (counterparts !== undefined && searched === undefined)
+    const searched = engineIndex?.find(this.#system.jsonOf(to.state), position);
+    if (engineIndex !== undefined && searched === undefined)
       this.#disagree(to, 'a transition that the engine lacks');
     if (searched?.wasMissed()) this.#disagree(to, 'a state that the engine has not visited');
     const node = { ...to, searched };
@@ -151,26 +151,25 @@ export class AuditedGraph {
     this.#check('step', to, { state: to.view, before: from.view, step: successor.step });
   }
 
-  #check(by: DecidedBy, reached: SearchTreeNode, input: PredicateInput): void {
-    for (const property of this.#unrefuted) {
+  #check(phase: DecidedBy, node: SearchTreeNode, input: PredicateInput): void {
+    for (const property of this.#properties) {
       const { kind, name } = property;
-      if (DECIDED_BY[kind] !== by) continue;
+      if (DECIDED_BY[kind] !== phase) continue;
       const describe = () => `property "${name}"`;
       // An exception on a step belongs to the state in which the step is taken.
-      const source = by === 'step' ? (reached.incoming?.from ?? reached) : reached;
+      const source = phase === 'step' ? (node.incoming?.from ?? node) : node;
       const reason = this.catchFailure(source, () =>
         callNamed(describe, () => reasonOf(property, input)),
       );
       if (reason === undefined) continue;
-      if (isWitness(kind))
-        this.#disagree(reached, `a witness of "${name}", which the engine missed`);
-      else this.missed ??= { execution: executionTo(this.#system, reached), cause: property };
+      if (isWitness(kind)) this.#disagree(node, `a witness of "${name}", which the engine missed`);
+      else this.missed ??= { execution: executionTo(this.#system, node), cause: property };
     }
   }
 
   /** Calls `work` for the last state of an execution. An exception of the model there is a violation that the engine has missed. */
   catchFailure<Result>(
-    reached: SearchTreeNode | ModelExecution,
+    node: SearchTreeNode | ModelExecution,
     work: () => Result,
   ): Result | undefined {
     try {
@@ -178,20 +177,20 @@ export class AuditedGraph {
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
       this.missed ??= {
-        execution: 'steps' in reached ? reached : executionTo(this.#system, reached),
+        execution: 'steps' in node ? node : executionTo(this.#system, node),
         cause: error,
       };
       return undefined;
     }
   }
 
-  #disagree(reached: SearchTreeNode, description: string): void {
-    this.disagreement ??= { execution: executionTo(this.#system, reached), description };
+  #disagree(node: SearchTreeNode, description: string): void {
+    this.disagreement ??= { execution: executionTo(this.#system, node), description };
   }
 }
 
 /** Finds states of the reference semantics among those of the engine, which usually lists them in the same order. */
-class Counterparts {
+class EngineStateIndex {
   readonly #states: readonly SearchedState[];
   #byJson: ReadonlyMap<string, SearchedState> | undefined;
 
@@ -200,8 +199,8 @@ class Counterparts {
   }
 
   find(json: StateJson, position: number): SearchedState | undefined {
-    const likely = this.#byJson ? undefined : this.#states[position];
-    if (likely && areEqualJson(likely.jsonOf(), json)) return likely;
+    const candidate = this.#byJson ? undefined : this.#states[position];
+    if (candidate && areEqualJson(candidate.jsonOf(), json)) return candidate;
     this.#byJson ??= new Map(this.#states.map((state) => [stringifyJson(state.jsonOf()), state]));
     return this.#byJson.get(stringifyJson(json));
   }

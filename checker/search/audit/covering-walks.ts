@@ -25,14 +25,14 @@ export function auditCoveringSearch(
   const lossless = { ...environment, budget: { ...environment.budget, loss: 0 } };
   const system = transitionSystemOf({ ...configuration, environment: lossless });
   const random = randomNumbers(1);
-  const checked = new Set<string>();
+  const checkedKeys = new Set<string>();
   let work = 0;
   const stepFrom = (state: ModelState): Successor | undefined => {
     checkDeadline();
     const successors = system.successors(state);
     work += WORK_OF_TRANSITION * (1 + successors.length);
     const inFlight = new Set(system.view(state).inFlight.map(canonicalKey));
-    const useful = successors.filter(
+    const effective = successors.filter(
       ({ transition: { kind }, step, sent = [] }) =>
         step !== undefined ||
         sent.some((envelope) => !inFlight.has(canonicalKey(envelope))) ||
@@ -40,12 +40,12 @@ export function auditCoveringSearch(
         ((kind === 'duplication' || kind === 'crash') && random(4) === 0),
     );
     // Crashes and timeouts are always possible, and would keep a random walk from making progress.
-    const progressing = useful.filter(
+    const preferred = effective.filter(
       ({ transition: { kind }, step }) => !step || kind === 'deliver',
     );
-    const candidates = progressing.length > 0 && random(4) > 0 ? progressing : useful;
+    const candidates = preferred.length > 0 && random(4) > 0 ? preferred : effective;
     const first = random(Math.max(1, candidates.length));
-    return [...candidates.slice(first), ...candidates.slice(0, first), ...useful].find(
+    return [...candidates.slice(first), ...candidates.slice(0, first), ...effective].find(
       ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
     );
   };
@@ -62,7 +62,7 @@ export function auditCoveringSearch(
     graph.follow(execution);
     for (const [index, state] of statesOf(execution).entries()) {
       work += system.key(state).length;
-      checked.add(system.key(state));
+      checkedKeys.add(system.key(state));
       // Only a protocol has a network.
       if (!isCovered(state as ProtocolState))
         graph.disagreement ??= {
@@ -71,5 +71,5 @@ export function auditCoveringSearch(
         };
     }
   }
-  return checked.size;
+  return checkedKeys.size;
 }

@@ -7,7 +7,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import type { CheckResult, PropertyResult } from '../engine/result.ts';
 import { coverageFindings } from './coverage/findings.ts';
 import type { Diagnostic } from './diagnostic.ts';
-import { type DiagnosticEvidence, mergeEvidence, unrefutedFindings } from './evidence.ts';
+import { confirmedFindings, type DiagnosticEvidence, mergeEvidence } from './evidence.ts';
 import { findUnusedParts } from './model/unused-parts.ts';
 import { vacuousProperties } from './properties/vacuity.ts';
 import { reductionFindings } from './reductions.ts';
@@ -29,9 +29,9 @@ export function diagnose(
   const isExhaustive =
     results.length === configurations.length && results.every(({ complete }) => complete);
   // A resumed search has not repeated the earlier calls, so it may have missed an event that disproves a finding.
-  const hasSeenAll = isExhaustive && results.every(({ restored }) => restored === undefined);
+  const hasAllCalls = isExhaustive && results.every(({ restored }) => restored === undefined);
   const findings = [
-    ...unrefutedFindings(hasSeenAll ? results : withoutAbsences(results)),
+    ...confirmedFindings(hasAllCalls ? results : conclusiveEvidence(results)),
     ...(isExhaustive ? findUnusedParts(configurations, results) : []),
     ...(isExhaustive ? vacuousProperties(combined) : []),
     ...(isExhaustive ? coverageFindings(configuration, results) : []),
@@ -50,7 +50,7 @@ export function diagnose(
  * (`refuted`) them. A code `needs` only one scope if it claims that something did happen. An incomplete search reports only findings that
  * are valid regardless.
  */
-function withoutAbsences(results: readonly CheckResult[]): readonly DiagnosticEvidence[] {
+function conclusiveEvidence(results: readonly CheckResult[]): readonly DiagnosticEvidence[] {
   const isConclusive = ({ code }: Finding) => CODES[code].needs === 'one scope';
   const evidence = results.map(({ complete, findings = [], refuted = [] }) => ({
     findings: complete ? findings.filter(isConclusive) : findings,

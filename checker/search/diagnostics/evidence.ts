@@ -27,7 +27,7 @@ export const reportUnless = (hasHappened: boolean, finding: Finding): Diagnostic
   hasHappened ? { refuted: [findingKey(finding)] } : { findings: [finding] };
 
 /** The distinct findings that no scope refutes. Some codes are reported only if every scope has the finding (`needs`). */
-export function unrefutedFindings(scopes: readonly DiagnosticEvidence[]): readonly Finding[] {
+export function confirmedFindings(scopes: readonly DiagnosticEvidence[]): readonly Finding[] {
   const keys = scopes.map(({ findings = [] }) => new Set(findings.map(findingKey)));
   const { findings, refuted } = mergeEvidence(scopes);
   const isInEveryScope = (key: string) => keys.every((all) => all.has(key));

@@ -44,10 +44,10 @@ export function examine(configuration: Configuration, exploration: Exploration):
     ...[...violations.map(replay), ...executions].map(lastStateOf),
     ...executions.flatMap(statesOf),
   ];
-  const fields = findUnknownFields(configuration, states, exploration.hasKeyContaining);
+  const fieldFindings = findUnknownFields(configuration, states, exploration.hasKeyContaining);
   const system = transitionSystemOf(configuration);
   const view = states[0] && system.view(states[0]);
-  const held = properties.filter(
+  const holding = properties.filter(
     ({ kind }, index) => !isWitness(kind) && decisions[index]?.kind === 'nothing',
   );
   const whyVacuous = ({ kind, predicate }: Property<Subject>) => {
@@ -64,7 +64,9 @@ export function examine(configuration: Configuration, exploration: Exploration):
         property.name === name && !isWitness(property.kind) && decisions[index]?.kind === 'found',
     );
   const findings = [
-    ...fields.filter(({ property }) => complete || property === undefined || isViolated(property)),
+    ...fieldFindings.filter(
+      ({ property }) => complete || property === undefined || isViolated(property),
+    ),
     // Fields that a handler reads, but that no message has.
     ...(exploration.unsentFields ?? []),
     ...properties.flatMap((property) => findAmbiguousFairness(configuration, property)),
@@ -74,6 +76,6 @@ export function examine(configuration: Configuration, exploration: Exploration):
     ...mergeEvidence([{ findings }, findUnhandledMessages(model, sent, complete)]),
     samples: executions,
     states,
-    whyVacuous: new Map(held.map((property) => [property.name, whyVacuous(property)])),
+    whyVacuous: new Map(holding.map((property) => [property.name, whyVacuous(property)])),
   };
 }

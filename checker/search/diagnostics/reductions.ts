@@ -42,11 +42,13 @@ function sampledPurity(results: readonly CheckResult[]): readonly Finding[] {
 }
 
 function sampledSymmetry(results: readonly CheckResult[]): readonly Finding[] {
-  const unproven = results.flatMap(({ complete, symmetry }) =>
+  const sampledReports = results.flatMap(({ complete, symmetry }) =>
     complete && symmetry !== false && !symmetry.isProven ? symmetry : [],
   );
-  if (unproven.length === 0) return [];
-  const part = unproven.some(({ sampled }) => sampled !== undefined) ? 'states' : 'permutations';
+  if (sampledReports.length === 0) return [];
+  const part = sampledReports.some(({ sampled }) => sampled !== undefined)
+    ? 'states'
+    : 'permutations';
   return [
     {
       code: 'sampled-symmetry',

@@ -16,20 +16,20 @@ import { findMisspeltWrites } from './model/misspelt-writes.ts';
 import { sampleOf } from './model/sample.ts';
 import { type Premise, premisesOf } from './properties/premises.ts';
 import { trivialWitnesses } from './properties/vacuity.ts';
-import { SearchWatch } from './search-watch.ts';
+import { SearchMonitor } from './search-watch.ts';
 
 /** Runs all diagnostics for one search, and gathers their findings (evidence): before it starts, while it runs and after it ends. */
 export class SearchDiagnosis {
   /** The declared properties are followed by a witness for each premise, a situation without which a property is vacuous. */
   readonly configuration: Configuration;
   readonly #premises: readonly Premise[];
-  readonly #watch: SearchWatch;
+  readonly #watch: SearchMonitor;
   readonly #recorder = CoverageRecorder.create();
   readonly #hiddenState: ReturnType<typeof watchHiddenState> | undefined;
   readonly #outerVariables: ReturnType<typeof watchVariables> | undefined;
 
   constructor(configuration: Configuration, { watchesHiddenState, round }: SearchOptions) {
-    this.#watch = new SearchWatch(configuration);
+    this.#watch = new SearchMonitor(configuration);
     this.#premises = configuration.properties.flatMap(premisesOf);
     const witnesses = this.#premises.map(({ witness }) => witness);
     this.configuration = {
@@ -63,26 +63,26 @@ export class SearchDiagnosis {
   > {
     setActivity('checking a sample of states');
     const roleFindings = await deadline.run(() => this.#watch.roles.findings());
-    const examined = await deadline.run(() => examine(this.configuration, exploration));
-    await deadline.run(() => this.#recorder?.evaluateOnStuttering(examined.samples));
-    const hidden = (await this.#hiddenState?.(exploration, deadline)) ?? [];
+    const examination = await deadline.run(() => examine(this.configuration, exploration));
+    await deadline.run(() => this.#recorder?.evaluateOnStuttering(examination.samples));
+    const hiddenFindings = (await this.#hiddenState?.(exploration, deadline)) ?? [];
     // These calls come last, because they could set a changed variable back to its first value.
-    const lost = await deadline.run(() => this.#findLostUpdates(examined.states));
+    const lostUpdates = await deadline.run(() => this.#findLostUpdates(examination.states));
     const first = this.configuration.properties.length - this.#premises.length;
-    const missing = this.#premises.filter(
+    const unreached = this.#premises.filter(
       (_, index) => exploration.decisions[first + index]?.kind === 'nothing',
     );
     const whyVacuous = (name: string) =>
-      missing.find(({ witness }) => witness.name === name)?.otherwise ??
-      examined.whyVacuous.get(name);
+      unreached.find(({ witness }) => witness.name === name)?.vacuityReason ??
+      examination.whyVacuous.get(name);
     return {
       ...mergeEvidence([
-        examined,
-        { findings: [...lost, ...hidden, ...roleFindings] },
+        examination,
+        { findings: [...lostUpdates, ...hiddenFindings, ...roleFindings] },
         this.#watch.evidence(this.configuration, exploration),
         trivialWitnesses(results),
       ]),
-      samples: examined.samples,
+      samples: examination.samples,
       // A resumed search has not seen what ran before.
       ...(this.#recorder && !exploration.restored && { coverage: this.#recorder.coverage }),
       properties: results.map((result) => {

@@ -9,23 +9,23 @@ import { type AnyFunction, asWrapperOf } from '../../language/values/wrappers.ts
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from './evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
-import { IgnoredMessageWatch } from './model/ignored-messages.ts';
+import { IgnoredMessageMonitor } from './model/ignored-messages.ts';
 import { watchRoles } from './model/role-watch.ts';
 import { UnusedEffects } from './model/unused-effects.ts';
-import { OnePerWatch } from './properties/one-per.ts';
+import { OnePerMonitor } from './properties/one-per.ts';
 import { onePerCannotFail } from './properties/vacuity.ts';
 
 /**
  * Observes the calls that a search makes to a protocol and its properties, for the diagnostics that must see every call, such as the one
  * for handlers that never have an effect.
  */
-export class SearchWatch {
+export class SearchMonitor {
   /** The trackers of created but unused steps and messages, by the name of a model function. */
   readonly #effects = new Map<string, UnusedEffects>();
   /** The monitors of `onePer`, a uniqueness check on recorded events, by the name of a property. */
-  readonly #onePers = new Map<string, OnePerWatch>();
+  readonly #onePerMonitors = new Map<string, OnePerMonitor>();
   readonly #handlers = new HandlerEffects();
-  readonly #ignoredMessages = new IgnoredMessageWatch();
+  readonly #ignoredMessages = new IgnoredMessageMonitor();
   readonly roles: ReturnType<typeof watchRoles>;
 
   constructor({ model }: Configuration) {
@@ -49,12 +49,14 @@ export class SearchWatch {
     { complete, prunedCounts: pruned, restored }: Exploration,
   ): DiagnosticEvidence {
     // A resumed search has not repeated all of the earlier calls.
-    const hasSeenAll = complete && restored === undefined;
+    const hasAllCalls = complete && restored === undefined;
     const isSymmetric = configuration.model.symmetricValues.some(({ length }) => length > 1);
-    const onePers = hasSeenAll ? [...this.#onePers].filter(([, { hasFacts }]) => hasFacts) : [];
+    const onePers = hasAllCalls
+      ? [...this.#onePerMonitors].filter(([, { hasFacts }]) => hasFacts)
+      : [];
     return mergeEvidence([
-      ...Array.from(this.#effects.values(), (effects) => effects.evidence(hasSeenAll)),
-      hasSeenAll ? this.#handlers.evidence() : {},
+      ...Array.from(this.#effects.values(), (effects) => effects.evidence(hasAllCalls)),
+      hasAllCalls ? this.#handlers.evidence() : {},
       { findings: this.#ignoredMessages.findings(configuration, pruned) },
       ...onePers.map(([name, watch]) =>
         reportUnless(!watch.cannotFail(isSymmetric), onePerCannotFail(name)),
@@ -77,7 +79,7 @@ export class SearchWatch {
     { model, environment }: Configuration,
   ): Property<Subject> {
     const { name } = property;
-    const onePer = getOrCreate(this.#onePers, name, () => new OnePerWatch());
+    const onePer = getOrCreate(this.#onePerMonitors, name, () => new OnePerMonitor());
     const watchOnePer = <Fn extends AnyFunction>(fn: Fn) =>
       asWrapperOf(fn, (...args) =>
         withOnePerListener(

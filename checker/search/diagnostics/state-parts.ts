@@ -21,17 +21,23 @@ export interface StatePart {
  * @param states in the order in which a search found them
  */
 export function statePartsOf(states: readonly StateJson[]): readonly StatePart[] {
-  const seen = new Map<string, { readonly values: Set<string>; readonly most: [number, number] }>();
+  const statistics = new Map<
+    string,
+    { readonly values: Set<string>; readonly most: [number, number] }
+  >();
   for (const [index, state] of states.entries())
     for (const [slot, value] of Object.entries(state))
       for (const { name, json, size } of flattenParts(slot.replace(/-\d+$/, ''), value)) {
-        const { values, most: maxima } = seen.get(name) ?? { values: new Set(), most: [0, 0] };
-        seen.set(name, { values, most: maxima });
+        const { values, most: maxima } = statistics.get(name) ?? {
+          values: new Set(),
+          most: [0, 0],
+        };
+        statistics.set(name, { values, most: maxima });
         values.add(stringifyJson(json));
         if (index < states.length / 2) maxima[0] = Math.max(maxima[0], size);
         maxima[1] = Math.max(maxima[1], size);
       }
-  return [...seen].map(([name, { values, most: maxima }]) => ({
+  return [...statistics].map(([name, { values, most: maxima }]) => ({
     name,
     values: values.size,
     most: maxima,
@@ -61,8 +67,8 @@ function flattenParts(name: string, json: Json): readonly Part[] {
       return collection(shape.entries.map(([, value]) => value));
     case 'record':
       // A field with # is added by the checker, such as `#down`. It wraps the state of the process.
-      return Object.entries(shape.fields).flatMap(([field, inside]) =>
-        flattenParts(field.startsWith('#') ? name : `${name}.${field}`, inside),
+      return Object.entries(shape.fields).flatMap(([field, fieldValue]) =>
+        flattenParts(field.startsWith('#') ? name : `${name}.${field}`, fieldValue),
       );
   }
 }

@@ -46,14 +46,14 @@ export interface Automaton {
 const MAX_STATES = 4096;
 
 /** A move under construction, with the formulas for the next state and the keys of those already expanded. */
-type Draft = { readonly [Part in 'now' | 'every' | 'some']: readonly Literal[] } & {
+type PartialMove = { readonly [Part in 'now' | 'every' | 'some']: readonly Literal[] } & {
   readonly postponed: readonly string[];
   readonly awaited: readonly AwaitedEventuality<string>[];
   readonly next: ReadonlyMap<string, Formula>;
   readonly expanded: ReadonlySet<string>;
 };
 
-const EMPTY_DRAFT: Draft = {
+const EMPTY_MOVE: PartialMove = {
   now: [],
   every: [],
   some: [],
@@ -100,7 +100,7 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
     yield;
     moves.push(
       distinct(
-        expand(encoder, states[state]!, EMPTY_DRAFT)
+        expand(encoder, states[state]!, EMPTY_MOVE)
           .map(withoutImpossible)
           .map(({ now, every, some, postponed, awaited, next }) => ({
             to: numberOf(next),
@@ -129,31 +129,32 @@ interface Encoder {
 function expand(
   encoder: Encoder,
   [first, ...rest]: readonly Formula[],
-  draft: Draft,
-): readonly Draft[] {
-  if (first === undefined) return [draft];
+  move: PartialMove,
+): readonly PartialMove[] {
+  if (first === undefined) return [move];
   const key = encoder.keyOf(first);
-  const continueWith = (formulas: readonly Formula[], to: Draft) => expand(encoder, formulas, to);
-  if (draft.expanded.has(key)) return continueWith(rest, draft);
-  const expanded = new Set([...draft.expanded, key]);
-  const next = new Map([...draft.next, [key, first]]);
+  const continueWith = (formulas: readonly Formula[], to: PartialMove) =>
+    expand(encoder, formulas, to);
+  if (move.expanded.has(key)) return continueWith(rest, move);
+  const expanded = new Set([...move.expanded, key]);
+  const next = new Map([...move.next, [key, first]]);
   const recurrence = recurrenceOf(first, encoder.literal);
   if (recurrence !== undefined) {
-    const awaited = [...draft.awaited, { ...recurrence, eventuality: key }];
-    return continueWith(rest, { ...draft, expanded, next, awaited });
+    const awaited = [...move.awaited, { ...recurrence, eventuality: key }];
+    return continueWith(rest, { ...move, expanded, next, awaited });
   }
   const postpone = () =>
-    continueWith(rest, { ...draft, expanded, next, postponed: [...draft.postponed, key] });
+    continueWith(rest, { ...move, expanded, next, postponed: [...move.postponed, key] });
   const require = (
     part: 'now' | 'every' | 'some',
     atom: AtomicFormula,
-    obligations = draft.next,
+    obligations = move.next,
   ) => {
     const all = {
-      ...draft,
+      ...move,
       expanded,
       next: obligations,
-      [part]: [...draft[part], encoder.literal(atom)],
+      [part]: [...move[part], encoder.literal(atom)],
     };
     return isConsistent(all) ? continueWith(rest, all) : [];
   };
@@ -165,33 +166,33 @@ function expand(
     case 'some step':
       return [...require('some', first), ...postpone()];
     case 'and':
-      return continueWith([...first.of, ...rest], { ...draft, expanded });
+      return continueWith([...first.of, ...rest], { ...move, expanded });
     case 'or':
       return first.of.flatMap((disjunct) =>
-        continueWith([disjunct, ...rest], { ...draft, expanded }),
+        continueWith([disjunct, ...rest], { ...move, expanded }),
       );
     case 'always':
-      return continueWith([first.of, ...rest], { ...draft, expanded, next });
+      return continueWith([first.of, ...rest], { ...move, expanded, next });
     case 'eventually':
-      return [...continueWith([first.of, ...rest], { ...draft, expanded }), ...postpone()];
+      return [...continueWith([first.of, ...rest], { ...move, expanded }), ...postpone()];
   }
 }
 
 /** Leaves out the awaited literals that a partial move excludes. An eventuality without any is postponed. */
-function withoutImpossible(draft: Draft): Draft {
-  const { now, every, some, postponed } = draft;
-  const all = draft.awaited.map((entry) => ({
+function withoutImpossible(move: PartialMove): PartialMove {
+  const { now, every, some, postponed } = move;
+  const all = move.awaited.map((entry) => ({
     ...entry,
     now: entry.now.filter((literal) => !contradicts([literal], now)),
     some: entry.some.filter((literal) => !contradicts([literal], [...some, ...every])),
   }));
   const isPossible = (recurrence: Recurrence) => recurrence.now.length + recurrence.some.length > 0;
   const others = all.filter((entry) => !isPossible(entry)).map(({ eventuality }) => eventuality);
-  return { ...draft, awaited: all.filter(isPossible), postponed: [...postponed, ...others] };
+  return { ...move, awaited: all.filter(isPossible), postponed: [...postponed, ...others] };
 }
 
 /** Whether no predicate must be both true and false, in the state or of a step that changes it. */
-const isConsistent = ({ now, every, some }: Draft): boolean =>
+const isConsistent = ({ now, every, some }: PartialMove): boolean =>
   !contradicts(now, now) && !contradicts(some, [...some, ...every]);
 
 /** Whether some predicate must be true in one list and false in the other. */

@@ -59,9 +59,9 @@ export function findFairCycle(
     }
     if (current !== start || cycle.length === 0)
       cycle.push(...paths.pathFrom(current, isInside, (_, target) => target === start));
-    const missing = unmetRequirements(graph, tally, cycle, isAccepting);
-    if (missing.length === 0) return cycle;
-    requirements.push(...missing);
+    const newRequirements = unmetRequirements(graph, tally, cycle, isAccepting);
+    if (newRequirements.length === 0) return cycle;
+    requirements.push(...newRequirements);
   }
 }
 

@@ -23,15 +23,15 @@ export function* decideFormula(
   const product = yield* buildProduct(graph, fairness, automaton, valuation);
   const lasso = findAcceptedLasso(product);
   if (lasso !== undefined) return { verdict: 'violated', lasso };
-  const isLive = yield* liveStatesOf(automaton);
-  const isOpen = product.states.some(
+  const liveStates = yield* liveStatesOf(automaton);
+  const isUndecided = product.states.some(
     (state, number) =>
       hasPrunedTransition(graph, state) &&
       movesAt(automaton, valuation, state, product.automatonStates[number]!).some(({ to }) =>
-        isLive.has(to),
+        liveStates.has(to),
       ),
   );
-  return isOpen ? { verdict: 'undecided', isEverTriggered: true } : { verdict: 'holds' };
+  return isUndecided ? { verdict: 'undecided', isEverTriggered: true } : { verdict: 'holds' };
 }
 
 const alwaysTrue = () => true;
@@ -67,15 +67,15 @@ function* liveStatesOf(automaton: Automaton): Generator<void, ReadonlySet<number
     automaton,
     valuation,
   );
-  const fair = findFairComponents(
+  const componentIds = findFairComponents(
     graph,
     fairness,
     Int32Array.from(automatonStates.keys()),
     alwaysTrue,
   );
-  const live = new Set(automatonStates.filter((_, number) => fair[number] !== 0));
-  for (let before = -1; before < live.size; ) {
-    before = live.size;
+  const live = new Set(automatonStates.filter((_, number) => componentIds[number] !== 0));
+  for (let previousSize = -1; previousSize < live.size; ) {
+    previousSize = live.size;
     for (const [automatonState, moves] of automaton.moves.entries())
       if (moves.some(({ to }) => live.has(to))) live.add(automatonState);
   }

@@ -46,11 +46,11 @@ export function nearestLasso(
   { states, pathTo }: Pick<Region, 'states' | 'pathTo'>,
   isAccepting: (state: number) => boolean,
 ): Lasso | undefined {
-  const fair = findFairComponents(graph, fairness, states, isAccepting);
+  const componentIds = findFairComponents(graph, fairness, states, isAccepting);
   const isEnd = (state: number) => isAccepting(state) && canStop(graph, fairness, state);
-  const nearest = states.find((state) => fair[state] !== 0 || isEnd(state));
+  const nearest = states.find((state) => componentIds[state] !== 0 || isEnd(state));
   if (nearest === undefined) return undefined;
-  const isInside = (state: number) => fair[state] === fair[nearest];
+  const isInside = (state: number) => componentIds[state] === componentIds[nearest];
   const cycle = isEnd(nearest)
     ? []
     : findFairCycle(graph, fairness, nearest, isInside, isAccepting);

@@ -14,10 +14,10 @@ export class FairnessTally {
   readonly #graph: Graph;
   readonly #fairness: FairnessConstraints;
   /** For each class the number of states that enable it. */
-  readonly #enabled: Int32Array;
+  readonly #enabledCounts: Int32Array;
   /** For each class, the last state that was counted, plus one; 0 if none was. */
-  readonly #counted: Int32Array;
-  readonly #taken: Uint8Array;
+  readonly #lastCounted: Int32Array;
+  readonly #isTaken: Uint8Array;
   /** The classes that are enabled in some state. */
   #classes: number[] = [];
   #size = 0;
@@ -27,9 +27,9 @@ export class FairnessTally {
   constructor(graph: Graph, fairness: FairnessConstraints) {
     this.#graph = graph;
     this.#fairness = fairness;
-    this.#enabled = new Int32Array(fairness.strong.length);
-    this.#counted = new Int32Array(fairness.strong.length);
-    this.#taken = new Uint8Array(fairness.strong.length);
+    this.#enabledCounts = new Int32Array(fairness.strong.length);
+    this.#lastCounted = new Int32Array(fairness.strong.length);
+    this.#isTaken = new Uint8Array(fairness.strong.length);
   }
 
   /**
@@ -39,9 +39,9 @@ export class FairnessTally {
    */
   count(states: Int32Array, isInner: (edge: number) => boolean): void {
     for (const fairClass of this.#classes) {
-      this.#enabled[fairClass] = 0;
-      this.#counted[fairClass] = 0;
-      this.#taken[fairClass] = 0;
+      this.#enabledCounts[fairClass] = 0;
+      this.#lastCounted[fairClass] = 0;
+      this.#isTaken[fairClass] = 0;
     }
     this.#classes = [];
     this.#size = states.length;
@@ -58,12 +58,12 @@ export class FairnessTally {
 
   #countTransition(state: number, edge: number, isTaken: boolean): void {
     for (const fairClass of classesAt(this.#graph, this.#fairness, edge)) {
-      if (this.#counted[fairClass] !== state + 1) {
-        if (this.#counted[fairClass] === 0) this.#classes.push(fairClass);
-        this.#counted[fairClass] = state + 1;
-        this.#enabled[fairClass]!++;
+      if (this.#lastCounted[fairClass] !== state + 1) {
+        if (this.#lastCounted[fairClass] === 0) this.#classes.push(fairClass);
+        this.#lastCounted[fairClass] = state + 1;
+        this.#enabledCounts[fairClass]!++;
       }
-      if (isTaken) this.#taken[fairClass] = 1;
+      if (isTaken) this.#isTaken[fairClass] = 1;
     }
   }
 
@@ -74,9 +74,9 @@ export class FairnessTally {
   get unfairClasses(): readonly number[] {
     return this.#classes.filter(
       (fairClass) =>
-        this.#taken[fairClass] === 0 &&
+        this.#isTaken[fairClass] === 0 &&
         !isTriviallyFair(this.#fairness, fairClass, this.#risingFamilies) &&
-        (this.#fairness.strong[fairClass] || this.#enabled[fairClass] === this.#size),
+        (this.#fairness.strong[fairClass] || this.#enabledCounts[fairClass] === this.#size),
     );
   }
 }

@@ -198,10 +198,10 @@ class LabelTable {
     const known = this.#ids.get(key);
     if (known !== undefined) return known;
     const { classesOf, strong } = this.#fairness;
-    const met = this.#eventualities.filter((eventuality) => !postponed.includes(eventuality));
+    const fulfilled = this.#eventualities.filter((eventuality) => !postponed.includes(eventuality));
     const classes = [
       ...(classesOf[label] ?? []),
-      ...met.map((eventuality) => strong.length + eventuality),
+      ...fulfilled.map((eventuality) => strong.length + eventuality),
     ];
     this.#ids.set(key, this.#classesOf.length);
     return this.#classesOf.push(classes) - 1;

@@ -17,7 +17,7 @@ import type { Trace } from '../trace/trace.ts';
 const MAX_BREADTH_FIRST = 20_000;
 
 /** An execution whose next step a bound prunes. */
-export interface Pruned {
+export interface PrunedExecution {
   readonly trace: Trace;
   readonly bound: Limit;
   readonly isShortest: boolean;
@@ -35,18 +35,18 @@ interface Node extends SearchTreeNode {
 export function findPrunedExecution(
   configuration: Configuration,
   property: Property<Subject>,
-): Pruned | undefined {
+): PrunedExecution | undefined {
   const system = transitionSystemOf(configuration);
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   const queue: Node[] = [];
-  const add = (reached: SearchTreeNode, before?: Node) => {
-    const pending = pendingIn(property, reached.view, before?.pending);
-    const key = `${pending} ${system.key(reached.state)}`;
-    if (!seen.has(key)) queue.push({ ...reached, pending });
-    seen.add(key);
+  const add = (node: SearchTreeNode, before?: Node) => {
+    const pending = pendingIn(property, node.view, before?.pending);
+    const key = `${pending} ${system.key(node.state)}`;
+    if (!visited.has(key)) queue.push({ ...node, pending });
+    visited.add(key);
   };
   for (const state of system.initial) add({ state, view: system.view(state) });
-  let found: Pruned | undefined;
+  let found: PrunedExecution | undefined;
   let transitions = 0;
   /** Returns whether a bound prunes a step here while the property is pending. */
   const expand = (from: Node): boolean => {
@@ -93,15 +93,16 @@ function pendingIn(
   before: readonly boolean[] | undefined,
 ): readonly boolean[] {
   if (kind !== 'eventually' && kind !== 'leads-to') return [true];
-  const truthOf = (condition: Predicate) =>
-    Array.from(casesOf(condition, { state }), ({ verdict }) => verdict === true);
-  const [met, triggered] = [
+  const truthOf = (atom: Predicate) =>
+    Array.from(casesOf(atom, { state }), ({ verdict }) => verdict === true);
+  const [satisfied, triggered] = [
     truthOf(predicate),
     trigger ? truthOf(trigger) : [before === undefined],
   ];
   return Array.from(
-    { length: Math.max(met.length, triggered.length) },
+    { length: Math.max(satisfied.length, triggered.length) },
     (_, index) =>
-      Boolean(before?.[index] || (triggered[index] ?? triggered[0])) && !(met[index] ?? met[0]),
+      Boolean(before?.[index] || (triggered[index] ?? triggered[0])) &&
+      !(satisfied[index] ?? satisfied[0]),
   );
 }

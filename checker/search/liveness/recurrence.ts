@@ -51,8 +51,8 @@ export function mergePersistent(formula: Formula): Formula {
       const persistent = conjuncts.flatMap((part) => persistentPart(part) ?? []);
       if (persistent.length < 2) return { is: 'and', of: conjuncts };
       const others = conjuncts.filter((part) => persistentPart(part) === undefined);
-      const together: Formula = { is: 'always', of: { is: 'and', of: persistent } };
-      return { is: 'and', of: [{ is: 'eventually', of: together }, ...others] };
+      const merged: Formula = { is: 'always', of: { is: 'and', of: persistent } };
+      return { is: 'and', of: [{ is: 'eventually', of: merged }, ...others] };
     }
     default:
       return formula;

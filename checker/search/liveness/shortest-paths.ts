@@ -20,14 +20,14 @@ export class ShortestPaths {
   readonly #previous: Int32Array;
   /** The states that the last search reached, nearest first. */
   readonly #queue: Int32Array;
-  readonly #isFree: ((edge: number) => boolean) | undefined;
-  #reached = 0;
-  #searches = 0;
+  readonly #hasZeroLength: ((edge: number) => boolean) | undefined;
+  #queueLength = 0;
+  #searchCount = 0;
 
-  /** @param isFree whether a transition has length zero; by default every transition has length one */
-  constructor(graph: Graph, isFree?: (edge: number) => boolean) {
+  /** @param hasZeroLength whether a transition has length zero; by default every transition has length one */
+  constructor(graph: Graph, hasZeroLength?: (edge: number) => boolean) {
     this.#graph = graph;
-    this.#isFree = isFree;
+    this.#hasZeroLength = hasZeroLength;
     this.#reachedIn = new Int32Array(graph.size);
     this.#edge = new Int32Array(graph.size);
     this.#previous = new Int32Array(graph.size);
@@ -37,7 +37,7 @@ export class ShortestPaths {
   /** The states reachable from the sources through states that satisfy `isInside`, nearest first, including the sources. */
   reachable(sources: Int32Array, isInside: StatePredicate): Int32Array {
     this.#search(sources, isInside, () => false);
-    return this.#queue.slice(0, this.#reached);
+    return this.#queue.slice(0, this.#queueLength);
   }
 
   /** A shortest path to a state that the last search reached. */
@@ -69,10 +69,10 @@ export class ShortestPaths {
     isEnd: (edge: number, target: number) => boolean,
   ): readonly number[] | undefined {
     const { starts, targets } = this.#graph;
-    this.#searches++;
-    this.#reached = 0;
+    this.#searchCount++;
+    this.#queueLength = 0;
     for (const source of sources) this.#reach(source, -1, -1, isInside);
-    for (let head = 0; head < this.#reached; head++) {
+    for (let head = 0; head < this.#queueLength; head++) {
       const state = this.#queue[head]!;
       for (let edge = starts[state]!; edge < starts[state + 1]!; edge++) {
         const target = targets[edge]!;
@@ -86,17 +86,17 @@ export class ShortestPaths {
 
   /** Enqueues a state, and all states that transitions of length zero reach from it. */
   #reach(state: number, edge: number, previous: number, isInside: StatePredicate): void {
-    if (this.#reachedIn[state] === this.#searches) return;
-    this.#reachedIn[state] = this.#searches;
+    if (this.#reachedIn[state] === this.#searchCount) return;
+    this.#reachedIn[state] = this.#searchCount;
     this.#edge[state] = edge;
     this.#previous[state] = previous;
-    this.#queue[this.#reached++] = state;
-    if (this.#isFree === undefined) return;
+    this.#queue[this.#queueLength++] = state;
+    if (this.#hasZeroLength === undefined) return;
     const { starts, targets } = this.#graph;
-    for (let free = starts[state]!; free < starts[state + 1]!; free++) {
-      const target = targets[free]!;
-      if (target >= 0 && this.#isFree(free) && isInside(target))
-        this.#reach(target, free, state, isInside);
+    for (let zeroEdge = starts[state]!; zeroEdge < starts[state + 1]!; zeroEdge++) {
+      const target = targets[zeroEdge]!;
+      if (target >= 0 && this.#hasZeroLength(zeroEdge) && isInside(target))
+        this.#reach(target, zeroEdge, state, isInside);
     }
   }
 }

@@ -21,8 +21,8 @@ export class StrongComponents {
   readonly #stack: Int32Array;
   /** The path of the search. */
   readonly #path: Int32Array;
-  #stacked = 0;
-  #length = 0;
+  #stackSize = 0;
+  #pathLength = 0;
   #lastIndex = 0;
 
   constructor(graph: Edges) {
@@ -47,7 +47,7 @@ export class StrongComponents {
     for (const state of states) {
       if (this.#index[state] !== 0) continue;
       this.#visit(state);
-      while (this.#length > 0) this.#step(part, id, found);
+      while (this.#pathLength > 0) this.#step(part, id, found);
     }
     return found;
   }
@@ -57,14 +57,14 @@ export class StrongComponents {
     this.#index[state] = this.#lastIndex;
     this.#low[state] = this.#lastIndex;
     this.#next[state] = this.#graph.starts[state]!;
-    this.#stack[this.#stacked++] = state;
-    this.#path[this.#length++] = state;
+    this.#stack[this.#stackSize++] = state;
+    this.#path[this.#pathLength++] = state;
   }
 
   /** Follows one transition of the last state of the path, or leaves that state. */
   #step(part: Int32Array, id: number, found: Int32Array[]): void {
     const { starts, targets } = this.#graph;
-    const state = this.#path[this.#length - 1]!;
+    const state = this.#path[this.#pathLength - 1]!;
     const edge = this.#next[state]!++;
     if (edge >= starts[state + 1]!) {
       this.#leave(state, found);
@@ -79,19 +79,19 @@ export class StrongComponents {
 
   #leave(state: number, found: Int32Array[]): void {
     const low = this.#low[state]!;
-    this.#length--;
-    if (this.#length > 0) {
-      const before = this.#path[this.#length - 1]!;
-      if (low < this.#low[before]!) this.#low[before] = low;
+    this.#pathLength--;
+    if (this.#pathLength > 0) {
+      const parent = this.#path[this.#pathLength - 1]!;
+      if (low < this.#low[parent]!) this.#low[parent] = low;
     }
     if (low !== this.#index[state]) return;
-    const end = this.#stacked;
+    const end = this.#stackSize;
     do {
-      this.#stacked--;
-      this.#index[this.#stack[this.#stacked]!] = DONE;
-    } while (this.#stack[this.#stacked] !== state);
-    if (end - this.#stacked > 1 || this.#hasLoop(state))
-      found.push(this.#stack.slice(this.#stacked, end));
+      this.#stackSize--;
+      this.#index[this.#stack[this.#stackSize]!] = DONE;
+    } while (this.#stack[this.#stackSize] !== state);
+    if (end - this.#stackSize > 1 || this.#hasLoop(state))
+      found.push(this.#stack.slice(this.#stackSize, end));
   }
 
   /** Whether a state has a transition to itself; with normalised rising numbers, one that only raises them. */

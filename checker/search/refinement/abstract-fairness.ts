@@ -66,12 +66,12 @@ function fairnessFormula(
       .map(({ target: leadsTo }) => stringifyJson(leadsTo))
       .filter((target) => target !== current);
   };
-  const isPossible: StateAtom = {
+  const isEnabled: StateAtom = {
     over: 'state',
     name: `${name} is possible`,
     holds: (view, world) => targets({ view, world }).length > 0,
   };
-  const happens: StepAtom = {
+  const isTaken: StepAtom = {
     over: 'states',
     name,
     holds: (before, after, worldBefore, worldAfter) =>
@@ -84,8 +84,8 @@ function fairnessFormula(
   return {
     is: 'or',
     of: [
-      { is: outer, of: { is: inner, of: { is: 'now', predicate: isPossible, wanted: false } } },
-      { is: 'always', of: { is: 'some step', predicate: happens, wanted: true } },
+      { is: outer, of: { is: inner, of: { is: 'now', predicate: isEnabled, wanted: false } } },
+      { is: 'always', of: { is: 'some step', predicate: isTaken, wanted: true } },
     ],
   };
 }

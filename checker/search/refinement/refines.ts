@@ -73,8 +73,8 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
       `refines ${JSON.stringify(name)}: fairness has no effect without keeps. Use keeps to state which fairness conditions of the abstract system the model must preserve.`,
     );
   }
-  const preserved = fairnessOf('refines', name, { fairness: keeps });
-  const assumed = fairnessOf('refines', name, fairness === undefined ? {} : { fairness });
+  const preservedFairness = fairnessOf('refines', name, { fairness: keeps });
+  const assumedFairness = fairnessOf('refines', name, fairness === undefined ? {} : { fairness });
   const fairnessName = `${name}: fairness`;
   return {
     ...steps,
@@ -84,13 +84,15 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
       name: fairnessName,
       at: (values) => {
         const refinement = refinementAt(values);
-        validateFairnessTerms(refinement.abstract, [{ name: fairnessName, fairness: preserved }]);
-        const formula = abstractFairnessFormula(refinement, preserved);
+        validateFairnessTerms(refinement.abstract, [
+          { name: fairnessName, fairness: preservedFairness },
+        ]);
+        const formula = abstractFairnessFormula(refinement, preservedFairness);
         return {
           kind: 'formula',
           name: fairnessName,
           predicate: { over: 'run', formula, refinement },
-          fairness: assumed,
+          fairness: assumedFairness,
         };
       },
     },
@@ -114,10 +116,13 @@ function instantiateAbstract<State, Parameters>(
   overrides: object,
 ): SystemInstance {
   // The type of `refines` ensures that `overrides` has only parameter values.
-  const chosen: ReadonlyMap<string, ParameterValue> = new Map(Object.entries(overrides));
+  const overridden: ReadonlyMap<string, ParameterValue> = new Map(Object.entries(overrides));
   const values = Object.entries(parameters).map(([name, declaration]) => {
     const parameter = parameterOf(declaration);
-    return [name, parseParameter(name, parameter, chosen.get(name) ?? parameter.default)] as const;
+    return [
+      name,
+      parseParameter(name, parameter, overridden.get(name) ?? parameter.default),
+    ] as const;
   });
   return instantiate(Object.fromEntries(values));
 }

@@ -164,11 +164,11 @@ export function drifts(context: TransitionContext): Successors {
   const hasTimers = Object.keys(process.role.timers ?? {}).length > 0;
   if (!isRunning(processState) || !hasTimers) return [];
   return [1, -1]
-    .map((by) => ({ by, skew: processState.ahead + by }))
+    .map((by) => ({ by, skew: processState.timeSkew + by }))
     .filter(({ skew }) => Math.abs(skew) <= environment.drift)
     .map(({ by, skew }) => ({
       transition: { kind: 'drift', process: String(process.id), by },
-      target: withProcess(context, { ahead: skew, timers: afterTicks(processState.timers, by) }),
+      target: withProcess(context, { timeSkew: skew, timers: afterTicks(processState.timers, by) }),
     }));
 }
 

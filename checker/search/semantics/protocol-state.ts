@@ -36,7 +36,7 @@ export interface ProcessState {
   /** For each running timer the ticks that are left; 0 if it is due. */
   readonly timers: RunningTimers;
   /** By how many ticks its clock is ahead of true time. Traces store it as `ahead`. */
-  readonly ahead: number;
+  readonly timeSkew: number;
   /** The value of its clock, if its role can read the clock. */
   readonly clock?: Rising | undefined;
   /** The messages sent to it and not yet received, in the order of `sortInbox`. */
@@ -140,7 +140,7 @@ export function jsonOfProtocolState(
   };
 }
 
-function jsonOfProcess({ local, status, timers, ahead: skew, clock }: ProcessState): Json {
+function jsonOfProcess({ local, status, timers, timeSkew: skew, clock }: ProcessState): Json {
   const json = canonicalJson(local);
   const isTimed = skew !== 0 || clock !== undefined || Object.keys(timers).length > 0;
   const clockField = clock && { clock: canonicalJson(clock) };

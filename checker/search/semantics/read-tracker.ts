@@ -21,7 +21,7 @@ const MIN_PART_LENGTH = 80;
 interface Part {
   readonly value: unknown;
   /** The fields that the predicate read; undefined if the value is not a record. */
-  readonly read: Set<string> | undefined;
+  readonly readFields: Set<string> | undefined;
 }
 
 /** Stands for all fields of a record, which a method such as `equals` reads. */
@@ -35,9 +35,11 @@ export class ReadTracker {
   readonly track = (name: string | ProcessId, value: unknown): unknown => {
     const part = getOrCreate(this.parts, `${name}`, () => ({
       value,
-      read: isRecord(value) ? new Set<string>() : undefined,
+      readFields: isRecord(value) ? new Set<string>() : undefined,
     }));
-    return part.read !== undefined && isRecord(value) ? recordReads(value, part.read) : value;
+    return part.readFields !== undefined && isRecord(value)
+      ? recordReads(value, part.readFields)
+      : value;
   };
 
   /** Wraps a state in proxies that record which parts are read. */
@@ -56,12 +58,12 @@ export class ReadTracker {
   }
 
   reset(): void {
-    for (const { read: readFields } of this.parts.values()) readFields?.clear();
+    for (const { readFields } of this.parts.values()) readFields?.clear();
   }
 
   /** The paths that were read: `server-1.term`, or the name of a part that was read as a whole. */
   paths(): readonly string[] {
-    return [...this.parts].flatMap(([name, { value, read: readFields }]) => {
+    return [...this.parts].flatMap(([name, { value, readFields }]) => {
       if (readFields === undefined || readFields.has(ALL)) return name;
       const fields = Object.keys(Object(canonicalJson(value)));
       return fields.filter((field) => readFields.has(field)).map((field) => `${name}.${field}`);
@@ -82,11 +84,11 @@ export function formatReads(
   const { view, world } = tracker.trackState(state);
   // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
   ignoringErrors(() => evaluate(view, world, tracker.track));
-  const readParts = [...tracker.parts].filter(([, { read: readFields }]) => readFields?.size !== 0);
+  const readParts = [...tracker.parts].filter(([, { readFields }]) => readFields?.size !== 0);
   if (tracker.parts.size === 0)
     for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
   const jsons = (readParts.length === 0 ? [...tracker.parts] : readParts).map(
-    ([name, { value, read: readFields }]) => ({
+    ([name, { value, readFields }]) => ({
       name,
       form: pickReadFields(canonicalJson(value), readFields),
     }),
@@ -109,7 +111,7 @@ function pickReadFields(json: Json, readFields: ReadonlySet<string> | undefined)
 
 const isRecord = (value: unknown): value is object => isPlain(value) || Record.isRecord(value);
 
-/** A proxy that adds the name of each field that is read to `read`. */
+/** A proxy that adds the name of each field that is read to `readFields`. */
 const recordReads = (value: object, readFields: Set<string>): unknown =>
   new Proxy(value, {
     get(target, name) {

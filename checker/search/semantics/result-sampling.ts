@@ -16,7 +16,7 @@ import { descriptionOf } from './transition-text.ts';
 export interface SampledResult {
   /** Equal exactly for equal results, also across programs. Instances of different classes with the same name and fields count as equal. */
   readonly key: string;
-  readonly text: () => string;
+  readonly format: () => string;
 }
 
 /** All results in one state: the target of each transition, and each property's reason for the state and the step to it. */
@@ -90,7 +90,7 @@ function evaluateState(
     const previous = results.get(label);
     results.set(label, {
       key: previous === undefined ? key : `${previous.key} ${key}`,
-      text: previous === undefined ? format : () => `${previous.text()} or ${format()}`,
+      format: previous === undefined ? format : () => `${previous.format()} or ${format()}`,
     });
   };
   try {

@@ -33,7 +33,7 @@ import {
   initialExecutions,
   lastStateOf,
   type ModelExecution,
-  pastOf,
+  processTraceOf,
 } from './execution.ts';
 import { varyingInitialSlots } from './initial-state.ts';
 import { readableOrder } from './step-order.ts';
@@ -103,24 +103,24 @@ export function startsOfPaths(
   configuration: Configuration,
   paths: readonly SearchPath[],
 ): readonly ModelExecution[] {
-  const wanted = new Set(paths.map(({ initial }) => stringifyJson(initial)));
+  const initialKeys = new Set(paths.map(({ initial }) => stringifyJson(initial)));
   return initialExecutions(configuration).filter(({ system, start }) =>
-    wanted.has(stringifyJson(system.jsonOf(start))),
+    initialKeys.has(stringifyJson(system.jsonOf(start))),
   );
 }
 
 /**
  * Replays a path with the reference semantics. Returns one execution, or several whose traces are equal.
- * @param possible empty executions, including those that start in the initial state of the path
+ * @param candidates empty executions, including those that start in the initial state of the path
  * @throws ModelError with the step that the model cannot take
  */
 export function replayPath(
   configuration: Configuration,
   path: SearchPath,
-  possible: readonly ModelExecution[] = startsOfPaths(configuration, [path]),
+  candidates: readonly ModelExecution[] = startsOfPaths(configuration, [path]),
 ): readonly ModelExecution[] {
   const { initial, steps } = path;
-  const starts = possible.filter(({ system, start }) =>
+  const starts = candidates.filter(({ system, start }) =>
     areEqualJson(system.jsonOf(start), initial),
   );
   if (starts.length === 0)
@@ -158,7 +158,7 @@ export function traceOfExecution(
       ? readsOf(property, { state: viewAt(-1), before: viewAt(-2), step: steps.at(-1)?.step })
       : [];
   return {
-    ...headingOf(configuration, conclusion, reads),
+    ...traceHeader(configuration, conclusion, reads),
     ...(calls && { calls }),
     initial: system.jsonOf(start),
     ...(starts.length > 0 && { starts }),
@@ -180,13 +180,13 @@ export function traceOfExecution(
  * The fields of a trace that do not depend on its steps. `shows` is the kind of conclusion, and `instead` has the original values of the
  * parameters that a variant changes.
  */
-export function headingOf(
+export function traceHeader(
   { spec, variant, parameters, replaced, model, labels = {} }: Configuration,
   { name, kind, reason, stack = [], isPruned }: TraceConclusion,
   reads: readonly string[] = [],
 ): Omit<Trace, 'initial' | 'steps'> {
   const label = ownValue(labels, name);
-  const shows = isPruned ? 'pruned' : isWitness(kind) ? 'witness' : 'violation';
+  const outcome = isPruned ? 'pruned' : isWitness(kind) ? 'witness' : 'violation';
   return {
     format: model.kind === 'system' && model.isAsync ? 'holds-trace/2' : 'holds-trace/1',
     spec,
@@ -197,7 +197,7 @@ export function headingOf(
       name,
       ...(label && { label }),
       kind,
-      shows,
+      shows: outcome,
       reason,
       ...(reads.length > 0 && { reads }),
       ...(stack.length > 0 && { stack }),
@@ -216,7 +216,7 @@ function callsOf(
   execution: ModelExecution,
 ): CallsJson | undefined {
   const predicate = predicateOf(configuration, name);
-  return predicate?.over === 'state' ? predicate.calls?.(pastOf(execution)) : undefined;
+  return predicate?.over === 'state' ? predicate.calls?.(processTraceOf(execution)) : undefined;
 }
 
 /**
@@ -239,7 +239,16 @@ export function traceStep(
 ): TraceStep {
   checkDeadline();
   const { system, start, steps } = execution;
-  const { transition, target, sent = [], taken, choice, written, reads, overruled } = steps[index]!;
+  const {
+    transition,
+    target,
+    sent = [],
+    taken: consumed,
+    choice,
+    written,
+    reads,
+    overruled,
+  } = steps[index]!;
   const before = steps[index - 1]?.target ?? start;
   const endsConnections = transition.kind === 'crash' || transition.kind === 'restart';
   const rewritten = written === undefined ? [] : rewrittenFields(written, system.jsonOf(before));
@@ -252,7 +261,7 @@ export function traceStep(
     ...(rewritten.length > 0 && { rewritten }),
     ...(reads !== undefined && { reads }),
     sent: sent.map(({ to, message }) => ({ to: String(to), message: jsonOfMessage(message) })),
-    ...(taken && { sentAt: findSendingStep(taken, execution, index) }),
+    ...(consumed && { sentAt: findSendingStep(consumed, execution, index) }),
     ...(lost.length > 0 && {
       lost: lost.map((envelope) => ({
         from: String(envelope.from),
@@ -311,7 +320,7 @@ function findSendingStep(
  * Short arguments of a rule are added to its name.
  */
 function overruledJsons(all: NonNullable<Successor['overruled']>): readonly OverruledJson[] {
-  const jsons = all.map(({ rule, input, result: answer, replacement }) => {
+  const jsons = all.map(({ rule, input, result: original, replacement }) => {
     const argumentJsons = input.map((argument) => jsonOfAnything(argument));
     const isShort =
       argumentJsons.length > 0 &&
@@ -319,7 +328,7 @@ function overruledJsons(all: NonNullable<Successor['overruled']>): readonly Over
       argumentJsons.every((json) => shapeOf(json).is === 'atom');
     return {
       rule: isShort ? `${rule}(${argumentJsons.map(formatJson).join(', ')})` : rule,
-      answer: jsonOfAnything(answer),
+      answer: jsonOfAnything(original),
       instead: jsonOfAnything(replacement),
     };
   });
@@ -333,7 +342,7 @@ function replayError(
 ): ModelError {
   const step = found === undefined ? '' : ` (${descriptionOf(found.transition)})`;
   const [choice] = choices;
-  const why =
+  const explanation =
     choice === undefined || found === undefined
       ? `it is not possible, because ${obstacle}.`
       : `the model now produces a different state than it did during the search.\n${[
@@ -342,6 +351,6 @@ function replayError(
           `  now: ${formatJson(choice.system.jsonOf(lastStateOf(choice)))}`,
         ].join('\n')}`;
   return new ModelError(
-    `${spec}: step ${number}${step} of a trace could not be replayed: ${why}\n${IMPURE_OR_BUG}`,
+    `${spec}: step ${number}${step} of a trace could not be replayed: ${explanation}\n${IMPURE_OR_BUG}`,
   );
 }

@@ -28,7 +28,7 @@ interface ClassInCycle {
   /** Whether the class belongs to a message that is in flight only for a limited time. */
   readonly isTemporary: boolean;
   /** The number of repeated states in which it is enabled. */
-  readonly enabled: number;
+  readonly enabledCount: number;
 }
 
 /**
@@ -65,7 +65,7 @@ export function checkFairness(
       const enabledKeys = enabled.map((changes) =>
         keysIn(changes.map(({ transition }) => transition)),
       );
-      const temporary = new Set(
+      const temporaryKeys = new Set(
         enabled.flat().flatMap(({ transition, taken }) => {
           const found = fairTerms.classOf(term, transition);
           const hasRisen = [...risingSpans(taken?.message).keys()].some((family) =>
@@ -78,7 +78,7 @@ export function checkFairness(
       const classes = [...names].map(([key, label]) => ({
         label,
         isTaken: takenKeys.has(key),
-        isTemporary: temporary.has(key),
+        isTemporary: temporaryKeys.has(key),
         enabled: enabledKeys.filter((keys) => keys.has(key)).length,
       }));
       return checkTerm(strength, fairTerms.resolve(term), classes, states.length);
@@ -112,7 +112,7 @@ function checkTerm(
   classes: readonly ClassInCycle[],
   states: number,
 ): FairnessCheck {
-  const isUnfair = ({ isTaken, isTemporary, enabled }: ClassInCycle) =>
+  const isUnfair = ({ isTaken, isTemporary, enabledCount: enabled }: ClassInCycle) =>
     !isTaken && !isTemporary && (strength === 'strong' || enabled === states);
   const namesOf = (group: readonly ClassInCycle[]) =>
     joinNames(group.map(({ label }) => label).filter((label) => label !== ''));
@@ -140,8 +140,8 @@ function describeRepeated(
   namesOf: (group: readonly ClassInCycle[]) => string,
 ): string {
   if (taken.length === 0) return '';
-  const known = 'environment' in term ? describeRepeatedEnvironment(term.environment) : undefined;
-  if (known !== undefined) return known;
+  const phrase = 'environment' in term ? describeRepeatedEnvironment(term.environment) : undefined;
+  if (phrase !== undefined) return phrase;
   const label = namesOf(taken);
   const name = 'action' in term ? term.action : termName(term);
   if (label === '') return `${name} repeats`;

@@ -10,7 +10,7 @@ import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import type { DisplayStep } from './display-steps.ts';
-import { membersOf, ownFields, sharedFields } from './members.ts';
+import { memberFields, membersOf, sharedFields } from './members.ts';
 import { decodeProcess } from './process-json.ts';
 import type { Trace } from './trace.ts';
 
@@ -112,7 +112,7 @@ function sourcesOf(trace: Trace): readonly Source[] {
   return [
     source(SHARED, (state) => fromKeys(others, (name) => state[name] ?? null)),
     ...records.map((name) => source(name, (state) => fieldsOf(state[name] ?? null))),
-    ...members.names.map((name) => source(name, (state) => ownFields(state, name, members))),
+    ...members.names.map((name) => source(name, (state) => memberFields(state, name, members))),
   ];
 }
 
@@ -124,10 +124,10 @@ function fieldsOf(json: Json): JsonObject {
 
 /** The fields that the environment maintains for a process: its status, timers and clock. */
 function runtimeFields(json: Json | undefined): JsonObject {
-  const { condition = 'up', timers, ahead: skew, clock } = decodeProcess(json);
+  const { status = 'up', timers, ahead: skew, clock } = decodeProcess(json);
   const running = Object.entries(timers).map(([name, left]) => [`timer ${name}`, left || 'due']);
   return {
-    '(status)': condition,
+    '(status)': status,
     ...Object.fromEntries(running),
     'clock ahead': skew,
     '(clock)': clock,
@@ -144,26 +144,28 @@ export function stepsByImportance(
   steps: readonly DisplayStep[],
   columns: readonly Column[],
 ): readonly DisplayStep[] {
-  const read = columns.filter(({ isRead }) => isRead).map(({ changes }) => changes);
-  const overruledSteps = steps
+  const readChanges = columns.filter(({ isRead }) => isRead).map(({ changes }) => changes);
+  const faultySteps = steps
     .filter(({ overruled }) => overruled.length > 0)
     .map(({ number }) => number);
   const decisive = new Set([
-    overruledSteps.at(-1),
+    faultySteps.at(-1),
     ...frames.map(({ step }) => step),
-    ...read.map((changes) => [...changes].at(-1)),
+    ...readChanges.map((changes) => [...changes].at(-1)),
   ]);
   const ranks = steps.map(({ number, transition }) => {
-    if (number === steps.length || number === overruledSteps[0]) return 0;
+    if (number === steps.length || number === faultySteps[0]) return 0;
     if (decisive.has(number) || isFault(transition)) return 1;
-    return number > loop || read.some((changes) => changes.has(number)) ? 3 : steps.length + 3;
+    return number > loop || readChanges.some((changes) => changes.has(number))
+      ? 3
+      : steps.length + 3;
   });
   // A step is caused by the step that sent its message and, less directly, by the previous step of its process.
-  const later = new Map<string | undefined, number>();
+  const laterRanks = new Map<string | undefined, number>();
   for (const { number, lane, received } of steps.toReversed()) {
-    const rank = Math.min(ranks[number - 1]!, (later.get(lane) ?? Infinity) + 2);
+    const rank = Math.min(ranks[number - 1]!, (laterRanks.get(lane) ?? Infinity) + 2);
     ranks[number - 1] = rank;
-    later.set(lane, Math.max(rank, 1));
+    laterRanks.set(lane, Math.max(rank, 1));
     const sender = (received?.start ?? 0) - 1;
     if (sender >= 0 && sender < number)
       ranks[sender] = Math.min(ranks[sender]!, Math.max(rank, 1) + 1);

@@ -13,7 +13,7 @@ import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { localChanges } from './local-changes.ts';
 import { membersOf } from './members.ts';
 import { type MessageLifetime, messageLifetimes } from './message-lifetimes.ts';
-import { describeOverruled } from './phrases.ts';
+import { describeOverride } from './phrases.ts';
 import { decodeProcess, timerChanges } from './process-json.ts';
 import { describeSystemStep } from './system-step.ts';
 import type { Trace, TraceStep } from './trace.ts';
@@ -73,9 +73,9 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const { reads = [] } = trace.property;
   const members = membersOf(trace);
   const lifetimes = messageLifetimes(trace);
-  const abstracts = abstractDisplaySteps(trace);
+  const abstractSteps = abstractDisplaySteps(trace);
   const sentIn = groupBy(lifetimes, ({ start }) => start);
-  const takenIn = new Map(
+  const receivedIn = new Map(
     lifetimes.flatMap((lifetime) =>
       [...lifetime.duplicatedAt, lifetime.end?.step].map((step) => [step, lifetime] as const),
     ),
@@ -87,7 +87,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
     const before = { ...state, ...step.meanwhile };
     state = { ...before, ...changed };
     const sends = sentIn.get(number) ?? [];
-    const received = takenIn.get(number);
+    const received = receivedIn.get(number);
     const effects =
       transition.kind === 'action'
         ? describeSystemStep(step, before, members, reads)
@@ -102,16 +102,15 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
       ...effects,
       reads: step.reads,
       isByzantine:
-        'process' in transition &&
-        decodeProcess(before[transition.process]).condition === 'byzantine',
+        'process' in transition && decodeProcess(before[transition.process]).status === 'byzantine',
       historyChanges:
         trace.calls === undefined && transition.kind !== 'action' && effects.changes.length === 0
           ? describeHistoryChanges(before, changed)
           : [],
-      overruled: overruled.map((decision) => describeOverruled(decision, transition)),
+      overruled: overruled.map((decision) => describeOverride(decision, transition)),
       sends,
       received,
-      abstract: abstracts[index],
+      abstract: abstractSteps[index],
     };
   });
   const idle = idleSteps(displaySteps, trace);
@@ -148,11 +147,11 @@ function idleSteps(
     sends,
     abstract,
   } of displaySteps.slice(0, -1).toReversed()) {
-    const isQuiet =
+    const changesNothing =
       [...changes, ...historyChanges, ...overruled].length === 0 && !callSteps.has(number);
     const sendsNothingEffective = sends.every(({ end }) => end === undefined || idle.has(end.step));
-    const isUnseen = abstract === undefined || abstract.kind === 'stutters';
-    if (transition.kind === 'deliver' && isQuiet && sendsNothingEffective && isUnseen)
+    const isStuttering = abstract === undefined || abstract.kind === 'stutters';
+    if (transition.kind === 'deliver' && changesNothing && sendsNothingEffective && isStuttering)
       idle.add(number);
   }
   return idle;

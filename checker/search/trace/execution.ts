@@ -55,7 +55,7 @@ export const lastStateOf = ({ start, steps }: ModelExecution): ModelState =>
   steps.at(-1)?.target ?? start;
 
 /** An execution as predicates with a history see it: the initial local states, and the steps of processes. */
-export const pastOf = ({ system, start, steps }: ModelExecution): ProcessTrace => ({
+export const processTraceOf = ({ system, start, steps }: ModelExecution): ProcessTrace => ({
   start: system.view(start).locals,
   steps: steps.flatMap(({ step }, index) =>
     step === undefined ? [] : [{ ...step, number: index + 1 }],
@@ -88,32 +88,32 @@ interface Extension {
 /**
  * Finds the executions that take these transitions within the bounds. There are several only if their last states look the same in a trace,
  * as Records of two classes with one name do.
- * @param fits whether the execution's last step, at `index`, is the expected one. It must not retain the execution, which is mutated
+ * @param isExpected whether the execution's last step, at `index`, is the expected one. It must not retain the execution, which is mutated
  */
 export function followTransitions(
   configuration: Configuration,
   starts: readonly ModelExecution[],
   transitions: readonly Transition[],
-  fits: (execution: ModelExecution, index: number) => boolean,
+  isExpected: (execution: ModelExecution, index: number) => boolean,
 ): readonly ModelExecution[] | DeadEnd {
   let executions: readonly MutableExecution[] = starts.map((execution) => ({
     ...execution,
     steps: [...execution.steps],
   }));
   for (const [index, transition] of transitions.entries()) {
-    const possible = executions.flatMap((execution) => extensionsBy(execution, transition));
-    const allowed = possible.filter(
+    const candidates = executions.flatMap((execution) => extensionsBy(execution, transition));
+    const allowed = candidates.filter(
       (extension) => boundAfter(configuration, extension) === undefined,
     );
-    const fitting = allowed.filter(({ execution, step }) => {
+    const matches = allowed.filter(({ execution, step }) => {
       checkDeadline();
       execution.steps.push(step);
-      const isFitting = fits(execution, index);
+      const isMatch = isExpected(execution, index);
       execution.steps.pop();
-      return isFitting;
+      return isMatch;
     });
-    if (fitting.length === 0) {
-      const obstacle = explainObstacle(configuration, executions[0]!, transition, possible[0]);
+    if (matches.length === 0) {
+      const obstacle = explainObstacle(configuration, executions[0]!, transition, candidates[0]);
       return {
         number: index + 1,
         choices: allowed.map(({ execution, step }) => withStep(execution, step)),
@@ -122,9 +122,9 @@ export function followTransitions(
     }
     // One execution is kept for each last state, so that their number does not grow with their length.
     executions = applyExtensions(
-      fitting.length === 1
-        ? fitting
-        : uniqueBy(fitting, ({ execution, step }) => execution.system.key(step.target)),
+      matches.length === 1
+        ? matches
+        : uniqueBy(matches, ({ execution, step }) => execution.system.key(step.target)),
     );
   }
   return executions;
@@ -175,10 +175,10 @@ function explainObstacle(
   const bound = pruned && boundAfter(configuration, pruned);
   if (bound !== undefined) return `it would exceed the bound ${bound.label}=${bound.limit}`;
   const process = laneOf(transition);
-  const possible = execution.system
+  const candidates = execution.system
     .successors(lastStateOf(execution))
     .map((successor) => successor.transition)
     .filter((candidate) => process === undefined || laneOf(candidate) === process);
-  const descriptions = [...new Set(possible.map(descriptionOf))];
+  const descriptions = [...new Set(candidates.map(descriptionOf))];
   return `${process ?? 'the model'} can do ${descriptions.length === 0 ? 'nothing' : `only this: ${descriptions.join('; ')}`}`;
 }

@@ -52,9 +52,9 @@ class FormulaEvaluator {
 
   /** Whether a part is true from a state on. */
   isTrue(subformula: Formula, position: number): boolean {
-    const known = getOrCreate(this.#truth, subformula, () => []);
-    known[position] ??= this.#evaluate(subformula, position);
-    return known[position];
+    const cached = getOrCreate(this.#truth, subformula, () => []);
+    cached[position] ??= this.#evaluate(subformula, position);
+    return cached[position];
   }
 
   #evaluate(subformula: Formula, position: number): boolean {
@@ -90,10 +90,10 @@ class FormulaEvaluator {
         );
       case 'eventually': {
         const positionInCycle = Math.max(position, this.#lasso.loop);
-        const never = `${describeSince(position)}, it is never true that ${this.#format(subformula.of)}`;
+        const summary = `${describeSince(position)}, it is never true that ${this.#format(subformula.of)}`;
         return subformula.of.is === 'now'
-          ? `${never}${this.#detail(subformula.of, positionInCycle)}`
-          : `${never}: ${this.explainFailure(subformula.of, positionInCycle)}`;
+          ? `${summary}${this.#detail(subformula.of, positionInCycle)}`
+          : `${summary}: ${this.explainFailure(subformula.of, positionInCycle)}`;
       }
       case 'and':
         return this.explainFailure(
@@ -105,8 +105,8 @@ class FormulaEvaluator {
         if (last === undefined) return 'an empty disjunction is always false';
         // The premise of the implication is true, and its conclusion fails.
         const others = subformula.of.slice(0, -1).map((operand) => this.#format(negate(operand)));
-        const though = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
-        return `${though}${this.explainFailure(last, position)}`;
+        const concession = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
+        return `${concession}${this.explainFailure(last, position)}`;
       }
     }
   }
@@ -125,8 +125,8 @@ class FormulaEvaluator {
   #firstDecisive(subformula: Temporal, position: number): number | undefined {
     const { states, loop } = this.#lasso;
     const from = Math.min(position, loop);
-    const known = this.#scanned.get(subformula);
-    let to = known !== undefined && known.from <= from ? Math.max(from, known.to) : from;
+    const cached = this.#scanned.get(subformula);
+    let to = cached !== undefined && cached.from <= from ? Math.max(from, cached.to) : from;
     while (to < states.length && !this.#decides(subformula, to)) to++;
     this.#scanned.set(subformula, { from, to });
     return to < states.length ? to : undefined;
@@ -157,9 +157,10 @@ class FormulaEvaluator {
     const { states, loop } = this.#lasso;
     const key = `${this.#predicates.indexOf(predicate)} ${position}`;
     if (!this.#cases.has(key)) {
-      const here = states[position]!;
+      const current = states[position]!;
       const next = states[position + 1] ?? states[loop]!;
-      const input = predicate.over === 'state' ? { state: here } : { state: next, before: here };
+      const input =
+        predicate.over === 'state' ? { state: current } : { state: next, before: current };
       const [found] = casesOf(predicate, input);
       this.#cases.set(key, found);
     }

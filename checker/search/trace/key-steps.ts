@@ -9,7 +9,7 @@ const MAX_FRAMES = 8;
 interface Candidate {
   readonly step: number;
   readonly isMilestone: boolean;
-  readonly isOverruled: boolean;
+  readonly hasWrongResult: boolean;
 }
 
 /**
@@ -17,9 +17,9 @@ interface Candidate {
  * milestones, which are events that the spec names.
  */
 export function selectKeySteps<Step extends Candidate>(steps: readonly Step[]): readonly Step[] {
-  const firstWrong = steps.find(({ isOverruled }) => isOverruled)?.step;
-  const weightOf = ({ step, isOverruled, isMilestone }: Step) =>
-    step === steps.length || step === firstWrong ? 3 : isOverruled ? 2 : Number(isMilestone);
+  const firstWrong = steps.find(({ hasWrongResult }) => hasWrongResult)?.step;
+  const weightOf = ({ step, hasWrongResult, isMilestone }: Step) =>
+    step === steps.length || step === firstWrong ? 3 : hasWrongResult ? 2 : Number(isMilestone);
   return steps
     .filter((candidate) => weightOf(candidate) > 0)
     .toSorted((a, b) => weightOf(b) - weightOf(a) || b.step - a.step)

@@ -43,12 +43,12 @@ export function confirmLasso(
   const states = statesOf(execution);
   const loopState = states[loop];
   if (loopState === undefined) return `the loop starts after step ${loop}, which does not exist`;
-  const isStop = loop === execution.steps.length;
+  const isStuttering = loop === execution.steps.length;
   const rises = risesBetween(configuration, loopState, lastStateOf(execution));
-  const lowered = new Map([...rises].map(([family, by]) => [family, -by]));
-  if (system.key(loopState) !== system.key(shiftRising(lastStateOf(execution), lowered)))
+  const inverseShift = new Map([...rises].map(([family, by]) => [family, -by]));
+  if (system.key(loopState) !== system.key(shiftRising(lastStateOf(execution), inverseShift)))
     return `the last step does not lead back to the state after step ${loop}`;
-  const bound = isStop ? pruningBound(configuration, execution, loopState) : undefined;
+  const bound = isStuttering ? pruningBound(configuration, execution, loopState) : undefined;
   if (bound !== undefined)
     return `the execution does not stop in its last state: the bound ${bound} only prunes the steps that follow`;
   const risingFamilies = new Set(rises.keys());
@@ -68,7 +68,7 @@ export function confirmLasso(
     predicate.over === 'run'
       ? explainFormulaViolation(predicate.formula, {
           // After a cycle the last state is that at its beginning.
-          states: isStop ? views : views.slice(0, -1),
+          states: isStuttering ? views : views.slice(0, -1),
           loop,
           changes: states.map(
             (state, index) => system.key(states[index + 1] ?? state) !== system.key(state),
@@ -80,7 +80,7 @@ export function confirmLasso(
   return {
     reason,
     fairness: [...checks.map(({ text }) => text), stalledTime].filter((text) => text !== ''),
-    ...(isStop && isDeadlock(changingSuccessors(execution, loopState)) && { isStuck: true }),
+    ...(isStuttering && isDeadlock(changingSuccessors(execution, loopState)) && { isStuck: true }),
     ...(rises.size === 0 ? {} : { rises: Object.fromEntries(rises) }),
   };
 }

@@ -35,12 +35,12 @@ export function* findMatches(trace: Trace, configuration: Configuration): Iterab
   const stack = initialExecutions(configuration).map(
     (execution): Match => ({ execution, matched: 0, loop: undefined }),
   );
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   for (let next = stack.pop(); next !== undefined; next = stack.pop()) {
     const { execution, matched } = next;
     const key = `${matched} ${next.loop} ${execution.system.key(lastStateOf(execution))}`;
-    if (seen.has(key) || !isMatch(execution, states[matched]!, configuration)) continue;
-    seen.add(key);
+    if (visited.has(key) || !isMatch(execution, states[matched]!, configuration)) continue;
+    visited.add(key);
     const match = { ...next, loop: matched === trace.loop ? execution.steps.length : next.loop };
     yield match;
     stack.push(...extensionsOf(match, trace).toReversed());
@@ -64,10 +64,12 @@ function isMatch(
 function extensionsOf({ execution, matched, loop }: Match, { steps }: Trace): readonly Match[] {
   const [last, next] = [steps[matched - 1], steps[matched]].map((step) => step?.transition);
   const successors = execution.system.successors(lastStateOf(execution));
-  const extendBy = (wanted: Transition | undefined, count: number) =>
+  const extendBy = (expected: Transition | undefined, count: number) =>
     successors
-      .filter(({ transition }) => wanted !== undefined && actorOf(transition) === actorOf(wanted))
-      .toSorted((a, b) => distance(a.transition, wanted) - distance(b.transition, wanted))
+      .filter(
+        ({ transition }) => expected !== undefined && actorOf(transition) === actorOf(expected),
+      )
+      .toSorted((a, b) => distance(a.transition, expected) - distance(b.transition, expected))
       .map((successor) => ({ execution: withStep(execution, successor), matched: count, loop }));
   return [
     ...extendBy(next, matched + 1),
@@ -77,8 +79,8 @@ function extensionsOf({ execution, matched, loop }: Match, { steps }: Trace): re
 }
 
 /** A step with the same description is tried first, although descriptions vary between versions of Holds. */
-const distance = (transition: Transition, wanted: Transition | undefined): number =>
-  wanted !== undefined && descriptionOf(transition) === descriptionOf(wanted) ? 0 : 1;
+const distance = (transition: Transition, expected: Transition | undefined): number =>
+  expected !== undefined && descriptionOf(transition) === descriptionOf(expected) ? 0 : 1;
 
 const actorOf = (transition: Transition): string =>
   transition.kind === 'action' ? JSON.stringify([transition.action, transition.member]) : '';

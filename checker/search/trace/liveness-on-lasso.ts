@@ -52,12 +52,12 @@ function describeViolation(
   triggered: readonly boolean[],
   loop: number,
 ): string | undefined {
-  const neverFrom = (start: number) => !satisfied.slice(Math.min(start, loop)).includes(true);
+  const isNeverTrueFrom = (start: number) => !satisfied.slice(Math.min(start, loop)).includes(true);
   switch (kind) {
     case 'eventually':
-      return neverFrom(0) ? 'the condition is never true' : undefined;
+      return isNeverTrueFrom(0) ? 'the condition is never true' : undefined;
     case 'always-eventually':
-      return neverFrom(loop)
+      return isNeverTrueFrom(loop)
         ? `${describeSince(lastTrue(satisfied) + 1)}, the condition is never true again`
         : undefined;
     case 'eventually-always':
@@ -66,9 +66,9 @@ function describeViolation(
         ? 'the condition is false at the end'
         : 'the condition is false infinitely often';
     case 'leads-to': {
-      const open = triggered.indexOf(true, lastTrue(satisfied) + 1);
-      return open >= 0 && neverFrom(loop)
-        ? `${describeSince(open)}, the condition is never true`
+      const firstPending = triggered.indexOf(true, lastTrue(satisfied) + 1);
+      return firstPending >= 0 && isNeverTrueFrom(loop)
+        ? `${describeSince(firstPending)}, the condition is never true`
         : undefined;
     }
     default:

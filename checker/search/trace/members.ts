@@ -29,16 +29,16 @@ export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
     const states = [initial, ...steps.map(({ changed }) => changed)];
     return { field, owners: keysOf(states.map((state) => state[field] ?? null)) };
   });
-  const isActing = (json: Json) =>
+  const isActor = (json: Json) =>
     isId(json) ||
     keys.some(({ owners }) => owners.has(nameOf(json))) ||
     Object.hasOwn(initial, nameOf(json));
-  const acting = steps.flatMap(({ transition }) => {
-    const member = candidatesOf(transition).find(isActing);
+  const actors = steps.flatMap(({ transition }) => {
+    const member = candidatesOf(transition).find(isActor);
     return member === undefined ? [] : [nameOf(member)];
   });
-  const perMember = keys.filter(({ owners }) => acting.some((name) => owners.has(name)));
-  const names = new Set([...acting, ...perMember.flatMap(({ owners }) => [...owners])]);
+  const perMember = keys.filter(({ owners }) => actors.some((name) => owners.has(name)));
+  const names = new Set([...actors, ...perMember.flatMap(({ owners }) => [...owners])]);
   return names.size > MAX_LANES
     ? { names: [], fields: new Set() }
     : {
@@ -66,7 +66,11 @@ export const memberIn = (transition: Transition, { names }: ActingMembers): stri
     .find((name) => names.includes(name));
 
 /** The part of the state that belongs to a member. If that is a single object, returns the object's fields. */
-export function ownFields(state: StateJson, member: string, { fields }: ActingMembers): JsonObject {
+export function memberFields(
+  state: StateJson,
+  member: string,
+  { fields }: ActingMembers,
+): JsonObject {
   const parts = [...fields].flatMap((field) => {
     const part = entriesByName(state[field] ?? null).get(member);
     return part === undefined ? [] : [[field, part] as const];

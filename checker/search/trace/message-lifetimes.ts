@@ -83,13 +83,13 @@ function removeOrDuplicate(
 ): readonly MutableLifetime[] {
   if (!('message' in transition)) return [];
   const { kind, from, process, message } = transition;
-  const taken = findInFlight(lifetimes, { from, to: process, message });
-  if (taken === undefined) return [];
+  const consumed = findInFlight(lifetimes, { from, to: process, message });
+  if (consumed === undefined) return [];
   if (kind !== 'duplication') {
-    taken.end = { step: number, how: kind };
+    consumed.end = { step: number, how: kind };
     return [];
   }
-  taken.duplicatedAt = [...taken.duplicatedAt, number];
+  consumed.duplicatedAt = [...consumed.duplicatedAt, number];
   return [createLifetime(from, process, message, number, true)];
 }
 

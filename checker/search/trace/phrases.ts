@@ -33,8 +33,8 @@ export function describeEnding({
 }: Pick<Trace, 'steps' | 'loop' | 'rises'>) {
   if (loop === undefined) return undefined;
   if (loop === length) return 'may stay in this state forever';
-  const back = `back to ${loop === 0 ? 'the initial state' : `the state after step ${loop}`}`;
-  return `${back}${describeRises(rises)}, forever`;
+  const loopNote = `back to ${loop === 0 ? 'the initial state' : `the state after step ${loop}`}`;
+  return `${loopNote}${describeRises(rises)}, forever`;
 }
 
 /** The families of rising numbers that are higher after each cycle (`rises`): `, with every term 1 higher`. */
@@ -49,12 +49,12 @@ export function describeFairness(trace: Trace): string | undefined {
   if (fairness === undefined) return undefined;
   const end = { ...initial };
   for (const { changed } of steps) Object.assign(end, changed);
-  const down = processes.filter((name) => decodeProcess(end[name]).condition === 'down');
-  const stays =
+  const down = processes.filter((name) => decodeProcess(end[name]).status === 'down');
+  const downNote =
     down.length === 0 ? '' : `${joinNames(down)} ${down.length === 1 ? 'stays' : 'stay'} down. `;
   return fairness.length === 0
-    ? `${stays}Fairness requires no further step.`
-    : `${stays}The execution is fair: ${fairness.join('; ')}.`;
+    ? `${downNote}Fairness requires no further step.`
+    : `${downNote}The execution is fair: ${fairness.join('; ')}.`;
 }
 
 /**
@@ -68,7 +68,7 @@ export const brokenRules = ({ transition, overruled = [] }: TraceStep): readonly
  * Describes a rule's original result (`answer`) and the variant's (`instead`): `mayCommit returns true instead of false`, or for a crash
  * `votedFor server-1 is lost, but should be durable`.
  */
-export function describeOverruled(
+export function describeOverride(
   { rule, answer: original, instead: replacement }: OverruledJson,
   { kind }: Pick<Transition, 'kind'>,
 ): string {

@@ -5,12 +5,12 @@ import { isObject, type JsonObject } from '../../language/values/shape.ts';
 import type { Transition } from '../semantics/transition.ts';
 
 /** The statuses of a process other than up. */
-const CONDITIONS: readonly string[] = ['down', 'paused', 'byzantine'];
+const STATUSES: readonly string[] = ['down', 'paused', 'byzantine'];
 
 /** The parts of a process's state in a trace. */
 interface ProcessJson {
   /** Undefined if it is up. */
-  readonly condition: string | undefined;
+  readonly status: string | undefined;
   readonly local: Json;
   /** The running timers, with the ticks until they are due. */
   readonly timers: JsonObject;
@@ -22,12 +22,12 @@ interface ProcessJson {
 
 /** Reads a process's state from a trace. */
 export function decodeProcess(json: Json = null): ProcessJson {
-  const condition = CONDITIONS.find((name) => isObject(json) && `#${name}` in json);
-  const inner = (isObject(json) ? json[`#${condition}`] : undefined) ?? json;
+  const status = STATUSES.find((name) => isObject(json) && `#${name}` in json);
+  const inner = (isObject(json) ? json[`#${status}`] : undefined) ?? json;
   if (!isObject(inner) || inner['#timed'] === undefined)
-    return { condition, local: inner, timers: {}, ahead: 0, clock: null };
+    return { status, local: inner, timers: {}, ahead: 0, clock: null };
   const { '#timed': local, timers = {}, ahead = 0, clock = null } = inner;
-  return { condition, local, timers: isObject(timers) ? timers : {}, ahead, clock };
+  return { status, local, timers: isObject(timers) ? timers : {}, ahead, clock };
 }
 
 /**
@@ -40,16 +40,16 @@ export function timerChanges(
   transition: Transition,
 ): readonly string[] {
   const names = Object.keys({ ...before.timers, ...after.timers });
-  const fired = transition.kind === 'timer' ? transition.timer : undefined;
+  const firedTimer = transition.kind === 'timer' ? transition.timer : undefined;
   const lines = names.flatMap((name) => {
     const [old, now] = [before.timers[name], after.timers[name]];
     // A timer always stops before it is handled, so this needs no line.
-    if (old === now || (now === undefined && name === fired)) return [];
+    if (old === now || (now === undefined && name === firedTimer)) return [];
     if (now === undefined) return [`timer ${name} stops`];
     if (now === 0) return [`timer ${name} is due`];
     if (transition.kind === 'tick' || transition.kind === 'late') return [];
-    const starts = old === undefined || name === fired;
-    return [starts ? `timer ${name}: ${formatTicks(now)}` : `timer ${name} ${old} → ${now}`];
+    const isStarted = old === undefined || name === firedTimer;
+    return [isStarted ? `timer ${name}: ${formatTicks(now)}` : `timer ${name} ${old} → ${now}`];
   });
   const clock = [
     ...(before.ahead === after.ahead ? [] : [`clock ahead ${before.ahead} → ${after.ahead}`]),

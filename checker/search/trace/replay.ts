@@ -27,7 +27,7 @@ import {
   initialExecutions,
   lastStateOf,
   type ModelExecution,
-  pastOf,
+  processTraceOf,
 } from './execution.ts';
 import { exceptionAt, NO_EXCEPTION, taskFailureAt } from './failure.ts';
 import { confirmLasso } from './lasso.ts';
@@ -123,11 +123,11 @@ export function executionsOfTrace(
       fewestMismatches(jsons.map((json) => findMismatches(initial, json, 'initial'))),
     );
   const refinement = refinementOf(configuration, trace.property.name);
-  const compared = (step: TraceStep): Json => {
+  const comparedPart = (step: TraceStep): Json => {
     const changed = without(ignored, step.changed);
     return trace.outline ? changed : effectOf({ ...step, changed });
   };
-  const keyOfStep = (step: TraceStep) => stringifyJson(compared(step));
+  const keyOfStep = (step: TraceStep) => stringifyJson(comparedPart(step));
   const stepKeys = trace.steps.map(keyOfStep);
   const executions = followTransitions(
     configuration,
@@ -136,25 +136,29 @@ export function executionsOfTrace(
     (execution, index) => keyOfStep(traceStep(execution, index, refinement)) === stepKeys[index],
   );
   return 'obstacle' in executions
-    ? differsInStep(trace, executions, refinement, compared)
+    ? stepDifference(trace, executions, refinement, comparedPart)
     : executions;
 }
 
 const without = (slots: readonly string[], state: StateJson): StateJson =>
   filterEntries(state, ([slot]) => !slots.includes(slot));
 
-function differsInStep(
+function stepDifference(
   trace: Trace,
   { number, choices, obstacle }: DeadEnd,
   refinement: Refinement | undefined,
-  compared: (step: TraceStep) => Json,
+  comparedPart: (step: TraceStep) => Json,
 ): ReplayDifference {
   const step = trace.steps[number - 1]!;
   const text = descriptionOf(step.transition);
   if (choices.length === 0)
     return differenceAt(number, `${text}: this step is not possible, because ${obstacle}`);
   const all = choices.map((execution) =>
-    findMismatches(compared(step), compared(traceStep(execution, number - 1, refinement)), ''),
+    findMismatches(
+      comparedPart(step),
+      comparedPart(traceStep(execution, number - 1, refinement)),
+      '',
+    ),
   );
   return differenceFrom(number, fewestMismatches(all), `${text}: `);
 }
@@ -255,11 +259,16 @@ export function finalInput(execution: ModelExecution): PredicateInput {
   const { system, steps } = execution;
   const last = steps.at(-1);
   const state = system.view(lastStateOf(execution));
-  const past = pastOf(execution);
-  if (last === undefined) return { state, isStart: true, past };
+  const processTrace = processTraceOf(execution);
+  if (last === undefined) return { state, isStart: true, past: processTrace };
   const before = lastStateOf({ ...execution, steps: steps.slice(0, -1) });
   const isChanged = system.key(before) !== system.key(last.target);
-  return { state, before: isChanged ? system.view(before) : undefined, step: last.step, past };
+  return {
+    state,
+    before: isChanged ? system.view(before) : undefined,
+    step: last.step,
+    past: processTrace,
+  };
 }
 
 const differenceAt = (

@@ -23,12 +23,16 @@ export function explainStalledTime(
     environment: { ...environment, synchronous: false },
   });
   const states = statesOf(execution).slice(loop, -1);
-  const waiting = states.filter((state) => !hasTick(execution.system, state));
-  const isTimed = states.every((state) => hasTick(asynchronous, state));
-  if (!isTimed || waiting.length === 0 || cycle.some(({ transition }) => isTick(transition)))
+  const blockedStates = states.filter((state) => !hasTick(execution.system, state));
+  const hasTimers = states.every((state) => hasTick(asynchronous, state));
+  if (
+    !hasTimers ||
+    blockedStates.length === 0 ||
+    cycle.some(({ transition }) => isTick(transition))
+  )
     return '';
   const frequency =
-    waiting.length === states.length ? 'always in flight' : 'in flight infinitely often';
+    blockedStates.length === states.length ? 'always in flight' : 'in flight infinitely often';
   return `time never advances here, because messages are ${frequency} (${REMEDY})`;
 }
 

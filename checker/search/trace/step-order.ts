@@ -49,26 +49,26 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
   /** The steps of each process. */
   const chains = [...groupBy(indices, (index) => processOf(steps[index]!)).values()];
   /** Whether the message that a step takes, if it takes one, was sent before. */
-  const isSent = (index: number, taken: readonly number[]) =>
+  const isSent = (index: number, counts: readonly number[]) =>
     chains.every((chain, process) => {
       const indexInChain = chain.indexOf((steps[index]!.sentAt ?? 0) - 1);
-      return indexInChain < 0 || indexInChain < taken[process]!;
+      return indexInChain < 0 || indexInChain < counts[process]!;
     });
   /** The contribution of a step at a position to the waiting time of messages, in steps from sending to delivery. */
-  const waiting = (index: number, position: number) => {
+  const delayCost = (index: number, position: number) => {
     const sent = steps.filter(({ sentAt }) => sentAt === index + 1).length;
     return position * ((steps[index]!.sentAt === undefined ? 0 : 1) - sent);
   };
   /** Extends a prefix by the next step of each process that can take one. */
-  const extend = ({ taken, last, order, cost }: Prefix): readonly Prefix[] =>
+  const extend = ({ taken: counts, last, order, cost }: Prefix): readonly Prefix[] =>
     chains.flatMap((chain, process) => {
-      const index = chain[taken[process]!];
-      if (index === undefined || !isSent(index, taken)) return [];
+      const index = chain[counts[process]!];
+      if (index === undefined || !isSent(index, counts)) return [];
       return {
-        taken: taken.with(process, taken[process]! + 1),
+        taken: counts.with(process, counts[process]! + 1),
         last: process,
         order: [...order, index],
-        cost: cost + (process === last ? 0 : 1) + waiting(index, from + order.length),
+        cost: cost + (process === last ? 0 : 1) + delayCost(index, from + order.length),
       };
     });
   let prefixes: readonly Prefix[] = [{ taken: chains.map(() => 0), last: -1, order: [], cost: 0 }];
@@ -85,8 +85,8 @@ function cheapestOfEach(prefixes: readonly Prefix[]): readonly Prefix[] {
   const cheapest = new Map<string, Prefix>();
   for (const prefix of prefixes) {
     const key = `${prefix.taken} ${prefix.last}`;
-    const known = cheapest.get(key);
-    if (known === undefined || prefix.cost < known.cost) cheapest.set(key, prefix);
+    const best = cheapest.get(key);
+    if (best === undefined || prefix.cost < best.cost) cheapest.set(key, prefix);
   }
   return [...cheapest.values()];
 }

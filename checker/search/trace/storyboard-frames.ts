@@ -31,20 +31,20 @@ export function framesOf(
   const byMilestone = storyboard.milestones.map(([name, predicate]) =>
     findMilestones(execution, name, predicate),
   );
-  const chosen = selectKeySteps(
+  const keySteps = selectKeySteps(
     steps.map(({ overruled }, index) => {
-      const reaches = byMilestone.flatMap((byStep) => byStep[index] ?? []);
+      const milestones = byMilestone.flatMap((byStep) => byStep[index] ?? []);
       return {
         step: index + 1,
-        reaches,
-        isMilestone: reaches.length > 0,
+        reaches: milestones,
+        isMilestone: milestones.length > 0,
         hasWrongResult: overruled !== undefined,
       };
     }),
   );
-  return chosen.map(({ step, reaches }) => ({
+  return keySteps.map(({ step, reaches: milestones }) => ({
     step,
-    ...(reaches.length > 0 && { text: describeMilestones(reaches) }),
+    ...(milestones.length > 0 && { text: describeMilestones(milestones) }),
     shows: displayedPartsAfter(storyboard, model, execution, step),
   }));
 }
@@ -98,8 +98,8 @@ function displayedPartsAfter(
       const show = shows[roleName];
       const entry = view.locals(roleName).find(([processId]) => processId === id);
       if (show === undefined || entry === undefined) return [];
-      const condition = !world.isUp(id) ? 'down' : world.isPaused(id) ? 'paused' : undefined;
-      const badge = condition === undefined ? [] : [{ badge: condition }];
+      const status = !world.isUp(id) ? 'down' : world.isPaused(id) ? 'paused' : undefined;
+      const badge = status === undefined ? [] : [{ badge: status }];
       return [[String(id), [...badge, ...toStoryboardParts(show(entry[1], { self: id, world }))]]];
     }),
   );

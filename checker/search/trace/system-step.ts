@@ -2,7 +2,7 @@ import { differences } from '../../language/values/differences.ts';
 import { formatJson } from '../../language/values/format.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { localChanges } from './local-changes.ts';
-import { type ActingMembers, memberIn, nameOf, ownFields, sharedFields } from './members.ts';
+import { type ActingMembers, memberFields, memberIn, nameOf, sharedFields } from './members.ts';
 import type { TraceStep } from './trace.ts';
 
 /** A step of a state-machine model, prepared for display. A member is an actor of the model, such as a thread. */
@@ -39,7 +39,7 @@ export function describeSystemStep(
       shared: [],
     };
   const changesOf = (name: string) =>
-    localChanges(ownFields(before, name, members), ownFields(after, name, members), reads);
+    localChanges(memberFields(before, name, members), memberFields(after, name, members), reads);
   const others = members.names.filter((name) => name !== lane);
   const hasDescription = transition.kind === 'action' && transition.words !== undefined;
   return {

@@ -18,7 +18,7 @@ import {
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
-import { unrefutedFindings } from '../../../checker/search/diagnostics/evidence.ts';
+import { confirmedFindings } from '../../../checker/search/diagnostics/evidence.ts';
 import type { EngineName } from '../../../checker/search/engine/result.ts';
 import { searching } from '../../reference/agreement.ts';
 import { subjectsOf } from './subjects.ts';
@@ -320,7 +320,7 @@ test('a step that only another scope needs', async () => {
     ['one', 'two'].map((scope) => checkConfiguration(configure(of, { scope }), searching('bfs'))),
   );
   expect(subjectsOf('unused-step', one!)).toEqual(['worker run']);
-  expect(unrefutedFindings([one!, two!])).toEqual([]);
+  expect(confirmedFindings([one!, two!])).toEqual([]);
 });
 
 test.each(ENGINES)(

@@ -4,7 +4,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import { changedSlots } from '../../../search/semantics/abstract-step.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
-import { headingOf } from '../../../search/trace/build-trace.ts';
+import { traceHeader } from '../../../search/trace/build-trace.ts';
 import type { SearchPath, Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { dataWithoutPasswords, withoutPasswords } from '../../servers/passwords.ts';
 import { detailsOf } from '../../servers/views.ts';
@@ -76,7 +76,7 @@ export function resultOf(
   });
   const { initial } = path;
   const trace = {
-    ...headingOf(configuration, { name, kind, reason, stack }),
+    ...traceHeader(configuration, { name, kind, reason, stack }),
     initial,
     schedule,
     ...(explained && { primaryKeys, focus: explained.focus }),

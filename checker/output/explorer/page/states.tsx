@@ -140,7 +140,7 @@ function fieldsOf(json: Json): Fields {
 }
 
 function fieldsOfProcess(json: Json | undefined): Fields {
-  const { condition, local, timers, ahead: skew, clock } = decodeProcess(json);
+  const { status: condition, local, timers, ahead: skew, clock } = decodeProcess(json);
   return new Map([
     ...(condition === undefined ? [] : [['is', condition] as const]),
     ...fieldsOf(local),

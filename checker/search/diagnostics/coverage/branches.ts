@@ -27,7 +27,7 @@ export const hitsIn = (results: readonly CheckResult[]): readonly number[] => [
 ];
 
 /** All probes of the modules that contain these probes. */
-export const probesAround = (hits: readonly number[]): readonly Probe[] =>
+export const probesOfModules = (hits: readonly number[]): readonly Probe[] =>
   instrumentation()?.code.probesAround(hits) ?? [];
 
 /**
@@ -37,23 +37,23 @@ export const probesAround = (hits: readonly number[]): readonly Probe[] =>
  */
 export function findUnreachedBranches(results: readonly CheckResult[]): readonly UnreachedBranch[] {
   const hits = hitsIn(results);
-  const anywhere = new Set(hits);
-  const probes = probesAround(hits);
-  const inHelpers = new Set<number>();
+  const allHits = new Set(hits);
+  const probes = probesOfModules(hits);
+  const helperIds = new Set<number>();
   for (const { id, within, kind } of probes)
-    if (inHelpers.has(within) || (kind === 'function' && anywhere.has(id))) inHelpers.add(id);
+    if (helperIds.has(within) || (kind === 'function' && allHits.has(id))) helperIds.add(id);
   const missedBy = (ids: readonly number[], isShared: (id: number) => boolean) => {
     const ownHits = new Set(ids);
-    const hasRun = (id: number) => ownHits.has(id) || (isShared(id) && anywhere.has(id));
+    const hasRun = (id: number) => ownHits.has(id) || (isShared(id) && allHits.has(id));
     return probes
       .filter(({ id, within, after }) => !hasRun(id) && ownHits.has(within) && ownHits.has(after))
-      .flatMap((probe) => toUnreachedBranch(probe, anywhere) ?? []);
+      .flatMap((probe) => toUnreachedBranch(probe, allHits) ?? []);
   };
   const properties = results.flatMap((result) => result.properties);
   const names = new Set(properties.flatMap(({ name, kind }) => (isWitness(kind) ? [] : name)));
   const propertyBranches = [...names].flatMap((property) => {
     const ownHits = results.flatMap(({ coverage }) => coverage?.properties[property] ?? []);
-    const missed = missedBy(ownHits, (id) => inHelpers.has(id));
+    const missed = missedBy(ownHits, (id) => helperIds.has(id));
     return missed.flatMap((branch) => (branch.guard.isVerdict ? [] : { ...branch, property }));
   });
   const modelHits = results.flatMap(({ coverage }) => coverage?.model ?? []);
@@ -61,8 +61,8 @@ export function findUnreachedBranches(results: readonly CheckResult[]): readonly
 }
 
 /** Undefined if the branch is not expected to run, for example because only parameters and constants decide it. */
-function toUnreachedBranch(probe: Probe, ran: ReadonlySet<number>): UnreachedBranch | undefined {
+function toUnreachedBranch(probe: Probe, hits: ReadonlySet<number>): UnreachedBranch | undefined {
   const guard = probe.guard();
-  const span = guard?.inputs.some((id) => ran.has(id)) ? probe.span() : undefined;
+  const span = guard?.inputs.some((id) => hits.has(id)) ? probe.span() : undefined;
   return guard && span && { location: { file: span.file, line: span.line }, guard };
 }

@@ -7,7 +7,12 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { joinNames } from '../../../language/values/format.ts';
 import type { Guard } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
-import { findUnreachedBranches, hitsIn, probesAround, type UnreachedBranch } from './branches.ts';
+import {
+  findUnreachedBranches,
+  hitsIn,
+  probesOfModules,
+  type UnreachedBranch,
+} from './branches.ts';
 
 /**
  * The branches that ran in no scope. Every search must be complete.
@@ -121,7 +126,7 @@ export function coverageSummary(
 ): { readonly text: string; readonly isComplete: boolean } | undefined {
   const results = result.scopes ?? [result];
   if (result.outcome !== 'holds' || results.some(({ coverage }) => !coverage)) return undefined;
-  const files = [...new Set(probesAround(hitsIn(results)).map(({ module }) => module))];
+  const files = [...new Set(probesOfModules(hitsIn(results)).map(({ module }) => module))];
   const codes = (result.diagnostics ?? []).map(({ code }) => code);
   if (files.length === 0 || codes.includes('unreached-code')) return undefined;
   const where = files.length > 2 ? `${files.length} files` : files.join(' and ');

@@ -27,7 +27,7 @@ export interface OuterVariable {
 type Contents = readonly (readonly [value: unknown, variable: OuterVariable])[];
 
 /** The changes of all earlier searches in this process. A cache that an earlier search filled is still hidden state. */
-const changedBefore = new WeakMap<object, readonly OuterVariable[]>();
+const earlierChanges = new WeakMap<object, readonly OuterVariable[]>();
 
 /**
  * Records everything that a model and its properties can read outside the state: the variables of modules and closures, and their contents.
@@ -41,8 +41,8 @@ export function watchVariables({ model, properties }: Configuration) {
     const now = reachableFrom(functions);
     const changed = [...before].flatMap(([object, contents]) => {
       const variables = changesIn(contents, now.get(object));
-      if (variables.length > 0) changedBefore.set(object, variables);
-      return changedBefore.get(object) ?? [];
+      if (variables.length > 0) earlierChanges.set(object, variables);
+      return earlierChanges.get(object) ?? [];
     });
     const changedInputNames = changedInputs().slice(inputChangesBefore);
     return [...changed, ...changedInputNames.map((name) => ({ name, reader: undefined }))];
@@ -68,10 +68,11 @@ const reachableFrom = (functions: readonly object[]): ReadonlyMap<object, Conten
         const inner = functions.includes(object) ? wrappedBy(object, scopesOf) : [];
         const others = [...valuesFor(found.keys(), object), ...inner];
         const next = [...contents, ...others.map((value) => [value, variable] as const)];
-        const mutable = next.flatMap(([value, via]) =>
-          mutableIn(value).map((part) => [part, via] as const),
+        const mutable = next.flatMap(([value, origin]) =>
+          mutableIn(value).map((part) => [part, origin] as const),
         );
-        for (const [reached, via] of mutable) if (!found.has(reached)) found.set(reached, via);
+        for (const [reached, origin] of mutable)
+          if (!found.has(reached)) found.set(reached, origin);
       }
       return all;
     },
@@ -102,11 +103,11 @@ function wrappedBy(object: object, scopesOf: ScopesOf): readonly object[] {
 }
 
 /** Caches `capturedBy`, since wrappers do not change. */
-const captured = new WeakMap<object, readonly object[]>();
+const captureCache = new WeakMap<object, readonly object[]>();
 
 /** The functions that a closure uses from the calls that created it. */
 function capturedBy(fn: object, scopesOf: ScopesOf): readonly object[] {
-  return getOrCreate(captured, fn, () => {
+  return getOrCreate(captureCache, fn, () => {
     // The last two are the scope of the module and the private fields.
     const calls = scopesOf(fn).slice(0, -2);
     return (syntaxOf(fn)?.freeNames ?? []).flatMap((name) =>

@@ -7,7 +7,7 @@ import { type Runtime, Session } from 'node:inspector';
 import { runInThisContext } from 'node:vm';
 
 /** The global property through which values are exchanged with the inspector. */
-const MAILBOX = '#holds';
+const EXCHANGE_KEY = '#holds';
 
 /** The global object that the inspector sees. Jest, and Vitest with `vmThreads`, run tests in contexts with their own global objects. */
 const mainGlobal: object = runInThisContext('globalThis');
@@ -56,10 +56,10 @@ export function withScopes<Result>(
 }
 
 /** Where a function begins in its script, counted from 0; undefined if it is native, bound, or in another script than `reference`. */
-export function positionOf(target: object, neighbour: object): ScriptPosition | undefined {
+export function positionOf(target: object, reference: object): ScriptPosition | undefined {
   return withSession((session) => {
     const { script, position } = inspect(session, target);
-    return script === inspect(session, neighbour).script ? position : undefined;
+    return script === inspect(session, reference).script ? position : undefined;
   });
 }
 
@@ -109,17 +109,20 @@ export function hiddenSlotsOf(target: object): readonly string[] {
   const session = new Session();
   let names: readonly string[] = [];
   session.connect();
-  Reflect.set(mainGlobal, MAILBOX, target);
-  session.post('Runtime.evaluate', { expression: `globalThis['${MAILBOX}']` }, (_, { result }) =>
-    session.post(
-      'Runtime.getProperties',
-      { objectId: result.objectId ?? '', ownProperties: true },
-      (__, { internalProperties = [], privateProperties = [] }: Properties) => {
-        names = [...privateProperties, ...internalProperties].map(({ name }) => name);
-      },
-    ),
+  Reflect.set(mainGlobal, EXCHANGE_KEY, target);
+  session.post(
+    'Runtime.evaluate',
+    { expression: `globalThis['${EXCHANGE_KEY}']` },
+    (_, { result }) =>
+      session.post(
+        'Runtime.getProperties',
+        { objectId: result.objectId ?? '', ownProperties: true },
+        (__, { internalProperties = [], privateProperties = [] }: Properties) => {
+          names = [...privateProperties, ...internalProperties].map(({ name }) => name);
+        },
+      ),
   );
-  Reflect.deleteProperty(mainGlobal, MAILBOX);
+  Reflect.deleteProperty(mainGlobal, EXCHANGE_KEY);
   session.disconnect();
   return names;
 }
@@ -133,12 +136,12 @@ interface Inspection {
 
 function inspect(session: Session, target: object): Inspection {
   if (IS_DENO) return { scopes: [] };
-  const mailbox = { target, scopes: [] as object[], fields: {} };
+  const exchange = { target, scopes: [] as object[], fields: {} };
   let position: (ScriptPosition & { readonly scriptId: string }) | undefined;
-  Reflect.set(mainGlobal, MAILBOX, mailbox);
+  Reflect.set(mainGlobal, EXCHANGE_KEY, exchange);
   session.post(
     'Runtime.evaluate',
-    { expression: `globalThis['${MAILBOX}'].target` },
+    { expression: `globalThis['${EXCHANGE_KEY}'].target` },
     (_, { result }) =>
       session.post(
         'Runtime.getProperties',
@@ -146,10 +149,10 @@ function inspect(session: Session, target: object): Inspection {
         (__, { internalProperties = [], privateProperties = [] }: Properties) => {
           const wrapped = internalProperties.filter(({ name }) => WRAPPED.test(name));
           for (const { name, value } of [...privateProperties, ...wrapped]) {
-            Reflect.set(mailbox.fields, name, value?.value);
+            Reflect.set(exchange.fields, name, value?.value);
             session.post('Runtime.callFunctionOn', {
               objectId: value?.objectId ?? '',
-              functionDeclaration: `function () { globalThis['${MAILBOX}'].fields['${name}'] = this; }`,
+              functionDeclaration: `function () { globalThis['${EXCHANGE_KEY}'].fields['${name}'] = this; }`,
             });
           }
           const location = internalProperties.find(({ name }) => name === '[[FunctionLocation]]');
@@ -159,13 +162,13 @@ function inspect(session: Session, target: object): Inspection {
             objectId: scopes?.value?.objectId ?? '',
             // The list has no prototype, so it cannot be iterated.
             functionDeclaration: `function () {
-            globalThis['${MAILBOX}'].scopes = Array.from(this, ({ object }) => object);
+            globalThis['${EXCHANGE_KEY}'].scopes = Array.from(this, ({ object }) => object);
           }`,
           });
         },
       ),
   );
-  Reflect.deleteProperty(mainGlobal, MAILBOX);
-  const scopes = [...mailbox.scopes.filter((scope) => scope !== globalThis), mailbox.fields];
+  Reflect.deleteProperty(mainGlobal, EXCHANGE_KEY);
+  const scopes = [...exchange.scopes.filter((scope) => scope !== globalThis), exchange.fields];
   return { scopes, script: position?.scriptId, position };
 }

@@ -32,12 +32,12 @@ const objectsInScope = (value: unknown): ReadonlySet<object> =>
   });
 
 /** The functions in plain objects and arrays. */
-export function functionsIn(value: unknown, seen: Set<unknown> = new Set()): readonly object[] {
-  if (!isObjectOrFunction(value) || seen.has(value)) return [];
-  seen.add(value);
+export function functionsIn(value: unknown, visited: Set<unknown> = new Set()): readonly object[] {
+  if (!isObjectOrFunction(value) || visited.has(value)) return [];
+  visited.add(value);
   if (typeof value === 'function') return [unwrapFunction(value)];
   return isPlain(value) || Array.isArray(value)
-    ? Object.values(value).flatMap((object) => functionsIn(object, seen))
+    ? Object.values(value).flatMap((object) => functionsIn(object, visited))
     : [];
 }
 

@@ -102,8 +102,10 @@ export async function compareWithFreshCopies(
 ): Promise<void> {
   if (reload === undefined) return;
   setActivity('comparing with a freshly loaded model');
-  const deep = await deadline.run(() => deepStates(configuration, samples).flatMap(serialiseState));
-  for (const data of [...deep, undefined]) {
+  const serialisedStates = await deadline.run(() =>
+    deepStates(configuration, samples).flatMap(serialiseState),
+  );
+  for (const data of [...serialisedStates, undefined]) {
     const freshCopy = await reload();
     await deadline.run(() => compareResults(configuration, data, freshCopy));
   }
@@ -130,7 +132,7 @@ function compareResults(
   const { spec } = configuration;
   const description = `${spec}: a function of the model or a property`;
   const names = configuration.properties.map(({ name }) => name);
-  const others = freshCopy(selectionOf(configuration), { data, names })[Symbol.iterator]();
+  const freshResults = freshCopy(selectionOf(configuration), { data, names })[Symbol.iterator]();
   const originalResults = sampleResults(
     configuration,
     data === undefined ? data : deserialiseState(data),
@@ -138,7 +140,7 @@ function compareResults(
   for (;;) {
     const [{ value: original, done }, { value: freshValue }] = runAttributed(description, () => [
       originalResults.next(),
-      others.next(),
+      freshResults.next(),
     ]);
     if (done || original === undefined) break;
     const fresh: FreshResults | undefined = freshValue;
@@ -158,10 +160,10 @@ const hiddenStateError = (
   spec: string,
   label: string,
   state: string,
-  afterwards: SampledResult | undefined,
-  first: SampledResult | undefined,
+  staleResult: SampledResult | undefined,
+  freshResult: SampledResult | undefined,
 ): ModelError =>
   new ModelError(
     `${spec}: ${label} depends on earlier calls of the model.\n` +
-      `  state: ${state}\n  result after the search: ${afterwards?.text() ?? 'none'}\n  result in a freshly loaded copy: ${first?.text() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`,
+      `  state: ${state}\n  result after the search: ${staleResult?.format() ?? 'none'}\n  result in a freshly loaded copy: ${freshResult?.format() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`,
   );

@@ -31,9 +31,9 @@ export function assertPure(
   const evaluate = (cloner?: Cloner) =>
     evaluateAll(configuration, system, cloner ? system.copy(state, cloner) : state, cloner);
   const results = evaluate();
-  const different = findImpurity(results, call, keyOf, evaluate, clones);
-  if (different === undefined) return;
-  const { another: otherResults, impurity } = different;
+  const mismatch = findImpurity(results, call, keyOf, evaluate, clones);
+  if (mismatch === undefined) return;
+  const { another: otherResults, impurity } = mismatch;
   const formatResults = (from: Results, name: string) => from.get(name)?.join(' or ') ?? 'nothing';
   const names = [...results.keys(), ...otherResults.keys()].filter(
     (candidate) => formatResults(results, candidate) !== formatResults(otherResults, candidate),
@@ -72,12 +72,15 @@ function evaluateAll(
     successors = system.successors(state);
     return '';
   });
-  for (const { transition, target, step: taken } of successors) {
+  for (const { transition, target, step: originalStep } of successors) {
     record(actionOf(transition), () => stringifyJson(system.jsonOf(target)));
     if (system.key(target) === system.key(state)) continue;
     // In the clone, even the unchanged parts are different objects.
     const after = system.view(cloner ? system.copy(target, cloner) : target);
-    const step = taken && cloner ? { ...taken, after: cloner.copyOf(taken.after) } : taken;
+    const step =
+      originalStep && cloner
+        ? { ...originalStep, after: cloner.copyOf(originalStep.after) }
+        : originalStep;
     record('a bound', () => String(exceededBound(configuration, target, after)?.name));
     evaluateProperties({ state: after, before, step });
     if (step === undefined || model.kind === 'system') continue;

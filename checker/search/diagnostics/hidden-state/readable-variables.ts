@@ -63,9 +63,9 @@ export function readableVariables(scopesOf: ScopesOf): (holder: object) => reado
   };
   const variablesOfObject = (holder: object): readonly Variable[] => {
     if (isProxy(holder) || isGenerator(holder)) return inspectVariables(holder);
-    const ownClass = variables ? byValue.get(holder.constructor) : classOf(holder);
+    const constructorClass = variables ? byValue.get(holder.constructor) : classOf(holder);
     const fields = hasPrivateFields(holder.constructor) ? inspectVariables(holder) : [];
-    return ownClass === undefined ? fields : [ownClass, ...fields];
+    return constructorClass === undefined ? fields : [constructorClass, ...fields];
   };
   return (holder) => {
     if (typeof holder !== 'function') return variablesOfObject(holder);
@@ -73,11 +73,11 @@ export function readableVariables(scopesOf: ScopesOf): (holder: object) => reado
     if (variables === undefined)
       return names ? usedVariables(holder, names, scopesOf(holder)) : inspectVariables(holder);
     const isModuleVariable = (name: string) => Object.hasOwn(variables, name);
-    const isKnown = names?.every((name) => isModuleVariable(name) || outerNames?.has(name));
+    const isResolved = names?.every((name) => isModuleVariable(name) || outerNames?.has(name));
     // A scope also has the variables of other closures. A class may have static private fields.
     const isUsed = ([, name]: Variable) => names?.includes(name) !== false || name.startsWith('#');
     const closure =
-      isKnown || moduleLevelFunctions.has(holder) ? [] : inspectVariables(holder).filter(isUsed);
+      isResolved || moduleLevelFunctions.has(holder) ? [] : inspectVariables(holder).filter(isUsed);
     if (closure.length === 0) moduleLevelFunctions.add(holder);
     return [...(names ?? []).filter(isModuleVariable).map((name) => variables[name]!), ...closure];
   };
@@ -109,20 +109,24 @@ const isNamespace = (value: unknown): value is object =>
 
 /** The class of an instance, unless it is built in. */
 function classOf({ constructor }: object): Variable | undefined {
-  const isOwn = typeof constructor === 'function' && syntaxOf(constructor) !== undefined;
-  return isOwn ? [constructor, constructor.name] : undefined;
+  const isUserClass = typeof constructor === 'function' && syntaxOf(constructor) !== undefined;
+  return isUserClass ? [constructor, constructor.name] : undefined;
 }
 
 /** Whether a class, or one that it extends, may have private fields. Inspecting them takes 2 ms for each object. */
-function hasPrivateFields(ownClass: unknown): boolean {
+function hasPrivateFields(constructorClass: unknown): boolean {
   // Some global classes of Node.js come from a bundle, too.
-  if (typeof ownClass !== 'function' || Reflect.get(globalThis, ownClass.name) === ownClass)
+  if (
+    typeof constructorClass !== 'function' ||
+    Reflect.get(globalThis, constructorClass.name) === constructorClass
+  )
     return false;
-  const source = String(ownClass);
+  const source = String(constructorClass);
   // In the bundle, only classes outside Holds have this call: see `scriptFrom`.
   const isHoldsClass = isBundled() && !source.includes('__name');
   return (
-    (!isHoldsClass && source.includes('.#')) || hasPrivateFields(Object.getPrototypeOf(ownClass))
+    (!isHoldsClass && source.includes('.#')) ||
+    hasPrivateFields(Object.getPrototypeOf(constructorClass))
   );
 }
 

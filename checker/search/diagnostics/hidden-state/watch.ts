@@ -33,10 +33,10 @@ export function watchHiddenState(
         .toReversed()
         .map((variable) => [variable.name, variable]),
     );
-    const isPlanned =
+    const isExpectedStop =
       stopped === 'continuations exhausted' ||
       (isRound && (stopped === 'states' || stopped === 'partial search exhausted'));
-    const wasInterrupted = stopped !== undefined && !isPlanned;
+    const wasInterrupted = stopped !== undefined && !isExpectedStop;
     if (changed.size > 0 && !wasInterrupted)
       await compareWithFreshCopies(configuration, samples, deadline);
     return Array.from(changed.values(), hiddenStateFinding);
@@ -55,7 +55,7 @@ const hiddenStateFinding = ({ name, reader }: OuterVariable): Finding => ({
 });
 
 /** The lists of possible causes with which errors about an impure model end. */
-const GUESSES = [IMPURE_OR_BUG, IMPURE_CALL_REMEDY, HIDDEN_STATE_REMEDY, LOST_STATE_REMEDY];
+const CAUSE_HINTS = [IMPURE_OR_BUG, IMPURE_CALL_REMEDY, HIDDEN_STATE_REMEDY, LOST_STATE_REMEDY];
 
 /** Replaces the possible causes in such an error with the variables that the model has changed, if there are any. */
 export function nameChangedVariables(
@@ -63,10 +63,10 @@ export function nameChangedVariables(
   changes: () => readonly OuterVariable[],
 ): void {
   if (!(error instanceof ModelError)) return;
-  const guess = GUESSES.find((ending) => error.message.endsWith(ending));
-  if (guess === undefined) return;
+  const hint = CAUSE_HINTS.find((suffix) => error.message.endsWith(suffix));
+  if (hint === undefined) return;
   const names = [...new Set(changes().map(({ name }) => name))].filter((name) => name !== '');
   if (names.length === 0) return;
   const cause = `A model must be pure, but this one changes ${joinNames(names)}, outside its state. Move that data into the state, which for a mutable role means a field of its object. If it is a cache, remove it.`;
-  error.message = error.message.slice(0, -guess.length) + cause;
+  error.message = error.message.slice(0, -hint.length) + cause;
 }

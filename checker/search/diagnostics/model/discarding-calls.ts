@@ -21,9 +21,9 @@ export function discardingCallsOf(fn: object): readonly DiscardingCall[] {
   const source = Function.prototype.toString.call(fn);
   // The parser has seen the source with a prefix.
   const prefix = root.range![1] - source.length;
-  const discarded = (call: Node | undefined, start: number): readonly DiscardingCall[] => {
-    if (call?.type === 'ChainExpression') return discarded(call.expression, start);
-    if (call?.type === 'LogicalExpression') return discarded(call.right, start);
+  const toDiscardingCalls = (call: Node | undefined, start: number): readonly DiscardingCall[] => {
+    if (call?.type === 'ChainExpression') return toDiscardingCalls(call.expression, start);
+    if (call?.type === 'LogicalExpression') return toDiscardingCalls(call.right, start);
     const name = nameOfMethod(call);
     // `map` is also called for the effects of its callback.
     if (name === undefined || name.name === 'map') return [];
@@ -43,7 +43,7 @@ export function discardingCallsOf(fn: object): readonly DiscardingCall[] {
       node.type === 'ArrowFunctionExpression' && nameOfMethod(parent)?.name === 'forEach';
     const statement = node.type === 'ExpressionStatement' ? node.expression : undefined;
     return [
-      ...discarded(isLoopBody ? node.body : statement, functionStart),
+      ...toDiscardingCalls(isLoopBody ? node.body : statement, functionStart),
       ...childrenOf(node).flatMap((child) => callsIn(child, functionStart, node)),
     ];
   };

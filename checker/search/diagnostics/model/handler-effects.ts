@@ -13,20 +13,20 @@ interface Handler {
 
 /** Finds the message handlers that run, but never change the local state, send a message or touch a timer. */
 export class HandlerEffects {
-  readonly #called = new Map<string, Handler>();
+  readonly #handlers = new Map<string, Handler>();
 
   /** @param name the role and the kind of message */
   record(name: string, fn: object, local: unknown, result: unknown): void {
-    const handler = this.#called.get(name) ?? { fn, hasEffect: false };
+    const handler = this.#handlers.get(name) ?? { fn, hasEffect: false };
     if (handler.hasEffect) return;
     handler.hasEffect = toAlternatives(result).some((step) => isEffective(step, local));
-    this.#called.set(name, handler);
+    this.#handlers.set(name, handler);
   }
 
   /** The findings, and those that this search disproves for other scopes. Meaningful only after a complete search. */
   evidence(): DiagnosticEvidence {
     return mergeEvidence(
-      Array.from(this.#called, ([name, { fn, hasEffect }]) => {
+      Array.from(this.#handlers, ([name, { fn, hasEffect }]) => {
         const [role, ...kind] = name.split(' ');
         // `() => false` ignores a message on purpose.
         const isIntended = hasEffect || hasNoParameters(fn);

@@ -6,7 +6,7 @@ import { isObject } from '../../../language/validators.ts';
  * Warns about side effects of the network option `ignored: 'kept'`: ignored messages stay in flight forever, where properties and bounds
  * count them.
  */
-export class IgnoredMessageWatch {
+export class IgnoredMessageMonitor {
   /** The properties that read the messages in flight. */
   readonly #readers = new Set<string>();
 
@@ -25,7 +25,7 @@ export class IgnoredMessageWatch {
   /** @param pruned the number of transitions that each bound pruned */
   findings({ environment, bounds }: Configuration, pruned: ArrayLike<number>): readonly Finding[] {
     if (environment.ignored !== 'kept') return [];
-    const filled = bounds.filter(
+    const exceeded = bounds.filter(
       ({ measure }, index) => measure.over === 'in-flight' && (pruned[index] ?? 0) > 0,
     );
     return [
@@ -40,7 +40,7 @@ export class IgnoredMessageWatch {
           remedy: "Check the property without ignored: 'kept' as well.",
         }),
       ),
-      ...filled.map(
+      ...exceeded.map(
         ({ name }): Finding => ({
           code: 'kept-messages-fill-bound',
           subject: name,

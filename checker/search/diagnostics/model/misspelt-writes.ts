@@ -27,14 +27,14 @@ export function findMisspeltWrites({
     const ownUses = uses.filter(({ name }) => name === field);
     return ownUses.length > 0 && ownUses.every(({ isWrite }) => isWrite);
   };
-  const suspects = (before: Iterable<object>, after: Iterable<object>) =>
-    addedFields(shapesOf(before), shapesOf(after)).filter(([field]) => isUnread(field));
-  if (suspects(objects, objects).length === 0) return [];
+  const findTypos = (before: Iterable<object>, after: Iterable<object>) =>
+    addedFields(fieldListsOf(before), fieldListsOf(after)).filter(([field]) => isUnread(field));
+  if (findTypos(objects, objects).length === 0) return [];
   const findings = new Map<string, Finding>();
   const steps = new Map<unknown, () => SourceLocation | undefined>();
   const checkResult = (name: string, fn: object, before: unknown, result: unknown) => {
     const after = result instanceof Step ? result.next : result;
-    for (const [field, intended] of suspects(objectsIn(before), objectsIn(after))) {
+    for (const [field, intended] of findTypos(objectsIn(before), objectsIn(after))) {
       if (findings.has(field + name)) continue;
       const location = steps.get(result)?.() ?? functionLocation(fn);
       findings.set(field + name, misspeltWriteFinding(name, field, intended, location));
@@ -69,15 +69,15 @@ function usesIn(node?: Node, parent?: Node): readonly { name: unknown; isWrite: 
   return [...ownUses, ...childrenOf(node).flatMap((child) => usesIn(child, node))];
 }
 
-type Shape = readonly string[];
+type FieldList = readonly string[];
 
 /** The distinct lists of field names of some objects. */
-const shapesOf = (objects: Iterable<object>): readonly Shape[] => [
+const fieldListsOf = (objects: Iterable<object>): readonly FieldList[] => [
   ...new Map(Array.from(objects, Object.keys).map((names) => [names.join(), names])).values(),
 ];
 
 /** Finds each field that is the only addition to an earlier list of fields, paired with the earlier field that it resembles. */
-const addedFields = (earlier: readonly Shape[], later: readonly Shape[]) =>
+const addedFields = (earlier: readonly FieldList[], later: readonly FieldList[]) =>
   earlier.flatMap((before) =>
     later.flatMap((after) => {
       const [field, secondField] = after.filter((name) => !before.includes(name));

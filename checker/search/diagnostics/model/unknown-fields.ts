@@ -23,7 +23,7 @@ const MAX_STATES = 6;
 
 const SIZES: readonly unknown[] = ['size', 'length'];
 
-type HasInKey = (parts: readonly string[]) => boolean;
+type KeySearch = (parts: readonly string[]) => boolean;
 
 /**
  * A read of a field that the object (`field.of`) lacks. `field.isAsked` marks a test with `in`, and `field.isByUser` excludes libraries.
@@ -42,13 +42,13 @@ interface Read {
 /**
  * Calls the model and its properties in some states, and finds their reads of missing fields. Models also run without type checking, and
  * then a misspelt field is undefined, so that `!(trem > 3)` is true in every state.
- * @param hasInKey whether the canonical key of any value in the search contains all these substrings
+ * @param hasKeyWith whether the canonical key of any value in the search contains all these substrings
  * @throws ModelError if no object of its type can have the field
  */
 export function findUnknownFields(
   configuration: Configuration,
   states: readonly ModelState[],
-  hasInKey: HasInKey,
+  hasKeyWith: KeySearch,
 ): readonly Finding[] {
   const findings = new Map<string, Finding | undefined>();
   for (const read of collectReads(configuration, states.slice(0, MAX_STATES))) {
@@ -58,11 +58,16 @@ export function findUnknownFields(
     if (field.misuse || findings.has(subject)) continue;
     const intended = intendedName(field.name, fieldsOf(field.of));
     // Any other field may be an optional one, whose absence is exactly what a property asserts.
-    const isFixed = of === 'state' || !mayHaveAnyField(field.of);
-    const isSuspect = intended !== undefined || (isFixed && !field.isAsked && !field.isWritten);
+    const hasFixedFields = of === 'state' || !mayHaveAnyField(field.of);
+    const isSuspect =
+      intended !== undefined || (hasFixedFields && !field.isAsked && !field.isWritten);
     if (!isSuspect || !field.isByUser()) continue;
-    const isKnown = of !== 'state' && !field.isWritten && existsInSimilarValue(field, hasInKey);
-    findings.set(subject, isKnown ? undefined : unknownFieldFinding(read, subject, intended));
+    const existsElsewhere =
+      of !== 'state' && !field.isWritten && existsInSimilarValue(field, hasKeyWith);
+    findings.set(
+      subject,
+      existsElsewhere ? undefined : unknownFieldFinding(read, subject, intended),
+    );
   }
   return [...findings.values()].filter((finding) => finding !== undefined);
 }
@@ -75,9 +80,9 @@ const fieldsOf = (owner: object): readonly string[] =>
   isRecord(owner) ? recordTypeOf(owner).fields : isPlain(owner) ? Object.keys(owner) : [];
 
 /** Whether the search saw the field in another value that could occur instead of this one, as in a union type. */
-function existsInSimilarValue({ name, of }: UnknownField, hasInKey: HasInKey): boolean {
-  if (mayHaveAnyField(of)) return hasInKey([fieldInKey(name)]);
-  return isRecord(of) && hasInKey([fieldInKey(name), fieldInKey('#record')]);
+function existsInSimilarValue({ name, of }: UnknownField, hasKeyWith: KeySearch): boolean {
+  if (mayHaveAnyField(of)) return hasKeyWith([fieldInKey(name)]);
+  return isRecord(of) && hasKeyWith([fieldInKey(name), fieldInKey('#record')]);
 }
 
 /** @throws ModelError if a method is misused, or the object cannot have the field */

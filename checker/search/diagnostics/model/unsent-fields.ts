@@ -39,13 +39,13 @@ export class UnsentFields {
     if (this.#missingReads.size === 0) return [];
     const fields = new Map<string, Set<string>>();
     for (const message of messages) {
-      const known = getOrCreate(fields, message.kind, () => new Set());
-      for (const name of Object.keys(message)) known.add(name);
+      const fieldNames = getOrCreate(fields, message.kind, () => new Set());
+      for (const name of Object.keys(message)) fieldNames.add(name);
     }
     return [...this.#missingReads].flatMap(([subject, read]): Finding[] => {
       const { kind, field, isByUser, locate } = read;
-      const known = fields.get(kind) ?? new Set();
-      if (known.has(field) || !isByUser()) return [];
+      const fieldNames = fields.get(kind) ?? new Set();
+      if (fieldNames.has(field) || !isByUser()) return [];
       return [
         {
           code: 'unknown-message-field',
@@ -53,7 +53,7 @@ export class UnsentFields {
           location: locate(),
           seen: `The handler of "${kind}" reads ${field}, which no such message has.`,
           why: 'The field is always undefined, so a condition on it always has the same result.',
-          remedy: `Check the name and the sender.${suggestion(field, [...known])}`,
+          remedy: `Check the name and the sender.${suggestion(field, [...fieldNames])}`,
         },
       ];
     });

@@ -55,10 +55,10 @@ export class UnusedEffects {
    */
   evidence(isComplete: boolean): DiagnosticEvidence {
     const sites = [...this.#sites];
-    const isKnown = isComplete || sites.every(([, { isUsed }]) => !isUsed);
+    const isConclusive = isComplete || sites.every(([, { isUsed }]) => !isUsed);
     return mergeEvidence(
       sites
-        .filter(([, { isUsed }]) => isUsed || isKnown)
+        .filter(([, { isUsed }]) => isUsed || isConclusive)
         .map(([site, { isStep, isUsed, locate }]) =>
           reportUnless(isUsed, {
             code: isStep ? 'unused-step' : 'unsent-message',

@@ -64,7 +64,7 @@ function constantRules(
 ): readonly Finding[] {
   const calls = mergeRuleCoverage(results.map((result) => result.rules ?? {}));
   return Object.entries(calls).flatMap(([name, callers]): readonly Finding[] => {
-    const values = uniqueJson(Object.values(callers).flatMap(({ results: answers }) => answers));
+    const values = uniqueJson(Object.values(callers).flatMap(({ results: returned }) => returned));
     if (values.length > 1 || replacedRules.includes(name)) return [];
     const rule = rules[name];
     const isCalled = values.length > 0;

@@ -11,7 +11,7 @@ import { casesOf, isWitness } from '../../semantics/evaluate-predicate.ts';
 export interface Premise {
   readonly witness: Property<Subject>;
   /** Why the property holds vacuously if the witness is unreachable. */
-  readonly otherwise: string;
+  readonly vacuityReason: string;
 }
 
 /** All premises share this function, because each new function is inspected for constants (`hidden-state/constants-in-scope.ts`). */
@@ -26,29 +26,29 @@ export function premisesOf({
 }: Property<Subject>): readonly Premise[] {
   if (isWitness(kind)) return [];
   const premises: Premise[] = [];
-  const otherwise = whyNeverEvaluated(predicate);
-  if (otherwise !== undefined && 'holds' in predicate) {
+  const vacuityReason = whyNeverEvaluated(predicate);
+  if (vacuityReason !== undefined && 'holds' in predicate) {
     const isStepPredicate = predicate.over === 'step' || predicate.over === 'states';
     const witness = { ...predicate, holds: always };
     premises.push({
       witness: { kind: isStepPredicate ? 'reachable-step' : 'reachable', name, predicate: witness },
-      otherwise,
+      vacuityReason,
     });
   }
   if (kind === 'deadlock-free')
     premises.push({
       witness: { kind: 'reachable', name, predicate: negation(predicate) },
-      otherwise: 'every state is final',
+      vacuityReason: 'every state is final',
     });
   if (trigger !== undefined)
     premises.push(
       {
         witness: { kind: 'reachable', name, predicate: trigger },
-        otherwise: 'its trigger never occurs',
+        vacuityReason: 'its trigger never occurs',
       },
       {
         witness: { kind: 'reachable', name, predicate: conjunction(trigger, negation(predicate)) },
-        otherwise: 'its goal is already true whenever its trigger is',
+        vacuityReason: 'its goal is already true whenever its trigger is',
       },
     );
   return premises;

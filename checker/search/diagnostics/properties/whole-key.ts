@@ -11,7 +11,7 @@ import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 
 /** Whether the key of a fact changes with each part of the fact, so that no other fact has the same key. */
-export function isWholeKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {
+export function isInjectiveKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {
   const tryKeyOf = (candidate: unknown): string | undefined => {
     // Facts have the type that `keyOf` takes; a changed part may have another type, for which it fails.
     return ignoringErrors(() => canonicalKey(keyOf(candidate as never)));
