@@ -239,12 +239,12 @@ async function spendRemainingBudget(
       () => `${spec.name}, ${activity}  ${duration(Math.max(0, secondsLeft()))} left`,
       elapsed(),
     );
-  const { widened: widening, isInterrupted } = await interruptible(io, async (signal) => {
+  const { widening, isInterrupted } = await interruptible(io, async (signal) => {
     const limits = limitsWithMemory(request, io);
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const searchContext = { spec, variant, runSearch, options };
     const widening = await widen(searchContext, scopes, { concurrency, secondsLeft }, progressFile);
-    return { widened: widening, isInterrupted: signal.aborted };
+    return { widening, isInterrupted: signal.aborted };
   });
   line.end();
   if (progressFile?.failure !== undefined)

@@ -30,7 +30,10 @@ import { Deadline } from '../../search/engine/limits/deadline.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
-import { findPrunedExecution, type Pruned } from '../../search/liveness/pruned-execution.ts';
+import {
+  findPrunedExecution,
+  type PrunedExecution,
+} from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { largerSettingsOption } from '../../search/widening/raisable.ts';
 import type { WideningResult } from '../../search/widening/widen.ts';
@@ -82,10 +85,8 @@ export function formatReport(
 ): string {
   const { spec, report, traces, widening } = check;
   if (format === 'text') {
-    const requestedWitness = { ...formatTraces(traces, { isWhole: isDetailed }), isDetailed };
-    const scopes = supersedingViolation(check)
-      ? ''
-      : terminalReport(report, colours, requestedWitness);
+    const options = { ...formatTraces(traces, { isWhole: isDetailed }), isDetailed };
+    const scopes = supersedingViolation(check) ? '' : terminalReport(report, colours, options);
     return `${scopes}${formatWidening(check, colours, isDetailed)}`;
   }
   const found = widening?.violation?.report;
@@ -141,38 +142,34 @@ export function suitesOf(check: FinishedCheck, { files }: Io): readonly Suite[] 
 export async function finishCheck(
   spec: Spec,
   configurations: readonly Configuration[],
-  searchReport: CheckReport,
+  initial: CheckReport,
   request: CheckRequest,
   context: CommandContext,
 ): Promise<FinishedCheck> {
   const { io } = context;
   setActivity('writing the report');
-  const property = failureToShow(searchReport) ?? requestedWitness(searchReport, request.show);
+  const property = failureToShow(initial) ?? requestedWitness(initial, request.show);
   const others = request.keepGoing
-    ? searchReport.result.properties.filter(
-        (other) => other !== property && other.status === 'violated',
-      )
+    ? initial.result.properties.filter((other) => other !== property && other.status === 'violated')
     : [];
-  const found = [property ?? [], others]
-    .flat()
-    .flatMap((other) => searchReport.traceOf(other) ?? []);
+  const found = [property ?? [], others].flat().flatMap((other) => initial.traceOf(other) ?? []);
   const pruned =
     found.length === 0 && request.engine !== 'reference'
-      ? await explainUndecided(searchReport, configurations, io)
+      ? await explainUndecided(initial, configurations, io)
       : undefined;
   const report: CheckReport = {
-    ...searchReport,
+    ...initial,
     pruned,
     // Whether the original model violates the variant's property, too.
     failsAnyway: await interruptible(io, (signal) =>
-      originalAlsoFails(spec, searchReport, request, context, signal),
+      originalAlsoFails(spec, initial, request, context, signal),
     ),
     // With --for, the larger and the guided searches follow anyway.
     guidedOptions:
       request.time === undefined && supports(spec.model, 'strategies')
-        ? guidedSearchAdvice(searchReport.result, request)
+        ? guidedSearchAdvice(initial.result, request)
         : undefined,
-    isBudgeted: request.time !== undefined && searchReport.limits.seconds === request.time,
+    isBudgeted: request.time !== undefined && initial.limits.seconds === request.time,
     wideningOption:
       request.time === undefined
         ? largerSettingsOption(
@@ -199,7 +196,7 @@ async function explainUndecided(
   { result, limits }: CheckReport,
   configurations: readonly Configuration[],
   io: Io,
-): Promise<Pruned | undefined> {
+): Promise<PrunedExecution | undefined> {
   const undecided = result.properties.find(
     ({ kind, status, isSkipped }) => isLiveness(kind) && status === 'undecided' && !isSkipped,
   );

@@ -112,13 +112,13 @@ function holdsModule(name) {
 
 /** Writes a program that runs a command on all specs that some modules export; returns its path. */
 function writeProgram(command, files) {
-  const text = JSON.stringify;
+  const quote = JSON.stringify;
   const nameOf = (file) => relative('.', file).replaceAll(sep, '/');
   // Each module is loaded by itself, so that a broken one does not stop the others.
-  const modules = files.map((file) => `  ${text(nameOf(file))}: () => import(${text(file)}),\n`);
+  const modules = files.map((file) => `  ${quote(nameOf(file))}: () => import(${quote(file)}),\n`);
   const program = [
-    `import { runHere } from ${text(holdsModule('node'))};`,
-    `void runHere(${text(command)}, {\n${modules.join('')}});`,
+    `import { runHere } from ${quote(holdsModule('node'))};`,
+    `void runHere(${quote(command)}, {\n${modules.join('')}});`,
   ].join('\n');
   const file = `${command}-${createHash('sha256').update(program).digest('hex').slice(0, 16)}.mts`;
   // In a container the project may be read-only.
@@ -134,13 +134,13 @@ function writeProgram(command, files) {
 }
 
 /** Writes a file unless it exists already, and returns its path. @throws an error if another user has put something at that path */
-function writeIfMissing(file, quote) {
-  if (isTrustedCopy(file, quote)) return file;
+function writeIfMissing(file, text) {
+  if (isTrustedCopy(file, text)) return file;
   // Renamed when complete, because other processes may write the same file.
   const temporary = `${file}.${process.pid}`;
   mkdirSync(dirname(file), { recursive: true });
   rmSync(temporary, { force: true });
-  writeFileSync(temporary, quote, { flag: 'wx' });
+  writeFileSync(temporary, text, { flag: 'wx' });
   renameSync(temporary, file);
   return file;
 }

@@ -133,7 +133,7 @@ async function dispatch(
   const { specs, errors } = loaded;
   if (
     !['log', 'history'].includes(request.command) &&
-    (!('spec' in request) || !selectsAllSpecs(request))
+    (!('spec' in request) || !selectsAll(request))
   )
     for (const { spec, message } of errors)
       if (!('spec' in request) || request.spec !== spec)
@@ -169,13 +169,7 @@ async function dispatch(
   }
 }
 
-const selectsAllSpecs = ({
-  command,
-  spec,
-}: {
-  command: string;
-  spec: string | undefined;
-}): boolean =>
+const selectsAll = ({ command, spec }: { command: string; spec: string | undefined }): boolean =>
   ['check', 'regression', 'mutation'].includes(command) && (spec === undefined || isFile(spec));
 
 /** Prints an error: only the message if the user or a model caused it, the stack if it is a bug in Holds. */

@@ -80,9 +80,9 @@ const parseAssignments = (option: string, text: string): readonly (readonly [str
       const [name = '', ...rest] = assignment.split('=').map(unquote);
       const value = rest.join('=');
       if (name !== '' && value !== '') return [name, value];
-      const json = `${option} ${name || 'name'}=${option === '--set' ? 'VALUE' : '1..3'}`;
+      const usage = `${option} ${name || 'name'}=${option === '--set' ? 'VALUE' : '1..3'}`;
       throw new UsageError(
-        `${option} ${text} is invalid: write ${json}, with no spaces around the =.`,
+        `${option} ${text} is invalid: write ${usage}, with no spaces around the =.`,
       );
     });
 

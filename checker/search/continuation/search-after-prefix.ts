@@ -65,14 +65,14 @@ async function exploreAfter(
     { ...configuration, properties: properties.map(({ property }) => property) },
     { ...options, limits: { ...limits, ...time } },
   );
-  const prepend = prependPrefix(prefix, found);
+  const joined = prependPrefix(prefix, found);
   const decisions = await runInMacrotask(() =>
     configuration.properties.map((property, position) => {
-      const decided = prepend.decisions.filter((_, index) => properties[index]!.index === position);
+      const decided = joined.decisions.filter((_, index) => properties[index]!.index === position);
       return prefixDecision(position) ?? combineDecisions(configuration, property, decided);
     }),
   );
-  return { ...prepend, decisions };
+  return { ...joined, decisions };
 }
 
 function analysePrefix(configuration: Configuration, prefix: SearchPath) {

@@ -140,7 +140,7 @@ function openAbove(
   raisable: readonly RaisableSetting[],
   results: SummaryIndex,
 ): readonly OpenSearch[] {
-  const first = { parameters: scope.parameters, distance: 0, isSize: false, expected: 0 };
+  const first = { parameters: scope.parameters, distance: 0, addsProcess: false, estimate: 0 };
   const all: (Omit<OpenSearch, 'unfinished'> & {
     readonly result: ExhaustiveSummary | undefined;
   })[] = [{ ...first, result: scope }];
@@ -174,11 +174,11 @@ function openAbove(
 const incrementsOf = (
   { parameters: base, cuts: prunedCounts }: ExhaustiveSummary,
   raisable: readonly RaisableSetting[],
-): readonly Pick<OpenSearch, 'parameters' | 'isSize'>[] =>
+): readonly Pick<OpenSearch, 'parameters' | 'addsProcess'>[] =>
   raisable.flatMap((setting) => {
     const addsProcess = setting.kind === 'size';
     const parameters = increment(base, setting);
     return parameters === undefined || (!addsProcess && prunedCounts[setting.name] === 0)
       ? []
-      : [{ parameters, isSize: addsProcess }];
+      : [{ parameters, addsProcess }];
   });

@@ -121,7 +121,7 @@ export class GuidedPlan {
     return next;
   }
 
-  record(round: PlannedRound, { summary: searched, result }: PlannedOutcome): void {
+  record(round: PlannedRound, { summary, result }: PlannedOutcome): void {
     this.#running.delete(round);
     const { guided, parameters } = round;
     const key = parametersKey(parameters);
@@ -145,8 +145,8 @@ export class GuidedPlan {
       rounds: before.rounds + 1,
       states: before.states + result.states,
       seconds: before.seconds + result.seconds,
-      isComplete: before.isComplete || (result.complete && searched.end !== 'violated'),
-      violatedIn: searched.end === 'violated' ? guided : isCleared ? undefined : before.violatedIn,
+      isComplete: before.isComplete || (result.complete && summary.end !== 'violated'),
+      violatedIn: summary.end === 'violated' ? guided : isCleared ? undefined : before.violatedIn,
     });
   }
 
