@@ -16,7 +16,7 @@ export function beforeExit(cleanUp: () => void): () => void {
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, LINGER_MILLISECONDS);
   };
   const onSignal = (signal: NodeJS.Signals) => {
-    // The listener stays until the end, so that a second signal cannot cut this short.
+    // The listener stays until the end, so that a second signal cannot interrupt this.
     process.on(signal, ignore);
     onExit();
     process.off(signal, ignore);

@@ -1,6 +1,6 @@
 /**
- * The transport of a tapped database connection: Holds sits between the client library and its socket, and forwards, holds back or injects
- * whole messages.
+ * The transport of an intercepted database connection: Holds sits between the client library and its socket, and forwards, holds back or
+ * injects whole messages.
  */
 
 import type { Socket } from 'node:net';
@@ -22,7 +22,7 @@ interface Injection<Wire> {
   readonly resolve: (response: WireResponse | undefined) => void;
 }
 
-/** A tapped socket, in terms of whole requests and responses. Holds can also send requests of its own on it. */
+/** An intercepted socket, in terms of whole requests and responses. Holds can also send requests of its own on it. */
 export class Channel<Wire extends WireRequest> {
   readonly socket: Socket;
   readonly #codec: Codec<Wire>;
@@ -63,7 +63,7 @@ export class Channel<Wire extends WireRequest> {
 
   /**
    * Sends a request that is invisible to the client. Resolves to undefined if the connection closes first.
-   * @param isOwn recognises its response, if the client may still be waiting for one of its own
+   * @param matches recognises its response, if the client may still be waiting for one of its own
    */
   inject(
     request: Wire,

@@ -3,8 +3,9 @@ import { currentOwner } from '../runtime/live-context.ts';
 import { confinedName, type QuarantineStatus, runConfined } from './quarantine.ts';
 
 /**
- * Restricts code outside tasks, such as `reset` and `atEnd`, to the servers of the check's world. Its requests are not scheduled, but a
- * client with the wrong URL would wipe a database that no guard has accepted, or check one that the tasks never touched.
+ * Confines code outside tasks, such as `reset` and `atEnd`, to the servers of the check's world. Its requests are not scheduled, but a
+ * client with the wrong URL would wipe a database that no guard has accepted, or check one that the tasks never touched. After a rejected
+ * request, that code is quarantined: blocked from the network for good.
  */
 export class Confinement implements QuarantineStatus {
   isQuarantined = false;

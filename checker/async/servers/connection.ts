@@ -1,6 +1,7 @@
 /**
- * A client's connection to a real server, as the search sees it: each request and response is held back until the executor releases it as a
- * step.
+ * A client's connection to a real server, as the search sees it: each request and response is held back until the executor, which runs the
+ * tasks, releases it as a step. Such an intercepted connection is called tapped. A request of kind `setting` or `housekeeping` touches no
+ * data, and passes without a step.
  */
 
 import type { Socket } from 'node:net';
@@ -19,6 +20,7 @@ import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
 export interface Tap<Task extends TaskRef> {
   readonly scheduler: Scheduler<Task>;
   readonly activity: Activity;
+  /** Restricts code outside tasks to the servers of the world. A request's `subject` names its sender. */
   readonly confinement: Confinement;
   readonly clock: ServerClock;
   /** For each crashed task, how many more of its requests fail. Some code retries forever. */
@@ -29,7 +31,7 @@ export interface Tap<Task extends TaskRef> {
   isHolding: boolean;
   /** Whether a request has been sent, or a connection has closed, since Holds last queried the lock waits. */
   hasChanged: boolean;
-  /** Whether a client has written a request that is not a step since `advance` last looked for such requests. */
+  /** Whether a client has written a request that is not a step since `Servers.advance` last looked for such requests. */
   hasUnseenRequest: boolean;
 }
 
@@ -115,7 +117,7 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
     return request;
   }
 
-  /** Whether the request in flight is only the first half of a step. */
+  /** Whether the request in flight is only the first half of a step, such as the preparation of a statement. */
   protected get isFirstHalf(): boolean {
     return false;
   }

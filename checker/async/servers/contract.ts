@@ -1,6 +1,7 @@
 /**
- * The interface between the executor of async code and real servers. While a check runs, Holds taps the sockets of its own process, so it
- * sees each request of any client library, and decides when the request reaches the server and when its response reaches the client.
+ * The interface between the executor of async code and real servers. While a check runs, Holds intercepts (taps) the sockets of its own
+ * process, so it sees each request of any client library, and decides when the request reaches the server and when its response reaches the
+ * client.
  */
 
 import type { ModelError } from '../../language/errors.ts';
@@ -8,7 +9,7 @@ import type { Finding } from '../../language/findings/finding.ts';
 import type { StackFrame } from '../../language/findings/source-location.ts';
 import type { ServerClock } from './clock.ts';
 
-/** One incarnation of a task, compared by identity. */
+/** One incarnation of a task (from its start to its crash or end), compared by identity. */
 export interface TaskRef {
   readonly name: string;
 }
@@ -39,9 +40,9 @@ export type StatementFootprint = Readonly<
 export interface ServerRequest<Task extends TaskRef = TaskRef> {
   /** Undefined if it was made outside an execution. */
   readonly task: Task | undefined;
-  /** A human-readable form, with values but without passwords. It may be long. */
+  /** A human-readable description, with values but without passwords. It may be long. */
   readonly text: string;
-  /** Without values, so it is the same whenever a schedule is repeated. */
+  /** The text without values, so it is the same whenever a schedule is repeated. */
   readonly shape: string;
   /** The SQL as the client wrote it. */
   readonly source?: string;
@@ -51,17 +52,17 @@ export interface ServerRequest<Task extends TaskRef = TaskRef> {
 }
 
 export interface Response {
-  /** A human-readable form, such as `→ 1 row` or `✗ 23505 duplicate key …`. It may be empty. */
+  /** A human-readable description, such as `→ 1 row` or `✗ 23505 duplicate key …`. It may be empty. */
   readonly text: string;
-  /** Without values: the command tag with its row count, or the error code. */
+  /** A summary without values: the command tag with its row count, or the error code. */
   readonly shape: string;
   /**
-   * The rows as `text` has them, and with the names of their columns. Of wide rows, the columns that matter are kept.
+   * The rows as `text` has them, and with the names of their columns. Of wide rows, the `relevant` columns are kept.
    * @param known the names, which a prepared statement does not repeat
    */
   readonly rows?: {
     readonly text: string;
-    named(matters: ReadonlySet<string>, known?: readonly string[]): string;
+    named(relevant: ReadonlySet<string>, known?: readonly string[]): string;
   };
 }
 
@@ -182,6 +183,6 @@ export interface Servers<Task extends TaskRef = TaskRef> {
   restore(): Promise<void>;
   /** If the last execution has changed a session in a new way, calls a function that repeats it, to learn whether to undo the change. */
   learnSessionChanges(repeat: () => Promise<unknown>): Promise<void>;
-  /** Restores the data if an execution has begun since `restore`, removes the tap and lets the next check have its turn. */
+  /** Restores the data if an execution has begun since `restore`, removes the tap and lets the next check use the servers. */
   close(): Promise<void>;
 }

@@ -1,4 +1,4 @@
-/** Holds's own connection to a real server, on which it runs its guards, saves and restores the data, and asks about locks. */
+/** Holds's own connection to a real server, on which it runs its safety checks, saves and restores the data, and asks about locks. */
 
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';

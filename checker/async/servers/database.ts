@@ -1,5 +1,7 @@
 /**
- * The interface that each kind of real server (PostgreSQL, Redis) implements, so that a check can guard, save, tap and restore its data.
+ * The interface that each kind of real server (PostgreSQL, Redis) implements, so that a check can verify that a database is for tests, save
+ * and restore its data, and intercept (tap) its connections. Checks use a database exclusively, one at a time; a check's turn is its period
+ * of exclusive use.
  */
 
 import type { Socket } from 'node:net';

@@ -1,4 +1,8 @@
-/** The socket policy during a check: taps the sockets that lead to the real servers in its world, and keeps tasks away from all others. */
+/**
+ * The socket policy during a check: intercepts (taps) the sockets that lead to the real servers in its world, and keeps tasks away from all
+ * others, except servers inside this process (`ownServers`). Hooks such as `reset` are restricted likewise (`confinement`). Code whose
+ * socket was destroyed for breaking this policy (`cutOff`) stays blocked from the network (`quarantine`).
+ */
 
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
@@ -70,7 +74,7 @@ export class SocketTap<Task extends TaskRef> implements Interceptor {
     );
   }
 
-  /** Taps the connections that clients opened before the check. */
+  /** Adopts, that is, starts to tap, the connections that clients opened before the check. */
   async adoptOpenSockets(): Promise<void> {
     const { Socket } = process.getBuiltinModule('node:net');
     const open = new Set([...sockets.connected, ...activeHandles()]);

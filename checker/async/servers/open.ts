@@ -1,6 +1,7 @@
 /**
- * Opens the real servers of a check: connects, waits for exclusive use, runs the guards, saves the data, and arranges its restoration on
- * exit.
+ * Opens the real servers of a check: connects, waits for exclusive use (its turn), verifies that the databases are for tests, saves the
+ * data, and arranges its restoration on exit. The `tap` is the shared state of the intercepted connections, whose `confinement` keeps hooks
+ * from other servers.
  */
 
 import { DeadlinePassed, ModelError } from '../../language/errors.ts';

@@ -2,7 +2,7 @@
 
 import { ModelError } from '../../language/errors.ts';
 
-/** The password in a URL, also if an abbreviation has cut it short, and in a connection string. A port is no password. */
+/** The password in a URL, also if an abbreviation has truncated it, and in a connection string. A port is no password. */
 const IN_URL = /(?<=:\/\/[^\s:/]*:)(?!\d+[/…]\S*@|\d+…)(?:\S*(?=@)|[^\s/]*…)/g;
 const IN_SETTING = /(?<=password=)(?![$?])(?:'[^']*'|[^\s&'"]+)/gi;
 

@@ -51,7 +51,7 @@ export function redis<View = Keys>(url: string | undefined): Server<View> {
 }
 
 /**
- * Waits for this check's turn at each server, saves its data, and taps the connections of this process. Tasks can reach no other server,
+ * Waits for exclusive use of each server, saves its data, and intercepts the connections of this process. Tasks can reach no other server,
  * even if `world` is empty. Call it as Holds's own code, and call `close` whatever happens.
  * @throws ModelError if a server cannot be reached or is not meant for tests. Nothing has then been written to it.
  */

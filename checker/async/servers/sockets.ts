@@ -5,7 +5,7 @@ import { builtIn, shared } from '../runtime/shared.ts';
 
 /** The activity that Holds has observed on a socket. */
 interface SocketRecord {
-  /** The address that the code asked for, if it connected after the watch began. */
+  /** The address that the code asked for, if it connected after `watchSockets`. */
   readonly address: string | undefined;
   writes: number;
   /** How many bytes the socket had read at its last write. */
@@ -25,7 +25,7 @@ export interface Interceptor {
 export const sockets = shared('holds.sockets', () => ({
   isWatching: false,
   records: new WeakMap<Socket, SocketRecord>(),
-  /** Sockets that have connected since the watch began. Some may have closed. */
+  /** Sockets that have connected since `watchSockets`. Some may have closed. */
   connected: new Set<Socket>(),
   /** Holds's own sockets, and a client's socket while Holds writes to it. */
   bypassed: new WeakSet<Socket>(),

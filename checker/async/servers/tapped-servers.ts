@@ -1,4 +1,8 @@
-/** The implementation of `Servers`: coordinates the tapped connections and real databases of one check, for the executor of async code. */
+/**
+ * The implementation of `Servers`: coordinates the intercepted (tapped) connections and real databases of one check, for the executor that
+ * runs async tasks. While it is holding, requests wait to be scheduled. The `confinement` restricts the user's code to the servers of the
+ * world.
+ */
 
 import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
@@ -272,7 +276,7 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
     this.#tap.hasChanged = false;
   }
 
-  /** A blocking command that was sent between executions is none of the check's business. */
+  /** A blocking command that was sent between executions is ignored. */
   #awaitingResponse(): readonly TappedConnection<Task>[] {
     return this.connections.filter(
       ({ inFlight }) =>

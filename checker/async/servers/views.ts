@@ -1,4 +1,6 @@
-/** The data of real servers as properties see it, and the hidden details, such as a key's type, that `keyDetails` and traces need. */
+/**
+ * The data of real servers as properties see it (a view), and the hidden details, such as a key's type, that `keyDetails` and traces need.
+ */
 
 import { ModelError } from '../../language/errors.ts';
 import { aString, validateArguments } from '../../language/validators.ts';

@@ -78,7 +78,7 @@ export interface InterruptibleWaits {
 
 /** Bounds all waits of one check from the outside, so that no `await` needs a timeout of its own. */
 export class WaitLimit {
-  /** Why and where the check was cut off. Without a cause, it had stalled. */
+  /** Why and where the check was stopped early. Without a cause, it had stalled. */
   expiry: { readonly cause: Cutoff | undefined; readonly awaited: string } | undefined;
   waits: InterruptibleWaits | undefined;
   /** Changes with every step. */
@@ -110,7 +110,7 @@ export class WaitLimit {
     return withoutPasswords(this.#turn ?? this.waits?.awaited ?? 'its modules to load');
   }
 
-  /** Waits for another check, which is no stall. */
+  /** Waits for exclusive use of a database (this check's turn) while another check has it. That is not a stall. */
   async awaitTurn(other: string, turn: Promise<unknown>): Promise<void> {
     this.#turn = other;
     await new Promise((resolve, reject) => {

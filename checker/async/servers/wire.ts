@@ -1,4 +1,4 @@
-/** The protocol-independent types of a tapped database connection: requests, responses, and the codec that frames them. */
+/** The protocol-independent types of an intercepted database connection: requests, responses, and the codec that frames them. */
 
 import type { Response, ServerRequest, TaskRef } from './contract.ts';
 
@@ -13,7 +13,7 @@ export interface WireRequest extends Omit<ServerRequest, 'task'> {
 
 export type Queued<Task extends TaskRef, Wire extends WireRequest> = Wire &
   ServerRequest<Task> & {
-    /** The name of the task or other confined code that has written it. */
+    /** The name of the task or hook that has written it. */
     readonly subject?: string | undefined;
   };
 

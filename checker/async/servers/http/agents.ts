@@ -5,8 +5,8 @@ import { isOwnServer } from '../own-servers.ts';
 import { memorySockets } from './memory-socket.ts';
 
 /**
- * Routes the requests that tasks make with `node:http` and `node:https` to the check's fakes, so that HTTP clients work unchanged without a
- * network. Requests to a server of this process are left alone.
+ * Routes the requests that tasks make with `node:http` and `node:https` to the check's live fakes (`live`), so that HTTP clients work
+ * unchanged without a network. Requests to a server of this process are left alone.
  */
 export function redirectAgents(): void {
   for (const scheme of ['http', 'https'] as const) {

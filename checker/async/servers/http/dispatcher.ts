@@ -1,4 +1,7 @@
-/** Routes the real `fetch` of tasks through `node:http`, where `agents.ts` can pass it to a fake. */
+/**
+ * Routes the real `fetch` of tasks through `node:http`, where `agents.ts` can pass it to a fake. `live` is set while a task runs against
+ * live fakes.
+ */
 
 import { wrapMethod } from '../../runtime/patch.ts';
 

@@ -12,7 +12,10 @@ import { queryMessage } from './messages.ts';
 import { type SavedRelation, saveSequence, saveTable } from './saved-relations.ts';
 import { literal } from './sql.ts';
 
-/** A table or sequence with its checksum at the start of the check. */
+/**
+ * A table or sequence with its checksum at the start of the check. It has SQL that cheaply detects a change (`probe`), deletes its rows
+ * (`empty`), and puts the saved contents back (`refill`).
+ */
 type Saved = SavedRelation & { readonly original: string | undefined };
 
 const arrayOf = (queries: readonly string[]) =>
@@ -86,7 +89,7 @@ export class Backup {
     );
   }
 
-  /** Does not wait for the server. The watchdog stays, to see whether it has worked. */
+  /** Does not wait for the server. The watchdog process, which restores the data if this one dies, stays to see whether it has worked. */
   restoreBeforeExit(): void {
     this.#client.run(emergencyRestoreScript(this.#parts)).catch(() => undefined);
   }

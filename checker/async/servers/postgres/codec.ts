@@ -1,6 +1,6 @@
 /**
- * Groups the PostgreSQL wire messages of a tapped connection into whole requests and responses, and tracks the session's protocol state, so
- * that each statement can be one step of the search.
+ * Groups the PostgreSQL wire messages of an intercepted connection into whole requests and responses, and tracks the session's protocol
+ * state, so that each statement can be one step of the search. A request's `shape` is its SQL without values.
  */
 
 import type { Codec, CodecListener, WireRequest } from '../wire.ts';

@@ -1,6 +1,7 @@
 /**
- * The PostgreSQL side of a tapped connection: deferred commits, virtual timeouts, injected errors, and the reset of the session after an
- * execution.
+ * The PostgreSQL side of an intercepted (tapped) connection: commits that are deferred to a step of their own, virtual timeouts, injected
+ * errors, and the reset of the session after an execution. A response's `shape` is its command tag or error code, `isHalfway` means that a
+ * statement is prepared but not yet run, and `confinement.reject` ends the check with an error.
  */
 
 import type { Socket } from 'node:net';

@@ -30,8 +30,9 @@ import { readChangingView, readView, viewQuery } from './view.ts';
 const MAX_LISTED_OBJECTS = 8;
 
 /**
- * A real PostgreSQL database in the world of a check. Holds guards and saves it, restores it between executions, and queries it for lock
- * waits.
+ * A real PostgreSQL database in the world of a check. Holds waits for exclusive use (its turn), verifies that it is for tests (`guards`),
+ * saves it, intercepts (taps) its connections, restores it between executions, and queries it for lock waits. The user's `reset` may reach
+ * only the world's servers (`confinement`).
  */
 export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Task>, Backends {
   readonly name: string;
@@ -182,9 +183,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
         'To explore the end of the connection, add a scope with loss: 1.',
       );
     const due = this.#open.filter(({ timeout }) => timeout && timeout.due <= clock.elapsed);
-    await due
-      .sort((connection, b) => connection.timeouts.sendOrder - b.timeouts.sendOrder)[0]
-      ?.expire();
+    await due.sort((a, b) => a.timeouts.sendOrder - b.timeouts.sendOrder)[0]?.expire();
   }
 
   async advanceSequences(): Promise<void> {

@@ -1,4 +1,7 @@
-/** Formats PostgreSQL's responses and notifications for the steps of a trace, such as `→ 1 row`. */
+/**
+ * Formats PostgreSQL's responses and notifications for the steps of a trace, such as `→ 1 row`. A response's `shape` is its summary without
+ * values, and `named` formats its rows with column names.
+ */
 
 import { printable, type WireResponse } from '../wire.ts';
 import { bytesOf, cellsOf, findServerError, type PostgresMessage } from './messages.ts';

@@ -1,4 +1,7 @@
-/** The safety checks that a PostgreSQL database must pass before Holds may rewrite it. Nothing here writes to it. */
+/**
+ * The safety checks that a PostgreSQL database must pass before Holds may rewrite it. Nothing here writes to it. Checks use a database one
+ * at a time; a check's turn is its period of exclusive use.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { MAX_ROWS, TURN_SECONDS } from '../database.ts';
@@ -53,7 +56,7 @@ export async function awaitTurn(client: PostgresClient, { label }: Endpoint, sig
   );
 }
 
-/** @param ownPids those of the tapped connections */
+/** @param ownPids those of the check's intercepted connections */
 export async function requireNoOtherClients(
   client: PostgresClient,
   { label }: Endpoint,

@@ -1,4 +1,4 @@
-/** Encodes and decodes the messages of PostgreSQL's wire protocol, version 3, for Holds's own client and for tapped connections. */
+/** Encodes and decodes the messages of PostgreSQL's wire protocol, version 3, for Holds's own client and for intercepted connections. */
 
 export interface PostgresMessage {
   /** One character, such as `Q` for a query. */

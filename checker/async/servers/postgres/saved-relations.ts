@@ -10,7 +10,7 @@ export interface SavedRelation {
   readonly probe: string;
   /** A query whose result depends only on the contents. */
   readonly checksum: string;
-  /** Undefined for a sequence. */
+  /** The statements that delete all rows. Undefined for a sequence. */
   readonly empty?: string;
   /** The statements that replace the contents with the saved ones. */
   readonly refill: string;

@@ -1,6 +1,6 @@
 /**
- * Tracks and resets the session state of a tapped PostgreSQL connection, so that one execution's settings, locks or subscriptions do not
- * leak into the next.
+ * Tracks and resets the session state of an intercepted PostgreSQL connection, so that one execution's settings, locks or subscriptions do
+ * not leak into the next.
  */
 
 import type { SessionChanges } from '../sessions/changes.ts';

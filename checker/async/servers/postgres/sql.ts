@@ -1,6 +1,6 @@
 /**
- * Classifies the SQL of a tapped request by its keywords, to decide whether it is a step, may write, or is forbidden. Comments, strings and
- * function bodies are skipped, so their contents never count.
+ * Classifies the SQL of an intercepted request by its keywords, to decide whether it is a step, may write, or is forbidden. Comments,
+ * strings and function bodies are skipped, so their contents never count.
  */
 
 import { getOrCreate } from '../../../language/collections.ts';
@@ -9,7 +9,7 @@ import type { WireRequest } from '../wire.ts';
 export interface Sql {
   /** On one line, without comments, quotes around names, or passwords. */
   readonly text: string;
-  /** Without constants and the names of savepoints. */
+  /** The normalized statement, without constants and the names of savepoints. */
   readonly shape: string;
   readonly kind: WireRequest['kind'];
   readonly forbidden: string | undefined;

@@ -1,6 +1,6 @@
 /**
  * Finds the code that a PostgreSQL statement may run through functions, views, policies, defaults and triggers, so that Holds can warn if
- * it uses the real clock, random numbers or several statements.
+ * it uses the real clock, random numbers or several statements. A statement's `shape` is its SQL without constants.
  */
 
 import { getOrCreate } from '../../../language/collections.ts';

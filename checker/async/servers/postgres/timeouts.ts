@@ -1,6 +1,7 @@
 /**
- * Makes the timeouts of a PostgreSQL session follow virtual time. Holds adds twelve days to each, so that none fires in real time, while
- * the server still tracks the value through transactions and savepoints. Holds then ends a wait itself when the original value has passed.
+ * Makes the timeouts of a PostgreSQL session follow virtual time. Holds adds twelve days (`SHIFT`) to each, so that none fires in real
+ * time, while the server still tracks the value through transactions and savepoints. Holds then ends a wait itself when the original value
+ * has passed.
  */
 
 import type { WireResponse } from '../wire.ts';

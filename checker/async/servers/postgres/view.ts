@@ -1,4 +1,7 @@
-/** Reads the committed rows of a real PostgreSQL database as plain data, which is the state that properties see. */
+/**
+ * Reads the committed rows of a real PostgreSQL database as plain data, which is the state that properties see (the view). Hidden details
+ * (`withDetails`) keep exact numbers and primary keys for traces.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { parseExactJson } from '../../../language/exact-json.ts';

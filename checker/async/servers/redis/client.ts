@@ -6,7 +6,8 @@ import { type Command, ErrorReply, encode, FrameReader, itemsOf, type Value } fr
 const OLDEST_VERSION = '6.2';
 
 /**
- * A minimal Redis client with which Holds guards, saves and restores a real database, so that users need not install a particular library.
+ * A minimal Redis client with which Holds inspects, saves and restores a real database, so that users need not install a particular
+ * library.
  */
 export class RedisClient {
   readonly control: ControlSocket<Value>;

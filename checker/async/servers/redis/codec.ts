@@ -1,6 +1,7 @@
 /**
- * Groups the RESP frames of a tapped Redis connection into whole requests and responses, and tracks its transactions and subscriptions, so
- * that each command can be one step of the search.
+ * Groups the RESP frames of an intercepted Redis connection into whole requests and responses, and tracks its transactions and
+ * subscriptions, so that each command can be one step of the search. A response's `shape` is its summary without values, and a
+ * `housekeeping` request needs no step.
  */
 
 import type { SessionChanges } from '../sessions/changes.ts';

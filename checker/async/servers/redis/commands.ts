@@ -1,6 +1,6 @@
 /**
- * Classifies the commands of a tapped Redis connection: which are steps of the search, which block, and which are forbidden because Holds
- * cannot undo them.
+ * Classifies the commands of an intercepted Redis connection: which are steps of the search, which block, and which are forbidden because
+ * Holds cannot undo them. A request's `shape` is its description without arguments.
  */
 
 import { printable, type WireRequest } from '../wire.ts';

@@ -1,6 +1,6 @@
 /**
- * The Redis side of a tapped connection: keeps commands within the test database, translates them to virtual time, and resets the session
- * after an execution.
+ * The Redis side of an intercepted (tapped) connection: keeps commands within the test database, translates them to virtual time, and
+ * resets the session after an execution.
  */
 
 import type { Socket } from 'node:net';
@@ -16,14 +16,14 @@ import { isOpaque, translateToVirtualTime } from './translation.ts';
 /** The services that a server provides to its connections. A client can switch between the server's databases. */
 export interface RedisServer {
   readonly address: string;
-  /** The number of a database of the server that has keys and is not meant for tests. */
+  /** The number of a database of the server that has keys, but not the key `MARK` that marks it as meant for tests. */
   databaseWithData(): string | undefined;
   /** The name in the world of the database with this number, if it has one. */
   nameOf(database: string): string | undefined;
   call(command: Command): Promise<unknown>;
-  /** Whether a database has virtual lifetimes, which it has from the saving of its keys on. */
+  /** Whether the TTLs of a database follow virtual time, which they do once its keys are saved. */
   isVirtual(database: string): boolean;
-  /** Gives the keys of a database real lifetimes until the next response. */
+  /** Gives the keys of a database real TTLs until the next response, for a script whose source is unknown (`isOpaque`). */
   thaw(database: string): Promise<void> | undefined;
 }
 

@@ -15,8 +15,8 @@ import { learnEarlierScripts, UNSEEN_SCRIPT } from './translation.ts';
 import { readKeys } from './view.ts';
 
 /**
- * One numbered database of a real Redis server in the world of a check. Holds guards and saves it, restores it between executions, and
- * expires its keys in virtual time.
+ * One numbered database of a real Redis server in the world of a check. Holds waits for exclusive use (its turn), verifies that it is for
+ * tests (`guards`), saves it, intercepts (taps) its connections, restores it between executions, and expires its keys in virtual time.
  */
 export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task> {
   readonly name: string;
@@ -29,7 +29,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
   #databaseWithData: string | undefined;
   #restoration: readonly Command[] = [];
   #file: BackupFile | undefined;
-  /** Restores the keys with virtual lifetimes, as each execution needs them. */
+  /** Restores the keys with virtual lifetimes (TTLs), as each execution needs them. */
   #reset: readonly Command[] | undefined;
   #publishesExpiry = false;
   #isThawed = false;

@@ -1,4 +1,7 @@
-/** The safety checks that a Redis database must pass before Holds may empty it. Nothing here writes to it. */
+/**
+ * The safety checks that a Redis database must pass before Holds may empty it. Nothing here writes to it. The key `MARK` marks a database
+ * as meant for tests, and a check's turn is its period of exclusive use.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { MAX_ROWS, TURN_SECONDS } from '../database.ts';

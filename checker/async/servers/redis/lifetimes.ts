@@ -1,7 +1,7 @@
 /**
- * Makes the lifetimes of Redis keys and hash fields follow virtual time. The server stores each virtual deadline as a date in the far
- * future, so nothing expires in real time, and no key is touched before its deadline. Lua code translates the commands that set or read a
- * lifetime, and those that let the server choose the id of a stream entry from its clock.
+ * Makes the lifetimes (TTLs) of Redis keys and hash fields follow virtual time. The server stores each virtual deadline as a date in the
+ * far future, so nothing expires in real time, and no key is touched before its deadline. Lua code translates the commands that set or read
+ * a lifetime, and those that let the server choose the id of a stream entry from its clock.
  */
 
 import type { ServerClock } from '../clock.ts';

@@ -1,4 +1,4 @@
-/** Encodes and decodes RESP, the wire protocol of Redis, in versions 2 and 3, for Holds's own client and for tapped connections. */
+/** Encodes and decodes RESP, the wire protocol of Redis, in versions 2 and 3, for Holds's own client and for intercepted connections. */
 
 import { printable } from '../wire.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Makes Redis commands and scripts follow virtual time: rewrites those that may set or read a key's lifetime, so that they run behind the
- * Lua prelude of `lifetimes.ts`.
+ * Makes Redis commands and scripts follow virtual time: rewrites those that may set or read a key's lifetime (TTL), so that they run behind
+ * the Lua prelude of `lifetimes.ts`.
  */
 
 import type { ServerClock } from '../clock.ts';

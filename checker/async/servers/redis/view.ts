@@ -1,4 +1,8 @@
-/** Reads the keys of a real Redis database as plain data, which is the state that properties see. */
+/**
+ * Reads the keys of a real Redis database as plain data, which is the state that properties see. Each key has a `plain` value for
+ * properties, hidden `details` such as its type, and `exact` rows if the plain value is incomplete. The key `MARK`, which marks a test
+ * database, is omitted.
+ */
 
 import { type KeyDetails, type Keys, withDetails } from '../views.ts';
 import type { RedisClient } from './client.ts';

@@ -1,11 +1,11 @@
 /**
  * Decides which changes to a database session end with their execution. A task that sends `LISTEN` or `SET` sends it again in the next
  * execution, so the change must be undone. A pool that sets up each new connection, or a client that remembers its subscriptions, does not,
- * so the change must stay. The two are indistinguishable until a schedule is repeated, which the executor does whenever there is a new
+ * so the change must stay. The two are indistinguishable until a schedule is repeated, which the search does whenever there is a new
  * change.
  */
 export class SessionChanges {
-  /** Whether a change has been seen, and left in effect, for the first time. The executor resets this flag. */
+  /** Whether a change has been seen, and left in effect, for the first time. The search resets this flag. */
   hasNew = false;
   /** Whether the code has repeated a change, by the request that caused it. */
   readonly #isRepeated = new Map<string, boolean>();

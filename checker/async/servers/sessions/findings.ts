@@ -1,4 +1,7 @@
-/** The warnings about behaviour of real database sessions that a check did not explore. */
+/**
+ * The warnings about behaviour of real database sessions that a check did not explore. Each says what was observed (`seen`), why it
+ * matters, and the remedy.
+ */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { truncateLine } from '../../tasks/step-text.ts';
@@ -21,7 +24,7 @@ export const inheritedSettingWarning = (server: string, statement: string): Find
     'Use SET LOCAL in a transaction, or keep the connection until you have reset the setting.',
 });
 
-/** @param how what the task did, as the start of a predicate that the request completes */
+/** @param action what the task did, as the start of a predicate that the request completes */
 export const abandonedRequestWarning = ({ task, text }: ServerRequest, how: string): Finding => ({
   code: 'abandoned-request',
   subject: task?.name ?? '',
