@@ -18,7 +18,7 @@ interface ChannelListener extends CodecListener {
 
 interface Injection<Wire> {
   readonly request: Wire;
-  readonly isOwn: (response: WireResponse) => boolean;
+  readonly matches: (response: WireResponse) => boolean;
   readonly resolve: (response: WireResponse | undefined) => void;
 }
 
@@ -67,11 +67,11 @@ export class Channel<Wire extends WireRequest> {
    */
   inject(
     request: Wire,
-    isOwn: (response: WireResponse) => boolean = () => true,
+    matches: (response: WireResponse) => boolean = () => true,
   ): Promise<WireResponse | undefined> {
     if (!this.isOpen) return Promise.resolve(undefined);
     return new Promise((resolve) => {
-      this.#injection = { request, isOwn, resolve };
+      this.#injection = { request, matches, resolve };
       this.toServer(request);
     });
   }
@@ -103,7 +103,7 @@ export class Channel<Wire extends WireRequest> {
   #route(response: WireResponse): void {
     const injection = this.#injection;
     if (injection === undefined) this.#listener.onResponse(response);
-    else if (injection.isOwn(response)) this.#endInjection(response);
+    else if (injection.matches(response)) this.#endInjection(response);
     else {
       this.#codec.expect(injection.request);
       this.toClient(response.bytes);

@@ -24,7 +24,7 @@ export class ControlSocket<Reply> {
   #isEstablished = false;
   #dismissWatchdog = (): void => undefined;
   readonly #label: string;
-  readonly #waiting: { resolve(reply: Reply): void; reject(error: Error): void }[] = [];
+  readonly #pendingReplies: { resolve(reply: Reply): void; reject(error: Error): void }[] = [];
 
   /** @param decode returns the replies that these bytes complete */
   constructor({ target, label }: Endpoint, decode: (bytes: Buffer) => readonly Reply[]) {
@@ -37,7 +37,7 @@ export class ControlSocket<Reply> {
       .setNoDelay()
       .setTimeout(1000 * CONNECT_SECONDS)
       .on('data', (bytes) => this.#receive(() => decode(bytes)))
-      .on('timeout', () => this.#waiting.length > 0 && this.#fail('no response'))
+      .on('timeout', () => this.#pendingReplies.length > 0 && this.#fail('no response'))
       .on('error', (error: NodeJS.ErrnoException) => this.#fail(error.code ?? error.message))
       .on('close', () => this.#fail('the server closed the connection'));
   }
@@ -48,7 +48,7 @@ export class ControlSocket<Reply> {
 
   /** The name of the server, if Holds is waiting for it. */
   get awaited(): string | undefined {
-    return this.#waiting.length > 0 ? this.#label : undefined;
+    return this.#pendingReplies.length > 0 ? this.#label : undefined;
   }
 
   /** Allows the server less time for each response from now on. */
@@ -67,7 +67,7 @@ export class ControlSocket<Reply> {
     if (this.failure) return Promise.reject(this.failure);
     this.socket.write(bytes);
     const reply = () =>
-      new Promise<Reply>((resolve, reject) => this.#waiting.push({ resolve, reject }));
+      new Promise<Reply>((resolve, reject) => this.#pendingReplies.push({ resolve, reject }));
     return Promise.all(Array.from({ length: count }, reply));
   }
 
@@ -85,14 +85,14 @@ export class ControlSocket<Reply> {
     controlSockets.delete(this);
     this.dismissWatchdog();
     if (this.socket.destroyed) return;
-    if (!this.#isEstablished || this.#waiting.length > 0) this.socket.destroy();
+    if (!this.#isEstablished || this.#pendingReplies.length > 0) this.socket.destroy();
     else this.socket.setTimeout(1000, () => this.socket.destroy()).end();
     await new Promise((resolve) => this.socket.once('close', resolve));
   }
 
   #receive(decode: () => readonly Reply[]): void {
     try {
-      for (const reply of decode()) this.#waiting.shift()?.resolve(reply);
+      for (const reply of decode()) this.#pendingReplies.shift()?.resolve(reply);
     } catch {
       this.#fail('it speaks another protocol');
     }
@@ -105,6 +105,6 @@ export class ControlSocket<Reply> {
         : `${this.#label}: Holds cannot connect (${reason}). Start the server, or correct the URL.`,
     );
     this.socket.destroy();
-    for (const { reject } of this.#waiting.splice(0)) reject(this.failure);
+    for (const { reject } of this.#pendingReplies.splice(0)) reject(this.failure);
   }
 }

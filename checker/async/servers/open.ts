@@ -27,12 +27,12 @@ const lastCheck = shared('holds.lastCheck', () => ({ closed: Promise.resolve() }
 
 /** Waits for the earlier checks of this process, and returns the function that lets the next one begin. */
 async function awaitEarlierChecks(): Promise<() => void> {
-  const earlier = lastCheck.closed;
+  const previousCheck = lastCheck.closed;
   let finish = (): void => undefined;
   lastCheck.closed = new Promise((resolve) => {
     finish = resolve;
   });
-  await earlier;
+  await previousCheck;
   return finish;
 }
 

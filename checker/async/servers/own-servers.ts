@@ -13,13 +13,13 @@ export function activeHandles(): readonly unknown[] {
   return typeof list === 'function' ? list.call(process) : [];
 }
 
-const running = shared('holds.ownServers', () => new Set<OwnServers>());
+const instances = shared('holds.ownServers', () => new Set<OwnServers>());
 
 /** Whether a server of this process listens at the host and port of a URL. Tasks can reach it only without TLS. */
 export function isOwnServer(url: string): boolean {
   const { protocol, hostname, port } = new URL(url);
   const address = addressOf(hostname, port || 80);
-  return protocol === 'http:' && [...running].some((servers) => servers.listenAt(address));
+  return protocol === 'http:' && [...instances].some((servers) => servers.listenAt(address));
 }
 
 export class OwnServers {
@@ -31,7 +31,7 @@ export class OwnServers {
   readonly #accepted = new Set<Socket>();
 
   constructor() {
-    running.add(this);
+    instances.add(this);
     for (const handle of activeHandles()) {
       if (handle instanceof this.#net.Server) this.#watch(handle);
       if (handle instanceof this.#net.Socket && isAccepted(handle)) this.#accept(handle);
@@ -46,8 +46,12 @@ export class OwnServers {
 
   listenAt(address: string | undefined): boolean {
     return [...this.#servers.keys()].some((server) => {
-      const bound = server.address();
-      return typeof bound === 'object' && bound && addressOf(bound.address, bound.port) === address;
+      const boundAddress = server.address();
+      return (
+        typeof boundAddress === 'object' &&
+        boundAddress &&
+        addressOf(boundAddress.address, boundAddress.port) === address
+      );
     });
   }
 
@@ -70,19 +74,19 @@ export class OwnServers {
   }
 
   close(): void {
-    running.delete(this);
+    instances.delete(this);
     this.#net.Server.prototype.listen = this.#listen;
-    for (const forget of this.#servers.values()) forget();
+    for (const unwatch of this.#servers.values()) unwatch();
   }
 
   #watch(server: Server): void {
     if (this.#servers.has(server)) return;
-    const forget = () => {
-      server.off('connection', this.#accept).off('close', forget);
+    const unwatch = () => {
+      server.off('connection', this.#accept).off('close', unwatch);
       this.#servers.delete(server);
     };
-    this.#servers.set(server, forget);
-    server.prependListener('connection', this.#accept).on('close', forget);
+    this.#servers.set(server, unwatch);
+    server.prependListener('connection', this.#accept).on('close', unwatch);
   }
 
   readonly #accept = (socket: Socket): void => void this.#accepted.add(socket);

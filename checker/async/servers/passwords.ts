@@ -7,18 +7,18 @@ const IN_URL = /(?<=:\/\/[^\s:/]*:)(?!\d+[/…]\S*@|\d+…)(?:\S*(?=@)|[^\s/]*�
 const IN_SETTING = /(?<=password=)(?![$?])(?:'[^']*'|[^\s&'"]+)/gi;
 
 /** Patterns for the passwords of the servers that this process has used, wherever they occur as whole words. */
-const known = new Map<string, RegExp>();
+const patterns = new Map<string, RegExp>();
 
 /** From now on, hides this password outside URLs too, unless it is an everyday word of reports, such as `test` or `postgres`. */
 export function notePassword(password: string | undefined, publicText: string): void {
   if (password === undefined || password.length < 4) return;
   if (`password ${publicText}`.toLowerCase().includes(password)) return;
   const escaped = password.replace(/[^\w\s]/g, '\\$&');
-  known.set(password, new RegExp(`(?<!\\w)${escaped}(?!\\w)`, 'g'));
+  patterns.set(password, new RegExp(`(?<!\\w)${escaped}(?!\\w)`, 'g'));
 }
 
 export const withoutPasswords = (text: string): string =>
-  [...known.values(), IN_URL, IN_SETTING].reduce(
+  [...patterns.values(), IN_URL, IN_SETTING].reduce(
     (rest, pattern) => rest.replace(pattern, '…'),
     text,
   );
@@ -31,9 +31,9 @@ export const dataWithoutPasswords = <Data extends object>(data: Data): Data =>
 
 /** A rejection may quote an error of the code, which test runners also print as its cause. */
 export function rethrowWithoutPasswords(error: unknown): never {
-  for (const quoted of error instanceof ModelError ? [error, Object(error.cause)] : [])
+  for (const candidate of error instanceof ModelError ? [error, Object(error.cause)] : [])
     for (const field of ['message', 'stack'])
-      if (typeof quoted[field] === 'string')
-        Reflect.set(quoted, field, withoutPasswords(quoted[field]));
+      if (typeof candidate[field] === 'string')
+        Reflect.set(candidate, field, withoutPasswords(candidate[field]));
   throw error;
 }

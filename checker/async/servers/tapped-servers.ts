@@ -34,7 +34,7 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   readonly #network: SocketTap<Task>;
   readonly #tap: Tap<Task>;
   #hasThrownRejection = false;
-  #cutoff: ModelError | undefined;
+  #stopError: ModelError | undefined;
 
   /** @param disconnect removes the tap, and closes Holds's own connections */
   constructor(
@@ -66,7 +66,7 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   }
 
   get rejection(): ModelError | undefined {
-    return this.#network.rejection ?? this.#tap.confinement.rejection ?? this.#cutoff;
+    return this.#network.rejection ?? this.#tap.confinement.rejection ?? this.#stopError;
   }
 
   get awaited(): string {
@@ -84,7 +84,7 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   }
 
   stopExecution(error: ModelError): void {
-    this.#cutoff = error;
+    this.#stopError = error;
     for (const control of controlSockets) control.shortenTimeout();
   }
 
@@ -157,10 +157,12 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
 
   async crash(task: Task): Promise<void> {
     this.#tap.crashed.set(task, ERRORS_AFTER_CRASH);
-    const used = this.connections.filter(({ user, isAbandoned }) => user === task && !isAbandoned);
+    const taskConnections = this.connections.filter(
+      ({ user, isAbandoned }) => user === task && !isAbandoned,
+    );
     // A blocked request must end before the lock that it waits for is released.
-    for (const connection of used) await connection.timeOut();
-    for (const connection of used) await connection.abandon();
+    for (const connection of taskConnections) await connection.timeOut();
+    for (const connection of taskConnections) await connection.abandon();
     this.#tap.hasChanged = true;
   }
 

@@ -41,16 +41,16 @@ export class Activity {
 
   /** Whether something happens within this time. */
   within(milliseconds: number): Promise<boolean> {
-    const earlier = this.#wake;
+    const previousWake = this.#wake;
     return new Promise((resolve) => {
       const timer = setTimeout(() => {
-        this.#wake = earlier;
+        this.#wake = previousWake;
         resolve(false);
       }, milliseconds);
       this.#wake = () => {
         this.#wake = undefined;
         clearTimeout(timer);
-        earlier?.();
+        previousWake?.();
         resolve(true);
       };
     });
@@ -87,7 +87,7 @@ export class WaitLimit {
   /** Is aborted with a ModelError on expiry. */
   readonly signal: AbortSignal = this.#controller.signal;
   readonly #timer: NodeJS.Timeout;
-  #turn: string | undefined;
+  #otherCheck: string | undefined;
   #lastProgress: unknown;
   #stalledSeconds = 0;
   #overdueSeconds = 0;
@@ -107,18 +107,18 @@ export class WaitLimit {
   }
 
   get #awaited(): string {
-    return withoutPasswords(this.#turn ?? this.waits?.awaited ?? 'its modules to load');
+    return withoutPasswords(this.#otherCheck ?? this.waits?.awaited ?? 'its modules to load');
   }
 
   /** Waits for exclusive use of a database (this check's turn) while another check has it. That is not a stall. */
   async awaitTurn(other: string, turn: Promise<unknown>): Promise<void> {
-    this.#turn = other;
+    this.#otherCheck = other;
     await new Promise((resolve, reject) => {
       turn.then(resolve, reject);
       this.signal.throwIfAborted();
       this.signal.addEventListener('abort', () => reject(this.signal.reason));
     });
-    this.#turn = undefined;
+    this.#otherCheck = undefined;
     this.#stalledSeconds = 0;
   }
 
@@ -129,7 +129,7 @@ export class WaitLimit {
     if (cause || this.expiry) this.#overdueSeconds += TICK / 1000;
     const isStuck = cause
       ? this.stuckOn
-      : this.#turn === undefined && this.#stalledSeconds >= STALLED;
+      : this.#otherCheck === undefined && this.#stalledSeconds >= STALLED;
     if (this.#overdueSeconds < GRACE && (this.expiry || !isStuck)) return;
     this.#overdueSeconds = 0;
     if (this.expiry === undefined) this.#expire(cause);

@@ -4,7 +4,7 @@ import type { MemoisedObject } from './memoised-object.ts';
 export interface ThreadOperation {
   readonly operation: number;
   /** Undefined if the operation has no response. It may then take effect or not, with any result. */
-  readonly answer: number | undefined;
+  readonly response: number | undefined;
   /** For each of the first threads, how many of its operations must come before this one. */
   readonly after: readonly number[];
   /** For each of the first threads, how many of its operations may come before this one. Only for operations without a response. */
@@ -52,7 +52,7 @@ export class LinearizationSearch {
     this.#states = [initial];
     for (const operations of threads) {
       this.counts.push(0);
-      for (const { answer } of operations) if (answer !== undefined) this.remaining++;
+      for (const { response: answer } of operations) if (answer !== undefined) this.remaining++;
     }
   }
 
@@ -85,7 +85,7 @@ export class LinearizationSearch {
       if (step === undefined || !this.#mayComeNext(step)) continue;
       const next = this.#stateAfter(step, state);
       if (next < 0 || (next !== state) !== this.#candidate >= length) continue;
-      if (step.answer !== undefined) this.remaining--;
+      if (step.response !== undefined) this.remaining--;
       if (!step.repeats) this.counts[thread]!++;
       this.order.push(thread);
       this.#states.push(next);
@@ -96,9 +96,9 @@ export class LinearizationSearch {
   }
 
   /** The state after an operation; -1 if it cannot come here, or need not because it has no response and changes nothing. */
-  #stateAfter({ operation, answer }: ThreadOperation, state: number): number {
+  #stateAfter({ operation, response: answer }: ThreadOperation, state: number): number {
     const effect = this.#object.effectOf(state, operation);
-    const isValid = answer === undefined ? effect?.state !== state : effect?.answer === answer;
+    const isValid = answer === undefined ? effect?.state !== state : effect?.response === answer;
     return effect !== null && isValid ? effect.state : -1;
   }
 
@@ -120,7 +120,7 @@ export class LinearizationSearch {
     this.#candidate = ((thread - this.#first + length) % length) + 1 + (changed ? length : 0);
     const operations = this.#threads[thread]!;
     if (operations[this.counts[thread]!]?.repeats) return true;
-    if (operations[--this.counts[thread]!]!.answer !== undefined) this.remaining++;
+    if (operations[--this.counts[thread]!]!.response !== undefined) this.remaining++;
     return true;
   }
 

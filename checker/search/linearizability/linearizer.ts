@@ -83,7 +83,7 @@ export class Linearizer {
     return {
       // A history has only calls that are declared for its object.
       operation: this.#object.operationId(client, call as Call),
-      answer: answer === undefined ? undefined : this.#object.responses.idOf(answer),
+      response: answer === undefined ? undefined : this.#object.responses.idOf(answer),
       after: this.#clients.map((other) =>
         this.#order === 'real-time' || other === client ? (after.get(other) ?? -1) + 1 : 0,
       ),

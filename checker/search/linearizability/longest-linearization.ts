@@ -49,7 +49,7 @@ export function linearize(
     const call = queues[thread]!.shift()!;
     const effect = object.effectOf(state, object.operationOf(call))!;
     state = effect.state;
-    return { ...call, answer: object.responses.valueOf(effect.answer) };
+    return { ...call, answer: object.responses.valueOf(effect.response) };
   });
   return { isLinearizable: isLinearizable === true, order };
 }

@@ -12,7 +12,7 @@ export type ClientCall = Pick<TimedCall, 'client' | 'call'>;
 /** The effect of an operation in a state of the object: the ids of the next state and of the response. */
 interface Effect {
   readonly state: number;
-  readonly answer: number;
+  readonly response: number;
 }
 
 /** The purity check covers this many initial calls of `apply`, and then one call in every `SAMPLE_INTERVAL`. */
@@ -69,7 +69,7 @@ export class MemoisedObject {
   apply(state: unknown, call: Call, client: ProcessId): readonly [unknown, unknown] | undefined {
     const effect = this.effectOf(this.states.idOf(state), this.operationId(client, call));
     if (effect === null) return undefined;
-    return [this.states.valueOf(effect.state), this.responses.valueOf(effect.answer)];
+    return [this.states.valueOf(effect.state), this.responses.valueOf(effect.response)];
   }
 
   #computeEffect(state: number, operation: ClientCall): Effect | null {
@@ -91,7 +91,7 @@ export class MemoisedObject {
     if (result === undefined) return null;
     const [next, response] = result;
     if (response === undefined) throw new MissingResponse(this.#object, call);
-    return { state: this.states.idOf(next), answer: this.responses.idOf(response) };
+    return { state: this.states.idOf(next), response: this.responses.idOf(response) };
   }
 }
 

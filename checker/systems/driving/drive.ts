@@ -47,7 +47,7 @@ export async function findDivergence(
     // Outside the try, because a missing handler is not a divergence.
     const handler = session.handlerFor(number);
     try {
-      await session.take(number, handler);
+      await session.perform(number, handler);
       await session.compare(number);
     } catch (error) {
       return { number, error };
@@ -93,7 +93,7 @@ class DriverSession {
     return handlerCall && bindHandler(handlerCall, process.roleName, transition, this.#driver);
   }
 
-  async take(number: number, handler: Handler | undefined): Promise<void> {
+  async perform(number: number, handler: Handler | undefined): Promise<void> {
     const result = await handler?.();
     await flushPromises();
     const { sent = [], taken } = this.#steps[number - 1] ?? {};

@@ -91,7 +91,7 @@ export class ContradictionFinder {
       const effects = steps.map(({ operation, response }) => {
         const effect = this.#object.effectOf(state, operation);
         const next = effect?.state === state ? 'same' : effect?.state;
-        return `${next} ${effect?.answer === response}`;
+        return `${next} ${effect?.response === response}`;
       });
       representatives.set(effects.join(), state);
     }

@@ -16,7 +16,7 @@ interface RunningCall {
   readonly call: TimedCall;
   readonly operation: number;
   /** Undefined if the call has no response. */
-  readonly answer: number | undefined;
+  readonly response: number | undefined;
   readonly bit: number;
 }
 
@@ -77,7 +77,7 @@ function expandUntil(
   limit: number,
 ): readonly Config[] | undefined {
   const all = new Set(configs);
-  const pending = running.filter(({ answer: response }) => response === undefined);
+  const pending = running.filter(({ response }) => response === undefined);
   /** Whether a call without a response has taken effect needlessly, because the state is the same without it. */
   const isRedundant = (config: Config) =>
     pending.some((other) => isLinearized(config, other.bit) && all.has(config - other.bit));
@@ -98,7 +98,7 @@ function startCall(
   let bit = 1;
   while (running.some((other) => other.bit === bit)) bit *= 2;
   const response = call.to === undefined ? undefined : object.responses.idOf(call.answer);
-  return { call, operation: object.operationOf(call), answer: response, bit };
+  return { call, operation: object.operationOf(call), response, bit };
 }
 
 /** The configurations after one more call. A call without a response that changes nothing is skipped. */
@@ -109,10 +109,11 @@ function* successors(
 ): Iterable<Config> {
   const linearized = config % STATE_UNIT;
   const state = (config - linearized) / STATE_UNIT;
-  for (const { operation, answer: response, bit } of running) {
+  for (const { operation, response, bit } of running) {
     if ((linearized & bit) !== 0) continue;
     const effect = object.effectOf(state, operation);
-    const isValid = response === undefined ? effect?.state !== state : effect?.answer === response;
+    const isValid =
+      response === undefined ? effect?.state !== state : effect?.response === response;
     if (effect !== null && isValid) yield effect.state * STATE_UNIT + linearized + bit;
   }
 }

@@ -36,9 +36,9 @@ class NotInLog extends Error {}
 
 /** Follows the matching execution step by step, evaluates the properties in every state, and records which kinds of steps occur. */
 export class PropertyMonitor {
-  readonly findings = new Map<string, PropertyResult>();
+  readonly results = new Map<string, PropertyResult>();
   /** The kinds of steps that have happened, by the names of `actionNames`. */
-  readonly seen = new Set<string>();
+  readonly stepKinds = new Set<string>();
   /** The number of changes of the state. */
   changes = 0;
   /** How many of them were checked, counting from the first. */
@@ -54,7 +54,7 @@ export class PropertyMonitor {
     const isCheckable = ({ kind }: AnyProperty) => !isLiveness(kind) && kind !== 'deadlock-free';
     this.#undecided = new Set(properties.filter(isCheckable));
     for (const { name } of properties.filter((property) => !isCheckable(property)))
-      this.findings.set(name, { unchecked: 'a finite log cannot decide it' });
+      this.results.set(name, { unchecked: 'a finite log cannot decide it' });
     const locals = protocol.processes.map(
       (_, processIndex) => initialStepsOfProcess(protocol, processIndex)[0]!.next,
     );
@@ -69,7 +69,7 @@ export class PropertyMonitor {
   }
 
   follow(localStep: LocalStep): void {
-    this.seen.add(stepKindName(localStep));
+    this.stepKinds.add(stepKindName(localStep));
     const { kind, processIndex, line, before, after } = localStep;
     const condition = kind === 'crash' ? 'down' : 'up';
     const hasNewStatus = condition !== this.#state.processes[processIndex]!.status;
@@ -98,7 +98,7 @@ export class PropertyMonitor {
     for (const property of this.#undecided) {
       const result = evaluateProperty(property, line, input);
       if (result === undefined) continue;
-      this.findings.set(property.name, result);
+      this.results.set(property.name, result);
       this.#undecided.delete(property);
     }
   }

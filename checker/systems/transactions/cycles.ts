@@ -100,7 +100,7 @@ class PathSearch {
 
   /** The edges that complete one more dependency, each with its source node. Visits all nodes that lead to them. */
   #completingEdges(isInside: NodePredicate): readonly EdgeFrom[] {
-    const { starts, targets, about } = this.#graph;
+    const { starts, targets, infoOf: about } = this.#graph;
     const found: EdgeFrom[] = [];
     for (const node of this.#frontier)
       for (let edge = starts[node]!; edge < starts[node + 1]!; edge++) {
@@ -123,7 +123,7 @@ class PathSearch {
 
   /** The dependencies on the path to a node, followed by one more edge. */
   #dependenciesTo(end: number, last: number): readonly Dependency[] {
-    const { about, transactions, targets } = this.#graph;
+    const { infoOf: about, transactions, targets } = this.#graph;
     const edges = [end];
     let node = last;
     for (; this.#edge[node]! >= 0; node = this.#previous[node]!) edges.push(this.#edge[node]!);

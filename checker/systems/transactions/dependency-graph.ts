@@ -22,7 +22,7 @@ export interface DependencyGraph extends Graph {
    */
   readonly transactions: Int32Array;
   /** The information that an edge contributes to its dependency. */
-  about(edge: number): Partial<Dependency>;
+  infoOf(edge: number): Partial<Dependency>;
 }
 
 class GraphBuilder {
@@ -48,7 +48,7 @@ class GraphBuilder {
       labels[edge] = label;
     }
     const about = (edge: number) => this.#info[labels[edge]!]!;
-    return { size, roots: new Int32Array(0), starts, targets, labels, transactions, about };
+    return { size, roots: new Int32Array(0), starts, targets, labels, transactions, infoOf: about };
   }
 }
 

@@ -54,7 +54,7 @@ test('a process is down between its crash and its restart', () => {
     ],
   });
   const mapping = logOf(shops, shopsSpec, { state: {}, message: () => undefined });
-  const { findings } = validateLog(mapping, [
+  const { results: findings } = validateLog(mapping, [
     { process: 'shop-1', act: 'order' },
     { process: 'shop-1', restarts: true },
   ]).monitor;

@@ -221,7 +221,7 @@ test('witnesses are reached only where the log has them', () => {
       ),
     ],
   });
-  const { findings } = validateLog({ ...lockServerLog, spec: witnesses }, RUN).monitor;
+  const { results: findings } = validateLog({ ...lockServerLog, spec: witnesses }, RUN).monitor;
   expect([...findings].map(([name, finding]) => [name, 'line' in finding && finding.line])).toEqual(
     [
       ['both wait', 2],

@@ -44,8 +44,10 @@ function dispatch({ origin, path, method, headers, body }: Dispatch, handler: Ha
   const abort = (reason?: Error) => request.destroy(reason);
   const rawHeaders: Buffer[] = [];
   const controller = { abort, rawHeaders, pause() {}, resume() {} };
-  const notify = (old: string, args: unknown[], renamed: string, rest = args) =>
-    handler[old] ? handler[old](...args) : handler[renamed]?.(controller, ...rest);
+  const notify = (legacyName: string, args: unknown[], currentName: string, rest = args) =>
+    handler[legacyName]
+      ? handler[legacyName](...args)
+      : handler[currentName]?.(controller, ...rest);
   const fail = (error: Error) => notify('onError', [error], 'onResponseError');
   request.on('error', fail).on('response', (response) => {
     const { statusCode: status, statusMessage: text } = response;

@@ -83,15 +83,15 @@ export class PostgresCodec implements Codec<PostgresRequest> {
   }
 
   requestOf(messages: readonly PostgresMessage[]): PostgresRequest {
-    const executed = this.#statementsIn(messages);
-    const source = executed.map((statement) => statement.source).join('\n;');
+    const statements = this.#statementsIn(messages);
+    const source = statements.map((statement) => statement.source).join('\n;');
     const sql = analyzeSql(source);
-    const texts = executed.map(({ source, values }) =>
+    const descriptions = statements.map(({ source, values }) =>
       analyzeSql(source).text.replace(/\$(\d+)/g, (whole, number) => values[number - 1] ?? whole),
     );
     const { shape, kind, forbidden } = sql;
     const types = messages.map(({ type }) => type).join('');
-    const text = texts.join('; ');
+    const text = descriptions.join('; ');
     return { bytes: bytesOf(messages), types, sql, source, text, shape, kind, forbidden };
   }
 
@@ -120,7 +120,7 @@ export class PostgresCodec implements Codec<PostgresRequest> {
 
   /** The statements that a request runs, or else the one that it prepares. */
   #statementsIn(messages: readonly PostgresMessage[]) {
-    const executed: { readonly source: string; readonly values: readonly string[] }[] = [];
+    const statements: { readonly source: string; readonly values: readonly string[] }[] = [];
     let fallback: string | undefined;
     for (const { type, body } of messages) {
       if (type === 'Q') fallback = body.toString('utf8', 0, body.length - 1);
@@ -132,11 +132,11 @@ export class PostgresCodec implements Codec<PostgresRequest> {
         fallback = second;
       } else {
         const source = this.statements.get(second) ?? `execute ${second}`;
-        executed.push({ source, values: parametersOf(body, offset).map(formatCell) });
+        statements.push({ source, values: parametersOf(body, offset).map(formatCell) });
       }
     }
-    return executed.length > 0 || fallback === undefined
-      ? executed
+    return statements.length > 0 || fallback === undefined
+      ? statements
       : [{ source: fallback, values: [] }];
   }
 

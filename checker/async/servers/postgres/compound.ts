@@ -31,7 +31,7 @@ export function splitOffCommit({ types, bytes, shape }: PostgresRequest, isInTra
 }
 
 /** The command tags of statements whose order relative to other sessions does not matter. */
-const INERT =
+const COMMUTING_TAG =
   /^(BEGIN|START|COMMIT|ROLLBACK|SAVEPOINT|RELEASE|SET|RESET|SHOW|PREPARE|DEALLOCATE|DISCARD|CLOSE)\b/;
 
 /**
@@ -41,10 +41,10 @@ const INERT =
 export function compoundRequestWarning(
   { text, shape, sql }: PostgresRequest,
   response: WireResponse,
-  uses: SqlDependencies,
+  dependencies: SqlDependencies,
   canDeferCommit: () => boolean,
 ): Finding | undefined {
-  if (sql.writes && uses.sourceOf(sql).includes(DEFERRABLE))
+  if (sql.writes && dependencies.sourceOf(sql).includes(DEFERRABLE))
     return {
       code: 'compound-request',
       subject: truncateLine(shape, 60),
@@ -52,12 +52,12 @@ export function compoundRequestWarning(
       why: 'On a real server, other sessions can commit between the trigger and the commit.',
       remedy: 'Make the trigger NOT DEFERRABLE. If it takes a lock, accept this warning.',
     };
-  const callsFunction = uses.callsCompoundFunction(sql);
+  const callsFunction = dependencies.callsCompoundFunction(sql);
   if (!callsFunction && !/;|^(call|do) /.test(shape)) return undefined;
   const tags = parseMessages(response.bytes).flatMap(({ type, body }) =>
     type === 'C' ? body.toString('utf8', 0, body.length - 1) : type === 'E' ? 'ERROR' : [],
   );
-  const steps = tags.filter((tag) => !INERT.test(tag));
+  const steps = tags.filter((tag) => !COMMUTING_TAG.test(tag));
   const isRoutine = callsFunction || steps.includes('CALL') || steps.includes('DO');
   const commitsWrite = /(INSERT|UPDATE|DELETE|MERGE).*COMMIT/.test(tags.join());
   if (!isRoutine && steps.length < 2 && (!commitsWrite || canDeferCommit())) return undefined;

@@ -32,7 +32,7 @@ import { SessionTimeouts, type Timeout } from './timeouts.ts';
 export interface Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
-  readonly uses: SqlDependencies;
+  readonly dependencies: SqlDependencies;
   mayWrite(sql: Sql): boolean;
   noteSchemaChange(): void;
   cancel(pid: number): Promise<unknown>;
@@ -118,7 +118,7 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
     const split = splitOffCommit(next, this.isInTransaction);
     if (split !== undefined) return this.#backends.mayWrite(split.body);
     if (this.isInTransaction) return false;
-    if (isRoutineWithoutCommit(next, this.#backends.uses.sourceOf(next.sql))) return true;
+    if (isRoutineWithoutCommit(next, this.#backends.dependencies.sourceOf(next.sql))) return true;
     return next.sql.fitsInTransaction && this.#backends.mayWrite(next.sql);
   }
 
@@ -148,8 +148,8 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   }
 
   async adopt(): Promise<boolean> {
-    const isOwn = ({ bytes, shape }: WireResponse) => bytes.includes(MARK) || shape === '25P02';
-    const response = await this.channel.inject(this.#query(SESSION), isOwn);
+    const matches = ({ bytes, shape }: WireResponse) => bytes.includes(MARK) || shape === '25P02';
+    const response = await this.channel.inject(this.#query(SESSION), matches);
     const session: Session | null = JSON.parse(
       (response && firstValue(parseMessages(response.bytes))) ?? 'null',
     );
@@ -218,9 +218,9 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   }
 
   protected async prepare(request: PostgresRequest, deferCommit: boolean) {
-    const inherited = this.queue[0]?.task !== this.user && this.#session.lastingSet;
-    if (inherited) this.warn(inheritedSettingWarning(this.server, inherited));
-    const source = this.#backends.uses.sourceOf(request.sql);
+    const inheritedSet = this.queue[0]?.task !== this.user && this.#session.activeSetStatement;
+    if (inheritedSet) this.warn(inheritedSettingWarning(this.server, inheritedSet));
+    const source = this.#backends.dependencies.sourceOf(request.sql);
     if (this.#mayChangeSession(request.sql))
       await this.#session.noteSettingsIn(`${request.text} ${source}`, this.#isIdle);
     if (this.codec.status !== 'E' && !this.codec.needsSync)
@@ -234,7 +234,7 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   }
 
   protected override rewrite(request: PostgresRequest): PostgresRequest {
-    const { uses } = this.#backends;
+    const { dependencies: uses } = this.#backends;
     uses.note(request.sql, this.tap.clock);
     this.timeouts.noteSent(uses.sourceOf(request.sql), this.tap.clock.elapsed);
     this.#session.noteSent(request, this.#mayChangeSession(request.sql));
@@ -252,7 +252,7 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
       compoundRequestWarning(
         request,
         response,
-        this.#backends.uses,
+        this.#backends.dependencies,
         () => !!splitOffCommit(request, true),
       );
     if (finding) this.warn(finding);

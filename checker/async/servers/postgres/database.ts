@@ -37,11 +37,11 @@ const MAX_LISTED_OBJECTS = 8;
 export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Task>, Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
-  readonly uses = new SqlDependencies();
+  readonly dependencies = new SqlDependencies();
   readonly #tap: Tap<Task>;
   readonly #reset: (() => unknown) | undefined;
   #connections: readonly PostgresConnection<Task>[] = [];
-  #ownClient: PostgresClient | undefined;
+  #controlClient: PostgresClient | undefined;
   #tables: readonly PostgresTable[] = [];
   #writingFunctions: ReadonlySet<string> = new Set();
   #backup: Backup | undefined;
@@ -58,16 +58,16 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
   }
 
   get peer(): string | undefined {
-    return this.#ownClient?.control.peer;
+    return this.#controlClient?.control.peer;
   }
 
   get failure(): ModelError | undefined {
-    return this.#ownClient?.control.failure;
+    return this.#controlClient?.control.failure;
   }
 
   get #client(): PostgresClient {
-    this.#ownClient ??= new PostgresClient(this.endpoint);
-    return this.#ownClient;
+    this.#controlClient ??= new PostgresClient(this.endpoint);
+    return this.#controlClient;
   }
 
   get #open(): readonly PostgresConnection<Task>[] {
@@ -99,7 +99,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
     await this.#callReset();
     this.#tables = await queryVisibleTables(this.#client);
     this.#writingFunctions = await queryWritingFunctions(this.#client);
-    await this.uses.load(this.#client);
+    await this.dependencies.load(this.#client);
     await this.#client.run(PREPARE_WAITS);
     if (this.#reset !== undefined) return;
     await this.#client.run(`PREPARE holds_view AS ${viewQuery(this.#tables)}`);
@@ -133,7 +133,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
     try {
       if (this.#backup) await this.#requireRestored(this.#backup);
     } finally {
-      await this.#ownClient?.control.close();
+      await this.#controlClient?.control.close();
     }
   }
 
@@ -146,11 +146,11 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
 
   async findBlocked(): Promise<void> {
     const open = this.#open;
-    const waiting = open.filter(({ inFlight }) => inFlight && !inFlight.response);
-    if (waiting.length === 0) return;
-    const pids = waiting.map(({ codec }) => codec.pid);
+    const pendingConnections = open.filter(({ inFlight }) => inFlight && !inFlight.response);
+    if (pendingConnections.length === 0) return;
+    const pids = pendingConnections.map(({ codec }) => codec.pid);
     const waits = await queryLockWaits(this.#client, pids);
-    for (const { inFlight, codec } of waiting) {
+    for (const { inFlight, codec } of pendingConnections) {
       if (!inFlight || inFlight.response) continue;
       // A wait for autovacuum, or for a connection that is closing, ends by itself.
       inFlight.blockers = open.filter((other) => waits[codec.pid]?.includes(other.codec.pid));

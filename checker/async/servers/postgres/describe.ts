@@ -74,8 +74,8 @@ export function toWireResponse(messages: readonly PostgresMessage[]): WireRespon
   const rows = messages.filter(({ type }) => type === 'D');
   if (rows.length === 0) return { bytes, text: formatTag(tag), shape: tag };
   const text = formatRows(rows);
-  const named = (relevant: ReadonlySet<string>, known: readonly string[] = []) =>
-    formatRows(rows, known.length > 0 ? known : columnNames(messages), relevant);
+  const named = (relevant: ReadonlySet<string>, knownNames: readonly string[] = []) =>
+    formatRows(rows, knownNames.length > 0 ? knownNames : columnNames(messages), relevant);
   return { bytes, text, shape: tag, rows: { text, named } };
 }
 

@@ -80,18 +80,20 @@ export async function requireNoOtherClients(
 
 /** Also turns triggers and foreign keys off for Holds's own connection. */
 export async function requireRights(client: PostgresClient, { label }: Endpoint): Promise<void> {
-  const lacking = (right: string) =>
+  const rightsError = (right: string) =>
     new ModelError(
       `${label}: Holds cannot restore the data, because the role ${right}. Connect as a superuser of a server for tests, or pass postgres(url, { reset }).`,
     );
   await client.run('SET session_replication_role = replica').catch((error) => {
-    throw error instanceof StatementError ? lacking('may not set session_replication_role') : error;
+    throw error instanceof StatementError
+      ? rightsError('may not set session_replication_role')
+      : error;
   });
   const relations = [...(await queryTables(client)), ...(await querySequences(client))];
   const foreign = relations.find(({ isOwned }) => !isOwned);
-  if (foreign) throw lacking(`does not own ${foreign.id}`);
+  if (foreign) throw rightsError(`does not own ${foreign.id}`);
   if ((await client.run(`SELECT has_database_privilege(current_database(), 'TEMP')`)) !== 't')
-    throw lacking('may not create temporary tables');
+    throw rightsError('may not create temporary tables');
 }
 
 export async function requireFewRows(client: PostgresClient, { label }: Endpoint): Promise<void> {

@@ -78,13 +78,13 @@ export class PostgresSession {
   }
 
   /** A statement of this execution whose setting is still in effect. */
-  get lastingSet(): string | undefined {
-    const isLasting = ({ key, value }: Change) =>
+  get activeSetStatement(): string | undefined {
+    const isInEffect = ({ key, value }: Change) =>
       key.includes('set_config') &&
       value === this.#state.get(key) &&
       value !== this.#initial.get(key);
     return this.#history
-      .flatMap((change) => (isLasting(change) ? change.causes : []))
+      .flatMap((change) => (isInEffect(change) ? change.causes : []))
       .find(this.#changes.isRepeated);
   }
 
@@ -103,9 +103,9 @@ export class PostgresSession {
 
   /** Learns the initial values of the custom settings that a statement is about to change. */
   async noteSettingsIn(text: string, isIdle: boolean): Promise<void> {
-    const known = this.#customSettings.size;
+    const previousSize = this.#customSettings.size;
     for (const [, name = ''] of text.matchAll(CUSTOM_SETTING)) this.#customSettings.add(name);
-    if (this.#isReused && isIdle && this.#customSettings.size > known) await this.adopt();
+    if (this.#isReused && isIdle && this.#customSettings.size > previousSize) await this.adopt();
   }
 
   noteSent({ text, sql }: PostgresRequest, mayChange: boolean): void {
@@ -118,7 +118,7 @@ export class PostgresSession {
   async update(): Promise<void> {
     const state = await this.#queryState();
     const causes = this.#causes.splice(0);
-    for (const key of differences(this.#state, state))
+    for (const key of changedKeys(this.#state, state))
       if (key.startsWith(UNLISTEN) && !state.has(key) && !this.#initial.has(key)) this.#forget(key);
       else if (key !== UNLOCK) this.#history.push({ key, value: state.get(key), causes });
     this.#state = state;
@@ -135,7 +135,7 @@ export class PostgresSession {
       if (value === undefined) target.delete(key);
       else target.set(key, value);
     // A trigger can take a lock during any statement.
-    const keys = new Set([...differences(this.#state, target), ...(this.#isUsed ? [UNLOCK] : [])]);
+    const keys = new Set([...changedKeys(this.#state, target), ...(this.#isUsed ? [UNLOCK] : [])]);
     const statements = Array.from(keys, (key) => target.get(key) ?? key);
     if (statements.length > 0) await this.#run(statements.join('; '));
     this.#state = target;
@@ -154,5 +154,5 @@ export class PostgresSession {
   }
 }
 
-const differences = (a: State, b: State): readonly string[] =>
+const changedKeys = (a: State, b: State): readonly string[] =>
   [...new Set([...a.keys(), ...b.keys()])].filter((key) => a.get(key) !== b.get(key));

@@ -14,7 +14,7 @@ const UNITS: Readonly<Record<string, number>> = { s: 1e3, min: 6e4, h: 3.6e6, d:
 /** After such a statement, the session may have other timeouts. */
 const MAY_SET = /_timeout|\b(set_config|reset|discard)\b/;
 /** Such a statement reads or sets a timeout itself, so Holds does not know which one applies. */
-const NAMES_TIMEOUT = /\b(lock|statement)_timeout\b/;
+const MENTIONS_TIMEOUT = /\b(lock|statement)_timeout\b/;
 /** Such a statement needs the real timeouts: it takes real time, or catches their error. */
 const NEEDS_REAL = /\b(pg_sleep\w*|lock_not_available|55p03)\b/;
 
@@ -26,7 +26,7 @@ export interface Timeout {
   readonly due: number;
 }
 
-let statements = 0;
+let statementCount = 0;
 
 export class SessionTimeouts {
   /** Orders the statements by when they were sent, which unlike the order of a pool's connections is repeatable. */
@@ -57,11 +57,11 @@ export class SessionTimeouts {
   /** Whether the last statement may time out. */
   get isLimited(): boolean {
     const { lock_timeout, statement_timeout } = this.#values;
-    return Boolean(lock_timeout || statement_timeout) || NAMES_TIMEOUT.test(this.#source);
+    return Boolean(lock_timeout || statement_timeout) || MENTIONS_TIMEOUT.test(this.#source);
   }
 
   noteSent(source: string, time: number): void {
-    this.sendOrder = ++statements;
+    this.sendOrder = ++statementCount;
     this.#mayChange ||= MAY_SET.test(source);
     [this.#source, this.#sentAt, this.#lock, this.running] = [source, time, undefined, undefined];
   }
@@ -69,7 +69,7 @@ export class SessionTimeouts {
   /** Prepares the session for a statement. */
   async prepare(source: string, isInTransaction: boolean): Promise<void> {
     if (!this.#mustQuery && !this.#mayChange) return;
-    const isReal = NAMES_TIMEOUT.test(source) || NEEDS_REAL.test(source);
+    const isReal = MENTIONS_TIMEOUT.test(source) || NEEDS_REAL.test(source);
     await this.#shiftBy(isReal ? 0 : SHIFT, isInTransaction);
   }
 
@@ -90,7 +90,7 @@ export class SessionTimeouts {
     const lockTimeout = timeout('lock_timeout', lock === undefined ? Infinity : time);
     const statementTimeout = timeout('statement_timeout', this.#sentAt);
     const first = lockTimeout.due < statementTimeout.due ? lockTimeout : statementTimeout;
-    if (NAMES_TIMEOUT.test(this.#source))
+    if (MENTIONS_TIMEOUT.test(this.#source))
       this.running = { name: undefined, wait: 1, due: time + 1 };
     else this.running = NEEDS_REAL.test(this.#source) ? { ...first, name: undefined } : first;
   }

@@ -30,7 +30,7 @@ function isExact(token: string): boolean {
 }
 
 /** Properties do arithmetic, so they get a long fraction rounded. */
-const suitsProperties = (token: string) =>
+const isSafeAsNumber = (token: string) =>
   Math.abs(Number(token)) <= Number.MAX_SAFE_INTEGER || isExact(token);
 
 export async function readView(
@@ -44,7 +44,7 @@ export async function readView(
   // A double represents any 15 digits exactly.
   if (!/[\d.]{16}/.test(text)) return withDetails(viewOf(JSON.parse(text)), { tables });
   const exact = viewOf(parseExactJson(text, isExact));
-  return withDetails(viewOf(parseExactJson(text, suitsProperties)), { exact, tables });
+  return withDetails(viewOf(parseExactJson(text, isSafeAsNumber)), { exact, tables });
 }
 
 const EXCLUSIVELY_LOCKED = `SELECT relation::regclass::text AS id FROM pg_locks

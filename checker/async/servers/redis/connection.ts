@@ -24,7 +24,7 @@ export interface RedisServer {
   /** Whether the TTLs of a database follow virtual time, which they do once its keys are saved. */
   isVirtual(database: string): boolean;
   /** Gives the keys of a database real TTLs until the next response, for a script whose source is unknown (`isOpaque`). */
-  thaw(database: string): Promise<void> | undefined;
+  useRealTtls(database: string): Promise<void> | undefined;
 }
 
 const CRASHED = 'ERR the task has crashed';
@@ -71,8 +71,8 @@ export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task
 
   /** In version 2 of the protocol, a subscriber may not ask, and the error names the commands that it may send. */
   async adopt(): Promise<boolean> {
-    const isOwn = ({ text }: WireResponse) => /\bid=\d+ addr=|^✗.*client/i.test(text);
-    const response = await this.channel.inject(toRedisRequest(['CLIENT', 'INFO']), isOwn);
+    const matches = ({ text }: WireResponse) => /\bid=\d+ addr=|^✗.*client/i.test(text);
+    const response = await this.channel.inject(toRedisRequest(['CLIENT', 'INFO']), matches);
     const text = response?.text ?? '';
     this.#codec.isSubscriber = /SUBSCRIBE|\b[ps]?sub=[1-9]/.test(text);
     this.#codec.database = /\bdb=(\d+)/.exec(text)?.[1] ?? 'unknown';
@@ -133,7 +133,7 @@ export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task
     const isExec = request.name === 'EXEC' && this.#codec.isInMulti;
     if (isExec && this.#transaction.time !== this.tap.clock.elapsed) await this.#queueAgain();
     if ((isExec ? this.#transaction.requests : [request]).some(isOpaque))
-      await this.#server.thaw(this.#codec.database);
+      await this.#server.useRealTtls(this.#codec.database);
     if (request.timeout === undefined && request.name !== 'WATCH') return request;
     this.id ??= (await this.#inject('CLIENT', 'ID'))?.text.match(/^→ (\d+)$/)?.[1];
     return request.timeout === undefined ? request : withoutTimeout(request);

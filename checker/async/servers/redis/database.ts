@@ -11,7 +11,7 @@ import * as guards from './guards.ts';
 import { agePendingEntries, backUp } from './keys.ts';
 import { Lifetimes } from './lifetimes.ts';
 import { type Command, encode, itemsOf, stringOf } from './resp.ts';
-import { learnEarlierScripts, UNSEEN_SCRIPT } from './translation.ts';
+import { learnEarlierScripts, UNKNOWN_SCRIPT } from './translation.ts';
 import { readKeys } from './view.ts';
 
 /**
@@ -25,14 +25,14 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
   readonly #tap: Tap<Task>;
   readonly #world: readonly RedisDatabase<Task>[];
   #connections: readonly RedisConnection<Task>[] = [];
-  #ownClient: RedisClient | undefined;
+  #controlClient: RedisClient | undefined;
   #databaseWithData: string | undefined;
   #restoration: readonly Command[] = [];
   #file: BackupFile | undefined;
   /** Restores the keys with virtual lifetimes (TTLs), as each execution needs them. */
   #reset: readonly Command[] | undefined;
   #publishesExpiry = false;
-  #isThawed = false;
+  #hasRealTtls = false;
 
   /** @param world all Redis databases of the check */
   constructor(
@@ -48,16 +48,16 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
   }
 
   get peer(): string | undefined {
-    return this.#ownClient?.control.peer;
+    return this.#controlClient?.control.peer;
   }
 
   get failure(): ModelError | undefined {
-    return this.#ownClient?.control.failure;
+    return this.#controlClient?.control.failure;
   }
 
   get #client(): RedisClient {
-    this.#ownClient ??= new RedisClient(this.endpoint);
-    return this.#ownClient;
+    this.#controlClient ??= new RedisClient(this.endpoint);
+    return this.#controlClient;
   }
 
   get #lifetimes(): Lifetimes {
@@ -94,15 +94,15 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
     learnEarlierScripts();
     this.#restoration = await backUp(this.#client);
     const keys = this.#restoration.filter(([name]) => name === 'RESTORE').length;
-    const counted = this.#restoration.toSpliced(-1, 0, ['DBSIZE']);
-    const script = Buffer.concat([['SELECT', this.endpoint.database], ...counted].map(encode));
+    const commands = this.#restoration.toSpliced(-1, 0, ['DBSIZE']);
+    const script = Buffer.concat([['SELECT', this.endpoint.database], ...commands].map(encode));
     if (keys > 0)
       this.#file = writeBackupFile(this.endpoint, script, 'resp', 'redis-cli -u YOUR_URL --pipe <');
     const fallback = this.#file && { ...this.#file, confirmation: `+OK\r\n:${keys}\r\n` };
     this.#client.control.sendOnDeath(script, fallback);
     // A server that is short of memory rejects the transaction as a whole, so it is tried while the keys are still there.
     await this.restore();
-    await this.#lifetimes.freeze();
+    await this.#lifetimes.makeVirtual();
     this.#reset = await backUp(this.#client, 'ABSTTL');
     const events = await this.#client
       .call(['CONFIG', 'GET', 'notify-keyspace-events'])
@@ -127,7 +127,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
       await withAdvice(this.#file, this.restore());
       removeBackupFile(this.#file);
     } finally {
-      await this.#ownClient?.control.close();
+      await this.#controlClient?.control.close();
     }
   }
 
@@ -144,7 +144,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
       call: (command) => this.#client.call(command),
       databaseWithData: () => this.#databaseWithData,
       isVirtual: (number) => find(number)?.isVirtual === true,
-      thaw: (number) => find(number)?.thaw(),
+      useRealTtls: (number) => find(number)?.useRealTtls(),
     };
     const connection = new RedisConnection(socket, this.#tap, server);
     this.#connections = [...this.#open, connection];
@@ -168,14 +168,15 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
   }
 
   /** Changing a lifetime would abort a WATCH, so a script then sees the virtual one. */
-  async thaw(): Promise<void> {
-    if (!this.#open.some(({ isWatching }) => isWatching)) await this.#lifetimes.thaw();
-    this.#isThawed = true;
+  async useRealTtls(): Promise<void> {
+    if (!this.#open.some(({ isWatching }) => isWatching)) await this.#lifetimes.makeReal();
+    this.#hasRealTtls = true;
   }
 
   async findDeadlines(): Promise<void> {
-    if (this.#isThawed && (await this.#lifetimes.freeze())) this.#tap.clock.warn(...UNSEEN_SCRIPT);
-    this.#isThawed = false;
+    if (this.#hasRealTtls && (await this.#lifetimes.makeVirtual()))
+      this.#tap.clock.warn(...UNKNOWN_SCRIPT);
+    this.#hasRealTtls = false;
     this.nextDeadline = this.#isExpiryObserved ? await this.#lifetimes.next() : Infinity;
   }
 

@@ -107,7 +107,7 @@ export class Lifetimes {
   }
 
   /** Turns real lifetimes into virtual ones, and returns whether there were any. */
-  freeze(): Promise<boolean> {
+  makeVirtual(): Promise<boolean> {
     return this.#change((lifetime) =>
       lifetime.date >= EPOCH
         ? undefined
@@ -116,7 +116,7 @@ export class Lifetimes {
   }
 
   /** Turns virtual lifetimes into real ones, for a script that cannot be translated. */
-  thaw(): Promise<boolean> {
+  makeReal(): Promise<boolean> {
     return this.#change((lifetime) =>
       lifetimeCommand(lifetime, 'PEXPIRE', Math.ceil(lifetime.date - this.#now)),
     );
@@ -124,13 +124,13 @@ export class Lifetimes {
 
   /** The virtual time of the next expiry, or Infinity. */
   async next(): Promise<number> {
-    await this.freeze();
+    await this.makeVirtual();
     return ((await this.#list())[0]?.date ?? Infinity) - EPOCH;
   }
 
   /** @param isAnnounced whether to let the server itself expire each one, which takes a millisecond but publishes the right event */
   async expire(isAnnounced: boolean): Promise<void> {
-    await this.freeze();
+    await this.makeVirtual();
     for (const lifetime of await this.#list()) {
       if (lifetime.date > this.#now) return;
       await this.#client.call(lifetimeCommand(lifetime, 'PEXPIRE', Number(isAnnounced)));

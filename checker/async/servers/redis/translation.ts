@@ -13,7 +13,7 @@ const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME)$/;
 const RANDOM = /\b(SRANDMEMBER|SPOP|RANDOMKEY|HRANDFIELD|ZRANDMEMBER|math\.random)\b/i;
 const REAL_CLOCK = /^(OBJECT IDLETIME|XINFO CONSUMERS|LASTSAVE)\b/i;
 
-export const UNSEEN_SCRIPT = [
+export const UNKNOWN_SCRIPT = [
   'the clock of a Redis script or function whose source Holds has not seen',
   'Load the script after the first call of redis(), or send it with EVAL. If it uses neither lifetimes nor TIME, accept this warning.',
 ] as const;
@@ -49,7 +49,7 @@ export function translateToVirtualTime(request: RedisRequest, clock: ServerClock
   if (random) clock.noteRandom(`${random} in Redis`);
   if (REAL_CLOCK.test(text))
     clock.noteReading(`${name} in Redis`, 'Store timestamps from Date.now(), and compare those.');
-  if (isOpaque(request)) clock.noteReading(...UNSEEN_SCRIPT);
+  if (isOpaque(request)) clock.noteReading(...UNKNOWN_SCRIPT);
   const isTimed =
     TIMED.test(name) ||
     (name === 'SET' && args.length > 3) ||

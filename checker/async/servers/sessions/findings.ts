@@ -25,10 +25,13 @@ export const inheritedSettingWarning = (server: string, statement: string): Find
 });
 
 /** @param action what the task did, as the start of a predicate that the request completes */
-export const abandonedRequestWarning = ({ task, text }: ServerRequest, how: string): Finding => ({
+export const abandonedRequestWarning = (
+  { task, text }: ServerRequest,
+  action: string,
+): Finding => ({
   code: 'abandoned-request',
   subject: task?.name ?? '',
-  seen: `Task ${task?.name} ${how} "${truncateLine(text, 80)}".`,
+  seen: `Task ${task?.name} ${action} "${truncateLine(text, 80)}".`,
   why: 'A real server may still carry out that request later, even after a retry, but only its loss was explored.',
   remedy: 'Await the request, or make sure that it is idempotent and accept this warning.',
 });

@@ -38,7 +38,7 @@ export function logResultToJson(log: ValidatedLog): object {
     steps: tallies,
     differences: differenceGroups.map((group) => serializeGroup(log, group)),
     properties: configuration.properties.map(({ name, kind }) => {
-      const propertyResult = monitor.findings.get(name);
+      const propertyResult = monitor.results.get(name);
       const status = isWitness(kind) ? ['reached', 'not reached'] : ['violated', 'holds'];
       if (propertyResult === undefined) return { name, kind, status: status[1] };
       return 'line' in propertyResult

@@ -110,7 +110,7 @@ export const isValidLog = (log: ValidatedLog): boolean =>
 /** The properties that are violated in a state of the matching execution. */
 const violatedProperties = ({ configuration, monitor }: ValidatedLog): readonly string[] =>
   configuration.properties.flatMap(({ name, kind }) => {
-    const propertyResult = monitor.findings.get(name);
+    const propertyResult = monitor.results.get(name);
     return !isWitness(kind) && propertyResult !== undefined && 'line' in propertyResult
       ? [name]
       : [];
@@ -120,7 +120,7 @@ function formatProperties(
   { configuration, monitor, source }: ValidatedLog,
   colours: Colours,
 ): readonly string[] {
-  const { findings } = monitor;
+  const { results: findings } = monitor;
   return configuration.properties.flatMap(({ name, kind }) => {
     const propertyResult = findings.get(name);
     if (propertyResult !== undefined && 'unchecked' in propertyResult)
@@ -146,9 +146,9 @@ const describeCheckedStates = ({ monitor: { checkedChanges, changes } }: Validat
 /** The witnesses, actions, messages, faults and state fields of the spec that never occur in the log. */
 export function notExercised({ configuration, monitor, result }: ValidatedLog): readonly string[] {
   const occurs = (name: string) =>
-    monitor.seen.has(name) || (name === 'loss' && result.neverReceived > 0);
+    monitor.stepKinds.has(name) || (name === 'loss' && result.neverReceived > 0);
   const witnesses = configuration.properties.flatMap(({ name, kind }) =>
-    isWitness(kind) && !monitor.findings.has(name) && monitor.checkedChanges === monitor.changes
+    isWitness(kind) && !monitor.results.has(name) && monitor.checkedChanges === monitor.changes
       ? [`"${name}"`]
       : [],
   );
