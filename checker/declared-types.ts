@@ -7,7 +7,7 @@ export type { AsyncBounds, LiveView, ParametersAndBounds, View } from './async/d
 export type { FakePrisma } from './async/snapshot/built-in/prisma/prisma.ts';
 export type { Declaration } from './language/findings/declaration.ts';
 export type { Send, Step, TimerChange } from './language/model/effects.ts';
-export type * from './language/model/mutable/snapshot.ts';
+export type * from './language/model/mutable/definition.ts';
 export type {
   ChoiceParameter,
   IntegerParameter,

@@ -10,9 +10,9 @@ import { toStateValue } from '../../values/state-value.ts';
 import type { Message } from '../effects.ts';
 import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
+import type { MutableRole } from './definition.ts';
 import { Freezer } from './freeze.ts';
 import { type JsonFields, type JsonPath, reject, USE_REPLAY } from './frozen-json.ts';
-import type { MutableRole } from './snapshot.ts';
 import { byPath, type ObjectsByPath, snapshotOf, Thawer } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
