@@ -1,4 +1,4 @@
-/** Formats the block at the top of a report that says under which conditions its verdict holds. */
+/** Formats the block at the top of a report that says under which settings its verdict holds. */
 
 import type { ParameterValue } from '../../language/model/parameters.ts';
 import { isLiveness } from '../../language/property/property.ts';

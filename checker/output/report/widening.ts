@@ -146,6 +146,7 @@ const PARTIAL = 'A partial search can find a violation, but cannot show that the
 const OUTDATED_NOTE =
   '  Started from scratch: the --keep file is from another version of the model or of Holds.';
 
+/** A cell: the scope's value, the largest one that was fully searched, and the symbols that the table's legend explains. */
 const extentCell = (spec: Spec, { own, to, with: others, isBegun, isAll }: SettingExtent): string =>
   [
     to === own ? `${own}` : `${own} → ${to}`,

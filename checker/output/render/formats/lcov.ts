@@ -19,7 +19,7 @@ export function toLcov(checks: readonly CheckResult[]): string {
     throw new Error('branch coverage was not measured');
   const hits = new Set(hitsIn(results));
   const probes = code.probesAround([...hits]);
-  // A probe is a counter in the instrumented code, `within` is that of its function, and `sink` holds the counts. Some functions are called
+  // A probe is a counter in the instrumented code, `within` is the enclosing probe, and `sink` holds the counts. Some functions are called
   // by no search, but declare the model or create its initial states.
   const setupProbes = probes.filter(({ id, within }) => !hits.has(within) && sink.hits[id] === 1);
   const executed = new Set([...hits, ...setupProbes.map(({ id }) => id)]);
