@@ -90,7 +90,7 @@ export function causeToText(trace: Trace, lines: number): string {
     .flatMap((step) =>
       joinParts(
         stepLine(step, lane),
-        [...changesIn(columns, step), ...wrongResults(step)],
+        [...changesIn(columns, step), ...formatWrongResults(step)],
         ' '.repeat(6 + lane),
       ),
     );
@@ -125,7 +125,7 @@ const stepLine = (step: DisplayStep, lane: number): string =>
   `${String(step.number).padStart(4)}  ${(step.lane ?? '').padEnd(lane)}${transitionText(step)}`;
 
 /** The rule results in which a variant differs from the original model (`overruled`). */
-const wrongResults = ({ overruled }: DisplayStep): readonly string[] =>
+const formatWrongResults = ({ overruled }: DisplayStep): readonly string[] =>
   overruled.map((line) => `✗ ${line}`);
 
 /** A step and its effects, on as few lines as possible. */
@@ -177,6 +177,6 @@ const describeEffects = (step: DisplayStep): readonly string[] => [
     .join(', ')
     .split('\n')
     .filter((line) => line !== ''),
-  ...wrongResults(step),
+  ...formatWrongResults(step),
   ...describeUndelivered(step),
 ];

@@ -147,12 +147,15 @@ const OUTDATED_NOTE =
   '  Started from scratch: the --keep file is from another version of the model or of Holds.';
 
 /** A cell: the scope's value, the largest one that was fully searched, and the symbols that the table's legend explains. */
-const extentCell = (spec: Spec, { own, to, with: others, isBegun, isAll }: SettingExtent): string =>
+const extentCell = (
+  spec: Spec,
+  { own: initial, to, with: others, isBegun: isStarted, isAll: isSaturated }: SettingExtent,
+): string =>
   [
-    to === own ? `${own}` : `${own} → ${to}`,
+    to === initial ? `${initial}` : `${initial} → ${to}`,
     ...Object.entries(others).map(([name, value]) => `(${settingName(spec, name)}=${value})`),
-    ...(isBegun ? ['…'] : []),
-    ...(isAll ? ['*'] : []),
+    ...(isStarted ? ['…'] : []),
+    ...(isSaturated ? ['*'] : []),
   ].join(' ');
 
 /** The command for the smallest exhaustive search that did not finish. */

@@ -140,9 +140,9 @@ function fieldsOf(json: Json): Fields {
 }
 
 function fieldsOfProcess(json: Json | undefined): Fields {
-  const { status: condition, local, timers, ahead: skew, clock } = decodeProcess(json);
+  const { status, local, timers, ahead: skew, clock } = decodeProcess(json);
   return new Map([
-    ...(condition === undefined ? [] : [['is', condition] as const]),
+    ...(status === undefined ? [] : [['is', status] as const]),
     ...fieldsOf(local),
     ...Object.entries(timers).map(
       ([name, ticks]) => [`timer ${name}`, stringifyJson(ticks)] as const,
