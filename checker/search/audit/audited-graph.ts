@@ -137,11 +137,11 @@ export class AuditedGraph {
     position: number,
   ): AuditNode {
     this.#check('state', to, { state: to.view });
-    const searched = engineIndex?.find(this.#system.jsonOf(to.state), position);
-    if (engineIndex !== undefined && searched === undefined)
+    const engineState = engineIndex?.find(this.#system.jsonOf(to.state), position);
+    if (engineIndex !== undefined && engineState === undefined)
       this.#disagree(to, 'a transition that the engine lacks');
-    if (searched?.wasMissed()) this.#disagree(to, 'a state that the engine has not visited');
-    const node = { ...to, searched };
+    if (engineState?.wasMissed()) this.#disagree(to, 'a state that the engine has not visited');
+    const node = { ...to, engineState };
     this.nodes.set(key, node);
     return node;
   }

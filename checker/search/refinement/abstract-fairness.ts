@@ -63,7 +63,7 @@ function fairnessFormula(
     const current = stringifyJson(abstractJson(refinement, state));
     return enabledAbstractSteps(refinement, state)
       .filter(({ transition }) => includes(transition))
-      .map(({ target: leadsTo }) => stringifyJson(leadsTo))
+      .map(({ target }) => stringifyJson(target))
       .filter((target) => target !== current);
   };
   const isEnabled: StateAtom = {

@@ -226,7 +226,7 @@ function alphabetOf({ protocol }: TransitionContext, sender: number): readonly M
 }
 
 /** Whether a process is neither down nor Byzantine. */
-export const isRunning = ({ condition: status }: Pick<ProcessState, 'status'>): boolean =>
+export const isRunning = ({ status }: Pick<ProcessState, 'status'>): boolean =>
   status === 'up' || status === 'paused';
 
 /** The local state after a crash: the initial state, with the values of the durable fields preserved. */

@@ -154,9 +154,9 @@ function initialState(
       const { id, role } = processes[index]!;
       return {
         local: start.next,
-        condition: 'up',
+        status: 'up',
         timers: afterTimerChanges(initialTimers(role.initialTimers), start.timers),
-        ahead: 0,
+        timeSkew: 0,
         ...(role.clock && { clock: role.clock.first }),
         inbox: withSent(
           environment,

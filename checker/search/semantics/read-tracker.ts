@@ -90,14 +90,14 @@ export function formatReads(
   const jsons = (readParts.length === 0 ? [...tracker.parts] : readParts).map(
     ([name, { value, readFields }]) => ({
       name,
-      form: pickReadFields(canonicalJson(value), readFields),
+      json: pickReadFields(canonicalJson(value), readFields),
     }),
   );
-  const unabridged = jsons.map(({ name, form: json }) => `${name} ${formatJson(json)}`);
+  const unabridged = jsons.map(({ name, json }) => `${name} ${formatJson(json)}`);
   if (unabridged.join(', ').length <= MAX_TOTAL_LENGTH) return unabridged;
   const maxLength = Math.max(MIN_PART_LENGTH, MAX_TOTAL_LENGTH / jsons.length);
   return Array.from(
-    List(jsons).groupBy(({ form: json }) => formatAbbreviated(json, maxLength)),
+    List(jsons).groupBy(({ json }) => formatAbbreviated(json, maxLength)),
     ([text, group]) => `${group.map(({ name }) => name).join(', ')} ${text}`,
   );
 }

@@ -66,9 +66,9 @@ export function checkFairness(
         keysIn(changes.map(({ transition }) => transition)),
       );
       const temporaryKeys = new Set(
-        enabled.flat().flatMap(({ transition, taken }) => {
+        enabled.flat().flatMap(({ transition, taken: envelope }) => {
           const found = fairTerms.classOf(term, transition);
-          const hasRisen = [...risingSpans(taken?.message).keys()].some((family) =>
+          const hasRisen = [...risingSpans(envelope?.message).keys()].some((family) =>
             risingFamilies.has(family),
           );
           return found?.isSingleMessage && hasRisen ? [found.key] : [];
@@ -79,7 +79,7 @@ export function checkFairness(
         label,
         isTaken: takenKeys.has(key),
         isTemporary: temporaryKeys.has(key),
-        enabled: enabledKeys.filter((keys) => keys.has(key)).length,
+        enabledCount: enabledKeys.filter((keys) => keys.has(key)).length,
       }));
       return checkTerm(strength, fairTerms.resolve(term), classes, states.length);
     }),
@@ -112,8 +112,8 @@ function checkTerm(
   classes: readonly ClassInCycle[],
   states: number,
 ): FairnessCheck {
-  const isUnfair = ({ isTaken, isTemporary, enabledCount: enabled }: ClassInCycle) =>
-    !isTaken && !isTemporary && (strength === 'strong' || enabled === states);
+  const isUnfair = ({ isTaken, isTemporary, enabledCount }: ClassInCycle) =>
+    !isTaken && !isTemporary && (strength === 'strong' || enabledCount === states);
   const namesOf = (group: readonly ClassInCycle[]) =>
     joinNames(group.map(({ label }) => label).filter((label) => label !== ''));
   const unfair = classes.filter(isUnfair);

@@ -36,13 +36,13 @@ export function framesOf(
       const milestones = byMilestone.flatMap((byStep) => byStep[index] ?? []);
       return {
         step: index + 1,
-        reaches: milestones,
+        milestones,
         isMilestone: milestones.length > 0,
         hasWrongResult: overruled !== undefined,
       };
     }),
   );
-  return keySteps.map(({ step, reaches: milestones }) => ({
+  return keySteps.map(({ step, milestones }) => ({
     step,
     ...(milestones.length > 0 && { text: describeMilestones(milestones) }),
     shows: displayedPartsAfter(storyboard, model, execution, step),

@@ -18,7 +18,7 @@ type Results = ReadonlyMap<string, readonly string[]>;
 
 /**
  * Evaluates the model and its spec in a state and in its clone.
- * @param call the number of this test, which selects how the state is cloned
+ * @param call the number of earlier tests, which selects how the state is cloned
  * @throws ModelError naming the function whose results differ
  */
 export function assertPure(
