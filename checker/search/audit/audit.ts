@@ -102,9 +102,9 @@ function explore(
 
 /** Searches breadth-first, and takes random walks if that cannot finish. Returns whether it has expanded every reachable state. */
 function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
-  const { states, transitions, depth, symmetry, searched } = exploration;
+  const { states, transitions, depth, symmetry, searched: engineInitialStates } = exploration;
   const budget = BASE_WORK + WORK_PER_TRANSITION * transitions;
-  const hasAllInitial = graph.start(searched?.(), budget / 2);
+  const hasAllInitial = graph.start(engineInitialStates?.(), budget / 2);
   const breadthFirst = (until: number) => {
     for (const node of graph.nodes.values()) {
       if (node.next !== undefined) continue;

@@ -78,8 +78,8 @@ export class AuditedGraph {
   }
 
   /** Adds the initial states, as many as the budget allows. Returns whether those are all. */
-  start(searched: readonly SearchedState[] | undefined, budget: number): boolean {
-    const engineIndex = searched && new EngineStateIndex(searched);
+  start(engineStates: readonly SearchedState[] | undefined, budget: number): boolean {
+    const engineIndex = engineStates && new EngineStateIndex(engineStates);
     for (const [index, state] of this.#system.initial.entries()) {
       if (this.work >= budget) return false;
       const key = this.#keyOf(state);
@@ -97,8 +97,8 @@ export class AuditedGraph {
     const successors = this.catchFailure(from, () => this.#system.successors(from.state));
     if (successors === undefined) return undefined;
     if (isDeadlock(successors)) this.#check('deadlock', from, { state: from.view });
-    const searched = from.engineState?.successors();
-    const engineIndex = searched && new EngineStateIndex(searched);
+    const engineStates = from.engineState?.successors();
+    const engineIndex = engineStates && new EngineStateIndex(engineStates);
     const next: AuditNode[] = [];
     for (const successor of successors) {
       if (this.work >= limit) return undefined;
@@ -111,8 +111,8 @@ export class AuditedGraph {
       if (known !== from) this.#checkStep(to);
     }
     this.transitions += next.length;
-    if (searched !== undefined && searched.length !== next.length)
-      this.#disagree(from, `a state with ${next.length} transitions, not ${searched.length}`);
+    if (engineStates !== undefined && engineStates.length !== next.length)
+      this.#disagree(from, `a state with ${next.length} transitions, not ${engineStates.length}`);
     from.next = next.filter((node) => node !== from);
     return from.next;
   }

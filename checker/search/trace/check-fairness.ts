@@ -52,21 +52,21 @@ export function checkFairness(
     loop === execution.steps.length
       ? [lastStateOf(execution)]
       : statesOf(execution).slice(loop, -1);
-  const enabled = states.map((state) => changingSuccessors(execution, state));
+  const enabledSteps = states.map((state) => changingSuccessors(execution, state));
   const allStates = statesOf(execution);
-  const taken = execution.steps.flatMap(({ transition, target }, step) =>
+  const takenSteps = execution.steps.flatMap(({ transition, target }, step) =>
     step >= loop && system.key(target) !== system.key(allStates[step]!) ? [transition] : [],
   );
   return fairness.flatMap(({ strength, terms }) =>
     terms.map((term) => {
       const keysIn = (transitions: readonly Transition[]) =>
         classesIn(term, transitions, fairTerms);
-      const takenKeys = keysIn(taken);
-      const enabledKeys = enabled.map((changes) =>
+      const takenKeys = keysIn(takenSteps);
+      const enabledKeys = enabledSteps.map((changes) =>
         keysIn(changes.map(({ transition }) => transition)),
       );
       const temporaryKeys = new Set(
-        enabled.flat().flatMap(({ transition, taken: envelope }) => {
+        enabledSteps.flat().flatMap(({ transition, taken: envelope }) => {
           const found = fairTerms.classOf(term, transition);
           const hasRisen = [...risingSpans(envelope?.message).keys()].some((family) =>
             risingFamilies.has(family),
@@ -136,17 +136,17 @@ function checkTerm(
 /** Describes the repeated transitions: `every message is delivered`, `proposer-1 and proposer-2 repeat prepare`. */
 function describeRepeated(
   term: Term,
-  taken: readonly ClassInCycle[],
+  takenSteps: readonly ClassInCycle[],
   namesOf: (group: readonly ClassInCycle[]) => string,
 ): string {
-  if (taken.length === 0) return '';
+  if (takenSteps.length === 0) return '';
   const phrase = 'environment' in term ? describeRepeatedEnvironment(term.environment) : undefined;
   if (phrase !== undefined) return phrase;
-  const label = namesOf(taken);
+  const label = namesOf(takenSteps);
   const name = 'action' in term ? term.action : termName(term);
   if (label === '') return `${name} repeats`;
   const verb = 'role' in term ? 'continue' : 'repeat';
-  return `${label} ${verb}${taken.length === 1 ? 's' : ''}${'role' in term ? '' : ` ${name}`}`;
+  return `${label} ${verb}${takenSteps.length === 1 ? 's' : ''}${'role' in term ? '' : ` ${name}`}`;
 }
 
 function describeRepeatedEnvironment(name: string): string | undefined {

@@ -13,7 +13,7 @@ const MAX_STEPS = 256;
 /** A set of steps that can come first among those being reordered, in their best order. */
 interface Prefix {
   /** The number of steps of each process. */
-  readonly taken: readonly number[];
+  readonly counts: readonly number[];
   /** The process of the last step. */
   readonly last: number;
   readonly order: readonly number[];
@@ -60,7 +60,7 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
     return position * ((steps[index]!.sentAt === undefined ? 0 : 1) - sent);
   };
   /** Extends a prefix by the next step of each process that can take one. */
-  const extend = ({ taken: counts, last, order, cost }: Prefix): readonly Prefix[] =>
+  const extend = ({ counts, last, order, cost }: Prefix): readonly Prefix[] =>
     chains.flatMap((chain, process) => {
       const index = chain[counts[process]!];
       if (index === undefined || !isSent(index, counts)) return [];
@@ -71,7 +71,7 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
         cost: cost + (process === last ? 0 : 1) + delayCost(index, from + order.length),
       };
     });
-  let prefixes: readonly Prefix[] = [{ taken: chains.map(() => 0), last: -1, order: [], cost: 0 }];
+  let prefixes: readonly Prefix[] = [{ counts: chains.map(() => 0), last: -1, order: [], cost: 0 }];
   for (const _ of indices) {
     checkDeadline();
     prefixes = cheapestOfEach(prefixes.flatMap(extend));
@@ -84,7 +84,7 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
 function cheapestOfEach(prefixes: readonly Prefix[]): readonly Prefix[] {
   const cheapest = new Map<string, Prefix>();
   for (const prefix of prefixes) {
-    const key = `${prefix.taken} ${prefix.last}`;
+    const key = `${prefix.counts} ${prefix.last}`;
     const best = cheapest.get(key);
     if (best === undefined || prefix.cost < best.cost) cheapest.set(key, prefix);
   }
