@@ -68,7 +68,7 @@ export const choice = <const Options extends readonly [string, ...string[]]>(
   return { type: 'choice', default: words[0], words };
 };
 
-/** The full form of a declaration. */
+/** Expands the shorthand for a flag. */
 export const parameterOf = (declaration: ParameterDeclaration): Parameter =>
   typeof declaration === 'boolean' ? { type: 'flag', default: declaration } : declaration;
 

@@ -104,5 +104,5 @@ const formatPair = (one: unknown, other: unknown): string =>
   `${formatModelValue(one)} and ${formatModelValue(other)}`;
 
 /** Whether a number or a rising number is as high after a step as before. */
-export const neverFalls = <Value extends number | Rising>(previous: Value, after: Value): Verdict =>
-  after >= previous || because(`it went from ${previous} back to ${after}`);
+export const neverFalls = <Value extends number | Rising>(before: Value, after: Value): Verdict =>
+  after >= before || because(`it went from ${before} back to ${after}`);

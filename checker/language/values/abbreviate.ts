@@ -56,7 +56,7 @@ function summarise<Member>(
 function abbreviateFields(fields: JsonObject, width: number): string {
   const all = Object.entries(fields).map(([name, json]) => ({
     name,
-    form: json,
+    json,
     text: formatJson(json),
   }));
   const isLong = ({ text }: { readonly text: string }) => text.length > MIN_WIDTH;
@@ -65,9 +65,7 @@ function abbreviateFields(fields: JsonObject, width: number): string {
     (field) => field.name.length + 3 + (isLong(field) ? 0 : field.text.length),
   );
   const fieldWidth = (width - usedWidth) / all.filter(isLong).length;
-  return all
-    .map(({ name, form: json }) => `${name} ${formatAbbreviated(json, fieldWidth)}`)
-    .join(', ');
+  return all.map(({ name, json }) => `${name} ${formatAbbreviated(json, fieldWidth)}`).join(', ');
 }
 
 /** Shortens a string to at most this length, with an ellipsis, and without splitting a surrogate pair. */

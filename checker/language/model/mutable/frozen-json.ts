@@ -1,6 +1,6 @@
 /**
- * The serialisation format for the objects of mutable roles. A *form* is immutable data from which an object graph can be rebuilt, with its
- * classes, insertion orders and shared references. `freeze.ts` writes forms, and `thaw.ts` reads them.
+ * The serialisation format for the state object of a `mutableRole`. A *snapshot* is immutable data from which an object graph can be
+ * rebuilt, with its classes, insertion orders and shared references. `freeze.ts` writes snapshots, and `thaw.ts` reads them.
  */
 
 import { ModelError } from '../../errors.ts';
@@ -13,7 +13,7 @@ export type JsonFields = Readonly<Record<string, unknown>>;
 /** The keys that lead from the root to a part. They are data, so that symmetry reduction renames the ids among them. */
 export type JsonPath = readonly unknown[];
 
-/** A form with a type tag in its field `~`. Arrays, plain objects, and Maps and Sets of atoms need none. */
+/** A snapshot with a type tag in its field `~`. Arrays, plain objects, and Maps and Sets of atoms need none. */
 export type Tagged =
   | ObjectJson
   // An object that occurs earlier in the state, or a function that `initial` has created there.
@@ -35,10 +35,10 @@ export interface ObjectJson {
   readonly fields: JsonFields;
 }
 
-/** The hidden field of a state or a message that holds the form of a field in an array, if that differs from what properties see. */
+/** The internal field of a state or message that holds a field's snapshot, in an array, if that differs from what properties see. */
 export const jsonField = (name: string): string => `~ .${name}`;
 
-/** Whether a value has an identity that its form must preserve. Every other value is an *atom*, which is its own form. */
+/** Whether a value has an identity that a snapshot must preserve. Every other value is an *atom*, which is stored as it is. */
 export const hasIdentity = (value: unknown): value is object | symbol =>
   typeof value === 'object'
     ? !(value === null || value instanceof ProcessId || isRising(value))
