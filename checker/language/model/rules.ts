@@ -247,8 +247,8 @@ export const mergeRuleCoverage = (coverages: readonly RuleCoverage[]): RuleCover
   mergeDeep<RuleCoverage>({}, ...coverages);
 
 /** Removes duplicates from a list of JSON values. */
-export const uniqueJson = <Form extends Json>(jsons: readonly Form[]): readonly Form[] =>
-  uniqueBy(jsons, stringifyJson);
+export const uniqueJson = <Item extends Json>(items: readonly Item[]): readonly Item[] =>
+  uniqueBy(items, stringifyJson);
 
 /** Replacements for rules of a model: everywhere, or only in calls from the function `within`. */
 interface ScopedReplacements {

@@ -10,7 +10,7 @@ import { isHiddenField } from '../values/shape.ts';
 import type { AnyFunction } from '../values/wrappers.ts';
 import type { LostFields, ModelInstance, SystemAction } from './instance.ts';
 import { idsOfRole } from './lookup.ts';
-import { jsonField } from './mutable/frozen-json.ts';
+import { snapshotField } from './mutable/frozen-json.ts';
 import { initialStepsOf, NO_TIMERS, type Role } from './role.ts';
 
 /** A model without some of its actions. @throws ModelError if there is no such action */
@@ -51,7 +51,7 @@ export function withoutDurableFields(
         `forgets: ${name}.${volatileField} is not durable. ${durable.length === 0 ? 'The role has no durable fields' : `Choose from: ${durable.join(', ')}`}.`,
       );
     // A `mutableRole` stores each field a second time, as a snapshot.
-    const lost = [...fields, ...fields.map(jsonField)];
+    const lost = [...fields, ...fields.map(snapshotField)];
     const remaining = allDurableFields(instance, role, name).filter(
       (field) => !lost.includes(field),
     );

@@ -75,17 +75,13 @@ export function everyPair<One, Other>(
  */
 export function noTwo<Key, Value>(
   all: { entries(): Iterable<readonly [Key, Value]> },
-  predicate: (value: Value, key: Key) => boolean,
+  is: (value: Value, key: Key) => boolean,
 ): Verdict {
-  validateArguments('noTwo', NO_TWO, { all, is: predicate });
+  validateArguments('noTwo', NO_TWO, { all, is });
   const found = Array.from(all.entries()).filter(([key, value]) => {
-    const result: unknown = predicate(value, key);
+    const result: unknown = is(value, key);
     if (result === undefined)
-      validateArguments(
-        'noTwo',
-        { is: aFunctionThatReturns('Return true or false') },
-        { is: predicate },
-      );
+      validateArguments('noTwo', { is: aFunctionThatReturns('Return true or false') }, { is });
     return result;
   });
   const names = found.map(([key]) => formatModelValue(key));

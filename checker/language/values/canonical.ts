@@ -145,12 +145,12 @@ function problemOf(value: object): string | undefined {
 }
 
 function jsonOfFields(fields: object, position: Position): { readonly [field: string]: Json } {
-  const jsons = Object.entries(fields).map(([name, value]): [string, Json] => [
+  const entries = Object.entries(fields).map(([name, value]): [string, Json] => [
     escapeFieldName(name),
     jsonOf(value, descend(position, `.${name}`)),
   ]);
   // An assignment would lose a field named __proto__; fromEntries keeps it.
-  return Object.fromEntries(jsons);
+  return Object.fromEntries(entries);
 }
 
 function jsonOfCollection(value: object, position: Position): Json {

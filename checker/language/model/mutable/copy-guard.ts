@@ -13,23 +13,22 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { differences } from '../../values/differences.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
 import type { CallSetup } from './call.ts';
-import { formatPath, type JsonFields, reject, USE_REPLAY } from './frozen-json.ts';
+import { formatPath, reject, type Snapshot, USE_REPLAY } from './frozen-json.ts';
 import type { HandlerInput, ObjectSlot } from './storage.ts';
 
 /** A call on a copy, with its result and a function that repeats it on the uncopied object, which a slot holds. */
 interface Edge {
   readonly setup: CallSetup;
-  readonly local: JsonFields | undefined;
+  readonly local: Snapshot | undefined;
   readonly input: HandlerInput | undefined;
   /** The next local state; undefined if the call threw, or was abandoned because it is not enabled. */
-  readonly next?: JsonFields | undefined;
-  readonly result: JsonFields;
-  readonly repeat: (slot: ObjectSlot) => JsonFields;
+  readonly next?: Snapshot | undefined;
+  readonly result: Snapshot;
+  readonly repeat: (slot: ObjectSlot) => Snapshot;
 }
 
 const nameOf = ({ input }: Edge): string => input?.[1] ?? 'initial';
-const nodeOf = ({ setup }: Edge, local: JsonFields) =>
-  `${setup.context.self} ${canonicalKey(local)}`;
+const nodeOf = ({ setup }: Edge, local: Snapshot) => `${setup.context.self} ${canonicalKey(local)}`;
 
 /** The number of calls that are recorded for each function. The walks take this many steps, and one more for each recorded call. */
 const MAX_CALLS = 512;
@@ -61,7 +60,7 @@ export class CopyGuard {
   }
 
   /** @param run runs each repeated call @throws ModelError if an object and its copy behave differently */
-  check(role: string, run: (call: () => JsonFields) => JsonFields): void {
+  check(role: string, run: (call: () => Snapshot) => Snapshot): void {
     const random = randomNumbers(1);
     const pickRandom = (edges: readonly Edge[]) => edges[random(edges.length)];
     const from = (node: string) => [...(this.#edges.get(node)?.values() ?? [])];
@@ -99,7 +98,7 @@ export class CopyGuard {
   }
 }
 
-function attempt(run: () => JsonFields): JsonFields {
+function attempt(run: () => Snapshot): Snapshot {
   try {
     return run();
   } catch (error) {

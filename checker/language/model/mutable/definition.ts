@@ -5,7 +5,7 @@ import type { ProcessId } from '../../values/process-id.ts';
 import type { Rising } from '../../values/rising.ts';
 import type { Message } from '../effects.ts';
 import type { Context, Delivered, Durable, Role } from '../role.ts';
-import type { JsonFields } from './frozen-json.ts';
+import type { Snapshot } from './frozen-json.ts';
 
 /** The functions that the context of a mutable role adds. They act on the running step, so an object may keep them. */
 export interface Commands<M extends Message, TimerName extends string> {
@@ -34,7 +34,7 @@ export interface MutableRole<State, View, M extends Message, TimerName extends s
   extends Pick<Role<unknown, M, string, TimerName>, CommonFields> {
   readonly initial: (context: C) => State;
   // The compiler checks this before it has inferred the type of the state.
-  readonly durable?: NoInfer<object extends View ? Durable<JsonFields> : Durable<View>>;
+  readonly durable?: NoInfer<object extends View ? Durable<Snapshot> : Durable<View>>;
   /** Returns the data that properties, diagrams and `durable` see instead of the fields. It never merges states. */
   readonly view?: (state: State) => View;
   /** Ignores the order of insertion of Maps, Sets and fields, on which the code must then not depend. Symmetry usually needs this. */

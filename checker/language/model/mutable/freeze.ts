@@ -9,14 +9,14 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { isHiddenField } from '../../values/shape.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { JsonFields, JsonPath, ObjectJson, Tagged } from './frozen-json.ts';
+import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './frozen-json.ts';
 import {
   defineField,
   formatPath,
   hasIdentity,
   isAtom,
-  jsonField,
   reject,
+  snapshotField,
   USE_REPLAY,
 } from './frozen-json.ts';
 import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-data.ts';
@@ -30,9 +30,9 @@ const inspectedPrototypes = new WeakSet<object>([Object.prototype]);
 /** Takes the snapshot of one state, message or view (the data that a role shows to properties). Only a state can refer to constants. */
 export class Freezer {
   /** Where each object was first met. */
-  readonly paths = new Map<object, JsonPath>();
+  readonly paths = new Map<object, KeyPath>();
   /** The path in the initial state of a function that `initial` has created. */
-  closureAt?: (closure: object, path: JsonPath) => JsonPath | undefined;
+  closureAt?: (closure: object, path: KeyPath) => KeyPath | undefined;
   readonly #root: 'state' | 'message' | 'view';
   readonly #constants: ConstantRegistry;
   readonly #isOrdered: boolean;
@@ -49,7 +49,7 @@ export class Freezer {
    * The fields of an object as properties see them, and internal (hidden) fields, named `~…`, with whatever that omits.
    * @param durable fields that a crash keeps. They come first, so that they never link to others.
    */
-  record(root: object, durable: readonly string[] | 'everything' = []): JsonFields {
+  record(root: object, durable: readonly string[] | 'everything' = []): Snapshot {
     if (immutable.isImmutable(root) || itemsOf(root))
       reject(`a ${this.#root} must be an object with fields. Wrap the collection: { items: … }.`);
     this.#visit(root, []);
@@ -59,7 +59,7 @@ export class Freezer {
     const record: Record<string, unknown> = header ? { '~': header } : {};
     for (const name of new Set([...first, ...names.toSorted()])) {
       // A crash can keep only a field that exists.
-      if (durable === 'everything' || first.includes(name)) record[jsonField(name)] = null;
+      if (durable === 'everything' || first.includes(name)) record[snapshotField(name)] = null;
       this.#store(record, root, name);
     }
     originalPrototypes.set(record, Object.getPrototypeOf(root));
@@ -70,13 +70,13 @@ export class Freezer {
     this.#isPlainData = !isHiddenField(name);
     const snapshot = this.#field(root, name, [name]);
     if (this.#isPlainData) return void defineField(record, name, snapshot);
-    record[jsonField(name)] = [snapshot];
+    record[snapshotField(name)] = [snapshot];
     const value = toPlainData(Reflect.get(root, name), new Map([[root, undefined]]));
     if (value !== undefined && !isHiddenField(name)) defineField(record, name, value);
   }
 
   /** @throws ModelError with the path of a part that cannot be copied */
-  jsonOf(value: unknown, path: JsonPath): unknown {
+  freeze(value: unknown, path: KeyPath): unknown {
     if (!hasIdentity(value)) return value;
     const snapshot =
       typeof value === 'symbol'
@@ -91,7 +91,7 @@ export class Freezer {
   }
 
   /** The snapshot of an object that is not copied here; undefined for all others. */
-  #referenceTo(object: object, path: JsonPath): Tagged | undefined {
+  #referenceTo(object: object, path: KeyPath): Tagged | undefined {
     const isState = this.#root === 'state';
     if (immutable.isImmutable(object)) return { '~': 'immutable', value: object };
     const role = processLists.get(object);
@@ -106,13 +106,13 @@ export class Freezer {
     return { '~': 'closure', path: origin };
   }
 
-  #copyOf(object: object, path: JsonPath): object {
+  #copyOf(object: object, path: KeyPath): object {
     this.#visit(object, path);
     const prototype = Object.getPrototypeOf(object);
     const keys = Reflect.ownKeys(object);
     const isList = Array.isArray(object) && prototype === Array.prototype;
     if (isList && keys.length === object.length + 1 && keys.at(-1) === 'length')
-      return object.map((item, index) => this.jsonOf(item, [...path, index]));
+      return object.map((item, index) => this.freeze(item, [...path, index]));
     const hasNoFields = keys.length === 0 && [Map.prototype, Set.prototype].includes(prototype);
     const isCollection = hasNoFields && (object instanceof Map || object instanceof Set);
     if (isCollection && [...object.keys()].every(isAtom)) return this.#collection(object, path);
@@ -125,12 +125,12 @@ export class Freezer {
     return header || names.some(isHiddenField) ? { '~': 'object', ...header, fields } : fields;
   }
 
-  #visit(object: object, path: JsonPath): void {
+  #visit(object: object, path: KeyPath): void {
     if (currentInspector()?.isProxy(object)) this.#reject(path, 'is a Proxy');
     this.paths.set(object, path);
   }
 
-  #collection(all: Map<unknown, unknown> | Set<unknown>, path: JsonPath): object {
+  #collection(all: Map<unknown, unknown> | Set<unknown>, path: KeyPath): object {
     const isOrdered = all.size > (this.#isOrdered ? 1 : MAX_UNORDERED);
     if (all.size === 0) return all instanceof Set ? immutable.Set() : immutable.Map();
     if (all instanceof Set) return isOrdered ? immutable.OrderedSet(all) : immutable.Set([...all]);
@@ -138,14 +138,14 @@ export class Freezer {
     const keys = isOrdered ? [...all.keys()] : sortedBy(canonicalKey, [...all.keys()]);
     const entry = (key: unknown): [unknown, unknown] => [
       key,
-      this.jsonOf(all.get(key), [...path, key]),
+      this.freeze(all.get(key), [...path, key]),
     ];
     return isOrdered ? immutable.OrderedMap(keys.map(entry)) : immutable.Map(keys.map(entry));
   }
 
-  #field(object: object, key: string | symbol, path: JsonPath): unknown {
+  #field(object: object, key: string | symbol, path: KeyPath): unknown {
     const field = Reflect.getOwnPropertyDescriptor(object, key);
-    if (field?.enumerable && 'value' in field) return this.jsonOf(field.value, path);
+    if (field?.enumerable && 'value' in field) return this.freeze(field.value, path);
     return this.#reject(path, 'is a getter or is not enumerable');
   }
 
@@ -153,11 +153,11 @@ export class Freezer {
   #headerOf(
     object: object,
     order: readonly string[],
-    path: JsonPath,
-  ): Partial<ObjectJson> | undefined {
+    path: KeyPath,
+  ): Partial<ObjectSnapshot> | undefined {
     const prototype: object | null = Object.getPrototypeOf(object);
     const items = itemsOf(object)?.map((item, index) =>
-      this.jsonOf(item, [...path, 'items()', index]),
+      this.freeze(item, [...path, 'items()', index]),
     );
     if (prototype && !inspectedPrototypes.has(prototype))
       this.#rejectInternalState(object, items !== undefined, path);
@@ -165,7 +165,7 @@ export class Freezer {
       const key = this.#constants.keyOf(symbol);
       return [key, this.#field(object, symbol, [...path, key])];
     });
-    const header: { -readonly [Name in keyof ObjectJson]?: ObjectJson[Name] } = {};
+    const header: { -readonly [Name in keyof ObjectSnapshot]?: ObjectSnapshot[Name] } = {};
     if (prototype !== Object.prototype)
       header.class = prototype && this.#constants.keyOf(prototype);
     if (items) header.items = items;
@@ -176,7 +176,7 @@ export class Freezer {
   }
 
   /** Looks for state that reflection does not reach, in one instance of each class. */
-  #rejectInternalState(object: object, hasItems: boolean, path: JsonPath): void {
+  #rejectInternalState(object: object, hasItems: boolean, path: KeyPath): void {
     const isOrdinary = hasItems || Object.prototype.toString.call(object) === '[object Object]';
     const slots = currentInspector()?.hiddenSlotsOf(object);
     const hidden = isOrdinary ? slots?.find((slot) => slot.startsWith('#')) : 'internal state';
@@ -184,7 +184,7 @@ export class Freezer {
     if (slots) inspectedPrototypes.add(Object.getPrototypeOf(object));
   }
 
-  #reject(path: JsonPath, problem: string): never {
+  #reject(path: KeyPath, problem: string): never {
     const remedy = this.#root === 'state' ? USE_REPLAY : `A ${this.#root} must consist of data.`;
     return reject(`${this.#root}${formatPath(path)} ${problem}, so it cannot be copied. ${remedy}`);
   }

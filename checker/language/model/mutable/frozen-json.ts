@@ -8,22 +8,22 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { ProcessId } from '../../values/process-id.ts';
 import { isRising } from '../../values/rising.ts';
 
-export type JsonFields = Readonly<Record<string, unknown>>;
+export type Snapshot = Readonly<Record<string, unknown>>;
 
 /** The keys that lead from the root to a part. They are data, so that symmetry reduction renames the ids among them. */
-export type JsonPath = readonly unknown[];
+export type KeyPath = readonly unknown[];
 
 /** A snapshot with a type tag in its field `~`. Arrays, plain objects, and Maps and Sets of atoms need none. */
 export type Tagged =
-  | ObjectJson
+  | ObjectSnapshot
   // An object that occurs earlier in the state, or a function that `initial` has created there.
-  | { readonly '~': 'link' | 'closure'; readonly path: JsonPath }
+  | { readonly '~': 'link' | 'closure'; readonly path: KeyPath }
   | { readonly '~': 'constant'; readonly key: string }
   // The result of `all(role)`; without a role, `peers`.
   | { readonly '~': 'processes'; readonly role: string | null }
   | { readonly '~': 'immutable'; readonly value: unknown };
 
-export interface ObjectJson {
+export interface ObjectSnapshot {
   readonly '~': 'object';
   /** The key of the prototype, unless the object is a plain one. */
   readonly class?: string | null;
@@ -31,12 +31,12 @@ export interface ObjectJson {
   readonly items?: readonly unknown[];
   /** The names of the fields, unless their order is alphabetical or is ignored. */
   readonly order?: readonly string[];
-  readonly symbols?: JsonFields;
-  readonly fields: JsonFields;
+  readonly symbols?: Snapshot;
+  readonly fields: Snapshot;
 }
 
 /** The internal field of a state or message that holds a field's snapshot, in an array, if that differs from what properties see. */
-export const jsonField = (name: string): string => `~ .${name}`;
+export const snapshotField = (name: string): string => `~ .${name}`;
 
 /** Whether a value has an identity that a snapshot must preserve. Every other value is an *atom*, which is stored as it is. */
 export const hasIdentity = (value: unknown): value is object | symbol =>
@@ -47,7 +47,7 @@ export const hasIdentity = (value: unknown): value is object | symbol =>
 export const isAtom = (value: unknown): boolean => !hasIdentity(value);
 
 /** Formats a path as `.log[0]`. Different paths give different strings. */
-export const formatPath = (path: JsonPath): string =>
+export const formatPath = (path: KeyPath): string =>
   path.map((key) => (isName(key) ? `.${key}` : `[${canonicalKey(key)}]`)).join('');
 
 const isName = (key: unknown): boolean => typeof key === 'string' && /^[\w$]+$/.test(key);

@@ -12,7 +12,7 @@ import { bindCurrentRules } from '../rules.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { CopyGuard } from './copy-guard.ts';
-import { type JsonFields, jsonField, reject } from './frozen-json.ts';
+import { reject, type Snapshot, snapshotField } from './frozen-json.ts';
 import { toPlainData } from './plain-data.ts';
 import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';
 
@@ -28,7 +28,7 @@ const definitions = new WeakMap<object, AnyMutableRole>();
 export const definitionOf = (role: Role<unknown>) => definitions.get(unwrapFunction(role.initial));
 
 /** Each function of the result restores the object from the local state, runs the user's function on it, and stores it again. */
-export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): Role<JsonFields> {
+export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): Role<Snapshot> {
   const { view, replay, unordered, constants, durable = [], ...plain } = role;
   const { initial, recover, on = {}, actions = {}, timers, ...others } = plain;
   if (replay && !view) reject('mutableRole: replay needs a view, which is what properties read.');
@@ -36,16 +36,17 @@ export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): Role
     reject('mutableRole: with a view, add recover(object, context, saved) for the durable fields.');
   definitions.set(initial, role);
   const storage = new Storage(role, registry);
-  const handler = (name: string) => (local: JsonFields, message: object, context: AnyContext) =>
+  const handler = (name: string) => (local: Snapshot, message: object, context: AnyContext) =>
     stepsOf(storage, context, local, ['on', name, { ...message }]);
   const action =
-    (table: 'actions' | 'timers') => (name: string) => (local: JsonFields, context: AnyContext) =>
+    (table: 'actions' | 'timers') => (name: string) => (local: Snapshot, context: AnyContext) =>
       stepsOf(storage, context, local, [table, name, undefined]);
-  const restart = (local: JsonFields, context: AnyContext) =>
+  const restart = (local: Snapshot, context: AnyContext) =>
     stepsOf(storage, context, local, ['recover', 'recover', view && savedView(local)]);
   return {
     ...others,
-    durable: durable === 'everything' ? durable : [...durable, ...durable.map(jsonField), DRAWS],
+    durable:
+      durable === 'everything' ? durable : [...durable, ...durable.map(snapshotField), DRAWS],
     initial: markAsWrapper((context) => stepsOf(storage, context), initial),
     on: adaptAll(on, handler),
     actions: adaptAll(actions, action('actions')),
@@ -65,11 +66,11 @@ const adaptAll = <Pure extends object>(
   );
 
 /** The view (the data that properties see) in a local state: omits internal fields such as `~ draws`, but not the view's own `~ .NAME`. */
-const savedView = (local: JsonFields): JsonFields =>
+const savedView = (local: Snapshot): Snapshot =>
   filterEntries(local, ([name]) => !/^~ \w/.test(name));
 
 /** The steps of a function, one for each combination of its choices. Without a local state, the function is `initial`. */
-function stepsOf(storage: Storage, context: AnyContext, state?: JsonFields, input?: HandlerInput) {
+function stepsOf(storage: Storage, context: AnyContext, state?: Snapshot, input?: HandlerInput) {
   const local = toStateValue(state);
   const { guard, isService } = activeCaller;
   const options = { time: () => guard?.noteClock() ?? 0, onChoice: guard?.choices.note };
@@ -78,7 +79,7 @@ function stepsOf(storage: Storage, context: AnyContext, state?: JsonFields, inpu
     : (seed: string) => new VirtualSources({ ...options, seed });
   const draws = Number(local?.[DRAWS] ?? 0);
   const { freezeMessage } = storage;
-  const steps: Step<JsonFields>[] = [];
+  const steps: Step<Snapshot>[] = [];
   let picks: readonly number[] | undefined = [];
   while (picks) {
     const call = new HandlerCall({ context, picks, draws, sourcesFor, freezeMessage });
@@ -96,7 +97,7 @@ function stepsOf(storage: Storage, context: AnyContext, state?: JsonFields, inpu
 }
 
 /** Runs a call, records it for the guard, and returns the next local state; undefined if the call is abandoned (not enabled). */
-function nextState(storage: Storage, call: HandlerCall, local?: JsonFields, input?: HandlerInput) {
+function nextState(storage: Storage, call: HandlerCall, local?: Snapshot, input?: HandlerInput) {
   const { setup } = call;
   let { draws } = setup;
   const repeat = bindCurrentRules((slot: ObjectSlot) => {
@@ -132,5 +133,5 @@ function nextPicks({ optionCounts, setup }: HandlerCall): readonly number[] | un
 /** Everything observable about a call. */
 const resultOf = (
   { sends, timers, optionCounts: choices }: HandlerCall,
-  state: JsonFields | undefined,
-): JsonFields => (state ? { state, sends, timers, choices } : { choices });
+  state: Snapshot | undefined,
+): Snapshot => (state ? { state, sends, timers, choices } : { choices });

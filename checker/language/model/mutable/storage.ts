@@ -12,7 +12,7 @@ import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
 import { Freezer } from './freeze.ts';
-import { type JsonFields, type JsonPath, reject, USE_REPLAY } from './frozen-json.ts';
+import { type KeyPath, reject, type Snapshot, USE_REPLAY } from './frozen-json.ts';
 import { byPath, type ObjectsByPath, snapshotOf, Thawer } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
@@ -21,13 +21,13 @@ export type AnyMutableRole = MutableRole<object, object, Message, string, unknow
 export type HandlerInput = readonly [
   table: 'on' | 'actions' | 'timers' | 'recover',
   name: string,
-  data: JsonFields | undefined,
+  data: Snapshot | undefined,
 ];
 
 /** The object of a process (`live`). Its closures are restored by calling `initial` again with the same choices (`picks`). */
 interface Instance {
   readonly live: object;
-  readonly closures: Map<object, JsonPath>;
+  readonly closures: Map<object, KeyPath>;
   readonly picks: readonly number[];
 }
 
@@ -35,7 +35,7 @@ interface Instance {
 export interface ObjectSlot {
   instance?: Instance;
   /** The path of each object in it after the last call. */
-  paths?: ReadonlyMap<object, JsonPath>;
+  paths?: ReadonlyMap<object, KeyPath>;
 }
 
 /** A call to replay. */
@@ -75,11 +75,11 @@ export class Storage {
   readonly freezeMessage = (live: object): Message => {
     const fields = new Freezer('message', this.#shared, !this.role.unordered).record(live);
     // It keeps the fields of the message, including `kind`.
-    return toStateValue(fields) as JsonFields & Message;
+    return toStateValue(fields) as Snapshot & Message;
   };
 
   /** Runs a call on a new copy of the object. Returns the next local state; undefined if the call is abandoned (not enabled). */
-  callOnCopy(call: HandlerCall, local?: JsonFields, input?: HandlerInput): JsonFields | undefined {
+  callOnCopy(call: HandlerCall, local?: Snapshot, input?: HandlerInput): Snapshot | undefined {
     if (this.role.replay) return this.#callAfterReplay(call, local, input);
     if (!local || !input) return this.callInPlace({}, call);
     const { instance, paths: before } = this.#thaw(local, call.setup);
@@ -100,7 +100,7 @@ export class Storage {
   }
 
   /** Like `callOnCopy`, but on the object in a slot, which is thawed only if the slot is empty. */
-  callInPlace(slot: ObjectSlot, call: HandlerCall, local?: JsonFields, input?: HandlerInput) {
+  callInPlace(slot: ObjectSlot, call: HandlerCall, local?: Snapshot, input?: HandlerInput) {
     if (!local || !input) {
       const live = this.#create();
       if (call.isAbandoned) return undefined;
@@ -116,7 +116,7 @@ export class Storage {
     return frozen.local;
   }
 
-  #callAfterReplay(call: HandlerCall, local?: JsonFields, input?: HandlerInput) {
+  #callAfterReplay(call: HandlerCall, local?: Snapshot, input?: HandlerInput) {
     const { context: original, sourcesFor, picks, draws } = call.setup;
     if (!sourcesFor) reject('holds/core cannot use replay, which stores every input forever.');
     // Only this method writes the field.
@@ -146,7 +146,7 @@ export class Storage {
   readonly #create = (): object => toObject(invoke(this.role.initial, CONTEXT));
 
   /** Runs a handler on a live object. Returns the objects of its input. */
-  #apply(live: object, [table, name, data]: HandlerInput): ReadonlyMap<object, JsonPath> {
+  #apply(live: object, [table, name, data]: HandlerInput): ReadonlyMap<object, KeyPath> {
     const thawer = new Thawer(this.#shared, !this.role.unordered);
     const inputParts = thawer.thaw(data && snapshotOf(data));
     const [input] = inputParts.keys();
@@ -156,7 +156,7 @@ export class Storage {
     return inputParts;
   }
 
-  #freezeView(live: object): JsonFields {
+  #freezeView(live: object): Snapshot {
     const { unordered, view, durable } = this.role;
     return new Freezer('view', this.#shared, !unordered).record(toObject(view?.(live)), durable);
   }
@@ -169,7 +169,7 @@ export class Storage {
       return closures.get(closure);
     };
     const local = this.role.view
-      ? { [OBJECT]: freezer.jsonOf(live, []), ...this.#freezeView(live) }
+      ? { [OBJECT]: freezer.freeze(live, []), ...this.#freezeView(live) }
       : freezer.record(live, this.role.durable);
     if (closures.size > 0) Object.assign(local, { [PICKS]: picks });
     return { local, paths: freezer.paths };
@@ -194,7 +194,7 @@ export class Storage {
     return first;
   }
 
-  #thaw(local: JsonFields, setup: CallSetup) {
+  #thaw(local: Snapshot, setup: CallSetup) {
     const picks = local[PICKS];
     const start = Array.isArray(picks) ? new HandlerCall({ ...setup, picks, draws: 0 }) : undefined;
     const template = start?.run(() => this.#freezeInitial(start.setup, this.#create()));

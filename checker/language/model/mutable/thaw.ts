@@ -7,13 +7,13 @@ import * as immutable from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';
 import { processesOf } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { JsonFields, JsonPath, ObjectJson, Tagged } from './frozen-json.ts';
-import { defineField, formatPath, isAtom, jsonField, reject } from './frozen-json.ts';
+import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './frozen-json.ts';
+import { defineField, formatPath, isAtom, reject, snapshotField } from './frozen-json.ts';
 
-const HIDDEN = jsonField('');
+const HIDDEN = snapshotField('');
 
 /** The snapshot in a result of `Freezer.record`, whose internal (hidden) fields take precedence over those that properties see. */
-export function snapshotOf(record: JsonFields): unknown {
+export function snapshotOf(record: Snapshot): unknown {
   const fields = {};
   for (const name of Object.keys(record)) {
     const hidden = name.startsWith(HIDDEN) && record[name];
@@ -22,19 +22,19 @@ export function snapshotOf(record: JsonFields): unknown {
       defineField(fields, name, record[name]);
   }
   // `Freezer.record` has put the header there, if there is one.
-  const header = record['~'] as Partial<ObjectJson> | undefined;
+  const header = record['~'] as Partial<ObjectSnapshot> | undefined;
   return { '~': 'object', ...header, fields };
 }
 
 /** Objects by their formatted paths. */
 export type ObjectsByPath = ReadonlyMap<string, object>;
 
-export const byPath = (paths: Iterable<readonly [object, JsonPath]>): ObjectsByPath =>
+export const byPath = (paths: Iterable<readonly [object, KeyPath]>): ObjectsByPath =>
   new Map(Array.from(paths, ([object, path]) => [formatPath(path), object]));
 
 /** Builds new objects from the snapshot of one state or message. */
 export class Thawer {
-  readonly #paths = new Map<object, JsonPath>();
+  readonly #paths = new Map<object, KeyPath>();
   readonly #constants: ConstantRegistry;
   /** If not, fields keep the order of the snapshot, which the purity test varies. */
   readonly #isOrdered: boolean;
@@ -51,14 +51,14 @@ export class Thawer {
   }
 
   /** Returns the objects with their paths, the root first. */
-  thaw(snapshot: unknown): ReadonlyMap<object, JsonPath> {
+  thaw(snapshot: unknown): ReadonlyMap<object, KeyPath> {
     this.#build(snapshot, []);
     if (!this.#hasLinks || this.#targets) return this.#paths;
     this.#targets = byPath(this.#paths);
     return this.thaw(snapshot);
   }
 
-  #build(snapshot: unknown, path: JsonPath): unknown {
+  #build(snapshot: unknown, path: KeyPath): unknown {
     if (isAtom(snapshot)) return snapshot;
     const child = (part: unknown, key: unknown) => this.#build(part, [...path, key]);
     if (Array.isArray(snapshot))
@@ -71,12 +71,12 @@ export class Thawer {
     }
     if (immutable.isImmutable(snapshot)) return snapshot;
     // Every other snapshot is an object: either a tagged one, or the fields of a plain object.
-    const fields = snapshot as JsonFields;
+    const fields = snapshot as Snapshot;
     const tagged: Tagged = '~' in fields ? (snapshot as Tagged) : { '~': 'object', fields };
     return tagged['~'] === 'object' ? this.#object(tagged, path) : this.#resolve(tagged);
   }
 
-  #resolve(snapshot: Exclude<Tagged, ObjectJson>): unknown {
+  #resolve(snapshot: Exclude<Tagged, ObjectSnapshot>): unknown {
     if (snapshot['~'] === 'immutable') return snapshot.value;
     if (snapshot['~'] === 'constant') return this.#constants.get(snapshot.key);
     if (snapshot['~'] === 'processes') return processesOf(snapshot.role);
@@ -88,8 +88,8 @@ export class Thawer {
   }
 
   #object(
-    { class: key, fields, items, order = [], symbols = {} }: ObjectJson,
-    path: JsonPath,
+    { class: key, fields, items, order = [], symbols = {} }: ObjectSnapshot,
+    path: KeyPath,
   ): object {
     // A class is stored as the key of its prototype.
     const prototype = typeof key === 'string' ? (this.#constants.get(key) as object) : null;
@@ -115,7 +115,7 @@ export class Thawer {
   }
 
   /** The object to fill: the new one, or an emptied one that something else refers to. */
-  #allocate(created: object, path: JsonPath): object {
+  #allocate(created: object, path: KeyPath): object {
     const old = (this.#targets ?? this.#template)?.get(formatPath(path));
     const object = old && overwrite(old, created) ? old : created;
     this.#paths.set(object, path);
