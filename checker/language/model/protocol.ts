@@ -27,8 +27,8 @@ import { type ProtocolInstance, type ProtocolProcess, rejectSharedIds } from './
 import type { Model } from './model.ts';
 import { ConstantRegistry } from './mutable/constants.ts';
 import type { Data, MutableContext, MutableRole } from './mutable/definition.ts';
-import { hasIdentity } from './mutable/frozen-json.ts';
 import { pureRole } from './mutable/pure-role.ts';
+import { hasIdentity } from './mutable/snapshot.ts';
 import type { ParameterDeclarations, ParameterValues, ValuesOf } from './parameters.ts';
 import { asyncRejection } from './rejections.ts';
 import type { ClockOf, Role } from './role.ts';

@@ -10,7 +10,7 @@ import { isHiddenField } from '../values/shape.ts';
 import type { AnyFunction } from '../values/wrappers.ts';
 import type { LostFields, ModelInstance, SystemAction } from './instance.ts';
 import { idsOfRole } from './lookup.ts';
-import { snapshotField } from './mutable/frozen-json.ts';
+import { snapshotField } from './mutable/snapshot.ts';
 import { initialStepsOf, NO_TIMERS, type Role } from './role.ts';
 
 /** A model without some of its actions. @throws ModelError if there is no such action */

@@ -12,8 +12,8 @@ import { createdEffects, type Message, type Send, Step, type TimerChange } from 
 import { asyncRejection } from '../rejections.ts';
 import type { AnyContext } from '../role.ts';
 import type { Commands } from './definition.ts';
-import { reject } from './frozen-json.ts';
 import { processLists } from './plain-data.ts';
+import { reject } from './snapshot.ts';
 
 /** Everything besides the object and the input that determines what a handler does. */
 export interface CallSetup {

@@ -7,7 +7,7 @@ import { isImmutable } from 'immutable';
 import { currentInspector } from '../../inspector.ts';
 import { node } from '../../sources/node-globals.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
-import { hasIdentity, isAtom, reject } from './frozen-json.ts';
+import { hasIdentity, isAtom, reject } from './snapshot.ts';
 
 const BUILT_INS = [Array, Map, Set, Date, Uint8Array, ...(node ? [node.Buffer] : [])];
 

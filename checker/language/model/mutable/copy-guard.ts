@@ -13,7 +13,7 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { differences } from '../../values/differences.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
 import type { CallSetup } from './call.ts';
-import { formatPath, reject, type Snapshot, USE_REPLAY } from './frozen-json.ts';
+import { formatPath, reject, type Snapshot, USE_REPLAY } from './snapshot.ts';
 import type { HandlerInput, ObjectSlot } from './storage.ts';
 
 /** A call on a copy, with its result and a function that repeats it on the uncopied object, which a slot holds. */

@@ -5,7 +5,7 @@ import type { ProcessId } from '../../values/process-id.ts';
 import type { Rising } from '../../values/rising.ts';
 import type { Message } from '../effects.ts';
 import type { Context, Delivered, Durable, Role } from '../role.ts';
-import type { Snapshot } from './frozen-json.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** The functions that the context of a mutable role adds. They act on the running step, so an object may keep them. */
 export interface Commands<M extends Message, TimerName extends string> {

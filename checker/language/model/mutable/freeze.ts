@@ -9,7 +9,8 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { isHiddenField } from '../../values/shape.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './frozen-json.ts';
+import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-data.ts';
+import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './snapshot.ts';
 import {
   defineField,
   formatPath,
@@ -18,8 +19,7 @@ import {
   reject,
   snapshotField,
   USE_REPLAY,
-} from './frozen-json.ts';
-import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-data.ts';
+} from './snapshot.ts';
 
 /** Immutable.js orders larger collections by hash, so the purity test could not try other orders. */
 const MAX_UNORDERED = 8;

@@ -5,7 +5,7 @@
 
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable } from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';
-import { isAtom } from './frozen-json.ts';
+import { isAtom } from './snapshot.ts';
 
 /** The lists of processes that contexts have returned, with their roles; null for `peers`. Symmetry could not rename a copy of one. */
 export const processLists = new WeakMap<object, string | null>();

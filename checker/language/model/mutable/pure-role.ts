@@ -12,8 +12,8 @@ import { bindCurrentRules } from '../rules.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { CopyGuard } from './copy-guard.ts';
-import { reject, type Snapshot, snapshotField } from './frozen-json.ts';
 import { toPlainData } from './plain-data.ts';
+import { reject, type Snapshot, snapshotField } from './snapshot.ts';
 import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';
 
 /** The internal field that counts the steps whose results depended on random numbers. It survives crashes, so that no id is drawn twice. */

@@ -12,7 +12,7 @@ import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
 import { Freezer } from './freeze.ts';
-import { type KeyPath, reject, type Snapshot, USE_REPLAY } from './frozen-json.ts';
+import { type KeyPath, reject, type Snapshot, USE_REPLAY } from './snapshot.ts';
 import { byPath, type ObjectsByPath, snapshotOf, Thawer } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;

@@ -7,8 +7,8 @@ import * as immutable from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';
 import { processesOf } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './frozen-json.ts';
-import { defineField, formatPath, isAtom, reject, snapshotField } from './frozen-json.ts';
+import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './snapshot.ts';
+import { defineField, formatPath, isAtom, reject, snapshotField } from './snapshot.ts';
 
 const HIDDEN = snapshotField('');
 
