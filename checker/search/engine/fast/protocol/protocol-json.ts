@@ -31,9 +31,9 @@ export function decodeProtocolState(parts: Decoders, state: Int32Array): StateJs
       const inbox = values.inboxes.envelopesOf(id(components.inboxOf(process)));
       return {
         local: values.local(id(process)),
-        condition,
+        status: condition,
         timers,
-        ahead,
+        timeSkew: ahead,
         clock,
         inbox: inbox.map((envelope) => ({
           from: values.process(values.senderOf(envelope)).id,
