@@ -31,7 +31,7 @@ export function linearize(
   const operations = threads.map((thread) =>
     thread.map((call) => ({
       operation: object.operationOf(call),
-      answer: call.answer === undefined ? undefined : object.responses.idOf(call.answer),
+      response: call.answer === undefined ? undefined : object.responses.idOf(call.answer),
       after: threads.map((others) => countBefore(call, others, ordering)),
     })),
   );

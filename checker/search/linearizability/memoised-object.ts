@@ -108,7 +108,7 @@ export class MissingResponse extends ModelError {
 
 const memoised = new WeakMap<AnyObject, MemoisedObject>();
 
-/** The memoised form of an object, which all histories share. */
+/** The memoised wrapper of an object, which all histories share. */
 export function memoisedObject(object: AnyObject): MemoisedObject {
   const cached = memoised.get(object) ?? new MemoisedObject(object);
   memoised.set(object, cached);

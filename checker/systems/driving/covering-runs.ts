@@ -140,7 +140,7 @@ const MAX_ADDED_STEPS = 20;
 
 /**
  * Extends an execution until no message is in flight and no timer is running, so that all consequences become visible. Messages arrive in
- * the order of sending, and time passes when there are none.
+ * the order of sending (`taken` is the one that a step consumes), and time passes when there are none.
  */
 function quiesce(configuration: Configuration, start: ModelExecution): ModelExecution {
   let run = start;

@@ -56,7 +56,7 @@ export async function findDivergence(
   return undefined;
 }
 
-/** Drives one implementation through one execution. Step 0 is the initial state. */
+/** Drives one implementation through one execution. Step 0 is the initial state, and a step's `taken` is the message that it consumes. */
 class DriverSession {
   readonly #steps: readonly Successor[];
   readonly #views: readonly StateView[];

@@ -126,7 +126,7 @@ export function coreOf<
   warnOfNetworkAssumptions(spec, never);
 
   const processSteps = new ProcessSteps(protocol);
-  const { form: json, types, requiredFields } = learnSchema(protocol, role, processSteps, records);
+  const { json, types, requiredFields } = learnSchema(protocol, role, processSteps, records);
   const projection = log && new Projection(protocol, log);
 
   const serializeSent = (sent: LocalStep['sent']) =>
@@ -211,7 +211,7 @@ function learnSchema(
   const requiredFields = states
     .map(fieldNames)
     .reduce((all, names) => all.filter((name) => names.includes(name)));
-  return { form: json, types, requiredFields };
+  return { json, types, requiredFields };
 }
 
 /** The names of the fields of a plain object. A Record has defaults for those that are missing. */

@@ -47,8 +47,8 @@ class GraphBuilder {
       targets[edge] = to;
       labels[edge] = label;
     }
-    const about = (edge: number) => this.#info[labels[edge]!]!;
-    return { size, roots: new Int32Array(0), starts, targets, labels, transactions, infoOf: about };
+    const infoOf = (edge: number) => this.#info[labels[edge]!]!;
+    return { size, roots: new Int32Array(0), starts, targets, labels, transactions, infoOf };
   }
 }
 
