@@ -52,7 +52,7 @@ export class LinearizationSearch {
     this.#states = [initial];
     for (const operations of threads) {
       this.counts.push(0);
-      for (const { response: answer } of operations) if (answer !== undefined) this.remaining++;
+      for (const { response } of operations) if (response !== undefined) this.remaining++;
     }
   }
 
@@ -96,9 +96,10 @@ export class LinearizationSearch {
   }
 
   /** The state after an operation; -1 if it cannot come here, or need not because it has no response and changes nothing. */
-  #stateAfter({ operation, response: answer }: ThreadOperation, state: number): number {
+  #stateAfter({ operation, response }: ThreadOperation, state: number): number {
     const effect = this.#object.effectOf(state, operation);
-    const isValid = answer === undefined ? effect?.state !== state : effect?.response === answer;
+    const isValid =
+      response === undefined ? effect?.state !== state : effect?.response === response;
     return effect !== null && isValid ? effect.state : -1;
   }
 

@@ -158,7 +158,7 @@ function bindHandler(
 function handlerCallFor(
   { transition, taken, choice }: Successor,
   { id, role }: ProtocolProcess,
-  carried: ReadonlyMap<Envelope, unknown>,
+  payloads: ReadonlyMap<Envelope, unknown>,
 ): HandlerCall | undefined {
   const message = taken && { ...taken.message, from: taken.from };
   switch (transition.kind) {
@@ -171,7 +171,7 @@ function handlerCallFor(
       const isOptional = !Object.hasOwn(role.on ?? {}, kind);
       return {
         path: ['on', kind],
-        input: [message, id, taken && carried.get(taken), choice],
+        input: [message, id, taken && payloads.get(taken), choice],
         isOptional,
       };
     }

@@ -71,8 +71,8 @@ export class PropertyMonitor {
   follow(localStep: LocalStep): void {
     this.stepKinds.add(stepKindName(localStep));
     const { kind, processIndex, line, before, after } = localStep;
-    const condition = kind === 'crash' ? 'down' : 'up';
-    const hasNewStatus = condition !== this.#state.processes[processIndex]!.status;
+    const status = kind === 'crash' ? 'down' : 'up';
+    const hasNewStatus = status !== this.#state.processes[processIndex]!.status;
     if (before === after && !hasNewStatus) return;
     this.changes++;
     if (this.#work > MAX_WORK) return;
@@ -85,7 +85,7 @@ export class PropertyMonitor {
     const nextProcesses = processes.with(processIndex, {
       ...processes[processIndex]!,
       local: after,
-      status: condition,
+      status,
     });
     this.#state = { ...this.#state, processes: nextProcesses, history };
     this.#work += weightedLength(this.#state) ** 2;

@@ -100,14 +100,14 @@ class PathSearch {
 
   /** The edges that complete one more dependency, each with its source node. Visits all nodes that lead to them. */
   #completingEdges(isInside: NodePredicate): readonly EdgeFrom[] {
-    const { starts, targets, infoOf: about } = this.#graph;
+    const { starts, targets, infoOf } = this.#graph;
     const found: EdgeFrom[] = [];
     for (const node of this.#frontier)
       for (let edge = starts[node]!; edge < starts[node + 1]!; edge++) {
         this.steps++;
         const target = targets[edge]!;
         if (!isInside(target)) continue;
-        if (about(edge).reason === undefined) this.#reach(target, edge, node);
+        if (infoOf(edge).reason === undefined) this.#reach(target, edge, node);
         else found.push([edge, node]);
       }
     return found;
@@ -123,14 +123,14 @@ class PathSearch {
 
   /** The dependencies on the path to a node, followed by one more edge. */
   #dependenciesTo(end: number, last: number): readonly Dependency[] {
-    const { infoOf: about, transactions, targets } = this.#graph;
+    const { infoOf, transactions, targets } = this.#graph;
     const edges = [end];
     let node = last;
     for (; this.#edge[node]! >= 0; node = this.#previous[node]!) edges.push(this.#edge[node]!);
     let from = transactions[node]!;
     let append: Dependency['append'];
     return edges.reverse().flatMap((edge) => {
-      const { reason, ...label } = about(edge);
+      const { reason, ...label } = infoOf(edge);
       append = label.append ?? append;
       if (reason === undefined) return [];
       const dependency: Dependency = { from, to: transactions[targets[edge]!]!, reason, append };

@@ -29,9 +29,9 @@ class GraphBuilder {
   readonly #ends: (readonly [from: number, to: number])[] = [];
   readonly #info: Partial<Dependency>[] = [];
 
-  add(from: number, to: number, about: Partial<Dependency> = {}): void {
+  add(from: number, to: number, info: Partial<Dependency> = {}): void {
     this.#ends.push([from, to]);
-    this.#info.push(about);
+    this.#info.push(info);
   }
 
   build(transactions: Int32Array): DependencyGraph {
@@ -78,7 +78,7 @@ export function buildGraph(
   for (const [txn, { answers, isLast }] of history.entries())
     if (isLast) edges.add(end, readNode(txn), { reason: 'ended before' });
     else if (answers) edges.add(appendNode(txn), end);
-  for (const { from, to, ...about } of extraEdges) edges.add(appendNode(from), readNode(to), about);
+  for (const { from, to, ...info } of extraEdges) edges.add(appendNode(from), readNode(to), info);
   const transactions = Int32Array.from({ length: size }, (_, node) =>
     node < nodesPerTxn * history.length ? Math.floor(node / nodesPerTxn) : -1,
   );

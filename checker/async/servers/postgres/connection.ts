@@ -127,7 +127,7 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   }
 
   get timeout(): Timeout | undefined {
-    return this.inFlight?.isBlocked ? this.timeouts.running : undefined;
+    return this.inFlight?.isBlocked ? this.timeouts.activeTimeout : undefined;
   }
 
   /** Ends the wait of the request in flight with the error of its timeout. */
@@ -234,9 +234,9 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   }
 
   protected override rewrite(request: PostgresRequest): PostgresRequest {
-    const { dependencies: uses } = this.#backends;
-    uses.note(request.sql, this.tap.clock);
-    this.timeouts.noteSent(uses.sourceOf(request.sql), this.tap.clock.elapsed);
+    const { dependencies } = this.#backends;
+    dependencies.note(request.sql, this.tap.clock);
+    this.timeouts.noteSent(dependencies.sourceOf(request.sql), this.tap.clock.elapsed);
     this.#session.noteSent(request, this.#mayChangeSession(request.sql));
     return request;
   }

@@ -32,7 +32,7 @@ export class SessionTimeouts {
   /** Orders the statements by when they were sent, which unlike the order of a pool's connections is repeatable. */
   sendOrder = 0;
   /** The timeout of the statement that is waiting, if any. */
-  running: Timeout | undefined;
+  activeTimeout: Timeout | undefined;
   readonly #run: (sql: string) => Promise<WireResponse | undefined>;
   /** In milliseconds, where 0 means none. */
   #values: Partial<Record<(typeof NAMES)[number], number>> = {};
@@ -63,7 +63,12 @@ export class SessionTimeouts {
   noteSent(source: string, time: number): void {
     this.sendOrder = ++statementCount;
     this.#mayChange ||= MAY_SET.test(source);
-    [this.#source, this.#sentAt, this.#lock, this.running] = [source, time, undefined, undefined];
+    [this.#source, this.#sentAt, this.#lock, this.activeTimeout] = [
+      source,
+      time,
+      undefined,
+      undefined,
+    ];
   }
 
   /** Prepares the session for a statement. */
@@ -81,7 +86,7 @@ export class SessionTimeouts {
 
   /** Notes that the statement waits. `lock_timeout` counts from the beginning of the wait for each lock. */
   noteWait(lock: string | undefined, time: number): void {
-    if (this.running !== undefined && lock === this.#lock) return;
+    if (this.activeTimeout !== undefined && lock === this.#lock) return;
     this.#lock = lock;
     const timeout = (name: NonNullable<Timeout['name']>, start: number): Timeout => {
       const wait = this.#values[name] || Infinity;
@@ -91,8 +96,8 @@ export class SessionTimeouts {
     const statementTimeout = timeout('statement_timeout', this.#sentAt);
     const first = lockTimeout.due < statementTimeout.due ? lockTimeout : statementTimeout;
     if (MENTIONS_TIMEOUT.test(this.#source))
-      this.running = { name: undefined, wait: 1, due: time + 1 };
-    else this.running = NEEDS_REAL.test(this.#source) ? { ...first, name: undefined } : first;
+      this.activeTimeout = { name: undefined, wait: 1, due: time + 1 };
+    else this.activeTimeout = NEEDS_REAL.test(this.#source) ? { ...first, name: undefined } : first;
   }
 
   /** Unlike SELECT, SHOW and SET do not make a transaction take its snapshot. */

@@ -120,9 +120,9 @@ function formatProperties(
   { configuration, monitor, source }: ValidatedLog,
   colours: Colours,
 ): readonly string[] {
-  const { results: findings } = monitor;
+  const { results } = monitor;
   return configuration.properties.flatMap(({ name, kind }) => {
-    const propertyResult = findings.get(name);
+    const propertyResult = results.get(name);
     if (propertyResult !== undefined && 'unchecked' in propertyResult)
       return [`  ? unchecked   ${name}: ${propertyResult.unchecked}`];
     if (isWitness(kind))
