@@ -11,7 +11,7 @@ export function exportedSpecs(modules: Readonly<Record<string, object>>): readon
     for (const value of values) if (isSpec(value) && !files.has(value)) files.set(value, file);
   };
   const all = Object.entries(modules).map(
-    ([file, values]) => [file, Object.values(values)] as const,
+    ([file, module]) => [file, Object.values(module)] as const,
   );
   for (const [file, values] of all) add(file, values);
   for (const [file, values] of all) add(file, values.filter(Array.isArray).flat());
