@@ -23,9 +23,8 @@ const MAX_LISTED = 20;
 
 /** The error message for an unknown name, with the most similar known name, or else all of them. @param kind such as `spec` */
 export function unknownName(kind: string, name: string, known: readonly string[]): string {
-  const shownNames = known.length > MAX_LISTED ? [...known.slice(0, MAX_LISTED), '…'] : known;
-  const list =
-    known.length === 0 ? ' None are available.' : ` Choose from: ${shownNames.join(', ')}.`;
+  const names = known.length > MAX_LISTED ? [...known.slice(0, MAX_LISTED), '…'] : known;
+  const list = known.length === 0 ? ' None are available.' : ` Choose from: ${names.join(', ')}.`;
   return `There is no ${kind} named "${name}".${suggestion(name, known) || list}`;
 }
 

@@ -118,12 +118,10 @@ export const havingFields =
 export const fields =
   (validators: Readonly<Record<string, Validator>>): Validator =>
   (value, path) => {
-    const unknownField = Object.keys(Object(value)).find(
-      (name) => !Object.hasOwn(validators, name),
-    );
+    const extra = Object.keys(Object(value)).find((name) => !Object.hasOwn(validators, name));
     return (
       aPlainObject(value, path) ??
-      (unknownField && unknownName(`field of ${path}`, unknownField, Object.keys(validators))) ??
+      (extra && unknownName(`field of ${path}`, extra, Object.keys(validators))) ??
       havingFields(validators)(value, path)
     );
   };

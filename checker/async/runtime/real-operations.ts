@@ -39,7 +39,7 @@ const OPERATIONS: readonly (readonly [types: RegExp, description: string, remedy
 ];
 
 /** Resources that no code waits for. A blob in memory is read at once. */
-const IGNORED_TYPES = ['BLOBREADER', 'DNSCHANNEL', 'ELDHISTOGRAM'];
+const IGNORED = ['BLOBREADER', 'DNSCHANNEL', 'ELDHISTOGRAM'];
 
 /** Reports an async resource unless it is known to finish synchronously. So the operations of native add-ons are reported, too. */
 export function watchOperation(
@@ -56,8 +56,7 @@ export function watchOperation(
   // A job of `node:crypto` returns its error and its result if it is synchronous.
   else if (type.endsWith('REQUEST') && 'run' in resource)
     afterCall(resource, 'run', (result) => Array.isArray(result) || inThreadPool());
-  else if (!IGNORED_TYPES.includes(type))
-    report(() => blockedMessage(`a native operation (${type})`));
+  else if (!IGNORED.includes(type)) report(() => blockedMessage(`a native operation (${type})`));
 }
 
 /** Only the timers of Node.js itself start unreferenced and without arguments, such as the one that expires the cached `Date` header. */

@@ -179,10 +179,8 @@ export function readyTimers<Timer extends PendingTimer>(
 ): readonly (readonly [id: number, timer: Timer])[] {
   if (timers.size === 0) return [];
   const next = [...timers].filter(([, { isNext }]) => isNext);
-  const hasMinDelay = next.some(
-    ([, { kind, wait }]) => kind !== 'immediate' && delayOf(wait) === 1,
-  );
-  return next.filter(([, { kind, due }]) => hasMinDelay || kind === 'immediate' || due <= time());
+  const has1ms = next.some(([, { kind, wait }]) => kind !== 'immediate' && delayOf(wait) === 1);
+  return next.filter(([, { kind, due }]) => has1ms || kind === 'immediate' || due <= time());
 }
 
 /** Whether pending timers keep a process from exiting. */

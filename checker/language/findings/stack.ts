@@ -141,8 +141,6 @@ function relativePath(path: string): string {
   const from = pathOf(folder).replace(/\/$/, '').split('/');
   const to = path.split('/');
   const mismatch = from.findIndex((name, index) => name !== to[index]);
-  const prefixLength = mismatch < 0 ? from.length : mismatch;
-  return prefixLength === 0
-    ? path
-    : [...from.slice(prefixLength).fill('..'), ...to.slice(prefixLength)].join('/');
+  const depth = mismatch < 0 ? from.length : mismatch;
+  return depth === 0 ? path : [...from.slice(depth).fill('..'), ...to.slice(depth)].join('/');
 }

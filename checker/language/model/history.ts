@@ -18,7 +18,7 @@ import type { Protocol } from './protocol.ts';
 import type { Rules } from './rules.ts';
 
 /** The initial local states: for each role, a map from process to local state. */
-export type InitialLocals<Locals> = {
+export type Initial<Locals> = {
   readonly [Name in keyof Locals]: Map<ProcessId, Locals[Name]>;
 };
 
@@ -28,7 +28,7 @@ export type InitialLocals<Locals> = {
  */
 export interface HistoryDefinition<Locals, History, Event> {
   /** The initial history, or a function that computes it from the initial local states. */
-  readonly initial: History | ((start: InitialLocals<Locals>) => History);
+  readonly initial: History | ((start: Initial<Locals>) => History);
   /** For each role, a function that returns the event that a step stands for, or undefined if the history does not change. */
   readonly note: {
     readonly [Name in keyof Locals]?: (
@@ -112,7 +112,7 @@ const ARGUMENTS = {
 const groupByRole = (
   { roles, processes }: ProtocolInstance,
   locals: readonly unknown[],
-): InitialLocals<Record<string, unknown>> =>
+): Initial<Record<string, unknown>> =>
   fromKeys(Object.keys(roles), (role) =>
     Map(
       processes.flatMap(({ id, roleName }, index): [ProcessId, unknown][] =>

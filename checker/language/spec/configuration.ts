@@ -214,10 +214,8 @@ const overriddenDefaults = (
     Object.keys(change?.set ?? {}).flatMap((name) => {
       // A variant that changes the model raises a bound only to make room for its counterexample.
       if (change && changesModel(change) && Object.hasOwn(bounds, name)) return [];
-      const defaultValue = parameters[name]?.default;
-      return defaultValue === undefined || defaultValue === values[name]
-        ? []
-        : [[name, defaultValue]];
+      const original = parameters[name]?.default;
+      return original === undefined || original === values[name] ? [] : [[name, original]];
     }),
   );
 
@@ -277,9 +275,8 @@ function modelOf(
   values: ParameterValues,
 ): ModelInstance {
   const { rules } = model;
-  const baseModel = withoutActions(model.instantiate(values), omitted);
-  const changedModel =
-    change === undefined ? baseModel : withoutDurableFields(baseModel, change.forgets);
+  const base = withoutActions(model.instantiate(values), omitted);
+  const changedModel = change === undefined ? base : withoutDurableFields(base, change.forgets);
   if (Object.keys(rules).length === 0) return changedModel;
   const byRule = (byName: Readonly<Record<string, Rule>> = {}): ReadonlyMap<Rule, Rule> =>
     new Map(Object.entries(byName).map(([name, other]) => [lookUp('rule', name, rules), other]));

@@ -199,7 +199,7 @@ export function spec<
   const variants = variantsOf(model.rules, definition.variants ?? {});
   const propertyNames = properties.map(({ name }) => name);
   rejectDuplicates(specName, 'property', propertyNames);
-  const own = [
+  const parameterEntries = [
     ...Object.entries(model.parameters).map(
       ([name, declared]) => [name, withFault(name, parameterOf(declared), definition)] as const,
     ),
@@ -209,10 +209,10 @@ export function spec<
   validateParameterNames(
     specName,
     RESERVED[model.kind],
-    own.map(([name]) => name),
+    parameterEntries.map(([name]) => name),
   );
   const parameters = [
-    ...own,
+    ...parameterEntries,
     ...(families.length === 0 ? [] : [['rising', parameterOf(true)] as const]),
     ...(model.kind === 'protocol'
       ? environmentParameters(definition, [

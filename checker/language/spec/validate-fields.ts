@@ -167,7 +167,7 @@ export function validateSpecFields(
   {
     kind,
     parameters,
-    faults: modelFaults,
+    faults: budgets,
   }: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'faults'>,
   definition: EnvironmentDefinition<string>,
 ): void {
@@ -180,7 +180,7 @@ export function validateSpecFields(
   const isAllowed = (field: string) =>
     Object.hasOwn(COMMON, field) ||
     (field === 'faults' && Object.keys(faults).every((fault) => Object.hasOwn(parameters, fault)));
-  if (modelFaults?.includes('delay') === false && 'delay' in faults)
+  if (budgets?.includes('delay') === false && 'delay' in faults)
     throw new ModelError(
       `${spec}: the fault delay needs real servers or live fakes. With snapshots, late responses are explored within the bound preemptions.`,
     );
@@ -189,6 +189,6 @@ export function validateSpecFields(
       `${spec}: a state-machine model has no network and no processes that could crash. Remove faults from the spec.`,
     );
   for (const fault of Object.keys(faults))
-    rejectUnknown('fault', fault, [...new Set([...FAULTS, ...(modelFaults ?? [])])]);
+    rejectUnknown('fault', fault, [...new Set([...FAULTS, ...(budgets ?? [])])]);
   validateArguments(spec, ALL, { ...definition });
 }

@@ -104,7 +104,7 @@ export class Storage {
     if (!local || !input) {
       const live = this.#create();
       if (call.isAbandoned) return undefined;
-      const initial = this.#freezeInitial(call.setup, live);
+      const initial = this.#register(call.setup, live);
       slot.instance = initial.instance;
       return initial.local;
     }
@@ -176,7 +176,7 @@ export class Storage {
   }
 
   /** Freezes a result of `initial`. The first time, it is compared with a second result, which shares only constants with it. */
-  #freezeInitial(setup: CallSetup, live: object) {
+  #register(setup: CallSetup, live: object) {
     const key = `${setup.context.self} ${setup.picks}`;
     const second = this.#checkedInitials.has(key)
       ? undefined
@@ -197,7 +197,7 @@ export class Storage {
   #thaw(local: Snapshot, setup: CallSetup) {
     const picks = local[PICKS];
     const start = Array.isArray(picks) ? new HandlerCall({ ...setup, picks, draws: 0 }) : undefined;
-    const template = start?.run(() => this.#freezeInitial(start.setup, this.#create()));
+    const template = start?.run(() => this.#register(start.setup, this.#create()));
     const thawer = new Thawer(this.#constants, !this.role.unordered, template?.parts);
     const paths = thawer.thaw(this.role.view ? local[OBJECT] : snapshotOf(local));
     const [live = {}] = paths.keys();
