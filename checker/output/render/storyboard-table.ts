@@ -70,15 +70,15 @@ export function drawStoryboardTable(
     0,
     Math.max(MIN_STEPS, height / rowHeight([])),
   );
-  const names = widthOfAll([INITIAL_LABEL, ...keySteps.map(stepName)]) + PADDING;
+  const names = widthOfAll([START_LABEL, ...keySteps.map(stepName)]) + PADDING;
   const widths = fitColumns(
     all,
     [0, ...keySteps.map(({ number }) => number)],
     width - names - EVENT_WIDTH,
   );
   const columns = [...widths.keys()];
-  const hiddenColumns = all.filter((column) => !widths.has(column));
-  const freeWidth = width - names - sum([...widths.values()]) - 2 * PADDING;
+  const omitted = all.filter((column) => !widths.has(column));
+  const space = width - names - sum([...widths.values()]) - 2 * PADDING;
   const owners = columns.map(({ owner }, index) =>
     owner === columns[index - 1]?.owner ? [] : [paragraph(owner, TABLE_NAME, Infinity)],
   );
@@ -87,7 +87,7 @@ export function drawStoryboardTable(
     { name: 'fields', cells: [[], [], ...columns.map(headerOf)], style: TABLE_HEADER },
     {
       name: 'frame_0',
-      cells: [[INITIAL_LABEL], [], ...columns.map((column) => cellOf(column, 0))],
+      cells: [[START_LABEL], [], ...columns.map((column) => cellOf(column, 0))],
       style: ROW,
     },
   ].filter(() => columns.length > 0);
@@ -95,14 +95,10 @@ export function drawStoryboardTable(
   let remaining =
     height - sum(head.map(({ cells }) => rowHeight(cells))) - (end ? 3 : 1) * rowHeight([]);
   const stepRows = keySteps
-    .map((displayStep) => {
-      const { number: step, transition } = displayStep;
-      const event = describeStep(trace, displayStep, hiddenColumns, freeWidth);
-      const cells = [
-        [stepName(displayStep)],
-        event,
-        ...columns.map((column) => cellOf(column, step)),
-      ];
+    .map((entry) => {
+      const { number: step, transition } = entry;
+      const event = describeStep(trace, entry, omitted, space);
+      const cells = [[stepName(entry)], event, ...columns.map((column) => cellOf(column, step))];
       const style = isFault(transition) ? FAULT_ROW : ROW;
       return {
         name: `frame_${step}`,
@@ -141,24 +137,24 @@ const stepName = ({ number, lane = '' }: DisplayStep) =>
 /** Describes a step, with its caption, its changes to the fields that have no column, and a variant's wrong results (`overruled`). */
 function describeStep(
   { frames }: Trace,
-  displayStep: DisplayStep,
-  hiddenColumns: readonly Column[],
+  entry: DisplayStep,
+  omitted: readonly Column[],
   width: number,
 ) {
-  const caption = frames?.find(({ step }) => step === displayStep.number)?.text ?? [];
-  const effects = [caption, changesIn(hiddenColumns, displayStep), describeUndelivered(displayStep)]
+  const caption = frames?.find(({ step }) => step === entry.number)?.text ?? [];
+  const effects = [caption, changesIn(omitted, entry), describeUndelivered(entry)]
     .flat()
     .join(', ');
   return [
-    paragraph(`${transitionText(displayStep)}${effects && `: ${effects}`}`, CHANGE, width),
-    ...displayStep.overruled.map((line) => paragraph(line, WRONG_RESULT, width)),
+    paragraph(`${transitionText(entry)}${effects && `: ${effects}`}`, CHANGE, width),
+    ...entry.overruled.map((line) => paragraph(line, WRONG_RESULT, width)),
   ];
 }
 
 const noteRow = (name: string, text = '', style = LOOP_LABEL): readonly Row[] =>
   text === '' ? [] : [{ name, cells: [[paragraph(text, style, Infinity)]] }];
 
-const INITIAL_LABEL = paragraph('initially', UNCHANGED, Infinity);
+const START_LABEL = paragraph('initially', UNCHANGED, Infinity);
 
 const sum = (all: readonly number[]): number => all.reduce((total, value) => total + value, 0);
 

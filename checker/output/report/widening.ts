@@ -28,18 +28,18 @@ const MAX_NAME_WIDTH = 36;
 const MAX_TARGETS = 4;
 
 /** Lists the searches that used the remaining time: first the exhaustive ones, then the partial ones. */
-export function wideningReport(spec: Spec, widening: WideningResult, paint: Colours): string {
+export function wideningReport(spec: Spec, widening: WideningResult, ansi: Colours): string {
   const { scopes, exhaustive, errors, isOutdated, violated } = widening;
   const isWithinScopes = scopes.unfinished.length > 0;
   if (!isWithinScopes && exhaustive.raisable.length === 0)
     return '  There are no larger configurations to try: the spec has no bounds, and no parameter sets a\n  number of processes.\n\n';
   const heading = [
     ...(isWithinScopes ? hanging('', scopesText(widening)) : [largerTitle(widening)]).map(
-      paint.bold,
+      ansi.bold,
     ),
     ...(isOutdated ? [OUTDATED_NOTE] : []),
   ];
-  const guided = widening.guided.length === 0 ? [] : [paint.bold(guidedTitle(widening))];
+  const guided = widening.guided.length === 0 ? [] : [ansi.bold(guidedTitle(widening))];
   if (violated !== undefined) return [...heading, ...guided, ''].join('\n');
   return [
     ...heading,
