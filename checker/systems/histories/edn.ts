@@ -1,4 +1,4 @@
-/** Reads EDN, the data format of Clojure, in which Jepsen writes its histories. */
+/** Reads EDN, the data format of Clojure, in which Jepsen writes its histories. As in Lisp, a form is the syntax of one value. */
 
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@nextjournal/lezer-clojure';

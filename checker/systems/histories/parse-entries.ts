@@ -1,4 +1,7 @@
-/** Parses a Jepsen-style history file, in EDN, JSON or Jepsen's log format, into invocation and completion entries for `holds history`. */
+/**
+ * Parses a Jepsen-style history file, in EDN, JSON or Jepsen's log format, into invocation and completion entries for `holds history`. A
+ * form is a syntax node of EDN, Clojure's data format.
+ */
 
 import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import { parseExactJson, parseExactNumber, parseJsonLine } from '../../language/exact-json.ts';
