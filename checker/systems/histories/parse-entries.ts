@@ -162,24 +162,24 @@ function* locateMaps(
   const all = parseForms(text).flatMap((topLevel) =>
     isList(topLevel) ? childForms(topLevel) : topLevel,
   );
-  for (const [index, json] of all.entries()) {
-    const isMap = json.name === 'Map';
-    gapStart ??= json.from;
+  for (const [index, form] of all.entries()) {
+    const isMap = form.name === 'Map';
+    gapStart ??= form.from;
     if (!isMap && index < all.length - 1) continue;
     // An entry that is misparsed, as after an unbalanced quote, leaves its type in the text between maps.
-    const typeOffset = text.slice(gapStart, isMap ? json.from : json.to).search(TYPE_OUTSIDE_MAP);
+    const typeOffset = text.slice(gapStart, isMap ? form.from : form.to).search(TYPE_OUTSIDE_MAP);
     if (typeOffset >= 0)
       yield { line: lineAt(gapStart + typeOffset + 1), read: rejectTypeOutsideMap };
     if (!isMap) continue;
     gapStart = undefined;
-    const source = text.slice(json.from, json.to);
+    const source = text.slice(form.from, form.to);
     const isTruncated =
       mayBeTruncated &&
-      isUnclosed(json) &&
+      isUnclosed(form) &&
       !TYPE_IN_MAP.test(source.slice(source.search(TYPE_IN_MAP) + 1));
     yield {
-      line: lineAt(json.from),
-      read: () => (isTruncated ? undefined : parseMapEntry(json, text)),
+      line: lineAt(form.from),
+      read: () => (isTruncated ? undefined : parseMapEntry(form, text)),
     };
   }
 }
@@ -192,12 +192,12 @@ function rejectTypeOutsideMap(): never {
 
 const isList = ({ name }: Form): boolean => name === 'Vector' || name === 'List';
 
-function parseMapEntry(json: Form, text: string): Omit<HistoryEntry, 'line'> {
-  if (isUnclosed(json)) throw new Error('it is incomplete');
-  const source = text.slice(json.from, json.to);
+function parseMapEntry(form: Form, text: string): Omit<HistoryEntry, 'line'> {
+  if (isUnclosed(form)) throw new Error('it is incomplete');
+  const source = text.slice(form.from, form.to);
   // A JSON object has only string keys.
   if (/^\{\s*"/.test(source)) return jsonEntry(parseExactJson(source) as Fields);
-  const all = mapEntries(json, text);
+  const all = mapEntries(form, text);
   const fields = FIELD_NAMES.flatMap((name) => {
     const value = all.get(name);
     return value === undefined ? [] : [[name, formToValue(value, text)]];
