@@ -93,7 +93,7 @@ export async function runRegression(
   const hasAllSpecs = loaded.errors.length === 0 && !isFile(request.spec ?? '');
   const names = loaded.specs.map(({ name }) => name);
   const summary = resultsFiles(names, hasAllSpecs, newResults, io.files);
-  const summaryFiles = await compareFiles(
+  const compared = await compareFiles(
     summary.files,
     request.update,
     io.files,
@@ -104,13 +104,12 @@ export async function runRegression(
     .map(({ report }) => report.result.spec);
   const known = { all: hasAllSpecs && request.spec === undefined, holding: passing };
   const obsolete = await findObsoleteFiles(selected, known, io.files);
-  const removesObsolete = request.update && !isInterrupted;
-  if (removesObsolete) for (const path of obsolete) io.files.remove(path);
+  const removes = request.update && !isInterrupted;
+  if (removes) for (const path of obsolete) io.files.remove(path);
   const report = (format: Format, palette: Colours) =>
     format === 'json'
-      ? formatJsonFile(jsonRegression(rows, planned, summaryFiles, obsolete))
-      : regressionSummary(rows, planned, summaryFiles, palette) +
-        obsoleteText(obsolete, removesObsolete);
+      ? formatJsonFile(jsonRegression(rows, planned, compared, obsolete))
+      : regressionSummary(rows, planned, compared, palette) + obsoleteText(obsolete, removes);
   io.out.write(report(request.format, colours));
   const lines = () => rows.map((row) => regressionLines(row, width, createColours(false))).join('');
   await writeOutputs(
@@ -122,13 +121,13 @@ export async function runRegression(
       results: results.map(({ report }) => report.result),
       suites: () => [
         ...rows.map((row) => suiteOfRow(row, specs, io.files)),
-        suiteOfFiles(summaryFiles),
+        suiteOfFiles(compared),
       ],
     },
     io,
   );
   if (isInterrupted) return EXIT.interrupted;
-  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, summaryFiles));
+  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, compared));
 }
 
 const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
@@ -232,8 +231,8 @@ async function scopeOfTrace(configurations: readonly Configuration[], files: Fil
   return scope === first ? undefined : scope;
 }
 
-function exitCode(rows: readonly Regression[], summaryFiles: readonly ComparedFile[]): ExitCode {
+function exitCode(rows: readonly Regression[], compared: readonly ComparedFile[]): ExitCode {
   const states = rows.map(rowStatus);
-  if (states.includes('failed') || !summaryFiles.every(isCurrent)) return EXIT.violated;
+  if (states.includes('failed') || !compared.every(isCurrent)) return EXIT.violated;
   return states.includes('undecided') ? EXIT.inconclusive : EXIT.ok;
 }
