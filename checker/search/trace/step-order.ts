@@ -65,7 +65,7 @@ function bestOrder(steps: readonly TraceStep[], from: number, end: number): read
       const index = chain[counts[process]!];
       if (index === undefined || !isSent(index, counts)) return [];
       return {
-        counts.with(process, counts[process]! + 1),
+        counts: counts.with(process, counts[process]! + 1),
         last: process,
         order: [...order, index],
         cost: cost + (process === last ? 0 : 1) + delayCost(index, from + order.length),
