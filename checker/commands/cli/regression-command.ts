@@ -93,12 +93,7 @@ export async function runRegression(
   const hasAllSpecs = loaded.errors.length === 0 && !isFile(request.spec ?? '');
   const names = loaded.specs.map(({ name }) => name);
   const summary = resultsFiles(names, hasAllSpecs, newResults, io.files);
-  const compared = await compareFiles(
-    summary.files,
-    request.update,
-    io.files,
-    summary.isEquivalent,
-  );
+  const common = await compareFiles(summary.files, request.update, io.files, summary.isEquivalent);
   const passing = results
     .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
     .map(({ report }) => report.result.spec);
@@ -108,8 +103,8 @@ export async function runRegression(
   if (removes) for (const path of obsolete) io.files.remove(path);
   const report = (format: Format, palette: Colours) =>
     format === 'json'
-      ? formatJsonFile(jsonRegression(rows, planned, compared, obsolete))
-      : regressionSummary(rows, planned, compared, palette) + obsoleteText(obsolete, removes);
+      ? formatJsonFile(jsonRegression(rows, planned, common, obsolete))
+      : regressionSummary(rows, planned, common, palette) + obsoleteText(obsolete, removes);
   io.out.write(report(request.format, colours));
   const lines = () => rows.map((row) => regressionLines(row, width, createColours(false))).join('');
   await writeOutputs(
@@ -119,15 +114,12 @@ export async function runRegression(
       traces: [],
       configurations: [],
       results: results.map(({ report }) => report.result),
-      suites: () => [
-        ...rows.map((row) => suiteOfRow(row, specs, io.files)),
-        suiteOfFiles(compared),
-      ],
+      suites: () => [...rows.map((row) => suiteOfRow(row, specs, io.files)), suiteOfFiles(common)],
     },
     io,
   );
   if (isInterrupted) return EXIT.interrupted;
-  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, compared));
+  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, common));
 }
 
 const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
@@ -231,8 +223,8 @@ async function scopeOfTrace(configurations: readonly Configuration[], files: Fil
   return scope === first ? undefined : scope;
 }
 
-function exitCode(rows: readonly Regression[], compared: readonly ComparedFile[]): ExitCode {
+function exitCode(rows: readonly Regression[], common: readonly ComparedFile[]): ExitCode {
   const states = rows.map(rowStatus);
-  if (states.includes('failed') || !compared.every(isCurrent)) return EXIT.violated;
+  if (states.includes('failed') || !common.every(isCurrent)) return EXIT.violated;
   return states.includes('undecided') ? EXIT.inconclusive : EXIT.ok;
 }
