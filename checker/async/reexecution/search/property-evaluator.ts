@@ -16,7 +16,7 @@ import { Endings, hangIn, openTransactionIn } from './endings.ts';
 import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
 
 /** A violation, or a witness that is reached. */
-export interface PropertyDecision extends PropertyEvidence {
+export interface DecidedProperty extends PropertyEvidence {
   readonly name: string;
   readonly kind: 'invariant' | 'reachable';
 }
@@ -44,11 +44,11 @@ export class PropertyEvaluator {
   async afterStep(
     execution: Execution,
     isOpen: (name: string) => boolean,
-  ): Promise<readonly PropertyDecision[]> {
+  ): Promise<readonly DecidedProperty[]> {
     const open = this.#properties.filter(({ name, atEnd }) => !atEnd && isOpen(name));
     if (open.length === 0) return [];
     const view = await ExecutionView.of(execution);
-    return open.flatMap((property): readonly PropertyDecision[] => {
+    return open.flatMap((property): readonly DecidedProperty[] => {
       const { name, kind } = property;
       const evidence = view.evaluate(property);
       if (evidence === undefined) return [];
@@ -63,13 +63,13 @@ export class PropertyEvaluator {
    * The violations of an execution in which nothing more can happen.
    * @param release lets the code of `atEnd` use the servers
    */
-  async atEnd(execution: Execution, release: () => void): Promise<readonly PropertyDecision[]> {
+  async atEnd(execution: Execution, release: () => void): Promise<readonly DecidedProperty[]> {
     const hang = hangIn(execution);
     if (hang !== undefined) await execution.environment.quiescence.confirmHang('a task');
     const transaction = hang === undefined ? openTransactionIn(execution) : undefined;
     const view = await ExecutionView.of(execution);
     const reads = new Set<string>();
-    const declared: PropertyDecision[] = [];
+    const declared: DecidedProperty[] = [];
     if (hang === undefined && transaction === undefined) {
       this.hasSeenEnd = true;
       // This comes first, because an `atEnd` may change the fakes.
@@ -93,7 +93,7 @@ export class PropertyEvaluator {
   }
 }
 
-const violation = (name: string, reason: string | undefined): readonly PropertyDecision[] =>
+const violation = (name: string, reason: string | undefined): readonly DecidedProperty[] =>
   reason === undefined ? [] : [{ name, kind: 'invariant', reason }];
 
 function testsOf({ kind, predicate, atEnd }: Property<Subject>): readonly PropertyTest[] {

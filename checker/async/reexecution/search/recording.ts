@@ -12,7 +12,7 @@ import type { Execution } from '../execution.ts';
 import { explain } from '../explanation/explain.ts';
 import type { LoggedStep } from '../step-log.ts';
 import { ExecutionView } from './execution-view.ts';
-import type { PropertyDecision } from './property-evaluator.ts';
+import type { DecidedProperty } from './property-evaluator.ts';
 
 /** The steps of an execution up to some point. */
 export interface Recording {
@@ -61,7 +61,7 @@ export class StateRecorder {
 /** The result of a decided property, with its trace. */
 export function resultOf(
   configuration: Configuration,
-  decision: PropertyDecision,
+  decision: DecidedProperty,
   { schedule, primaryKeys, ...recording }: Recording,
 ): PropertyResult {
   const { name, kind, stack } = decision;

@@ -13,7 +13,7 @@ import { Origins } from '../explanation/origins.ts';
 import type { NamedMove } from '../move.ts';
 import type { CheckSession } from '../session.ts';
 import { Divergence, type Guide, SavedGuide } from './guides.ts';
-import type { PropertyDecision, PropertyEvaluator } from './property-evaluator.ts';
+import type { DecidedProperty, PropertyEvaluator } from './property-evaluator.ts';
 import { type Recording, StateRecorder } from './recording.ts';
 
 /** The options of one execution. */
@@ -26,7 +26,7 @@ interface RunOptions {
   readonly isExplained?: boolean;
   isOpen(property: string): boolean;
   /** Receives a decision about an open property, and returns whether the execution should end there. */
-  onDecision(decision: PropertyDecision, recording: Recording): boolean;
+  onDecision(decision: DecidedProperty, recording: Recording): boolean;
 }
 
 /** How often a schedule is repeated before its differences count: a cache of a driver may have been cold, or the server may have chosen. */
@@ -95,7 +95,7 @@ export class Runner {
     const { guide, isOpen } = options;
     const recorder = new StateRecorder();
     const taken: NamedMove[] = [];
-    const stopsAt = (decisions: readonly PropertyDecision[]) =>
+    const stopsAt = (decisions: readonly DecidedProperty[]) =>
       decisions.some(
         (item) => isOpen(item.name) && options.onDecision(item, recorder.recordingOf(execution)),
       );

@@ -16,7 +16,7 @@ import type { NamedMove } from '../move.ts';
 import type { CheckSession } from '../session.ts';
 import { UserRandomChoices } from '../user-random-choices.ts';
 import { Divergence, PrefixGuide, SavedGuide } from './guides.ts';
-import { type PropertyDecision, PropertyEvaluator } from './property-evaluator.ts';
+import { type DecidedProperty, PropertyEvaluator } from './property-evaluator.ts';
 import { type Recording, resultOf } from './recording.ts';
 import { ATTEMPTS, notRepeatable, Runner } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
@@ -24,7 +24,7 @@ import { SerialOutcomes } from './serial.ts';
 
 /** A decision whose execution has not been repeated yet. */
 interface Found {
-  readonly decision: PropertyDecision;
+  readonly decision: DecidedProperty;
   readonly last: Choice | undefined;
   readonly recording: Recording;
 }
@@ -199,7 +199,7 @@ export class ScheduleSearch {
 
   readonly #isOpen = (name: string): boolean => !this.decided.has(name);
 
-  #decide(decision: PropertyDecision, recording: Recording): void {
+  #decide(decision: DecidedProperty, recording: Recording): void {
     this.decided.set(decision.name, resultOf(this.#configuration, decision, recording));
   }
 
@@ -232,7 +232,7 @@ export class ScheduleSearch {
   }
 }
 
-const notConfirmed = ({ name, kind, reason }: PropertyDecision): ModelError =>
+const notConfirmed = ({ name, kind, reason }: DecidedProperty): ModelError =>
   notRepeatable(
     `"${name}" was ${kind === 'reachable' ? 'reached' : 'violated'} (${reason}), but not in the repetition.`,
   );
