@@ -40,7 +40,7 @@ import { replaceGlobals } from './runtime/globals.ts';
 import { connectTo } from './snapshot/clients.ts';
 import { createFakes } from './snapshot/fakes/fake.ts';
 import { bypassFindings, fakeFindings } from './snapshot/fakes/fake-findings.ts';
-import type { TaskCode } from './snapshot/replay/replay-process.ts';
+import type { TaskCode } from './snapshot/replay/process-replay.ts';
 import { Replayer, ReplayGroup } from './snapshot/replay/replayer.ts';
 import { Process } from './snapshot/scheduler/process-steps.ts';
 import type { State } from './snapshot/scheduler/state.ts';

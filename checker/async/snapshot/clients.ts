@@ -10,7 +10,7 @@ import { driverOf, type SendRequest } from '../tasks/driver.ts';
 import { memberAt } from '../tasks/values/members.ts';
 import type { Fake } from './fakes/fake.ts';
 import { withGenerators } from './fakes/generators.ts';
-import type { CallFake, Connect } from './replay/replay-process.ts';
+import type { CallFake, Connect } from './replay/process-replay.ts';
 
 /** Gives a process a client for each fake, both as an argument and in place of the objects that it imports. */
 export const connectTo =

@@ -1,7 +1,7 @@
 /** Supports methods of snapshotted fakes that are async generators. */
 
 import { isAsyncGenerator } from '../../tasks/values/members.ts';
-import type { CallFake } from '../replay/replay-process.ts';
+import type { CallFake } from '../replay/process-replay.ts';
 import type { Fake } from './fake.ts';
 
 /** For a browser, async generators are compiled to ordinary functions, so any method may be one. */

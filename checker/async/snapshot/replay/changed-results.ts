@@ -8,7 +8,7 @@ import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
 import { dataOf } from '../../tasks/values/snapshot.ts';
 import type { EventLog, ProcessSnapshot } from './event-log.ts';
-import { type Connect, type ProcessProgram, replayProcess } from './replay-process.ts';
+import { type Connect, type ProcessProgram, replayProcess } from './process-replay.ts';
 
 /** The number of complete logs of each process that are examined. */
 const EXAMINED = 32;

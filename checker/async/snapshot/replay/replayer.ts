@@ -15,7 +15,7 @@ import {
   type ProcessProgram,
   replayProcess,
   type TaskCode,
-} from './replay-process.ts';
+} from './process-replay.ts';
 
 /** The first logs of a process are all replayed twice, and later one in `SAMPLED`. */
 const VERIFIED = 1 << 10;
