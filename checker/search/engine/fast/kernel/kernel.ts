@@ -1,5 +1,6 @@
 /**
  * Loads the kernel: the search's inner loop (successor generation, memo look-ups and the visited set), compiled to WebAssembly for speed.
+ * It expands blocks of states, each a row of slots (value ids).
  */
 
 import { readFileSync } from 'node:fs';
@@ -32,10 +33,13 @@ export interface Kernel {
   readonly results: Variable;
   readonly maxInFlight: Variable;
   readonly maxHeadroom: Variable;
+  /** The evaluated guards of steps: what they require of the fault budgets and of the room left for messages (headroom). */
   readonly conditions: Variable;
   readonly pruned: Variable;
+  /** For each state of a block, whether it has a step other than a fault. */
   readonly alive: Variable;
   readonly environmentCounts: Variable;
+  /** The `found` successors: their fingerprints, and records of their parents and steps (`infos`). */
   readonly fingerprints: Variable;
   readonly infos: Variable;
   readonly found: Variable;
@@ -52,6 +56,7 @@ export interface Kernel {
   fillStepDeltas(result: number, row: number): void;
   fillEffectDelta(result: number, row: number): void;
 
+  /** The visited set: the fingerprints to insert, the indices of the new (`fresh`) ones, and its regions of cache lines. */
   readonly input: Variable;
   readonly fresh: Variable;
   readonly linesStart: Variable;

@@ -28,7 +28,7 @@ interface Parts {
 export class EnvironmentSteps {
   /** Whether the environment has any such steps. */
   readonly hasSteps: boolean;
-  /** Whether the last state passed to `from` had a step that is not a fault. */
+  /** Whether the last state passed to `from` had a step that is not a fault, and so is no deadlock. */
   isAlive = false;
   readonly #parts: Parts;
   readonly #environment: Environment;
@@ -38,7 +38,7 @@ export class EnvironmentSteps {
   readonly #late: number;
   /** The label of each process's clock tick; empty unless clocks tick independently. */
   readonly #clocks: readonly number[];
-  /** The partition steps that are enabled in each fault state. */
+  /** The partition steps that are enabled in each fault state. A partition isolates the processes in `away`. */
   readonly #partitions: readonly (readonly { readonly to: number; readonly label: number }[])[];
   readonly #heal: number;
   /** The labels of the steps that are not faults. */

@@ -13,11 +13,11 @@ import { type Partition, partitionsOf } from './partitions.ts';
 interface FaultChanges {
   /** A clock drifts, which leaves the fault state unchanged. */
   readonly drift: number;
-  /** `turn + p` makes process p Byzantine. */
+  /** `corrupt + p` makes process p Byzantine. */
   readonly turn: number;
-  /** `lie + p` only requires that process p is Byzantine. */
+  /** `forge + p` only requires that process p is Byzantine, so that it can forge a message. */
   readonly lie: number;
-  /** `link + s * processes + r` only requires that the link from s to r is not cut. It is not a fault. */
+  /** `link + s * processes + r` only requires that no partition blocks the link from s to r. It is not a fault. */
   readonly link: number;
   readonly count: number;
 }
@@ -162,7 +162,7 @@ export class FaultStates {
   }
 }
 
-/** The indices of the processes that may become Byzantine. */
+/** The indices of the processes that may become Byzantine: their role is listed in `lying`, and has an `alphabet` of messages to forge. */
 export const byzantineCandidates = (
   { processes }: ProtocolInstance,
   { budget, lying }: Environment,

@@ -1,6 +1,7 @@
 /**
  * Calls the functions of a protocol's roles (handlers, actions, timers and recovery) for the fast engine. The engine works with integer
- * ids, so this file resolves ids to values, validates what a function returns, and interns the result.
+ * ids, so this file resolves ids to values, validates what a function returns, and interns the result. `local` is the id of a local state
+ * with its runtime state (status, timers and clock), and an envelope is a message with its sender.
  */
 
 import { filterEntries, getOrCreate, ownValue } from '../../../../language/collections.ts';
@@ -122,7 +123,7 @@ export class HandlerRunner implements Handlers {
     return results.length === 0 ? undefined : results;
   }
 
-  /** The message to pass to a handler. During a purity test, reads of missing fields are recorded. */
+  /** The message to pass to a handler. During a purity test, it records reads of fields that the sender did not set (`unsentFields`). */
   #delivered(envelope: number): Delivered<Message> {
     const delivered = this.#values.delivered(envelope);
     if (currentCopier() === undefined) return delivered;
@@ -226,7 +227,7 @@ export class HandlerRunner implements Handlers {
   ): HandlerResult {
     this.#validateTimerChanges(location, process, timers);
     return {
-      // An unchanged condition object is interned by identity, which is faster.
+      // An unchanged runtime state is interned by identity, which is faster.
       local: this.#values.localId(
         next,
         timers.length === 0

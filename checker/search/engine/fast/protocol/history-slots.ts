@@ -1,6 +1,6 @@
 /**
  * Stores a protocol's history (ghost) variable in the fast engine's state vector, whose entries (slots) are the ids of interned values, and
- * memoises how each event updates it.
+ * memoises how each event updates it. A component is an input whose reads are tracked.
  */
 
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';

@@ -1,6 +1,7 @@
 /**
  * Computes and memoises the transitions of a single process of a protocol. A model function thus runs once per local state, or once per
- * local state and message, however many global states contain them. All values are integer ids.
+ * local state and message, however many global states contain them. All values are integer ids. A label identifies a transition, an
+ * envelope is a message with its sender, and a step *decides* the properties that it violates or witnesses.
  */
 
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
@@ -27,7 +28,7 @@ export interface LocalTransition {
   readonly label: number;
   /** The next local state. */
   readonly local: number;
-  /** The messages that the process sends to itself. */
+  /** The messages that the process sends to itself and to others, and their total number. */
   readonly own: MessageBatch | undefined;
   readonly others: readonly MessageBatch[];
   readonly sent: number;
@@ -249,7 +250,7 @@ export class LocalTransitions {
     return this.#handlers.alphabet(process);
   }
 
-  /** A Byzantine process puts a message into the inbox of `process`. */
+  /** A Byzantine process puts a forged message into the inbox of `process`. Traces call this transition a `lie`. */
   lie(process: number, local: number, envelope: number): LocalTransition {
     return this.#fault(
       'lie',
@@ -327,6 +328,7 @@ export class LocalTransitions {
     };
   }
 
+  /** Describes a transition for the coverage targets of test generation (a label's `taken`). */
   #taken(process: number, before: number, after: number, batches: readonly MessageBatch[]) {
     const values = this.#values;
     return {

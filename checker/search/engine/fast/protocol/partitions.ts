@@ -7,7 +7,7 @@ import { possiblePartitions } from '../../../semantics/environment-transitions.t
 import { isLinkCut } from '../../../semantics/protocol-state.ts';
 import type { NetworkPartition } from '../../../semantics/transition.ts';
 
-/** A set of links that a partition cuts. */
+/** The set of links that a partition blocks. */
 export interface Partition extends NetworkPartition {
   /** For each receiver, the senders whose messages cannot reach it, as a bit mask. */
   readonly from: readonly number[];

@@ -1,6 +1,6 @@
 /**
- * Interns the part of a process's state that the model does not define itself: whether it is up, its timers and its clock. The search pairs
- * the id of this condition with that of the local state.
+ * Interns the runtime state of a process: its status, timers and clock, which the model does not define itself. The search pairs its id
+ * with that of the local state.
  */
 
 import type { Rising } from '../../../../language/values/rising.ts';
@@ -17,13 +17,13 @@ export interface ProcessCondition {
   readonly clock?: Rising | undefined;
 }
 
-/** The initial condition of a process, apart from its initial timers. */
+/** The initial runtime state of a process, apart from its initial timers. */
 export const UP: ProcessCondition = { is: 'up', timers: Object.freeze({}), ahead: 0 };
 
 export class ProcessConditions {
   readonly #conditions: ProcessCondition[] = [];
   readonly #ids = new Map<string, number>();
-  /** A cache by identity, because most steps keep the condition. */
+  /** A cache by identity, because most steps keep the runtime state. */
   readonly #idsByIdentity = new Map<ProcessCondition, number>();
 
   idOf(condition: ProcessCondition): number {
@@ -40,7 +40,7 @@ export class ProcessConditions {
     const key = `${is} ${ahead} ${clock} ${JSON.stringify(sorted)}`;
     const known = this.#ids.get(key);
     if (known !== undefined) return known;
-    const condition = { is, timers: Object.freeze(sorted), ahead, clock };
+    const condition: ProcessCondition = { is, timers: Object.freeze(sorted), ahead, clock };
     const id = this.#conditions.push(condition) - 1;
     this.#ids.set(key, id);
     this.#idsByIdentity.set(condition, id);

@@ -1,6 +1,7 @@
 /**
  * Builds the arguments that properties and bounds receive for a protocol's state. They are lazy proxies that record which components (local
- * states, inboxes and so on) are read, so that the result can be memoised by those.
+ * states, inboxes and so on) are read, so that the result can be memoised by those. The fault state holds the fault counts and the
+ * partition, and slots are the entries of the state vector.
  */
 
 import { List, Map } from 'immutable';

@@ -1,6 +1,7 @@
 /**
  * Supplies the transitions of a protocol to the WebAssembly kernel, which generates successors from memo tables and calls this file when an
- * entry is missing. The kernel stores a state as a row of slots, each holding the id of an interned value.
+ * entry is missing. The kernel stores a state as a row of slots, each holding the id of an interned value. It expands states in blocks. A
+ * guard is what a step requires of the fault budgets and the network's capacity; the kernel calls guards `conditions`.
  */
 
 import { getOrCreate } from '../../../../language/collections.ts';
@@ -21,10 +22,10 @@ interface Parts {
   readonly processStates: readonly ProcessStates[];
   readonly faultStates: FaultStates;
   readonly history: HistorySlots;
-  readonly conditions: StepConditions;
+  readonly guards: StepConditions;
   readonly transitionLists: TransitionLists;
   /** The checks that the history is equivariant under the reductions. */
-  readonly recordTests: readonly HistoryCheck[];
+  readonly historyChecks: readonly HistoryCheck[];
   readonly maxInFlight: number;
 }
 
@@ -44,7 +45,10 @@ export class ProtocolSteps implements Steps {
   readonly #width: number;
   /** For each memo table, the function that computes its result on a miss. */
   readonly #missHandlers: ((table: number, row: number) => number)[] = [];
-  /** The effect tables: one for each recipient and batch of messages, and one for each event. */
+  /**
+   * The effect tables, which memoise a step's writes outside its process: one for each recipient and batch of messages, and one for each
+   * event.
+   */
   readonly #sendTables = new Map<string, number>();
   readonly #eventTables = new Map<number, number>();
   /** The history slots that events read or write. */
@@ -52,7 +56,7 @@ export class ProtocolSteps implements Steps {
   /** For each process, the local state and inbox that were read last, and their id. Consecutive rows share most of them. */
   readonly #latest: Int32Array;
   #isStale = false;
-  /** The number of conditions that the kernel's evaluated arrays cover. */
+  /** The number of guards that the kernel's evaluated arrays cover. */
   #conditions = -1;
 
   constructor(memory: KernelMemory, parts: Parts) {
@@ -191,9 +195,9 @@ export class ProtocolSteps implements Steps {
   }
 
   #record(event: number, table: number, row: number): number {
-    const { history, recordTests } = this.#parts;
+    const { history, historyChecks } = this.#parts;
     const state = this.read(row);
-    for (const check of recordTests) check.test(state, event);
+    for (const check of historyChecks) check.test(state, event);
     const first = this.#firstOfHistory;
     const writes = history.record(state, event).map(([slot, id]) => [first + slot, id] as const);
     const before = this.#eventSlots.size;
@@ -211,22 +215,23 @@ export class ProtocolSteps implements Steps {
     for (const table of tables) this.#memory.setReadSet(table, this.#eventSlots);
   }
 
-  /** Discards the kernel's evaluated conditions if new conditions have been interned. */
+  /** Discards the kernel's evaluated guards if new guards have been interned. */
   #invalidateConditions(): void {
-    const { conditions, faultStates } = this.#parts;
-    if (conditions.count === this.#conditions) return;
-    this.#conditions = conditions.count;
+    const { guards, faultStates } = this.#parts;
+    if (guards.count === this.#conditions) return;
+    this.#conditions = guards.count;
     const { kernel } = this.#memory;
-    kernel.maxHeadroom.value = conditions.maxAdded;
-    const size = WORD * faultStates.size * (conditions.maxAdded + 1);
+    kernel.maxHeadroom.value = guards.maxAdded;
+    const size = WORD * faultStates.size * (guards.maxAdded + 1);
     kernel.conditions.value = this.#memory.reserve(size);
   }
 
+  /** Evaluates all guards for a fault state and the number of messages that still fit into the network (`headroom`). */
   evaluateConditions(faults: number, headroom: number): number {
     if (headroom < 0) throw new Error('a state exceeds the bound on messages in flight');
     const memory = this.#memory;
     const { conditions, maxHeadroom } = memory.kernel;
-    const row = memory.storeInts(this.#parts.conditions.entriesFor(faults, headroom));
+    const row = memory.storeInts(this.#parts.guards.entriesFor(faults, headroom));
     const index = faults * (maxHeadroom.value + 1) + Math.min(headroom, maxHeadroom.value);
     memory.ints[(conditions.value >>> 0) / WORD + index] = row;
     return row;

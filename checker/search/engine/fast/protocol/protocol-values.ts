@@ -1,6 +1,7 @@
 /**
- * Maps the values of a protocol to the integer ids with which the fast engine works, and back. A condition is the status, timers and clock
- * of a process, and an envelope is a message with its sender.
+ * Maps the values of a protocol to the integer ids with which the fast engine works, and back. A runtime state is the status, timers and
+ * clock of a process, and an envelope is a message with its sender. An `…Input` is a value as the model's functions receive it: a clone
+ * during a purity test.
  */
 
 import { ModelError } from '../../../../language/errors.ts';
@@ -40,8 +41,8 @@ export interface MessageBatch {
 const NO_BATCHES: readonly MessageBatch[] = [];
 
 /**
- * Interns the values of a protocol: local states, conditions, messages, envelopes, inboxes and history events.
- * A parameter named `local` is always a local id, which stands for the pair of a local state and a condition.
+ * Interns the values of a protocol: local states, runtime states, messages, envelopes, inboxes and history events. A parameter named
+ * `local` is always a local id, which stands for the pair of a local state and a runtime state.
  */
 export class ProtocolValues {
   readonly name: string;
@@ -57,18 +58,18 @@ export class ProtocolValues {
   readonly batches = new TupleInterner();
   readonly events = new Interner();
   readonly unsentFields = new UnsentFields();
-  /** See `Exploration`. */
+  /** The roles to which each kind of message has been sent. */
   readonly sent = new Receivers();
   /** On a FIFO network, a batch keeps its sending order. */
   readonly #isOrdered: boolean;
   readonly #hasConnections: boolean;
   readonly #numbers: ReadonlyMap<ProcessId, number>;
   readonly #baseContexts: readonly ProcessContext[];
-  /** Indexed by process and condition id. */
+  /** Indexed by process and runtime state id. */
   readonly #contexts: readonly AnyContext[][];
   /** The cache of `delivered`, indexed by envelope. */
   readonly #delivered: Delivered<Message>[] = [];
-  /** The pairs of (state, condition) that local ids stand for. */
+  /** The pairs of (local state, runtime state) that local ids stand for. */
   readonly localPairs = pairInterner();
 
   constructor({ name, roles, processes }: ProtocolInstance, environment: Environment) {
@@ -96,7 +97,7 @@ export class ProtocolValues {
     return this.processes[number]!;
   }
 
-  /** The context that is passed to the handlers of a process in a given condition. */
+  /** The context that is passed to the handlers of a process in a given runtime state. */
   context(number: number, condition: ProcessCondition): AnyContext {
     const id = this.conditions.idOf(condition);
     const contexts = this.#contexts[number]!;
@@ -118,7 +119,7 @@ export class ProtocolValues {
     return this.#pair(this.locals.idOf(value), this.conditions.idOf(condition));
   }
 
-  /** Replaces the condition in a local id. */
+  /** Replaces the runtime state in a local id. */
   withCondition(local: number, condition: ProcessCondition): number {
     return this.#pair(this.stateOf(local), this.conditions.idOf(condition));
   }
@@ -184,7 +185,7 @@ export class ProtocolValues {
     );
   }
 
-  /** See `Exploration.unsentFields`. */
+  /** Warnings about unsent fields: those that a handler reads from a message, but that no sender sets. */
   unsentFieldFindings(): readonly Finding[] {
     const { messages } = this;
     // Only `envelopeOf` interns values here, and it accepts only messages.

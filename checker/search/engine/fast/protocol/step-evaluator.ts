@@ -19,14 +19,14 @@ export interface StepEvaluation {
   readonly decides: readonly number[];
   /** The id of the event for the history, or -1. */
   readonly event: number;
-  /** See `LocalTransition.prunedBy`. */
+  /** The bound that prunes the step, or -1. One past the last bound means that a function threw. */
   readonly prunedBy: number;
   /** Set if a function threw. */
   readonly failure?: FunctionFailed;
 }
 
 export interface EvaluatesSteps {
-  /** Evaluates a step of a process between two local ids, which may be equal. */
+  /** Evaluates a step of a process between the ids of two local states, which may be equal. */
   of(process: number, before: number, after: number, kind: StepKind): StepEvaluation;
 }
 
@@ -88,6 +88,7 @@ export class StepEvaluator implements EvaluatesSteps {
     return prunedBy;
   }
 
+  /** The id of the event that the history variable's `note` function derives from a step, or -1. */
   #eventOf(process: number, before: number, after: number, kind: StepKind): number {
     const { roleName, id } = this.#values.process(process);
     const note = this.#history?.note[roleName];

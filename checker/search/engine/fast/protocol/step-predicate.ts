@@ -1,6 +1,6 @@
 /**
  * Checks the properties that a spec states about every step of a role's processes, such as "a term never decreases". Each predicate is
- * memoised by the fields of the local states that it reads.
+ * memoised by the fields of the local states that it reads. A step *decides* a property by violating or witnessing it.
  */
 
 import type { Subject } from '../../../../language/model/subject.ts';

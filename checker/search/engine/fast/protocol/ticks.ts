@@ -9,7 +9,7 @@ import { afterTicks } from '../../../semantics/fault-transitions.ts';
 import type { ProcessStates } from './process-states.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 
-/** The effect of a tick on one process state, and the conditions under which time can pass. */
+/** The effect of a tick on one process state (local state and inbox), and whether it lets time pass. */
 export interface Tick {
   /** The process state after a tick, and after a late tick, which does not wait for messages. */
   readonly after: number;

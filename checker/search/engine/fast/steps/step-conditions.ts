@@ -1,11 +1,12 @@
 /**
  * Whether a protocol's step is enabled also depends on the remaining fault budgets (the fault state) and on the bound on messages in
- * flight. These conditions are evaluated separately, so that the memoised steps of a process do not depend on the rest of the state.
+ * flight. These guards are evaluated separately, so that the memoised steps of a process do not depend on the rest of the state.
  */
 
 import { internCounter } from '../memo/intern-counter.ts';
 
 interface Faults {
+  /** The changes from `link` on only require a working link, and are not faults. */
   readonly changes: { readonly link: number };
   after(change: number, id: number): number;
 }
@@ -16,10 +17,10 @@ interface Condition {
   readonly inFlight: number;
 }
 
-/** The entry for a condition that the fault state does not allow. */
+/** The entry for a guard that the fault state does not allow. */
 const IMPOSSIBLE = -1;
 
-/** Interns the enabling conditions of a protocol's steps. A few dozen conditions typically serve a hundred thousand step lists. */
+/** Interns the guards of a protocol's steps. A few dozen guards typically serve a hundred thousand step lists. */
 export class StepConditions {
   /** The largest number of messages that one step adds. Any headroom beyond it makes no difference. */
   maxAdded = 0;
@@ -38,13 +39,13 @@ export class StepConditions {
     return this.#all.length;
   }
 
-  /** The condition for steps that need a change of the fault state (or -1) and add `added` messages. */
+  /** The guard of steps that need a change of the fault state (or -1) and add `added` messages. */
   possible(change: number, added: number): number {
     this.maxAdded = Math.max(this.maxAdded, added);
     return this.#intern(change, Math.max(0, added));
   }
 
-  /** The condition for steps that a bound prunes whenever the change is possible. */
+  /** The guard of steps that a bound prunes whenever the change is possible. */
   pruned(change: number, bound: number): number {
     return this.#intern(change, -1 - bound);
   }
@@ -59,8 +60,8 @@ export class StepConditions {
   }
 
   /**
-   * Evaluates every condition for a fault state and the number of messages that still fit into the network. With h = 0 for a fault and 1
-   * otherwise, an entry is 2 * (next fault state) + h if enabled, -2 - (2 * bound + h) if pruned, or IMPOSSIBLE.
+   * Evaluates every guard for a fault state and the number of messages that still fit into the network (`headroom`). With h = 0 for a fault
+   * and 1 otherwise, an entry is 2 * (next fault state) + h if enabled, -2 - (2 * bound + h) if pruned, or IMPOSSIBLE.
    */
   entriesFor(faults: number, headroom: number): readonly number[] {
     const { changes } = this.#faultStates;

@@ -19,7 +19,7 @@ interface LabelInfo {
   readonly message?: number;
   /** The exception that a function of a protocol throws in them. */
   readonly failure?: FunctionFailed | undefined;
-  /** Needed only in a search for coverage. */
+  /** The details of the transition that was taken, which only a search for coverage targets needs. */
   readonly taken?: Omit<TakenTransition, 'name'> | undefined;
 }
 
@@ -59,7 +59,7 @@ export class StepLabels {
     return label;
   }
 
-  /** Whether any label decides an open property. In most searches this soon becomes false. */
+  /** Whether any label decides a property that is still undecided. In most searches this soon becomes false. */
   get anyDecides(): boolean {
     return this.#decides.size > 0;
   }
@@ -106,11 +106,11 @@ export class StepLabels {
   /** How often each action was taken. The actions in `names` come first and in that order, even if they were never taken. */
   coverage(
     names: readonly string[],
-    taken: (label: number) => number,
+    countOf: (label: number) => number,
   ): readonly { readonly name: string; readonly taken: number }[] {
     const counts = new Map(names.map((name) => [name, 0]));
     for (const [label, name] of this.#actions.entries()) {
-      addCount(counts, name, taken(label));
+      addCount(counts, name, countOf(label));
     }
     return [...counts].map(([name, count]) => ({ name, taken: count }));
   }

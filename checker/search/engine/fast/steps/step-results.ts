@@ -1,15 +1,16 @@
 /**
  * Encodes memoised steps in the binary format that the WebAssembly kernel reads (see `kernel/source/expand.ts`), so that it can generate
- * successors without calling the model. A step is a label with writes to the slots of a row, which is the kernel's form of a state.
+ * successors without calling the model. A state is a row of slots (value ids), and a step's payload is its label and its writes to them. A
+ * step table memoises the steps from a state, and an effect table further writes that depend on other slots.
  */
 
 import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 
 type SlotWrite = readonly [slot: number, id: number];
 
-/** Consecutive steps that share a condition, given by the addresses that `payload` returned. */
+/** Consecutive steps that share a guard (one of the kernel's `conditions`), given by the addresses that `payload` returned. */
 export interface StepGroup {
-  readonly condition: number;
+  readonly guard: number;
   readonly payloads: readonly number[];
 }
 
@@ -76,8 +77,8 @@ export class StepResults {
     result.set([inboxSize, runs.length, count]);
     let run = HEADER;
     let step = first;
-    for (const { condition, payloads } of runs) {
-      result.set([condition, payloads.length, 0, WORD * step], run);
+    for (const { guard, payloads } of runs) {
+      result.set([guard, payloads.length, 0, WORD * step], run);
       run += RUN;
       for (const payload of payloads) {
         result[step + FINGERPRINT / WORD] = payload;
@@ -114,7 +115,7 @@ export class StepResults {
     return taken;
   }
 
-  /** Frees all results. This is allowed only between two blocks. */
+  /** Frees all results. This is allowed only between two blocks of states. */
   clear(): void {
     this.#takenBefore = this.taken();
     this.#all = [];

@@ -20,6 +20,6 @@ export interface Steps extends KernelHost {
   write(row: number, state: Int32Array): void;
   /** The slot of a row that holds a component of the state. */
   slotOf(component: number): number;
-  /** Called between two blocks, which is the only time at which read sets may change. */
+  /** Called between two blocks of states, which is the only time at which the read sets of memo tables may change. */
   beforeBlock(): void;
 }

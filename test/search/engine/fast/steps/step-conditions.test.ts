@@ -18,7 +18,7 @@ const kind = fc.record({
 });
 type Kind = typeof kind extends fc.Arbitrary<infer T> ? T : never;
 
-/** The expected entry for a condition. */
+/** The expected entry for a guard. */
 function expected({ change, rest }: Kind, after: readonly number[], faults: number, room: number) {
   const next = change < 0 ? faults : after[change * FAULT_STATES + faults]!;
   if (next < 0) return 'impossible';

@@ -1,6 +1,7 @@
 /**
  * The inner loop of the search, in AssemblyScript: generates the successors of a block of states from memoised steps, and updates their
- * fingerprints incrementally. A state is a row of value ids (see `rows.ts`).
+ * fingerprints incrementally. A state is a row of value ids (see `rows.ts`). A condition is a step's guard: what it requires of the
+ * fault state (the fault counts and the partition) and of the headroom (the number of messages that still fit into the network).
  */
 
 import { findResults, resultOf, wordAt } from './memo';
@@ -47,7 +48,7 @@ export let found: i32 = 0;
 export let capacity: i32 = 0;
 const INFO: usize = 16;
 
-/** A direct-mapped cache of the lower 64 bits of recent fingerprints, which saves look-ups in the visited set. */
+/** A direct-mapped cache of the lower 64 bits of recently seen fingerprints, which saves look-ups in the visited set. */
 export let recent: usize = 0;
 const RECENT: i32 = (1 << 15) - 1;
 
@@ -75,7 +76,7 @@ export function expand(block: usize, from: i32, count: i32): i32 {
 
 function expandOne(row: usize, index: i32, count: i32): bool {
   const end = endStepTable;
-  let waiting = 0;
+  let waiting = 0; // The number of messages in flight.
   let steps = 0;
   for (let table = firstStepTable, at = index; table < end; table++, at += count) {
     let result = <usize>wordAt(results, at);
@@ -103,7 +104,7 @@ function expandOne(row: usize, index: i32, count: i32): bool {
       const size = load<i32>(run + 4);
       const entry = wordAt(evaluated, load<i32>(run));
       stepIndex += size;
-      // See `StepConditions.entriesFor` for the encoding.
+      // See `StepGuards.entriesFor` for the encoding.
       if (entry === -1) continue;
       if (entry < 0) {
         const bound = -2 - entry;

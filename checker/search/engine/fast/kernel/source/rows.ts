@@ -2,7 +2,7 @@
 
 /**
  * A row is a state in kernel memory: its 128-bit fingerprint, followed by its state vector, with one id in each slot of one, two or four
- * bytes. The first slot holds the fault state. The kernel refers to a slot by its byte offset within the row.
+ * bytes. The first slot holds the fault counts and the partition. The kernel refers to a slot by its byte offset within the row.
  */
 export const FINGERPRINT: usize = 16;
 export const WORD: usize = 4;

@@ -3,7 +3,7 @@
 // equal size. A region consists of 64-byte cache lines. Each line holds six fingerprints: their lower 64 bits, followed by a 16-bit tag for
 // each. Fingerprints are therefore compared by 11 + 64 + 16 = 91 bits.
 
-/** The buffers for the fingerprints to insert, and for the indices of those that were new. */
+/** The buffers for the fingerprints to insert, and for the indices of those that were new (`fresh`). */
 export const input: usize = 1 << 10;
 export const fresh: usize = input + 16 * 4096;
 /** For each fingerprint of a batch that belongs to this shard, its index and the address of its home line. */
