@@ -158,7 +158,7 @@ export class LocalGraph {
   }
 
   #isDown(node: number): boolean {
-    return this.#parts.values.conditionOf(this.localOf(node)).is === 'down';
+    return this.#parts.values.runtimeOf(this.localOf(node)).is === 'down';
   }
 
   #move(
@@ -167,7 +167,7 @@ export class LocalGraph {
     message: number,
     fault?: MoveEffect['fault'],
   ): LocalMove {
-    const { label, local, own, others, event, prunedBy } = transition;
+    const { label, local, toSelf: own, others, event, prunedBy } = transition;
     const { labels, values } = this.#parts;
     if (prunedBy >= 0)
       return { ...loopAt(from, message), prunedBy, failure: labels.failureOf(label) };

@@ -79,18 +79,18 @@ export class KernelMemory {
   /** Allocates permanent, zeroed and aligned memory. @throws RangeError if there is none left */
   reserve(bytes: number): number {
     const address = FINGERPRINT * Math.ceil(this.#end / FINGERPRINT);
-    return this.#take(address, bytes);
+    return this.#allocate(address, bytes);
   }
 
   /** Allocates uninitialised integers that stay valid until `clearResults`. Once the reusable region is full, they are permanent. */
   allocateResult(integers: number): number {
     const bytes = WORD * integers;
-    if (this.resultBytes + bytes > RESULT_REGION) return this.#take(this.#end, bytes);
+    if (this.resultBytes + bytes > RESULT_REGION) return this.#allocate(this.#end, bytes);
     this.resultBytes += bytes;
     return this.#results + this.resultBytes - bytes;
   }
 
-  #take(address: number, bytes: number): number {
+  #allocate(address: number, bytes: number): number {
     if (address + bytes > this.bytes.length)
       throw new RangeError('Array buffer allocation failed: no memory is left for memo tables');
     this.#end = address + bytes;
@@ -99,7 +99,7 @@ export class KernelMemory {
 
   /** Copies integers into permanent memory, and returns their address. */
   storeInts(integers: ArrayLike<number>): number {
-    const address = this.#take(this.#end, WORD * integers.length);
+    const address = this.#allocate(this.#end, WORD * integers.length);
     this.ints.set(integers, address / WORD);
     return address;
   }

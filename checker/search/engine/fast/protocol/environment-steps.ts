@@ -119,28 +119,34 @@ export class EnvironmentSteps {
     const { ticks, faultStates } = this.#parts;
     const faults = state[this.#processes]!;
     const { synchronous } = this.#environment;
-    const all: Tick[] = [];
-    let passes = false;
+    const processTicks: Tick[] = [];
+    let hasEffect = false;
     for (let process = 0; process < this.#processes; process++) {
       const tick = ticks.of(process, state[process]!);
       if (synchronous && tick.isUrgent) return undefined;
-      passes ||= tick.passes;
-      all.push(tick);
+      hasEffect ||= tick.hasEffect;
+      processTicks.push(tick);
     }
-    if (!passes) return undefined;
+    if (!hasEffect) return undefined;
     const next = state.slice();
-    const cut = (process: number) => (synchronous ? faultStates.cutFrom(faults, process) : 0);
-    if (synchronous && all.some(({ senders }, process) => (senders & ~cut(process)) !== 0)) {
+    const blockedSenders = (process: number) =>
+      synchronous ? faultStates.blockedSenders(faults, process) : 0;
+    if (
+      synchronous &&
+      processTicks.some(({ senders }, process) => (senders & ~blockedSenders(process)) !== 0)
+    ) {
       const after = faultStates.after(FAULTS.indexOf('late'), faults);
       if (after < 0) return undefined;
-      for (const [process, { afterLate }] of all.entries()) next[process] = afterLate;
+      for (const [process, { afterLate }] of processTicks.entries()) next[process] = afterLate;
       next[this.#processes] = after;
       return { label: this.#late, state: next };
     }
-    for (let process = 0; process < all.length; process++) {
-      const { after, waiting } = all[process]!;
+    for (let process = 0; process < processTicks.length; process++) {
+      const { after, waiting: pausedSenders } = processTicks[process]!;
       next[process] =
-        waiting === 0 ? after : this.#dropMessagesFrom(process, after, waiting & cut(process));
+        pausedSenders === 0
+          ? after
+          : this.#dropMessagesFrom(process, after, pausedSenders & blockedSenders(process));
     }
     return { label: this.#tick, state: next };
   }

@@ -16,7 +16,7 @@ interface FaultChanges {
   /** `corrupt + p` makes process p Byzantine. */
   readonly turn: number;
   /** `forge + p` only requires that process p is Byzantine, so that it can forge a message. */
-  readonly lie: number;
+  readonly forge: number;
   /** `link + s * processes + r` only requires that no partition blocks the link from s to r. It is not a fault. */
   readonly link: number;
   readonly count: number;
@@ -33,7 +33,7 @@ export class FaultStates {
   /** Indexed by `change * size + id`. */
   readonly #afterChange: Int32Array;
   /** Indexed by `id * processes + process`. */
-  readonly #cutFrom: Int32Array;
+  readonly #blockedSenders: Int32Array;
 
   constructor(instance: ProtocolInstance, environment: Environment) {
     const processes = instance.processes.length;
@@ -52,13 +52,13 @@ export class FaultStates {
     this.changes = {
       drift,
       turn: drift + 1,
-      lie: drift + 1 + processes,
+      forge: drift + 1 + processes,
       link,
       count: link + links,
     };
-    this.#cutFrom = new Int32Array(this.size * processes);
+    this.#blockedSenders = new Int32Array(this.size * processes);
     for (let id = 0; id < this.size; id++)
-      this.#cutFrom.set(this.partitionOf(id)?.from ?? [], id * processes);
+      this.#blockedSenders.set(this.partitionOf(id)?.from ?? [], id * processes);
     this.#afterChange = new Int32Array(this.changes.count * this.size);
     for (let change = 0; change < this.changes.count; change++) {
       for (let id = 0; id < this.size; id++)
@@ -76,8 +76,8 @@ export class FaultStates {
   }
 
   /** The senders whose messages cannot reach a process, as a bit mask. */
-  cutFrom(id: number, process: number): number {
-    return this.#cutFrom[id * this.#processes + process]!;
+  blockedSenders(id: number, process: number): number {
+    return this.#blockedSenders[id * this.#processes + process]!;
   }
 
   /** The change that a delivery requires, or -1 if there are no partitions. */
@@ -91,8 +91,8 @@ export class FaultStates {
 
   /** The fault states reached by starting a partition or healing the current one. */
   partitionSteps(id: number): readonly { readonly to: number; readonly partition?: Partition }[] {
-    const [counts, present, set] = this.#decode(id);
-    if (present > 0) return [{ to: this.#idOf(counts, 0, set) }];
+    const [counts, current, set] = this.#decode(id);
+    if (current > 0) return [{ to: this.#idOf(counts, 0, set) }];
     const after = this.#counts.after(counts, 'partition');
     if (after < 0) return [];
     return this.#partitions.map((partition, index) => ({
@@ -130,7 +130,7 @@ export class FaultStates {
   }
 
   #applyChange(change: number, id: number): number {
-    const { drift, turn, lie, link } = this.changes;
+    const { drift, turn: corrupt, forge, link } = this.changes;
     const [counts, partition, set] = this.#decode(id);
     if (change < drift) {
       const after = this.#counts.after(counts, FAULTS[change]!);
@@ -138,16 +138,16 @@ export class FaultStates {
     }
     if (change === drift) return id;
     const byzantineSet = this.#byzantineSets[set]!;
-    if (change < lie) {
-      const more = this.#byzantineSets.indexOf(byzantineSet | (1 << (change - turn)));
-      return more < 0 ? -1 : this.#idOf(counts, partition, more);
+    if (change < forge) {
+      const nextSet = this.#byzantineSets.indexOf(byzantineSet | (1 << (change - corrupt)));
+      return nextSet < 0 ? -1 : this.#idOf(counts, partition, nextSet);
     }
-    if (change < link) return (byzantineSet & (1 << (change - lie))) === 0 ? -1 : id;
+    if (change < link) return (byzantineSet & (1 << (change - forge))) === 0 ? -1 : id;
     const [from, to] = [
       Math.floor((change - link) / this.#processes),
       (change - link) % this.#processes,
     ];
-    return (this.cutFrom(id, to) & (1 << from)) === 0 ? id : -1;
+    return (this.blockedSenders(id, to) & (1 << from)) === 0 ? id : -1;
   }
 
   #idOf(counts: number, partition: number, set: number): number {
@@ -157,21 +157,21 @@ export class FaultStates {
   /** Decodes an id. Partitions count from 1, with 0 for none, and `set` is an index into `#byzantineSets`. */
   #decode(id: number): readonly [counts: number, partition: number, set: number] {
     const rest = Math.floor(id / this.#counts.size);
-    const shapes = 1 + this.#partitions.length;
-    return [id % this.#counts.size, rest % shapes, Math.floor(rest / shapes)];
+    const radix = 1 + this.#partitions.length;
+    return [id % this.#counts.size, rest % radix, Math.floor(rest / radix)];
   }
 }
 
 /** The indices of the processes that may become Byzantine: their role is listed in `lying`, and has an `alphabet` of messages to forge. */
 export const byzantineCandidates = (
   { processes }: ProtocolInstance,
-  { budget, lying }: Environment,
+  { budget, lying: byzantineRoles }: Environment,
 ): readonly number[] =>
   budget.byzantine === 0
     ? []
     : [...processes.keys()].filter((process) => {
         const { role, roleName } = processes[process]!;
-        return role.alphabet !== undefined && isAmong(roleName, lying);
+        return role.alphabet !== undefined && isAmong(roleName, byzantineRoles);
       });
 
 /** All subsets of at most `maxSize` elements, as bit masks, smallest first. */

@@ -24,7 +24,7 @@ import { afterTimerChanges } from '../../../semantics/process-step.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import { type ProcessCondition, UP } from './process-conditions.ts';
+import { type RuntimeState, UP } from './process-conditions.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 
 /** One result of a handler: the next local state of the process, and the message batches that it sends. */
@@ -82,9 +82,9 @@ export class HandlerRunner implements Handlers {
     }));
     this.#validateTimerChanges(this.#locationOf(process, 'initialTimers'), process, changes);
     const timers = afterTimerChanges(UP.timers, changes);
-    const condition = { ...UP, timers, clock: clock?.first };
+    const runtime = { ...UP, timers, clock: clock?.first };
     return this.#startsOf(process).map((start) =>
-      this.#resultOf(this.#locationOf(process, 'initial'), process, condition, start),
+      this.#resultOf(this.#locationOf(process, 'initial'), process, runtime, start),
     );
   }
 
@@ -97,9 +97,9 @@ export class HandlerRunner implements Handlers {
   }
 
   fireTimer(process: number, local: number, timer: string): readonly HandlerResult[] {
-    const condition = this.#values.conditionOf(local);
-    const timers = afterTimerChanges(condition.timers, [{ timer, ticks: null }]);
-    const stopped = this.#values.withCondition(local, { ...condition, timers });
+    const runtime = this.#values.runtimeOf(local);
+    const timers = afterTimerChanges(runtime.timers, [{ timer, ticks: null }]);
+    const stopped = this.#values.withRuntime(local, { ...runtime, timers });
     const results = this.#run(process, stopped, `timer "${timer}"`, NO_MESSAGE, (value) =>
       this.#role(process).timers?.[timer]?.(value, this.#contextOf(process, stopped)),
     );
@@ -133,9 +133,9 @@ export class HandlerRunner implements Handlers {
   crash(process: number, local: number): readonly HandlerResult[] {
     const { durable = [], durableTimers = [] } = this.#role(process);
     const value = this.#values.local(local);
-    const { timers: running, ...others } = this.#values.conditionOf(local);
+    const { timers: running, ...others } = this.#values.runtimeOf(local);
     const timers = filterEntries(running, ([timer]) => durableTimers.includes(timer));
-    const down: ProcessCondition = { ...others, is: 'down', timers };
+    const down: RuntimeState = { ...others, is: 'down', timers };
     return this.#startsOf(process).map(({ next }) => ({
       local: this.#values.localId(afterCrash(value, next, durable), down),
       batches: [],
@@ -162,8 +162,8 @@ export class HandlerRunner implements Handlers {
   }
 
   restart(process: number, local: number): readonly HandlerResult[] {
-    const condition = this.#values.conditionOf(local);
-    const restored = this.#values.withCondition(local, { ...condition, is: 'up' });
+    const runtime = this.#values.runtimeOf(local);
+    const restored = this.#values.withRuntime(local, { ...runtime, is: 'up' });
     const { recover } = this.#role(process);
     if (recover === undefined) return orUnchanged([], restored);
     const results = this.#run(process, restored, 'recover', NO_MESSAGE, (value) =>
@@ -215,14 +215,14 @@ export class HandlerRunner implements Handlers {
           `${location} returned ${describe(step)}. Return step(next, ...sends), an array of steps, or nothing.`,
         );
       }
-      return this.#resultOf(location, process, this.#values.conditionOf(before), step);
+      return this.#resultOf(location, process, this.#values.runtimeOf(before), step);
     });
   }
 
   #resultOf(
     location: string,
     process: number,
-    before: ProcessCondition,
+    before: RuntimeState,
     { next, sends, timers }: Step<unknown>,
   ): HandlerResult {
     this.#validateTimerChanges(location, process, timers);
@@ -240,7 +240,7 @@ export class HandlerRunner implements Handlers {
 
   #formatResult({ local, batches }: HandlerResult): string {
     const values = this.#values;
-    const { timers } = values.conditionOf(local);
+    const { timers } = values.runtimeOf(local);
     const running = Object.entries(timers).map(([timer, ticks]) => `timer ${timer} ${ticks}`);
     return [canonicalKey(values.local(local)), ...running, ...values.describeSends(batches)].join(
       ', ',
@@ -252,9 +252,9 @@ export class HandlerRunner implements Handlers {
     const { timers = {} } = this.#role(process);
     for (const { timer, ticks } of changes) {
       if (!Object.hasOwn(timers, timer)) {
-        const known = Object.keys(timers).join(', ') || 'none';
+        const declared = Object.keys(timers).join(', ') || 'none';
         throw new ModelError(
-          `${location} starts or stops timer "${timer}", which its role does not declare in "timers". Declared timers: ${known}.`,
+          `${location} starts or stops timer "${timer}", which its role does not declare in "timers". Declared timers: ${declared}.`,
         );
       }
       if (ticks !== null && !(Number.isInteger(ticks) && ticks >= 0 && ticks <= MAX_TICKS))
@@ -265,7 +265,7 @@ export class HandlerRunner implements Handlers {
   }
 
   #contextOf(process: number, local: number): AnyContext {
-    return this.#values.context(process, this.#values.conditionOf(local));
+    return this.#values.context(process, this.#values.runtimeOf(local));
   }
 
   #role(process: number): Role<unknown> {

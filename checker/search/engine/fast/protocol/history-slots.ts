@@ -87,7 +87,7 @@ export class HistorySlots {
     this.#events = new EventComponents(this.#firstSlot);
     if (history !== undefined && slots !== undefined) {
       const location = `${model}: history record`;
-      const called: ModelFunction<Writes> = {
+      const modelFunction: ModelFunction<Writes> = {
         location,
         keyOf: String,
         textOf: (writes) => formatWrites(slots, writes),
@@ -96,7 +96,7 @@ export class HistorySlots {
       this.#record = new Memo(this.#events, (reader) => {
         const event = reader.whole(0);
         const writes = calls.call(
-          called,
+          modelFunction,
           () =>
             this.#writesOf(
               location,

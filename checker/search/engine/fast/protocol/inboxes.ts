@@ -137,9 +137,9 @@ function positions(
   envelopes: readonly number[],
   starts: (envelope: number, before: number) => boolean,
 ): readonly number[] {
-  const found: number[] = [];
+  const indices: number[] = [];
   for (let position = 0; position < envelopes.length; position++)
     if (position === 0 || starts(envelopes[position]!, envelopes[position - 1]!))
-      found.push(position);
-  return found;
+      indices.push(position);
+  return indices;
 }

@@ -29,7 +29,7 @@ export interface LocalTransition {
   /** The next local state. */
   readonly local: number;
   /** The messages that the process sends to itself and to others, and their total number. */
-  readonly own: MessageBatch | undefined;
+  readonly toSelf: MessageBatch | undefined;
   readonly others: readonly MessageBatch[];
   readonly sent: number;
   /** The id of the event for the history, or -1. */
@@ -123,7 +123,7 @@ export class LocalTransitions {
   timers(process: number, local: number): readonly LocalTransition[] {
     if (!this.#hasTimers[process]) return NONE;
     return this.#memoised('timer', process, local, 0, () => {
-      const { timers } = this.#values.conditionOf(local);
+      const { timers } = this.#values.runtimeOf(local);
       return Object.keys(this.#values.process(process).role.timers ?? {})
         .filter((timer) => timers[timer] === 0)
         .flatMap((timer) =>
@@ -205,13 +205,13 @@ export class LocalTransitions {
   }
 
   pauseOrResume(kind: 'pause' | 'resume', process: number, local: number): LocalTransition {
-    const is = kind === 'pause' ? 'paused' : 'up';
+    const status = kind === 'pause' ? 'paused' : 'up';
     return this.#fault(
       kind,
       process,
       local,
       0,
-      () => this.#values.withCondition(local, { ...this.#values.conditionOf(local), is }),
+      () => this.#values.withRuntime(local, { ...this.#values.runtimeOf(local), is: status }),
       () => ({ kind, process: this.#name(process) }),
     );
   }
@@ -224,11 +224,11 @@ export class LocalTransitions {
       local,
       by + 1,
       () => {
-        const { timers, ahead, ...rest } = this.#values.conditionOf(local);
-        return this.#values.withCondition(local, {
+        const { timers, ahead: skew, ...rest } = this.#values.runtimeOf(local);
+        return this.#values.withRuntime(local, {
           ...rest,
           timers: afterTicks(timers, by),
-          ahead: kind === 'drift' ? ahead + by : ahead,
+          ahead: kind === 'drift' ? skew + by : skew,
         });
       },
       () => ({ kind, process: this.#name(process), by }),
@@ -250,8 +250,8 @@ export class LocalTransitions {
     return this.#handlers.alphabet(process);
   }
 
-  /** A Byzantine process puts a forged message into the inbox of `process`. Traces call this transition a `lie`. */
-  lie(process: number, local: number, envelope: number): LocalTransition {
+  /** A Byzantine process puts a forged message into the inbox of `process`. Traces call this transition a `forgeMessage`. */
+  forgeMessage(process: number, local: number, envelope: number): LocalTransition {
     return this.#fault(
       'lie',
       process,
@@ -287,7 +287,7 @@ export class LocalTransitions {
           event: -1,
           prunedBy: -1,
           local: next,
-          own: undefined,
+          toSelf: undefined,
           others: NO_BATCHES,
           sent: 0,
         },
@@ -317,10 +317,10 @@ export class LocalTransitions {
         decides,
         message,
         failure,
-        ...(this.#labels.covered && { taken: this.#taken(process, before, local, batches) }),
+        ...(this.#labels.covered && { taken: this.#coverageInfo(process, before, local, batches) }),
       }),
       local,
-      own: batches.find(({ to }) => to === process),
+      toSelf: batches.find(({ to }) => to === process),
       others: others.length === 0 ? NO_BATCHES : others,
       sent,
       event,
@@ -329,7 +329,7 @@ export class LocalTransitions {
   }
 
   /** Describes a transition for the coverage targets of test generation (a label's `taken`). */
-  #taken(process: number, before: number, after: number, batches: readonly MessageBatch[]) {
+  #coverageInfo(process: number, before: number, after: number, batches: readonly MessageBatch[]) {
     const values = this.#values;
     return {
       role: values.process(process).roleName,
@@ -354,8 +354,8 @@ export class LocalTransitions {
     const indices = this.#indices.get(kind) ?? pairTable();
     this.#indices.set(kind, indices);
     const actor = this.#actorId(process, local);
-    const known = findPair(indices, actor, detail);
-    if (known >= 0) return this.#lists[known]!;
+    const cached = findPair(indices, actor, detail);
+    if (cached >= 0) return this.#lists[cached]!;
     const transitions = compute();
     setPair(indices, actor, detail, this.#lists.push(transitions) - 1);
     return transitions;
@@ -376,17 +376,17 @@ export class LocalTransitions {
     process: number,
     envelope: number,
   ): () => Transition {
-    const described = this.#messageTransitions[kind];
+    const cache = this.#messageTransitions[kind];
     const id = envelope * this.#values.processes.length + process;
-    const known = described.get(id);
-    if (known !== undefined) return known;
+    const cached = cache.get(id);
+    if (cached !== undefined) return cached;
     const describe = () => ({
       kind,
       process: this.#name(process),
       from: this.#name(this.#values.senderOf(envelope)),
       message: this.#values.messageJson(envelope),
     });
-    described.set(id, describe);
+    cache.set(id, describe);
     return describe;
   }
 

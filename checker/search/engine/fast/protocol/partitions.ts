@@ -30,17 +30,17 @@ export function partitionsOf(
   const { name, processes } = protocol;
   const { budget, partitioning } = environment;
   if (budget.partition === 0) return [];
-  const chosen = processes.filter(({ roleName }) => isAmong(roleName, partitioning)).length;
-  if (processes.length > MAX_PROCESSES || chosen > MAX_PARTITIONED) {
+  const candidates = processes.filter(({ roleName }) => isAmong(roleName, partitioning)).length;
+  if (processes.length > MAX_PROCESSES || candidates > MAX_PARTITIONED) {
     throw new ModelError(
-      `${name}: ${chosen} of ${processes.length} processes may be cut off, but partitions support at most ${MAX_PARTITIONED} of ${MAX_PROCESSES}. Name fewer roles in "partitioning".`,
+      `${name}: ${candidates} of ${processes.length} processes may be cut off, but partitions support at most ${MAX_PARTITIONED} of ${MAX_PROCESSES}. Name fewer roles in "partitioning".`,
     );
   }
-  return possiblePartitions(protocol, environment).map((cut) => ({
-    ...cut,
+  return possiblePartitions(protocol, environment).map((partition) => ({
+    ...partition,
     from: processes.map(({ id: to }) =>
       processes.reduce(
-        (bits, { id }, index) => bits | (isLinkCut(cut, id, to) ? 1 << index : 0),
+        (bits, { id }, index) => bits | (isLinkCut(partition, id, to) ? 1 << index : 0),
         0,
       ),
     ),

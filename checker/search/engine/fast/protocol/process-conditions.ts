@@ -7,7 +7,7 @@ import type { Rising } from '../../../../language/values/rising.ts';
 import type { RunningTimers } from '../../../semantics/protocol-state.ts';
 
 /** The part of a process's state that the environment manages. */
-export interface ProcessCondition {
+export interface RuntimeState {
   readonly is: 'up' | 'paused' | 'down' | 'byzantine';
   /** The running timers, with their remaining ticks. */
   readonly timers: RunningTimers;
@@ -18,32 +18,32 @@ export interface ProcessCondition {
 }
 
 /** The initial runtime state of a process, apart from its initial timers. */
-export const UP: ProcessCondition = { is: 'up', timers: Object.freeze({}), ahead: 0 };
+export const UP: RuntimeState = { is: 'up', timers: Object.freeze({}), ahead: 0 };
 
-export class ProcessConditions {
-  readonly #conditions: ProcessCondition[] = [];
+export class RuntimeStates {
+  readonly #states: RuntimeState[] = [];
   readonly #ids = new Map<string, number>();
   /** A cache by identity, because most steps keep the runtime state. */
-  readonly #idsByIdentity = new Map<ProcessCondition, number>();
+  readonly #idsByIdentity = new Map<RuntimeState, number>();
 
-  idOf(condition: ProcessCondition): number {
-    return this.#idsByIdentity.get(condition) ?? this.#idByKey(condition);
+  idOf(runtime: RuntimeState): number {
+    return this.#idsByIdentity.get(runtime) ?? this.#idByKey(runtime);
   }
 
-  of(id: number): ProcessCondition {
-    return this.#conditions[id]!;
+  of(id: number): RuntimeState {
+    return this.#states[id]!;
   }
 
-  #idByKey({ is, timers, ahead, clock }: ProcessCondition): number {
+  #idByKey({ is: status, timers, ahead: skew, clock }: RuntimeState): number {
     const names = Object.keys(timers).sort();
     const sorted = Object.fromEntries(names.map((name) => [name, timers[name] || 0]));
-    const key = `${is} ${ahead} ${clock} ${JSON.stringify(sorted)}`;
-    const known = this.#ids.get(key);
-    if (known !== undefined) return known;
-    const condition: ProcessCondition = { is, timers: Object.freeze(sorted), ahead, clock };
-    const id = this.#conditions.push(condition) - 1;
+    const key = `${status} ${skew} ${clock} ${JSON.stringify(sorted)}`;
+    const cached = this.#ids.get(key);
+    if (cached !== undefined) return cached;
+    const runtime: RuntimeState = { is: status, timers: Object.freeze(sorted), ahead: skew, clock };
+    const id = this.#states.push(runtime) - 1;
     this.#ids.set(key, id);
-    this.#idsByIdentity.set(condition, id);
+    this.#idsByIdentity.set(runtime, id);
     return id;
   }
 }

@@ -17,7 +17,7 @@ import { type FieldIds, trackFields } from '../memo/fields.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
 import type { FaultStates } from './fault-states.ts';
 import type { HistorySlots } from './history-slots.ts';
-import type { ProcessCondition } from './process-conditions.ts';
+import type { RuntimeState } from './process-conditions.ts';
 import type { ProcessStates } from './process-states.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 
@@ -129,20 +129,20 @@ export class ProtocolComponents implements Components {
     });
   }
 
-  condition(reader: Reader, id: ProcessId): ProcessCondition | undefined {
+  runtimeOf(reader: Reader, id: ProcessId): RuntimeState | undefined {
     const process = this.#numberOf(id);
-    return process < 0 ? undefined : this.#values.conditionOf(reader.whole(process));
+    return process < 0 ? undefined : this.#values.runtimeOf(reader.whole(process));
   }
 
-  ticks(condition: ProcessCondition | undefined, timer: string): number | undefined {
-    return ticksOf(this.#values, condition?.timers ?? {}, timer);
+  ticks(runtime: RuntimeState | undefined, timer: string): number | undefined {
+    return ticksOf(this.#values, runtime?.timers ?? {}, timer);
   }
 
   isCut(reader: Reader, from: ProcessId, to: ProcessId): boolean {
     const faultState = reader.whole(this.#processes);
     const [sender, receiver] = [this.#numberOf(from), this.#numberOf(to)];
     if (sender < 0 || receiver < 0) return false;
-    return (this.#faultStates.cutFrom(faultState, receiver) & (1 << sender)) !== 0;
+    return (this.#faultStates.blockedSenders(faultState, receiver) & (1 << sender)) !== 0;
   }
 
   #numberOf(id: ProcessId): number {
@@ -221,15 +221,15 @@ class TrackedWorld implements World<unknown> {
   }
 
   get isUp(): World<unknown>['isUp'] {
-    return (id) => (this.#conditionOf(id)?.is ?? 'down') !== 'down';
+    return (id) => (this.#runtimeOf(id)?.is ?? 'down') !== 'down';
   }
 
   get isPaused(): World<unknown>['isPaused'] {
-    return (id) => this.#conditionOf(id)?.is === 'paused';
+    return (id) => this.#runtimeOf(id)?.is === 'paused';
   }
 
   get isByzantine(): World<unknown>['isByzantine'] {
-    return (id) => this.#conditionOf(id)?.is === 'byzantine';
+    return (id) => this.#runtimeOf(id)?.is === 'byzantine';
   }
 
   get isCut(): World<unknown>['isCut'] {
@@ -237,14 +237,14 @@ class TrackedWorld implements World<unknown> {
   }
 
   get remaining(): World<unknown>['remaining'] {
-    return (id, timer) => this.#components.ticks(this.#conditionOf(id), timer);
+    return (id, timer) => this.#components.ticks(this.#runtimeOf(id), timer);
   }
 
   get now(): World<unknown>['now'] {
-    return (id) => this.#conditionOf(id)?.clock;
+    return (id) => this.#runtimeOf(id)?.clock;
   }
 
-  #conditionOf(id: ProcessId): ProcessCondition | undefined {
-    return this.#components.condition(this.#reader, id);
+  #runtimeOf(id: ProcessId): RuntimeState | undefined {
+    return this.#components.runtimeOf(this.#reader, id);
   }
 }

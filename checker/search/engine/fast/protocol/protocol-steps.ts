@@ -7,7 +7,7 @@
 import { getOrCreate } from '../../../../language/collections.ts';
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { HistoryCheck } from '../reduction/history-check.ts';
-import type { StepConditions } from '../steps/step-conditions.ts';
+import type { StepGuards } from '../steps/step-conditions.ts';
 import { StepResults } from '../steps/step-results.ts';
 import type { Steps } from '../steps/steps.ts';
 import type { FaultStates } from './fault-states.ts';
@@ -22,7 +22,7 @@ interface Parts {
   readonly processStates: readonly ProcessStates[];
   readonly faultStates: FaultStates;
   readonly history: HistorySlots;
-  readonly guards: StepConditions;
+  readonly guards: StepGuards;
   readonly transitionLists: TransitionLists;
   /** The checks that the history is equivariant under the reductions. */
   readonly historyChecks: readonly HistoryCheck[];
@@ -57,7 +57,7 @@ export class ProtocolSteps implements Steps {
   readonly #latest: Int32Array;
   #isStale = false;
   /** The number of guards that the kernel's evaluated arrays cover. */
-  #conditions = -1;
+  #guardCount = -1;
 
   constructor(memory: KernelMemory, parts: Parts) {
     this.results = new StepResults(memory);
@@ -150,11 +150,11 @@ export class ProtocolSteps implements Steps {
     const { transitionLists, values } = this.#parts;
     const index = memory.firstSlot(row) + 1 + process;
     const inbox = memory.slots[index + this.#processes]!;
-    const runs = transitionLists.of(process, memory.slots[index]!, inbox, (transition, after) =>
+    const groups = transitionLists.of(process, memory.slots[index]!, inbox, (transition, after) =>
       this.#encodeStep(process, transition, after),
     );
-    this.#invalidateConditions();
-    return this.results.steps(table, row, runs, values.inboxes.envelopesOf(inbox).length);
+    this.#invalidateGuards();
+    return this.results.steps(table, row, groups, values.inboxes.envelopesOf(inbox).length);
   }
 
   #encodeStep(
@@ -180,17 +180,17 @@ export class ProtocolSteps implements Steps {
     return getOrCreate(this.#sendTables, name, () => {
       const { inboxes, batches } = this.#parts.values;
       const slot = this.#inbox(to);
-      return this.#newMemoTable([slot], (own, row) => {
+      return this.#newMemoTable([slot], (table, row) => {
         const inbox = this.#memory.slots[this.#memory.firstSlot(row) + slot]!;
         const after = inboxes.withSent(inbox, batches.tupleOf(batch));
-        return this.results.writes(own, row, [[slot, after]]);
+        return this.results.writes(table, row, [[slot, after]]);
       });
     });
   }
 
   #eventTable(event: number): number {
     return getOrCreate(this.#eventTables, event, () =>
-      this.#newMemoTable(this.#eventSlots, (own, row) => this.#record(event, own, row)),
+      this.#newMemoTable(this.#eventSlots, (table, row) => this.#record(event, table, row)),
     );
   }
 
@@ -216,10 +216,10 @@ export class ProtocolSteps implements Steps {
   }
 
   /** Discards the kernel's evaluated guards if new guards have been interned. */
-  #invalidateConditions(): void {
+  #invalidateGuards(): void {
     const { guards, faultStates } = this.#parts;
-    if (guards.count === this.#conditions) return;
-    this.#conditions = guards.count;
+    if (guards.count === this.#guardCount) return;
+    this.#guardCount = guards.count;
     const { kernel } = this.#memory;
     kernel.maxHeadroom.value = guards.maxAdded;
     const size = WORD * faultStates.size * (guards.maxAdded + 1);

@@ -27,7 +27,7 @@ import { Interner } from '../memo/interner.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import { TupleInterner } from '../memo/tuple-interner.ts';
 import { Inboxes } from './inboxes.ts';
-import { type ProcessCondition, ProcessConditions } from './process-conditions.ts';
+import { type RuntimeState, RuntimeStates } from './process-conditions.ts';
 
 /**
  * The messages that one transition sends to one process, as an interned tuple of envelopes. The special tuple `[-1 - process]` sends
@@ -49,7 +49,7 @@ export class ProtocolValues {
   readonly roles: ProtocolInstance['roles'];
   readonly processes: readonly ProtocolProcess[];
   readonly locals = new Interner();
-  readonly conditions = new ProcessConditions();
+  readonly runtimes = new RuntimeStates();
   readonly messages = new Interner();
   /** An envelope is the pair of a sender's index and a message id. */
   readonly envelopes = pairInterner();
@@ -98,39 +98,39 @@ export class ProtocolValues {
   }
 
   /** The context that is passed to the handlers of a process in a given runtime state. */
-  context(number: number, condition: ProcessCondition): AnyContext {
-    const id = this.conditions.idOf(condition);
+  context(number: number, runtime: RuntimeState): AnyContext {
+    const id = this.runtimes.idOf(runtime);
     const contexts = this.#contexts[number]!;
-    const known = contexts[id];
-    if (known !== undefined) return known;
-    const { timers, clock } = condition;
+    const cached = contexts[id];
+    if (cached !== undefined) return cached;
+    const { timers, clock } = runtime;
     const remaining = (timer: string) => ticksOf(this, timers, timer);
-    const readable = {
+    const fields = {
       ...this.#baseContexts[number]!,
       remaining,
       isRunning: (timer: string) => (remaining(timer) ?? 0) > 0,
     };
-    const context = Object.freeze(withClock(readable, clock));
+    const context = Object.freeze(withClock(fields, clock));
     contexts[id] = context;
     return context;
   }
 
-  localId(value: unknown, condition: ProcessCondition): number {
-    return this.#pair(this.locals.idOf(value), this.conditions.idOf(condition));
+  localId(value: unknown, runtime: RuntimeState): number {
+    return this.#pair(this.locals.idOf(value), this.runtimes.idOf(runtime));
   }
 
   /** Replaces the runtime state in a local id. */
-  withCondition(local: number, condition: ProcessCondition): number {
-    return this.#pair(this.stateOf(local), this.conditions.idOf(condition));
+  withRuntime(local: number, runtime: RuntimeState): number {
+    return this.#pair(this.stateOf(local), this.runtimes.idOf(runtime));
   }
 
   /** Replaces the local state in a local id. `state` is an id in `locals`. */
   withState(local: number, state: number): number {
-    return this.#pair(state, this.#conditionId(local));
+    return this.#pair(state, this.#runtimeId(local));
   }
 
-  #pair(state: number, condition: number): number {
-    return internPair(this.localPairs, state, condition);
+  #pair(state: number, runtime: number): number {
+    return internPair(this.localPairs, state, runtime);
   }
 
   /** The id in `locals` of the state that a local id stands for. */
@@ -138,11 +138,11 @@ export class ProtocolValues {
     return firstOf(this.localPairs, local);
   }
 
-  conditionOf(local: number): ProcessCondition {
-    return this.conditions.of(this.#conditionId(local));
+  runtimeOf(local: number): RuntimeState {
+    return this.runtimes.of(this.#runtimeId(local));
   }
 
-  #conditionId(local: number): number {
+  #runtimeId(local: number): number {
     return secondOf(this.localPairs, local);
   }
 
@@ -160,9 +160,9 @@ export class ProtocolValues {
 
   /** The message and its sender, as passed to a handler. All handlers share one frozen object. */
   delivered(envelope: number): Delivered<Message> {
-    const known = this.#delivered[envelope];
+    const cached = this.#delivered[envelope];
     const copier = currentCopier();
-    if (known !== undefined && copier === undefined) return known;
+    if (cached !== undefined && copier === undefined) return cached;
     const from = this.process(this.senderOf(envelope)).id;
     const delivered = Object.freeze({ ...this.messageInput(envelope), from });
     if (copier === undefined) this.#delivered[envelope] = delivered;

@@ -77,8 +77,8 @@ export class StepEvaluator implements EvaluatesSteps {
   #exceededBound(process: number, local: number): number {
     const { roleName } = this.#values.process(process);
     const key = `${roleName} ${this.#values.stateOf(local)}`;
-    const known = this.#exceededBounds.get(key);
-    if (known !== undefined) return known;
+    const cached = this.#exceededBounds.get(key);
+    if (cached !== undefined) return cached;
     const prunedBy = this.#configuration.bounds.findIndex(({ name, limit, measure }) => {
       if (measure.over !== 'each' || measure.role !== roleName) return false;
       const size = this.#call(`bound "${name}"`, [local], ([value]) => measure.of(value), String);
@@ -96,7 +96,7 @@ export class StepEvaluator implements EvaluatesSteps {
     const event = this.#call(
       `history note of role ${roleName}`,
       [before, after],
-      ([one, other]) => note(one, other, id, kind),
+      ([previous, next]) => note(previous, next, id, kind),
       canonicalKey,
     );
     return event === undefined ? -1 : this.#values.events.idOf(event);

@@ -16,7 +16,7 @@ import type { ProtocolValues } from './protocol-values.ts';
 
 /** The components of a step: the local states before and after it, the process, and the kind of step. */
 const stepComponents = (components: Components): Components => ({
-  idOf: (vectors, at, component) => vectors[at + component]!,
+  idOf: (vectors, offset, component) => vectors[offset + component]!,
   fieldOf: (id, field) => components.fieldOf(id, field),
   storeField: (id, field) => components.storeField(id, field),
 });
@@ -41,13 +41,13 @@ export class StepPredicate {
     this.#properties = properties.flatMap(({ name, kind, predicate }, property) => {
       if (predicate.over !== 'step') return [];
       const location = `${spec}: property "${name}"`;
-      const decides = new Memo(stepComponents(components), (read) => {
+      const decides = new Memo(stepComponents(components), (reader) => {
         const result = calls.call(
           { location, keyOf: String },
-          () => holds(predicate, values, components, read),
+          () => holds(predicate, values, components, reader),
           () =>
             [BEFORE, AFTER]
-              .map((component) => canonicalKey(values.local(read.peek(component))))
+              .map((component) => canonicalKey(values.local(reader.peek(component))))
               .join(' then '),
         );
         return result === isWitness(kind) ? 1 : 0;
@@ -75,13 +75,13 @@ const holds = (
   { holds: predicate }: EachStep<Subject>,
   values: ProtocolValues,
   components: ProtocolComponents,
-  read: Reader,
+  reader: Reader,
 ): boolean =>
-  predicate(components.local(read, BEFORE), components.local(read, AFTER), {
+  predicate(components.local(reader, BEFORE), components.local(reader, AFTER), {
     get self() {
-      return values.process(read.whole(SELF)).id;
+      return values.process(reader.whole(SELF)).id;
     },
     get kind() {
-      return KINDS[read.whole(KIND)]!;
+      return KINDS[reader.whole(KIND)]!;
     },
   }) === true;

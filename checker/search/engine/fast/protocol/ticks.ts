@@ -15,7 +15,7 @@ export interface Tick {
   readonly after: number;
   readonly afterLate: number;
   /** Whether a tick changes anything: a timer is still running, or the process has an exact clock. */
-  readonly passes: boolean;
+  readonly hasEffect: boolean;
   /** Whether a timer is due and the process is up. */
   readonly isUrgent: boolean;
   /** The senders of the pending messages, as a bit mask, if the process is up. */
@@ -33,7 +33,7 @@ export class Ticks {
   /** With drift, readable clocks tick independently. */
   readonly #hasDrift: boolean;
   /** Indexed by process and process state. */
-  readonly #known: readonly Tick[][];
+  readonly #cache: readonly Tick[][];
 
   constructor(
     values: ProtocolValues,
@@ -44,54 +44,54 @@ export class Ticks {
     this.#processStates = processStates;
     this.#isSynchronous = synchronous;
     this.#hasDrift = drift > 0;
-    this.#known = processStates.map(() => []);
+    this.#cache = processStates.map(() => []);
   }
 
   of(process: number, stateId: number): Tick {
-    const known = this.#known[process]!;
-    known[stateId] ??= this.#compute(this.#processStates[process]!, stateId);
-    return known[stateId];
+    const cache = this.#cache[process]!;
+    cache[stateId] ??= this.#compute(this.#processStates[process]!, stateId);
+    return cache[stateId];
   }
 
   #compute(processStates: ProcessStates, stateId: number): Tick {
     const values = this.#values;
     const local = processStates.localOf(stateId);
     const inbox = processStates.inboxOf(stateId);
-    const condition = values.conditionOf(local);
-    const left = Object.values(condition.timers);
-    const { clock } = condition;
-    const exact = this.#hasDrift ? undefined : clock;
-    const passes = exact !== undefined || left.some((ticks) => ticks > 0);
-    const next = passes
-      ? values.withCondition(local, {
-          ...condition,
-          timers: afterTicks(condition.timers, 1),
-          clock: exact?.next ?? clock,
+    const runtime = values.runtimeOf(local);
+    const remainingTicks = Object.values(runtime.timers);
+    const { clock } = runtime;
+    const exactClock = this.#hasDrift ? undefined : clock;
+    const hasEffect = exactClock !== undefined || remainingTicks.some((ticks) => ticks > 0);
+    const next = hasEffect
+      ? values.withRuntime(local, {
+          ...runtime,
+          timers: afterTicks(runtime.timers, 1),
+          clock: exactClock?.next ?? clock,
         })
       : local;
-    const isUp = condition.is === 'up';
+    const isUp = runtime.is === 'up';
     const senders = values.inboxes
       .envelopesOf(inbox)
       .reduce((bits, envelope) => bits | (1 << values.senderOf(envelope)), 0);
-    const isWaiting = this.#isSynchronous && condition.is === 'paused';
-    const isEmptied = this.#isSynchronous && !isWaiting;
+    const keepsInbox = this.#isSynchronous && runtime.is === 'paused';
+    const isEmptied = this.#isSynchronous && !keepsInbox;
     const after = processStates.idOf(next, isEmptied ? values.inboxes.empty : inbox);
     return {
       after,
       afterLate: isEmptied && isUp ? processStates.idOf(next, inbox) : after,
-      passes,
-      isUrgent: isUp && left.includes(0),
+      hasEffect,
+      isUrgent: isUp && remainingTicks.includes(0),
       senders: isUp ? senders : 0,
-      waiting: isWaiting ? senders : 0,
+      waiting: keepsInbox ? senders : 0,
       clock: this.#clockOf(processStates, local, inbox),
     };
   }
 
   #clockOf(processStates: ProcessStates, local: number, inbox: number): Tick['clock'] {
-    const condition = this.#values.conditionOf(local);
-    const { clock } = condition;
+    const runtime = this.#values.runtimeOf(local);
+    const { clock } = runtime;
     if (!this.#hasDrift || clock === undefined) return undefined;
-    const after = this.#values.withCondition(local, { ...condition, clock: clock.next });
+    const after = this.#values.withRuntime(local, { ...runtime, clock: clock.next });
     return { reading: Rising.numberOf(clock), after: processStates.idOf(after, inbox) };
   }
 }

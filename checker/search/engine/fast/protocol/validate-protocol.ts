@@ -23,7 +23,7 @@ function validateRoles(
   { name, roles, history }: ProtocolInstance,
   { properties, bounds, environment }: Configuration,
 ): void {
-  const named = [
+  const references = [
     ...properties.flatMap(({ name, predicate, trigger = predicate }) =>
       [predicate, trigger].map((part) => ({
         subject: `property "${name}"`,
@@ -37,7 +37,7 @@ function validateRoles(
     ...Object.keys(history?.note ?? {}).map((role) => ({ subject: 'the history', role })),
     ...rolesNamed(environment),
   ];
-  const unknown = named.find(({ role }) => role !== undefined && !Object.hasOwn(roles, role));
+  const unknown = references.find(({ role }) => role !== undefined && !Object.hasOwn(roles, role));
   if (unknown !== undefined) {
     throw new ModelError(
       `${name}: ${unknown.subject} names role ${unknown.role}, which does not exist. The roles are: ${Object.keys(roles).join(', ')}.`,

@@ -151,7 +151,7 @@ export class CheckedHandlers implements Handlers {
   }
 
   #formatLocal(local: number): string {
-    const { timers } = this.#values.conditionOf(local);
+    const { timers } = this.#values.runtimeOf(local);
     const left = Object.entries(timers).map(([timer, ticks]) => `${timer} in ${ticks}`);
     return [canonicalKey(this.#values.local(local)), ...left].join(', ');
   }

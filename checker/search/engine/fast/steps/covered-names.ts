@@ -5,20 +5,20 @@ import type { CoverageFunction, TakenTransition } from '../../coverage-items.ts'
  * Numbers the coverage targets of a search that generates test cases. Each target is treated as an extra witness property, so the search
  * records a shortest path to it.
  */
-export class CoveredNames {
+export class CoverageTargets {
   readonly numbers = new Map<string, number>();
-  readonly #covers: CoverageFunction;
+  readonly #targetsOf: CoverageFunction;
   readonly #properties: number;
 
   /** @param properties the number of the spec's properties, which are numbered first */
-  constructor(covers: CoverageFunction, properties: number) {
-    this.#covers = covers;
+  constructor(targetsOf: CoverageFunction, properties: number) {
+    this.#targetsOf = targetsOf;
     this.#properties = properties;
   }
 
   /** The numbers of the targets that a transition covers. */
-  of(taken: TakenTransition): readonly number[] {
-    return this.#covers(taken).map((name) => {
+  of(transition: TakenTransition): readonly number[] {
+    return this.#targetsOf(transition).map((name) => {
       return getOrCreate(this.numbers, name, () => this.#properties + this.numbers.size);
     });
   }

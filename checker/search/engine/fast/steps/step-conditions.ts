@@ -12,7 +12,7 @@ interface Faults {
 }
 
 /** `change` is a change of the fault state, or -1. `inFlight` is the number of messages added, or -1 - b if bound b prunes the step. */
-interface Condition {
+interface Guard {
   readonly change: number;
   readonly inFlight: number;
 }
@@ -21,12 +21,12 @@ interface Condition {
 const IMPOSSIBLE = -1;
 
 /** Interns the guards of a protocol's steps. A few dozen guards typically serve a hundred thousand step lists. */
-export class StepConditions {
+export class StepGuards {
   /** The largest number of messages that one step adds. Any headroom beyond it makes no difference. */
   maxAdded = 0;
   readonly #faultStates: Faults;
   readonly #inFlightBound: number;
-  readonly #all: Condition[] = [];
+  readonly #all: Guard[] = [];
   readonly #ids = new Map<number, number>();
 
   /** @param inFlightBound the index of the bound on messages in flight, or -1 */
@@ -51,10 +51,10 @@ export class StepConditions {
   }
 
   #intern(change: number, inFlight: number): number {
-    const name = 2 ** 20 * change + inFlight;
-    const known = this.#ids.get(name);
-    if (known !== undefined) return known;
-    this.#ids.set(name, this.#all.length);
+    const key = 2 ** 20 * change + inFlight;
+    const cached = this.#ids.get(key);
+    if (cached !== undefined) return cached;
+    this.#ids.set(key, this.#all.length);
     internCounter.count++;
     return this.#all.push({ change, inFlight }) - 1;
   }
@@ -68,10 +68,10 @@ export class StepConditions {
     return this.#all.map(({ change, inFlight }) => {
       const after = change < 0 ? faults : this.#faultStates.after(change, faults);
       if (after < 0) return IMPOSSIBLE;
-      const isHarmless = change < 0 || change >= changes.link ? 1 : 0;
-      if (inFlight >= 0 && inFlight <= headroom) return 2 * after + isHarmless;
+      const isNonFault = change < 0 || change >= changes.link ? 1 : 0;
+      if (inFlight >= 0 && inFlight <= headroom) return 2 * after + isNonFault;
       const bound = inFlight < 0 ? -1 - inFlight : this.#inFlightBound;
-      return -2 - (2 * bound + isHarmless);
+      return -2 - (2 * bound + isNonFault);
     });
   }
 }

@@ -7,7 +7,7 @@ import { addCount } from '../../../../language/collections.ts';
 import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { TakenTransition } from '../../coverage-items.ts';
-import type { CoveredNames } from './covered-names.ts';
+import type { CoverageTargets } from './covered-names.ts';
 
 const NONE: readonly number[] = [];
 
@@ -28,52 +28,57 @@ export class StepLabels {
   readonly #transitions: (() => Transition)[] = [];
   readonly #actions: string[] = [];
   /** The undecided properties that each label decides. Labels that decide none have no entry. */
-  readonly #decides = new Map<number, readonly number[]>();
-  /** Like `#decides`, but includes the properties that are already decided. */
-  readonly #everDecides = new Map<number, readonly number[]>();
+  readonly #undecided = new Map<number, readonly number[]>();
+  /** Like `#undecided`, but includes the properties that are already decided. */
+  readonly #allProperties = new Map<number, readonly number[]>();
   readonly #decided = new Set<number>();
   readonly #messages: number[] = [];
   readonly #failures = new Map<number, FunctionFailed>();
-  readonly covered: CoveredNames | undefined;
+  readonly covered: CoverageTargets | undefined;
 
-  constructor(covered?: CoveredNames) {
-    this.covered = covered;
+  constructor(targets?: CoverageTargets) {
+    this.covered = targets;
   }
 
   /** Adds a label and returns its number. @param action the name under which it is counted */
   add(
     action: string,
     transition: () => Transition,
-    { decides: properties = NONE, message = -1, failure, taken = { sent: [] } }: LabelInfo = {},
+    {
+      decides: properties = NONE,
+      message = -1,
+      failure,
+      taken: details = { sent: [] },
+    }: LabelInfo = {},
   ): number {
     const label = this.#transitions.push(transition) - 1;
     this.#messages.push(message);
     this.#actions.push(action);
     if (failure) this.#failures.set(label, failure);
-    const covered = this.covered?.of({ name: action, ...taken });
-    const decides = covered ? [...properties, ...covered] : properties;
+    const targets = this.covered?.of({ name: action, ...details });
+    const decides = targets ? [...properties, ...targets] : properties;
     if (decides.length > 0) {
-      this.#everDecides.set(label, decides);
-      this.#setOpen(label, decides);
+      this.#allProperties.set(label, decides);
+      this.#setUndecided(label, decides);
     }
     return label;
   }
 
   /** Whether any label decides a property that is still undecided. In most searches this soon becomes false. */
   get anyDecides(): boolean {
-    return this.#decides.size > 0;
+    return this.#undecided.size > 0;
   }
 
   /** Stops reporting a property once it is decided. */
   drop(property: number): void {
     this.#decided.add(property);
-    for (const [label, decides] of this.#decides) this.#setOpen(label, decides);
+    for (const [label, decides] of this.#undecided) this.#setUndecided(label, decides);
   }
 
-  #setOpen(label: number, decides: readonly number[]): void {
-    const open = decides.filter((property) => !this.#decided.has(property));
-    if (open.length > 0) this.#decides.set(label, open);
-    else this.#decides.delete(label);
+  #setUndecided(label: number, decides: readonly number[]): void {
+    const undecided = decides.filter((property) => !this.#decided.has(property));
+    if (undecided.length > 0) this.#undecided.set(label, undecided);
+    else this.#undecided.delete(label);
   }
 
   /** The id of the message that the transitions with this label concern, if any. */
@@ -91,12 +96,12 @@ export class StepLabels {
   }
 
   decidedBy(label: number): readonly number[] {
-    return this.#decides.get(label) ?? NONE;
+    return this.#undecided.get(label) ?? NONE;
   }
 
   /** Unlike `decidedBy`, this also considers properties that are already decided. */
   decides(label: number, property: number): boolean {
-    return this.#everDecides.get(label)?.includes(property) === true;
+    return this.#allProperties.get(label)?.includes(property) === true;
   }
 
   isTimer(label: number): boolean {

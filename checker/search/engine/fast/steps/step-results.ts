@@ -16,7 +16,7 @@ export interface StepGroup {
 
 // The sizes of the parts of a result, in integers; see `kernel/source/expand.ts`.
 const HEADER = 3;
-const RUN = 4;
+const GROUP = 4;
 const STEP = 5;
 
 /** Encodes steps as memo results for the kernel, and reads back how often they were taken. */
@@ -25,7 +25,7 @@ export class StepResults {
   /** The addresses of the results of all step tables. */
   #all: number[] = [];
   /** The counts, by label, from results that have since been cleared. */
-  #takenBefore: readonly number[] = [];
+  #earlierCounts: readonly number[] = [];
   #scratch = new Int32Array(0);
 
   constructor(memory: KernelMemory) {
@@ -64,22 +64,22 @@ export class StepResults {
   steps(
     table: number,
     row: number,
-    runs: readonly StepGroup[],
+    groups: readonly StepGroup[],
     inboxSize = 0,
     isMemoised = true,
   ): number {
     const memory = this.#memory;
-    const count = runs.reduce((sum, { payloads }) => sum + payloads.length, 0);
-    const first = HEADER + RUN * runs.length;
+    const count = groups.reduce((sum, { payloads }) => sum + payloads.length, 0);
+    const first = HEADER + GROUP * groups.length;
     const size = first + STEP * count;
     if (size > this.#scratch.length) this.#scratch = new Int32Array(2 * size);
     const result = this.#scratch.subarray(0, size).fill(0);
-    result.set([inboxSize, runs.length, count]);
-    let run = HEADER;
+    result.set([inboxSize, groups.length, count]);
+    let group = HEADER;
     let step = first;
-    for (const { guard, payloads } of runs) {
-      result.set([guard, payloads.length, 0, WORD * step], run);
-      run += RUN;
+    for (const { guard, payloads } of groups) {
+      result.set([guard, payloads.length, 0, WORD * step], group);
+      group += GROUP;
       for (const payload of payloads) {
         result[step + FINGERPRINT / WORD] = payload;
         step += STEP;
@@ -107,17 +107,17 @@ export class StepResults {
 
   /** The number of steps taken, by label. */
   taken(): readonly number[] {
-    const taken = this.#takenBefore.slice();
+    const counts = this.#earlierCounts.slice();
     for (const result of this.#all)
       this.#visitSteps(result, (label, _, times) => {
-        if (times > 0) taken[label] = (taken[label] ?? 0) + times;
+        if (times > 0) counts[label] = (counts[label] ?? 0) + times;
       });
-    return taken;
+    return counts;
   }
 
   /** Frees all results. This is allowed only between two blocks of states. */
   clear(): void {
-    this.#takenBefore = this.taken();
+    this.#earlierCounts = this.taken();
     this.#all = [];
     this.#memory.clearResults();
   }
@@ -129,19 +129,19 @@ export class StepResults {
     const inboxSize = results.reduce((sum, result) => sum + ints[result / WORD]!, 0);
     const headroom = Math.min(kernel.maxInFlight.value - inboxSize, max);
     const row = (kernel.conditions.value >>> 0) + WORD * (faults * (max + 1) + headroom);
-    const conditions = this.#memory.addressAt(row) / WORD;
+    const guards = this.#memory.addressAt(row) / WORD;
     const labels: number[] = [];
     for (const result of results)
-      this.#visitSteps(result, (label, condition) => {
-        if (ints[conditions + condition]! < -1) labels.push(label);
+      this.#visitSteps(result, (label, guard) => {
+        if (ints[guards + guard]! < -1) labels.push(label);
       });
     return labels;
   }
 
-  #visitSteps(result: number, visit: (label: number, condition: number, times: number) => void) {
+  #visitSteps(result: number, visit: (label: number, guard: number, times: number) => void) {
     const { ints } = this.#memory;
     const start = result / WORD;
-    for (let index = start + HEADER, left = ints[start + 1]!; left > 0; left--, index += RUN) {
+    for (let index = start + HEADER, left = ints[start + 1]!; left > 0; left--, index += GROUP) {
       const first = start + (ints[index + 3]! + FINGERPRINT) / WORD;
       for (let step = 0; step < ints[index + 1]!; step++)
         visit(this.labelOf(ints[first + STEP * step]!), ints[index]!, ints[index + 2]!);

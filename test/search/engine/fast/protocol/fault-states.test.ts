@@ -10,7 +10,7 @@ const { model, environment } = configuration;
 if (model.kind !== 'protocol') throw new TypeError('leases are a protocol');
 const budget = { ...NO_FAULTS, partition: 1, byzantine: 2, loss: 1 };
 const faultStates = new FaultStates(model, { ...environment, budget });
-const { turn, lie } = faultStates.changes;
+const { turn, forge: lie } = faultStates.changes;
 const processes = [...model.processes.keys()];
 
 /** The content of a fault state; `from` has the senders that are cut off from each process, as bits. */
@@ -44,7 +44,7 @@ function expectFaults([id, { loss, partition, byzantine, from }]: Next): void {
   for (const fault of FAULTS) expect(counts[fault]).toBeLessThanOrEqual(budget[fault]);
   for (const process of processes) {
     expect(faultStates.after(lie + process, id) === id).toBe(byzantine.includes(process));
-    expect(faultStates.cutFrom(id, process)).toBe(from[process]);
+    expect(faultStates.blockedSenders(id, process)).toBe(from[process]);
     for (const sender of processes) {
       const isCut = (from[process]! & (1 << sender)) !== 0;
       const delivery = faultStates.linkChange(sender, process);

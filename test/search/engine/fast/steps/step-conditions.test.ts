@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { StepConditions } from '../../../../../checker/search/engine/fast/steps/step-conditions.ts';
+import { StepGuards } from '../../../../../checker/search/engine/fast/steps/step-conditions.ts';
 
 const FAULT_STATES = 3;
 const CHANGES = 4;
@@ -28,7 +28,7 @@ function expected({ change, rest }: Kind, after: readonly number[], faults: numb
 }
 
 /** What an entry says, as the kernel reads it. */
-function told(entry: number) {
+function decode(entry: number) {
   if (entry === -1) return 'impossible';
   const bits = entry < 0 ? -2 - entry : entry;
   const isFault = (bits & 1) === 0;
@@ -48,17 +48,15 @@ test('entries agree with the faults so far, the capacity of the network and boun
           changes: { link: HARMLESS },
           after: (change: number, faults: number) => after[change * FAULT_STATES + faults]!,
         };
-        const conditions = new StepConditions(faultStates, IN_FLIGHT);
+        const guards = new StepGuards(faultStates, IN_FLIGHT);
         const numbers = all.map(({ change, rest }) =>
-          'bound' in rest
-            ? conditions.pruned(change, rest.bound)
-            : conditions.possible(change, rest.added),
+          'bound' in rest ? guards.pruned(change, rest.bound) : guards.possible(change, rest.added),
         );
-        expect(new Set(numbers).size).toBe(conditions.count);
+        expect(new Set(numbers).size).toBe(guards.count);
         for (const faults of Array(FAULT_STATES).keys())
           for (const room of [0, 1, 2, 3, 2 ** 30]) {
-            const entries = conditions.entriesFor(faults, room);
-            expect(numbers.map((one) => told(entries[one]!))).toEqual(
+            const entries = guards.entriesFor(faults, room);
+            expect(numbers.map((one) => decode(entries[one]!))).toEqual(
               all.map((one) => expected(one, after, faults, room)),
             );
           }

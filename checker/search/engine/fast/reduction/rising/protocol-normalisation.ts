@@ -77,12 +77,12 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
   /** Also shifts the clock. */
   override local(local: number, transform: number): number {
     const image = super.local(local, transform);
-    const condition = this.values.conditionOf(image);
+    const condition = this.values.runtimeOf(image);
     const { clock } = condition;
     const family = this.#names[familyOf(transform, this.#families)];
     if (clock === undefined || clock.family !== family) return image;
     const by = offsetOf(transform, this.#families);
-    return this.values.withCondition(image, { ...condition, clock: shiftClock(clock, by) });
+    return this.values.withRuntime(image, { ...condition, clock: shiftClock(clock, by) });
   }
 
   /** The image table for the states of one process, or of all processes in a symmetry class. */
@@ -100,7 +100,7 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
   }
 
   #spanOfClock(local: number, family: number): Span {
-    const { clock } = this.values.conditionOf(local);
+    const { clock } = this.values.runtimeOf(local);
     if (clock === undefined || clock.family !== this.#names[family]) return NO_SPAN;
     const number = Rising.numberOf(clock);
     return { least: number, greatest: number };
