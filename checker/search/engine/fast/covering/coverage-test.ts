@@ -1,6 +1,6 @@
 import type { ProtocolState } from '../../../semantics/protocol-state.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
-import { UP } from '../protocol/process-conditions.ts';
+import { UP } from '../protocol/runtime-states.ts';
 import type { CoveringSearch } from './search.ts';
 
 /**

@@ -24,8 +24,8 @@ import { afterTimerChanges } from '../../../semantics/process-step.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { currentCopier } from '../memo/call-context.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
-import { type RuntimeState, UP } from './process-conditions.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
+import { type RuntimeState, UP } from './runtime-states.ts';
 
 /** One result of a handler: the next local state of the process, and the message batches that it sends. */
 export interface HandlerResult {

@@ -17,9 +17,9 @@ import { type FieldIds, trackFields } from '../memo/fields.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
 import type { FaultStates } from './fault-states.ts';
 import type { HistorySlots } from './history-slots.ts';
-import type { RuntimeState } from './process-conditions.ts';
 import type { ProcessStates } from './process-states.ts';
 import type { ProtocolValues } from './protocol-values.ts';
+import type { RuntimeState } from './runtime-states.ts';
 
 /** The only field of an inbox: whether it is empty. */
 const EMPTINESS = MAX_FIELDS + 1;

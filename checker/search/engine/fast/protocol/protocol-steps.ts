@@ -7,7 +7,7 @@
 import { getOrCreate } from '../../../../language/collections.ts';
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { HistoryCheck } from '../reduction/history-check.ts';
-import type { StepGuards } from '../steps/step-conditions.ts';
+import type { StepGuards } from '../steps/step-guards.ts';
 import { StepResults } from '../steps/step-results.ts';
 import type { Steps } from '../steps/steps.ts';
 import type { FaultStates } from './fault-states.ts';

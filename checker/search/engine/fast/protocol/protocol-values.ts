@@ -27,7 +27,7 @@ import { Interner } from '../memo/interner.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import { TupleInterner } from '../memo/tuple-interner.ts';
 import { Inboxes } from './inboxes.ts';
-import { type RuntimeState, RuntimeStates } from './process-conditions.ts';
+import { type RuntimeState, RuntimeStates } from './runtime-states.ts';
 
 /**
  * The messages that one transition sends to one process, as an interned tuple of envelopes. The special tuple `[-1 - process]` sends

@@ -7,7 +7,7 @@ import { addCount } from '../../../../language/collections.ts';
 import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { TakenTransition } from '../../coverage-items.ts';
-import type { CoverageTargets } from './covered-names.ts';
+import type { CoverageTargets } from './coverage-targets.ts';
 
 const NONE: readonly number[] = [];
 

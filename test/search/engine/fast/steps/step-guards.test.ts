@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { StepGuards } from '../../../../../checker/search/engine/fast/steps/step-conditions.ts';
+import { StepGuards } from '../../../../../checker/search/engine/fast/steps/step-guards.ts';
 
 const FAULT_STATES = 3;
 const CHANGES = 4;
