@@ -1,7 +1,8 @@
 /**
  * Part of the search for `network: 'any'`, in which every sent message stays deliverable. A move of a process is silent if it sends nothing
  * new and no other process can notice it. One search state stands for all local states (nodes) that each process reaches silently from a
- * starting node (its anchor). This file computes these closures, which spares the search their interleavings.
+ * starting node (its anchor). This file computes these closures, which spares the search their interleavings. A move's effect is what
+ * others can notice: its messages, history event and fault.
  */
 
 import { checkDeadline } from '../../limits/deadline.ts';
@@ -17,7 +18,7 @@ export interface Closure {
   readonly set: number;
   /** The moves that lead to other covering states. */
   readonly exits: readonly LocalMove[];
-  /** The moves that decide a step property, or in which a function throws. */
+  /** The moves that violate or witness (decide) a step property, or in which a function throws. */
   readonly decisive: readonly LocalMove[];
 }
 

@@ -1,6 +1,6 @@
 /**
  * Computes the strongly connected components of one process's graph of local states (nodes). The search for `network: 'any'` uses them to
- * find the messages to which the process can never react again.
+ * find the messages to which the process can never react again. A move is an edge of that graph.
  */
 
 import { StrongComponents } from '../../../liveness/strong-components.ts';

@@ -6,7 +6,7 @@ import type { CoveringSearch } from './search.ts';
 /**
  * Supports the audit of a search with `network: 'any'`, each of whose states stands for a product of sets of local states. Returns a test
  * of whether some product contains the local states and the history of a concrete state, up to symmetry, so that the properties were
- * evaluated on it.
+ * evaluated on it. A node is a process with a local state.
  */
 export function coverageTest(
   { store, group, graph, sets, histories }: CoveringSearch,

@@ -1,7 +1,7 @@
 /**
  * Builds the states of the search for `network: 'any'`. Such a covering state holds every message sent so far, and so stands for all states
  * with fewer. For each process it has an anchor: a local state (node) from which the process may also take silent moves, which nobody else
- * can notice.
+ * can notice. A message is dead if its receiver can never react to it again.
  */
 
 import { ModelError } from '../../../../language/errors.ts';
@@ -77,8 +77,8 @@ export class Draft implements CoveringContents {
 
   /**
    * Takes every move of the anchors that only sends, since more messages cover fewer.
-   * @param known the number of messages that the anchors have already been offered
-   * @param moved the only process whose anchor is new; -1 if all are
+   * @param oldCount the number of messages that the anchors have already been offered
+   * @param mover the only process whose anchor is new; -1 if all are
    */
   saturate(known: number, moved: number): void {
     const graph = this.#graph;

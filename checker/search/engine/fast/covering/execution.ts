@@ -11,7 +11,10 @@ import { DEAD, type MessageClasses } from './message-classes.ts';
 import type { CoveringState } from './store.ts';
 import type { SymmetryGroup } from './symmetry-group.ts';
 
-/** A goal within a state of the search: a move to take there, a move to enable, or some local states (nodes) to reach. */
+/**
+ * A goal within a state of the search: a move to take there, a move to enable, or some local states (nodes) to reach. A move is a step of
+ * one process, and a state's anchors are the nodes at which its silent moves start.
+ */
 export interface ExecutionTarget {
   readonly state: CoveringState;
   readonly take?: LocalMove;
@@ -107,7 +110,7 @@ class Unfolding {
   end(stored: LocalMove, isTaken: boolean): boolean {
     const [move] = this.#matchingMoves(stored);
     if (move === undefined) return false;
-    // A crash decides a step property, and not the restart that follows it.
+    // It is the crash that violates or witnesses (decides) a step property, and not the restart that follows it.
     if (isTaken) this.#take({ ...move, labels: move.labels.slice(0, 1) });
     else this.#awaited = move.message;
     return true;

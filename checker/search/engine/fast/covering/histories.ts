@@ -5,7 +5,7 @@ import { TupleInterner } from '../memo/tuple-interner.ts';
 
 /**
  * Interns the values of the history variable for the search for `network: 'any'`, and memoises how each event changes them. The rest of the
- * engine spreads a history over several entries (slots) of the state vector, whereas this search needs a single id.
+ * engine stores a history in several entries (slots) of the state vector, whereas this search needs a single id.
  */
 export class Histories {
   readonly #parts: ProtocolParts;
@@ -17,7 +17,7 @@ export class Histories {
   /** Maps (history, event) to the next history. */
   readonly #recorded = pairTable();
 
-  /** @param isMonotonic see `HistoryVariable` */
+  /** @param isMonotonic whether an event that leaves a history unchanged does so for all later histories too */
   constructor({ initial }: CompiledModel, parts: ProtocolParts, isMonotonic: boolean) {
     this.#parts = parts;
     this.#isMonotonic = isMonotonic;

@@ -1,7 +1,7 @@
 /**
  * The entry point of the covering search, which verifies a protocol under `network: 'any'`: unlimited loss, duplication and reordering. It
  * keeps every sent message deliverable, so one of its states covers all states with fewer messages. This file selects the properties that
- * it can decide, runs it, and builds the result.
+ * it can decide, runs it, and builds the result. A move is a step of one process, and a walk is a path of state vectors.
  */
 
 import type { Subject } from '../../../../language/model/subject.ts';
@@ -23,7 +23,7 @@ import { coverageTest } from './coverage-test.ts';
 import type { ConcreteExecution } from './execution.ts';
 import { CoveringSearch } from './search.ts';
 
-/** Why a covering search does not decide a property; undefined if it does, unless the property turns out to read the network. */
+/** Why a covering search cannot give a verdict on a property; undefined if it can, unless the property turns out to read the network. */
 function whyUndecidable({ kind, predicate }: Property<Subject>): string | undefined {
   if (isLiveness(kind)) return 'it is a liveness property';
   if (kind === 'deadlock-free') return 'it is about deadlocks';
@@ -83,7 +83,7 @@ export async function runCoveringSearch(
 
 /**
  * @param elapsed the seconds that count towards the time limit so far
- * @param shortens whether to shorten the paths
+ * @param shouldShorten whether to shorten the paths
  */
 export function buildExploration(
   search: CoveringSearch,
@@ -112,6 +112,7 @@ export function buildExploration(
     whyUnreduced: whyUnreduced(configuration, options),
     ...countMoves(search, compiled, configuration),
     ...(isComplete && {
+      // Fields that a handler reads from a message, but that no sender sets.
       unsentFields: compiled.unsentFields(),
       isCovered: coverageTest(search, parts),
     }),

@@ -1,6 +1,6 @@
 /**
  * The transition graph of each single process, built on demand by running its handlers. The search for `network: 'any'` composes global
- * states from these graphs.
+ * states from these graphs. An edge is a move, and an envelope is a message with its sender.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -48,7 +48,7 @@ export class LocalGraph {
   readonly #nodes = pairInterner();
   readonly #messages = pairInterner();
   readonly #effects = new Map([['', NO_EFFECT]]);
-  /** The moves of each node: first its own, and then those for each message to its process. */
+  /** The moves of each node: first the spontaneous ones, and then those for each message to its process. */
   readonly #moves: (readonly LocalMove[] | undefined)[][] = [];
   /** For each message its index in those lists, and for each process the last index. */
   readonly #columns: number[] = [];

@@ -1,6 +1,7 @@
 /**
  * Shrinks the states of the search for `network: 'any'`, which hold every message ever sent. It finds the messages to which a process can
- * never react again (dead ones), and those to which it always reacts identically. A node is a process with a local state.
+ * never react again (dead ones), and those to which it always reacts identically. A node is a process with a local state. A move is a step
+ * from one node to another.
  */
 
 import { checkDeadline } from '../../limits/deadline.ts';
@@ -102,7 +103,7 @@ interface Future extends Condensation {
 
 interface AnalysedProcess {
   readonly nodes: readonly number[];
-  /** In ascending order, each with the index of its image in `future.messages`. */
+  /** In ascending order, each with the index of its image in `condensed.messages`. */
   readonly messages: readonly (readonly [message: number, column: number])[];
   readonly future: Future;
   /** A permutation that maps the process to the first one of its orbit. */
@@ -140,7 +141,7 @@ function* analysedProcesses(graph: LocalGraph, group: SymmetryGroup, seen: Seen,
   return analysed;
 }
 
-/** For each component of each future, the partition by the moves from there on. Sent messages are compared by their representatives. */
+/** For each component of each process graph, the partition by the moves from there on. Sent messages are compared by their representatives. */
 function partitionsOf(
   graph: LocalGraph,
   analysed: readonly AnalysedProcess[],
@@ -182,7 +183,7 @@ function partitionsOf(
 
 /** The coarsest partition that refines two others. A message is dead in it only if it is dead in both. */
 function refine(left: Partition, right: Partition): Partition {
-  // For each class of `representative`, a linked list of the new classes within it. Class 0 is the pair (0, 0).
+  // For each class of `left`, a linked list of the new classes within it. Class 0 is the pair (0, 0).
   const latest: number[] = Array(left.length + 1).fill(-1);
   latest[0] = 0;
   const previous = [-1];

@@ -1,6 +1,7 @@
 /**
  * Checks invariants, witnesses and bounds in the search for `network: 'any'`. Each of its states stands for a product: every combination of
- * one local state (node) from a set for each process.
+ * one local state (node) from a set for each process. A combination *decides* a property by violating or witnessing it. Components are the
+ * interned parts of a state.
  */
 
 import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
@@ -138,7 +139,7 @@ export class ProductProperties {
   }
 
   /**
-   * The index of a bound on whole states that the anchors and the history exceed, or -1.
+   * The index of a bound on whole states that the starting nodes (anchors) and the history exceed, or -1.
    * @throws ModelError if a bound reads the network or the faults
    */
   boundOn({ anchors, history }: CoveringContents): number {
@@ -192,7 +193,7 @@ export class ProductProperties {
 
   #evaluate({ memo }: Instance, state: Int32Array, note: ReadListener): boolean {
     const { components } = this.#parts;
-    // The reads of a miss are a prefix of those of the entry, and noting a read twice is harmless.
+    // The reads of a miss are a prefix of those of the entry, and recording a read twice is harmless.
     let result = lookUpVisiting(memo.tree, components, state, note);
     if (result === MISS) {
       memo.ask(state);
@@ -273,7 +274,7 @@ export class ProductProperties {
     const get = (world: object, name: string | symbol) => {
       if (typeof name !== 'string' || !UNREPRESENTED.includes(name))
         return Reflect.get(world, name);
-      // The function may catch the error, so the read is noted first.
+      // The function may catch the error, so the read is recorded first.
       this.#unknownRead = name;
       throw new ModelError(`reads ${name}`);
     };

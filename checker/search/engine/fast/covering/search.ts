@@ -1,7 +1,9 @@
 /**
  * The main loop of the covering search, which verifies a protocol under `network: 'any'`. Every sent message stays deliverable, so a state
  * covers all states with fewer messages. The search guesses which messages are irrelevant or equivalent, confirms the guess at the end, and
- * restarts if it was wrong. A node is a process with a local state.
+ * restarts if it was wrong. A node is a process with a local state. A move is a step of one process. Its closure holds the nodes that it
+ * reaches from a starting node (anchor) by silent moves, which no other process can notice; the other moves are exits. To *decide* a
+ * property is to violate or witness it.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -27,11 +29,11 @@ export const tuning = {
   shallow: 500,
   /** A search that ends within this many expansions makes no guesses about messages. */
   unguessed: 200,
-  /** Random walks collect nodes and messages for a guess, until this many in a row have shown nothing new. */
+  /** Random walks collect nodes and messages for a guess, until this many in a row have found nothing new. */
   idleWalks: 10,
   /** The first number of expansions after which a guess is checked. It doubles each time. */
   firstCheck: 1000,
-  /** See `Closures`. */
+  /** The limits on the length of a silent path, and on the number of nodes in a closure. */
   silentDepth: 16,
   closureSize: 10_000,
 };
@@ -43,7 +45,7 @@ const WALK_LENGTH = 60;
 const MAX_PAIRS = 2 ** 20;
 const PAIRS_PER_STATE = 10;
 
-/** The conditions under which a search ends early. */
+/** When a search ends early: at a number of states, or once enough properties are decided. */
 interface StopCondition {
   readonly maxStates: number;
   readonly isEnough: (properties: readonly number[]) => boolean;
@@ -72,7 +74,7 @@ export class CoveringSearch implements Stoppable {
   readonly #goal: StopCondition;
   readonly #draft: Draft;
   readonly #initial: readonly CoveringContents[];
-  /** The amount of seen nodes and messages from which the current classes were guessed; undefined before the first guess. */
+  /** The number of discovered nodes and messages from which the current classes were guessed; undefined before the first guess. */
   #analysed: number | undefined;
   /** Set if the states so far cannot be trusted, so that the search must restart. */
   #isStale = false;

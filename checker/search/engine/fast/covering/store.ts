@@ -1,6 +1,7 @@
 /**
  * The visited set and the queue of the search for `network: 'any'`. A state covers another if it has the same local states (anchors) and
- * history, at least its messages, and no more faults. Covered states are dropped, since they can reach nothing new.
+ * history, at least its messages, and no more faults. Covered states are dropped, since they can reach nothing new. A node is a process
+ * with a local state, a move is a step of one process, and a draft is a state under construction.
  */
 
 import { BucketQueue } from '../guided/bucket-queue.ts';

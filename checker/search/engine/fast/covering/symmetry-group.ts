@@ -136,12 +136,12 @@ export class SymmetryGroup {
         size *= last - start + 1;
         this.generators.push(permutations.exchange(last - 1, last));
       }
-    const known = new Set([this.elements[0]!.members.join()]);
+    const keys = new Set([this.elements[0]!.members.join()]);
     for (const [parent, element] of this.elements.entries())
       for (const generator of this.generators) {
         const members = element.members.map((member) => permutations.to(generator, member));
-        if (known.has(members.join())) continue;
-        known.add(members.join());
+        if (keys.has(members.join())) continue;
+        keys.add(members.join());
         const to = element.to.map((process) => images.process(process, generator));
         this.elements.push({
           parent,

@@ -12,7 +12,7 @@ export class AbstractStates {
   readonly #abstract: SystemInstance;
   readonly #calls: ModelCalls;
   readonly #states = new Interner();
-  /** Maps each interned state to the first one with the same canonical form. */
+  /** Maps each interned state to the first one with the same canonical JSON. */
   readonly #canonicalIds: number[] = [];
   readonly #byKey = new Map<string, number>();
   readonly #keyOf = (next: readonly number[]): string =>
@@ -29,7 +29,7 @@ export class AbstractStates {
     this.#initial = new Set(abstract.initial.map((state) => this.idOf(state)));
   }
 
-  /** States with equal canonical forms share an id, because the model and the abstract system may use different Record classes. */
+  /** States with equal canonical JSON share an id, because the model and the abstract system may use different Record classes. */
   idOf(state: object): number {
     const id = this.#states.idOf(state);
     const known = this.#canonicalIds[id];

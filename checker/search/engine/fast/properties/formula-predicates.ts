@@ -1,5 +1,6 @@
 /**
- * Prepares the atomic predicates of temporal formulas for the liveness check, which evaluates them on every state and step of the graph.
+ * Prepares the atomic predicates of temporal formulas for the liveness check, which evaluates them on every state and step of the graph. A
+ * predicate is `over` one `state`, the two `states` of a step, or a whole `run`. Components are the interned parts of a state.
  */
 
 import { ModelError } from '../../../../language/errors.ts';
@@ -25,7 +26,7 @@ export interface FormulaPredicates {
 
 /**
  * Memoises the predicates of the temporal formulas.
- * @param both the components of a state and its successor
+ * @param stepComponents the components of a state and its successor
  * @throws ModelError for a step predicate if states are reduced, because a step between distinct states may then look like stuttering
  */
 export const formulaPredicatesOf = (
@@ -34,7 +35,7 @@ export const formulaPredicatesOf = (
   view: PredicateView,
   calls: ModelCalls,
   transformed: readonly TransformedStates[],
-  both: Components,
+  stepComponents: Components,
 ): readonly FormulaPredicates[] =>
   properties.flatMap(({ name, predicate }, property): readonly FormulaPredicates[] => {
     if (predicate.over !== 'run') return [];
@@ -49,7 +50,7 @@ export const formulaPredicatesOf = (
         throw new ModelError(
           `${location} has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.`,
         );
-      const memo = memoisedPredicate(location, atom, true, view, calls, both);
+      const memo = memoisedPredicate(location, atom, true, view, calls, stepComponents);
       return { over: atom.over, isTrue: (both: Int32Array) => memo.ask(both, []) === 1 };
     });
     return [{ property, formula, predicates }];

@@ -8,8 +8,8 @@ import type { PredicateView } from './predicate-view.ts';
 
 /**
  * Checks that a model refines an abstract system (`refines`): each of its steps must map to an abstract step, or leave the abstract state
- * unchanged. The refinement map is memoised by the components of the state that it reads, and abstract transitions by pairs of abstract
- * states.
+ * unchanged. The refinement map is memoised by the components (interned parts) of the state that it reads, and abstract transitions by
+ * pairs of abstract states.
  */
 export class RefinementChecker {
   readonly #view: PredicateView;

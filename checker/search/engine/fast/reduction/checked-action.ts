@@ -6,9 +6,9 @@ import { SymmetryCheck, type TransformedStates } from './symmetry-check.ts';
 /**
  * Checks that an action of a state-machine model is equivariant: permuting process ids, or shifting rising numbers, in a state must
  * transform the action's writes in the same way. Otherwise merging such states would be unsound. A slot is an entry of the state vector.
- * @param partsAfter returns the parts of the action to which a transformation maps this one
+ * @param partsAfter returns the separately memoised parts of the action to which a transformation maps this one
  * @param mapBack maps a write of the transformed action back to the original slot and value
- * @param counted see `StateFunction`
+ * @param counted the name under which its calls are counted, if that differs from `location`
  */
 export const checkedAction = (
   location: string,
@@ -23,7 +23,7 @@ export const checkedAction = (
     isNonEmpty: (state) => partsAfter(0).some((part) => part.ask(state).length > 0),
     result: (image, transform, note) => {
       const texts: string[] = [];
-      // A `forEach` over a split Set has hundreds of parts, so this avoids `flatMap`, which is slow.
+      // A `forEach` over a Set with one slot per item has hundreds of parts, so this avoids `flatMap`, which is slow.
       for (const part of partsAfter(transform))
         for (const writes of part.askWithReads(image, note))
           texts.push(

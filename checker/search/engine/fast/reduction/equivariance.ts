@@ -1,6 +1,7 @@
 /**
  * Tests at run time that a model function respects a declared reduction: permuting process ids, or shifting rising numbers, in its input
- * must transform its result in the same way. A failure becomes an error that shows both calls.
+ * must transform its result in the same way. A failure becomes an error that shows both calls. A transformed input is an image. The test is
+ * skipped while the engine's self-checks (guards) are off.
  */
 
 import { areGuardsOn, runOnImage } from '../memo/call-context.ts';

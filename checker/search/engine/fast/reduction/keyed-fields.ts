@@ -25,7 +25,7 @@ export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly numbe
     return index < 0 ? [] : [slot + index];
   });
 
-/** @throws LayoutChange if a field's keys include only part of a symmetry class, so that a permutation would change its key set */
+/** @throws LayoutChange if a field's keys include only part of a set of symmetric ids (a class); the field then becomes a single slot */
 export function requireWholeClasses(
   model: string,
   fields: readonly Field[],

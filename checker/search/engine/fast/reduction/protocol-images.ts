@@ -1,6 +1,7 @@
 /**
  * Applies a transformation (a permutation of process ids, or a shift of rising numbers) to the interned values of a protocol. The result is
- * the value's image. Both reductions extend this base class to find representatives and to test the model.
+ * the value's image. Both reductions extend this base class to find representatives and to test the model. An envelope is a message with
+ * its sender.
  */
 
 import type { NetworkOrder } from '../../../../language/spec/faults.ts';

@@ -1,6 +1,6 @@
 /**
  * Applies the state-space reductions during a search: each successor is replaced by the representative of all states that differ from it
- * only by a permutation of symmetric processes or by a shift of rising numbers. A window is a bound on the spread of such numbers.
+ * only by a permutation of symmetric processes or by a shift of rising numbers. A window limits how far apart they may be.
  */
 
 import type { Configuration } from '../../../../language/spec/configuration.ts';
@@ -22,7 +22,7 @@ interface Reductions {
 
 /** Replaces states by their representatives under symmetry and normalisation. */
 export class Representatives {
-  /** For each successor of the current state, a bit mask of the families whose minimum has risen. Requires `noteRises`. */
+  /** For each successor of the current state, a bit mask of the families whose minimum has risen. Requires `recordRises`. */
   readonly rises: number[] = [];
   #notesRises = false;
   readonly #symmetry: Symmetry | undefined;

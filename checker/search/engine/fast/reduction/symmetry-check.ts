@@ -1,6 +1,7 @@
 /**
  * Tests that a function of the whole state, such as an invariant or a bound, gives the same result when process ids are permuted or rising
- * numbers are shifted. The search merges such states, so a function that distinguishes them would make the verdict wrong.
+ * numbers are shifted. The search merges such states, so a function that distinguishes them would make the verdict wrong. A transformed
+ * state is an image, and components are the interned parts of a state.
  */
 
 import type { Components, Reader } from '../memo/components.ts';
@@ -27,7 +28,7 @@ export interface TransformedStates {
   readonly sampleOf?: ((location: string) => PermutationSample) | undefined;
 }
 
-/** Applies the permutations of a declared symmetry. Inboxes, the components after the slots, move with their process's slot. */
+/** Applies the permutations of a declared symmetry. Inboxes, the components after the state vector, move with their process. */
 export function permutedStates(
   symmetry: Transformations & { readonly states: Canonicalizer },
   components: Components,

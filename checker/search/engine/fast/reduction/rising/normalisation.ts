@@ -65,7 +65,7 @@ export class Normalisation implements Transformations {
   }
 }
 
-/** Memoises the spans and the shifted images of an interner's values. */
+/** Memoises, for each value of an interner, its shifted copies (images) and the minimum and maximum of each family (spans). */
 export const shiftedInterner = (families: readonly string[], interner: Interner): ShiftedValues => {
   const spans: ReturnType<typeof risingSpans>[] = [];
   return new ShiftedValues(families.length, {

@@ -1,6 +1,7 @@
 /**
  * Applies the reduction by rising numbers (monotonic counters) to a protocol, so that states that differ only by a constant offset of those
- * numbers are merged. An image is a value after such a shift, and a span is the minimum and maximum of one family in a value.
+ * numbers are merged. An image is a value after such a shift, and a span is the minimum and maximum of one family in a value. An envelope
+ * is a message with its sender.
  */
 
 import { getOrCreate } from '../../../../../language/collections.ts';

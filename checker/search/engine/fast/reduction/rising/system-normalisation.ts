@@ -1,6 +1,6 @@
 /**
  * Applies the reduction by rising numbers (monotonic counters) to a state-machine model, and builds the run-time checks that its actions
- * depend only on the differences between those numbers.
+ * depend only on the differences between those numbers. A slot is an entry of the state vector, and an image is a shifted value.
  */
 
 import type { SystemInstance } from '../../../../../language/model/instance.ts';

@@ -1,6 +1,6 @@
 /**
- * Extracts the bounds on rising numbers (monotonic counters, such as terms) from a configuration. Each bound limits the spread of one
- * family of numbers, and selects that family for normalisation.
+ * Extracts the bounds on rising numbers (monotonic counters, such as terms) from a configuration. Each bound limits the spread (maximum
+ * minus minimum) of one family of numbers, and selects that family for normalisation.
  */
 
 import type { Configuration } from '../../../../../language/spec/configuration.ts';

@@ -1,6 +1,7 @@
 /**
  * The core of symmetry reduction: maps all states that differ only by a permutation of interchangeable ids (members) to one representative.
- * A state is a vector of slots, each holding the id of an interned value.
+ * A state is a vector of slots, each holding the id of an interned value. A class is a set of such ids, and a split collection has one slot
+ * per key.
  */
 
 import { enlarged } from '../../memo/growing-ints.ts';
@@ -26,7 +27,7 @@ export class Canonicalizer {
   /** The signature of each member in its first slot, which mostly decides the order. */
   readonly #signatures: Int32Array;
   readonly #image: Int32Array;
-  /** For each permutation and slot, the slot that its value moves to. The first `#filled` permutations are filled in. */
+  /** For each permutation and slot, the slot that its value moves to. The first `#filledCount` permutations are filled in. */
   #targets: Int32Array = new Int32Array(1 << 8);
   /** The inverse of `#targets`. */
   #sources: Int32Array = new Int32Array(1 << 8);

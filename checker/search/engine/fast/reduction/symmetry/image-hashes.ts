@@ -73,7 +73,7 @@ export class ImageHashes {
     return all;
   }
 
-  /** @param member the member that the text names, if any */
+  /** @param member the index of the symmetric id that the token names, if any */
   #text(text: string, member?: number): Int32Array {
     const known = this.#ofText.get(text);
     if (known !== undefined) return known;

@@ -15,7 +15,7 @@ export class PermutationSample {
   readonly #symmetry: Symmetry;
   readonly #budget: GuardBudget;
   readonly #counts: CallCounts;
-  /** States in which an action is enabled have a separate account, so that a rarely enabled action is still tested. */
+  /** States in which an action is enabled have a separate share of the budget (account), so that a rare action is still tested. */
   readonly #steps = new Account();
   readonly #others = new Account();
   /** The account of the state last passed to `has`. */

@@ -1,6 +1,6 @@
 /**
  * The permutations of interchangeable process ids (members) that symmetry reduction applies. Each gets an integer id, so that its effect on
- * a value can be cached.
+ * a value can be cached. A class is a set of mutually interchangeable members.
  */
 
 import { range } from '../../../../../language/collections.ts';
@@ -14,7 +14,7 @@ const MAX_TESTED_GROUP = 120;
 
 /**
  * Interns permutations of symmetric ids, with 0 as the identity. A permutation is given as an order: the members that map to member 0, to
- * member 1, and so on. `numberOf` is hot, so it walks a trie in a single typed array.
+ * member 1, and so on. `numberOf` is hot, so it uses a trie in a single typed array.
  */
 export class Permutations {
   readonly members: SymmetricMembers;

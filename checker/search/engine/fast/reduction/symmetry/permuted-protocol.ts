@@ -1,6 +1,7 @@
 /**
  * Defines how a permutation of symmetric processes (members) acts on the local states, inboxes and fault states of a protocol. It also
- * gives their signatures: ids that describe a value from one member's point of view, by which symmetry reduction sorts the members.
+ * gives their signatures: ids that describe a value from one member's point of view, by which symmetry reduction sorts the members. An
+ * envelope is a message with its sender, and a fault state holds the fault counts and the partition.
  */
 
 import { addTo } from '../../../../../language/collections.ts';
@@ -46,7 +47,7 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
         const local = states.localOf(id);
         return internPair(
           signatures,
-          // A condition contains no process ids, so it enters the signature unchanged.
+          // The status, timers and clock contain no process ids, so they enter the signature unchanged.
           values.withState(local, this.locals.signature(values.stateOf(local), member)),
           this.inboxes.signature(states.inboxOf(id), member),
         );

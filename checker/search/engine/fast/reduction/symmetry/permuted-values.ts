@@ -99,7 +99,7 @@ export interface PermutedSlots {
   readonly split?: SplitSlots | undefined;
 }
 
-/** The slots of split collections, which no member owns. */
+/** The slots of split collections, which have one slot per key. No member owns them. */
 export interface SplitSlots {
   readonly keyCounter: KeyCounter;
   has(slot: number): boolean;

@@ -1,5 +1,6 @@
 /**
  * Describes how a permutation of the process ids acts on a protocol's state, so that states that differ only in these ids are visited once.
+ * Members are the symmetric ids, and slots are the entries of the state vector.
  */
 
 import { getOrCreate } from '../../../../../language/collections.ts';
@@ -16,7 +17,7 @@ import type { PermutedProtocol } from './permuted-protocol.ts';
 import type { PermutedValues } from './permuted-values.ts';
 import { Symmetry } from './symmetry.ts';
 
-/** The symmetry of a protocol. A process owns its process state and the history slots keyed by its id. The fault state is unowned. */
+/** The symmetry of a protocol. A process owns its process state and the history slots keyed by its id. Nobody owns the fault counts. */
 export class ProtocolSymmetry extends Symmetry implements ProtocolTransformations {
   readonly images: PermutedProtocol;
   readonly record: HistoryCheck;

@@ -23,7 +23,7 @@ const { ImageHashes, LANES } = imageHashes;
 export class RecentOrbits {
   readonly #hashes: imageHashes.ImageHashes;
   readonly #fields: readonly Field[];
-  /** For each slot and id, its terms, indexed by lane and then by permutation. */
+  /** For each slot and id, its terms, indexed by lane (32-bit part of the hash) and then by permutation. */
   readonly #terms: (Int32Array | undefined)[][];
   #termInts = 0;
   /** The terms of an absent key. */

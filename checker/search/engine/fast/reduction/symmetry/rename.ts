@@ -16,7 +16,7 @@ export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): u
 }
 
 /**
- * Serialises a canonical form with its ids replaced. Maps and sets are sorted again, so the original ids do not affect the order.
+ * Serialises canonical JSON with its ids replaced. Maps and sets are sorted again, so the original ids do not affect the order.
  * @param json must have its fields sorted by name, as in a canonical key
  * @param newName returns undefined for an id that stays unchanged
  */

@@ -15,7 +15,7 @@ const MAX_ORDERINGS = 50_000;
 interface TiedStates {
   readonly layout: PermutedSlots;
   readonly permutations: Permutations;
-  /** The size of the stabilizer of the last settled state. */
+  /** The size of the stabilizer of the last resolved state. */
   stabilizer: number;
   /** Returns 0 for members with equal signatures. */
   compare(state: Int32Array, a: number, b: number): number;
