@@ -9,7 +9,7 @@ import { checkDeadline } from '../../limits/deadline.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
 import type { Draft } from './draft.ts';
 import { type LocalGraph, type LocalMove, type MoveEffect, NO_EFFECT } from './local-graph.ts';
-import type { Seen } from './message-classes.ts';
+import type { Discoveries } from './message-classes.ts';
 import type { NodeSets } from './node-sets.ts';
 
 /** The nodes that a process reaches from its anchor by silent moves, and its other moves from there. */
@@ -37,7 +37,7 @@ const MAX_COMPARED = 500;
 export class Closures {
   /** Every move of a closure so far, for the coverage of actions and bounds. */
   readonly taken = new Set<LocalMove>();
-  readonly seen: Seen = { nodes: new Set(), messages: new Set(), active: new Set() };
+  readonly seen: Discoveries = { nodes: new Set(), messages: new Set(), active: new Set() };
   readonly #graph: LocalGraph;
   readonly #draft: Draft;
   readonly #sets: NodeSets;
@@ -152,7 +152,7 @@ export class Closures {
   }
 
   #forEachMove(node: number, inbox: readonly number[], visit: (move: LocalMove) => void): void {
-    for (const move of this.#graph.own(node)) visit(move);
+    for (const move of this.#graph.spontaneousMoves(node)) visit(move);
     for (const message of inbox)
       for (const move of this.#graph.deliveries(node, message)) visit(move);
   }
@@ -164,21 +164,23 @@ function withoutRedundantMoves(
   movesAt: (node: number) => readonly LocalMove[],
   dependencies: ReadonlyMap<MoveEffect, boolean>,
 ): readonly LocalMove[] {
-  const { effect: own } = moves[0]!;
+  const { effect: sharedEffect } = moves[0]!;
   const isSilent = (effect: MoveEffect) =>
-    effect === own ? own.event < 0 && !own.fault : effect === NO_EFFECT || dependencies.get(effect);
-  const open = new Set(moves.map(({ to }) => to));
+    effect === sharedEffect
+      ? sharedEffect.event < 0 && !sharedEffect.fault
+      : effect === NO_EFFECT || dependencies.get(effect);
+  const pendingTargets = new Set(moves.map(({ to }) => to));
   const reached = new Set<number>();
   return moves.filter((move) => {
-    if (!open.delete(move.to)) return false;
+    if (!pendingTargets.delete(move.to)) return false;
     for (
       const stack = [move.to];
-      stack.length > 0 && open.size > 0 && reached.size < MAX_COMPARED;
+      stack.length > 0 && pendingTargets.size > 0 && reached.size < MAX_COMPARED;
     )
       for (const { to, effect } of movesAt(stack.pop()!))
         if (!reached.has(to) && isSilent(effect)) {
           reached.add(to);
-          open.delete(to);
+          pendingTargets.delete(to);
           stack.push(to);
         }
     return true;

@@ -29,7 +29,7 @@ export function* condense(
   const indices = new Map(nodes.map((node, index) => [node, index]));
   const edges: (readonly number[])[] = [];
   for (const node of nodes) {
-    const targets = new Set(graph.own(node).map(({ to }) => to));
+    const targets = new Set(graph.spontaneousMoves(node).map(({ to }) => to));
     for (const message of messages)
       for (const { to } of graph.deliveries(node, message)) targets.add(to);
     // With a loop at every node, a single node counts as a component too.
@@ -38,24 +38,24 @@ export function* condense(
   }
   const starts = new Int32Array(nodes.length + 1);
   for (const [index, { length }] of edges.entries()) starts[index + 1] = starts[index]! + length;
-  const found = new StrongComponents({
+  const memberLists = new StrongComponents({
     size: nodes.length,
     starts,
     targets: Int32Array.from(edges.flat()),
   }).within(Int32Array.from(nodes.keys()), new Int32Array(nodes.length), 0);
   const componentOf = new Map(
-    found.flatMap((members, component) =>
+    memberLists.flatMap((members, component) =>
       Array.from(members, (index) => [nodes[index]!, component] as const),
     ),
   );
-  const components = found.map((members, component): Component => {
+  const components = memberLists.map((members, component): Component => {
     const targets = [...members].flatMap((index) => edges[index]!);
     const next = new Set(targets.map((index) => componentOf.get(nodes[index]!)!));
     next.delete(component);
     return { nodes: Array.from(members, (index) => nodes[index]!), next: [...next], depth: 0 };
   });
   for (const { next, depth } of components.toReversed())
-    for (const later of next)
-      components[later]!.depth = Math.max(components[later]!.depth, depth + 1);
+    for (const successor of next)
+      components[successor]!.depth = Math.max(components[successor]!.depth, depth + 1);
   return { components, componentOf };
 }

@@ -21,20 +21,20 @@ export function coverageTest(
     const nodes = processes.map(({ local }, index) => graph.node(index, values.localId(local, UP)));
     const products = byHistory.get(history) ?? [];
     return permutations.some((permutation) => {
-      const wanted = group.elements[permutation]!.from.map((source) =>
+      const targets = group.elements[permutation]!.from.map((source) =>
         stateOf(group.nodes.of(nodes[source]!, permutation)),
       );
       const results = new Map<number, boolean>();
       // A set has the nodes of only one process.
-      const hasWanted = (set: number, process: number) => {
+      const hasTarget = (set: number, process: number) => {
         if (!results.has(set))
           results.set(
             set,
-            sets.nodesOf(set).some((node) => stateOf(node) === wanted[process]),
+            sets.nodesOf(set).some((node) => stateOf(node) === targets[process]),
           );
         return results.get(set);
       };
-      return products.some((product) => product.every(hasWanted));
+      return products.some((product) => product.every(hasTarget));
     });
   };
 }

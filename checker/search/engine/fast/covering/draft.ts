@@ -67,12 +67,12 @@ export class Draft implements CoveringContents {
    */
   take(state: CoveringContents, { to, effect }: LocalMove): number {
     this.load(state, state.anchors.with(this.#graph.processOf(to), to));
-    const known = this.messages.length;
+    const oldCount = this.messages.length;
     this.history = this.#histories.after(this.history, effect.event);
     if (effect.fault === 'crash') this.crashes++;
     if (effect.fault === 'restart') this.restarts++;
     for (const message of effect.sends) this.#add(message);
-    return known;
+    return oldCount;
   }
 
   /**
@@ -80,14 +80,14 @@ export class Draft implements CoveringContents {
    * @param oldCount the number of messages that the anchors have already been offered
    * @param mover the only process whose anchor is new; -1 if all are
    */
-  saturate(known: number, moved: number): void {
+  saturate(oldCount: number, mover: number): void {
     const graph = this.#graph;
     const { anchors, messages } = this;
-    for (const anchor of moved < 0 ? anchors : [anchors[moved]!])
-      this.#addSentByLoops(graph.own(anchor));
+    for (const anchor of mover < 0 ? anchors : [anchors[mover]!])
+      this.#addSentByLoops(graph.spontaneousMoves(anchor));
     for (let index = 0; index < messages.length; index++) {
       const receiver = graph.receiverOf(messages[index]!);
-      if (index >= known || receiver === moved)
+      if (index >= oldCount || receiver === mover)
         this.#addSentByLoops(graph.deliveries(anchors[receiver]!, messages[index]!));
       if (index > MAX_MESSAGES)
         throw new ModelError(

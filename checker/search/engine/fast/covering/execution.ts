@@ -72,7 +72,7 @@ class Unfolding {
   /** For each message that has been sent, the index of the first move that sent it, or -1. */
   readonly #senders: Map<number, number>;
   /** The message that must still be in flight at the end, or -1. */
-  #awaited = -1;
+  #pendingMessage = -1;
   /** The permutations that have been applied to the stored states so far, the latest first. */
   readonly #permutations: number[] = [];
 
@@ -112,7 +112,7 @@ class Unfolding {
     if (move === undefined) return false;
     // It is the crash that violates or witnesses (decides) a step property, and not the restart that follows it.
     if (isTaken) this.#take({ ...move, labels: move.labels.slice(0, 1) });
-    else this.#awaited = move.message;
+    else this.#pendingMessage = move.message;
     return true;
   }
 
@@ -153,7 +153,7 @@ class Unfolding {
   /** The moves so far, without those that only send what nobody receives. A message is duplicated if its last copy is needed again. */
   execution(): ConcreteExecution {
     const { parts, graph, initial } = this.#reductions;
-    const needed = new Set([this.#senders.get(this.#awaited)]);
+    const needed = new Set([this.#senders.get(this.#pendingMessage)]);
     for (const [index, { from, to, effect, message }] of [...this.#moves.entries()].reverse())
       if (from !== to || effect.fault || needed.has(index))
         needed.add(index).add(this.#senders.get(message));
@@ -165,7 +165,7 @@ class Unfolding {
         const next = moves
           .slice(index + 1)
           .find((later) => later.message === message || later.effect.sends.includes(message));
-        return next === undefined ? message === this.#awaited : next.message === message;
+        return next === undefined ? message === this.#pendingMessage : next.message === message;
       };
       const isLastCopy =
         message >= 0 && inFlight.indexOf(message) === inFlight.lastIndexOf(message);
@@ -192,18 +192,21 @@ class Unfolding {
     const inbox = [...this.#senders.keys()].filter(
       (message) => graph.receiverOf(message) === graph.processOf(node),
     );
-    return [...graph.own(node), ...inbox.flatMap((message) => graph.deliveries(node, message))];
+    return [
+      ...graph.spontaneousMoves(node),
+      ...inbox.flatMap((message) => graph.deliveries(node, message)),
+    ];
   }
 
   #take(move: LocalMove): void {
     const { graph, histories } = this.#reductions;
     this.#nodes[graph.processOf(move.to)] = move.to;
     this.#history = histories.after(this.#history, move.effect.event);
-    this.#note(move);
+    this.#recordMove(move);
     this.#saturate();
   }
 
-  #note(move: LocalMove): void {
+  #recordMove(move: LocalMove): void {
     for (const message of move.effect.sends)
       if (!this.#senders.has(message)) this.#senders.set(message, this.#moves.length);
     this.#moves.push(move);
@@ -218,7 +221,7 @@ class Unfolding {
           move.from === move.to &&
           move.effect.sends.some((message) => !this.#senders.has(message))
         )
-          this.#note(move);
+          this.#recordMove(move);
     }
   }
 }

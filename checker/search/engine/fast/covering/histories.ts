@@ -15,7 +15,7 @@ export class Histories {
   readonly #firstSlot: number;
   readonly #slots = new TupleInterner();
   /** Maps (history, event) to the next history. */
-  readonly #recorded = pairTable();
+  readonly #successors = pairTable();
 
   /** @param isMonotonic whether an event that leaves a history unchanged does so for all later histories too */
   constructor({ initial }: CompiledModel, parts: ProtocolParts, isMonotonic: boolean) {
@@ -44,12 +44,12 @@ export class Histories {
   /** @throws FunctionFailed if the spec's `record` throws */
   after(history: number, event: number): number {
     if (event < 0) return history;
-    const known = findPair(this.#recorded, history, event);
-    if (known >= 0) return known;
+    const cached = findPair(this.#successors, history, event);
+    if (cached >= 0) return cached;
     const state = this.vectorOf(history);
     const next = this.idIn(this.#parts.history.after(state, event));
     this.#parts.symmetry?.record.test(state, event);
-    setPair(this.#recorded, history, event, next);
+    setPair(this.#successors, history, event, next);
     return next;
   }
 

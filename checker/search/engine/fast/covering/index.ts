@@ -46,8 +46,8 @@ export async function exploreDecidable(
   // A message stays in flight anyway, so the engine need not build the steps that ignore one.
   const environment = { ...configuration.environment, ignored: 'kept' } as const;
   // Where a spec has other scopes too, these options are meant for those.
-  const own: SearchOptions = { ...options, limits, strategy: 'bfs' };
-  const exploration = await explore({ ...configuration, environment, properties }, own);
+  const coveringOptions: SearchOptions = { ...options, limits, strategy: 'bfs' };
+  const exploration = await explore({ ...configuration, environment, properties }, coveringOptions);
   const decisions = configuration.properties.map(
     (property) =>
       exploration.decisions[properties.indexOf(property)] ?? skipped(whyUndecidable(property)!),
@@ -91,7 +91,7 @@ export function buildExploration(
   configuration: Configuration,
   options: SearchOptions,
   elapsed: number,
-  shortens = true,
+  shouldShorten = true,
 ): Exploration {
   const parts = compiled.protocol!;
   const { isComplete, stopped, states, transitions, depth } = search;
@@ -118,24 +118,24 @@ export function buildExploration(
     }),
     hasKeyContaining: compiled.hasKeyContaining,
     sent: compiled.sent,
-    ...collectFindings(search, compiled, configuration, options, elapsed, shortens),
+    ...collectFindings(search, compiled, configuration, options, elapsed, shouldShorten),
   };
 }
 
 /** A move counts once, in however many states it is possible. Loss and duplication are no steps of this search. */
 function countMoves(
-  { closures, prunedCounts: ofStates }: CoveringSearch,
+  { closures, prunedCounts: stateBoundCounts }: CoveringSearch,
   { labels }: CompiledModel,
   configuration: Configuration,
 ): Pick<Exploration, 'actions' | 'prunedCounts'> {
-  const prunedCounts = [...ofStates];
-  const taken = new Set<number>();
+  const prunedCounts = [...stateBoundCounts];
+  const usedLabels = new Set<number>();
   for (const move of closures.taken) {
     if (move.prunedBy >= 0 && !move.failure) prunedCounts[move.prunedBy]!++;
-    for (const label of move.labels) taken.add(label);
+    for (const label of move.labels) usedLabels.add(label);
   }
   const actions = labels
-    .coverage(actionNames(configuration), (label) => Number(taken.has(label)))
+    .coverage(actionNames(configuration), (label) => Number(usedLabels.has(label)))
     .filter(({ name }) => !['loss', 'duplication', 'discard'].includes(name));
   return { actions, prunedCounts };
 }
@@ -147,7 +147,7 @@ function collectFindings(
   configuration: Configuration,
   options: SearchOptions,
   elapsed: number,
-  shortens: boolean,
+  shouldShorten: boolean,
 ): Pick<Exploration, 'decisions' | 'failure' | 'samples'> {
   const { found, stopped, isComplete, properties } = search;
   const graph = new LazyGraph(compiled);
@@ -168,8 +168,8 @@ function collectFindings(
   const walks = new Map(
     Array.from(found, ([property, execution]) => [property, walkOf(execution)]),
   );
-  const failing = search.failure && walkOf(search.failure.execution);
-  if (failing) failure ??= { error: search.failure!.error, walk: failing };
+  const failureWalk = search.failure && walkOf(search.failure.execution);
+  if (failureWalk) failure ??= { error: search.failure!.error, walk: failureWalk };
   const last = isComplete && search.executionTo({ state: search.store.states.at(-1)! });
   const sample = last && walkOf(last);
   const decided = Array.from(found.keys(), (property) => ({ property }));
@@ -178,7 +178,7 @@ function collectFindings(
     configuration,
     options,
     elapsed,
-    shortens,
+    shouldShorten,
   );
   return {
     samples: sample ? [walkToPath(compiled, sample)] : [],

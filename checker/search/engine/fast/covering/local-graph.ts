@@ -94,7 +94,7 @@ export class LocalGraph {
   }
 
   /** The moves that need no message: actions, crashes and restarts. */
-  own(node: number): readonly LocalMove[] {
+  spontaneousMoves(node: number): readonly LocalMove[] {
     return this.#moves[node]![0] ?? this.#computeMoves(node, -1, 0);
   }
 
@@ -107,7 +107,7 @@ export class LocalGraph {
   #computeMoves(node: number, message: number, column: number): readonly LocalMove[] {
     let moves: readonly LocalMove[];
     try {
-      moves = message < 0 ? this.#ownMoves(node) : this.#deliver(node, message);
+      moves = message < 0 ? this.#computeSpontaneous(node) : this.#deliver(node, message);
     } catch (failure) {
       // A bound that throws does so here. It counts only if the search reaches the node with the message.
       if (!(failure instanceof FunctionFailed)) throw failure;
@@ -127,7 +127,7 @@ export class LocalGraph {
       .filter(({ to, effect, prunedBy }) => to !== node || effect !== NO_EFFECT || prunedBy >= 0);
   }
 
-  #ownMoves(node: number): readonly LocalMove[] {
+  #computeSpontaneous(node: number): readonly LocalMove[] {
     const { local, values } = this.#parts;
     const { budget, crashing } = this.#configuration.environment;
     const [process, state] = [this.processOf(node), this.localOf(node)];
@@ -143,17 +143,17 @@ export class LocalGraph {
       this.#move(node, crash, -1, budget.crash === Infinity ? undefined : 'crash'),
     );
     // A restart that runs no code and uses no budget only enables more moves, so the state in between is left out.
-    const isAtOnce = !countsRestarts && role.recover === undefined;
+    const restartsImmediately = !countsRestarts && role.recover === undefined;
     return [
       ...local.actions(process, state).map((action) => this.#move(node, action, -1)),
       ...crashes.map((crash) =>
-        isAtOnce && crash.prunedBy < 0 ? this.#withRestart(crash) : crash,
+        restartsImmediately && crash.prunedBy < 0 ? this.#withRestart(crash) : crash,
       ),
     ];
   }
 
   #withRestart(crash: LocalMove): LocalMove {
-    const { to, labels } = this.own(crash.to)[0]!;
+    const { to, labels } = this.spontaneousMoves(crash.to)[0]!;
     return { ...crash, to, labels: [...crash.labels, ...labels] };
   }
 
@@ -167,11 +167,11 @@ export class LocalGraph {
     message: number,
     fault?: MoveEffect['fault'],
   ): LocalMove {
-    const { label, local, toSelf: own, others, event, prunedBy } = transition;
+    const { label, local, toSelf, others, event, prunedBy } = transition;
     const { labels, values } = this.#parts;
     if (prunedBy >= 0)
       return { ...loopAt(from, message), prunedBy, failure: labels.failureOf(label) };
-    const sends = (own ? [own, ...others] : others).flatMap(({ to, envelopes }) =>
+    const sends = (toSelf ? [toSelf, ...others] : others).flatMap(({ to, envelopes }) =>
       values.batches.tupleOf(envelopes).map((envelope) => this.message(to, envelope)),
     );
     return {

@@ -13,7 +13,7 @@ import type { SymmetryGroup } from './symmetry-group.ts';
 export const DEAD = -1;
 
 /** The nodes and messages that a search has encountered so far. */
-export interface Seen {
+export interface Discoveries {
   readonly nodes: Set<number>;
   readonly messages: Set<number>;
   /**
@@ -67,29 +67,29 @@ export class MessageClasses {
   static *analyse(
     graph: LocalGraph,
     group: SymmetryGroup,
-    seen: Seen,
+    discoveries: Discoveries,
     maxPairs: number,
   ): Generator<void, MessageClasses, void> {
-    const analysed = yield* analysedProcesses(graph, group, seen, maxPairs);
+    const analysed = yield* analysedProcesses(graph, group, discoveries, maxPairs);
     const classes = new MessageClasses();
     const unmerged = Int32Array.from({ length: graph.messageCount }, (_, message) => message);
     // The first pass finds the messages that are equivalent at all nodes. The second no longer distinguishes moves by sending those.
-    const everywhere = unmerged.slice();
+    const globalClasses = unmerged.slice();
     const first = partitionsOf(graph, analysed, unmerged);
     for (const process of analysed)
-      merge(first.get(process.future)!.reduce(refine), process, everywhere);
+      merge(first.get(process.condensed)!.reduce(refine), process, globalClasses);
     yield;
-    const second = partitionsOf(graph, analysed, everywhere);
+    const second = partitionsOf(graph, analysed, globalClasses);
     for (const process of analysed) {
-      const { future, nodes, toFirst } = process;
+      const { condensed, nodes, toFirst } = process;
       const rows = second
-        .get(future)!
+        .get(condensed)!
         .map((partition) => merge(partition, process, unmerged.slice()));
       for (const node of nodes) {
-        const component = future.componentOf.get(group.nodes.of(node, toFirst))!;
+        const component = condensed.componentOf.get(group.nodes.of(node, toFirst))!;
         while (classes.#representatives.length <= node) classes.#representatives.push(undefined);
         classes.#representatives[node] = rows[component];
-        classes.#depths.set(node, future.components[component]!.depth);
+        classes.#depths.set(node, condensed.components[component]!.depth);
       }
     }
     return classes;
@@ -97,7 +97,7 @@ export class MessageClasses {
 }
 
 /** The local graph of the first process of an orbit, with the messages that its partitions are indexed by. */
-interface Future extends Condensation {
+interface ProcessGraph extends Condensation {
   readonly messages: readonly number[];
 }
 
@@ -105,20 +105,26 @@ interface AnalysedProcess {
   readonly nodes: readonly number[];
   /** In ascending order, each with the index of its image in `condensed.messages`. */
   readonly messages: readonly (readonly [message: number, column: number])[];
-  readonly future: Future;
+  readonly condensed: ProcessGraph;
   /** A permutation that maps the process to the first one of its orbit. */
   readonly toFirst: number;
 }
 
-function* analysedProcesses(graph: LocalGraph, group: SymmetryGroup, seen: Seen, maxPairs: number) {
+function* analysedProcesses(
+  graph: LocalGraph,
+  group: SymmetryGroup,
+  discoveries: Discoveries,
+  maxPairs: number,
+) {
   const { elements } = group;
-  const isActive = (process: number) => elements.some(({ to }) => seen.active.has(to[process]!));
+  const isActive = (process: number) =>
+    elements.some(({ to }) => discoveries.active.has(to[process]!));
   const active = new Set(elements[0]!.to.filter(isActive));
   const allNodes = group.nodes.closureOf(
-    [...seen.nodes].filter((node) => active.has(graph.processOf(node))),
+    [...discoveries.nodes].filter((node) => active.has(graph.processOf(node))),
   );
-  const allMessages = group.messages.closureOf(seen.messages).toSorted((a, b) => a - b);
-  const futures = new Map<number, Future>();
+  const allMessages = group.messages.closureOf(discoveries.messages).toSorted((a, b) => a - b);
+  const graphs = new Map<number, ProcessGraph>();
   const analysed: AnalysedProcess[] = [];
   for (const process of active) {
     const nodes = allNodes.filter((node) => graph.processOf(node) === process);
@@ -126,15 +132,15 @@ function* analysedProcesses(graph: LocalGraph, group: SymmetryGroup, seen: Seen,
     if (nodes.length === 0 || nodes.length * messages.length > maxPairs) continue;
     const first = Math.min(...elements.map(({ to }) => to[process]!));
     if (first === process)
-      futures.set(first, { ...(yield* condense(graph, nodes, messages)), messages });
-    const future = futures.get(first)!;
+      graphs.set(first, { ...(yield* condense(graph, nodes, messages)), messages });
+    const condensed = graphs.get(first)!;
     const toFirst = elements.findIndex(({ to }) => to[process] === first);
-    const columns = new Map(future.messages.map((message, column) => [message, column]));
+    const columns = new Map(condensed.messages.map((message, column) => [message, column]));
     const columnOf = (message: number) => columns.get(group.messages.of(message, toFirst))!;
     analysed.push({
       nodes,
       messages: messages.map((message) => [message, columnOf(message)]),
-      future,
+      condensed,
       toFirst,
     });
   }
@@ -146,7 +152,7 @@ function partitionsOf(
   graph: LocalGraph,
   analysed: readonly AnalysedProcess[],
   sent: Representatives,
-): ReadonlyMap<Future, readonly Partition[]> {
+): ReadonlyMap<ProcessGraph, readonly Partition[]> {
   const outputs = new Map<MoveEffect, string>();
   const outputOf = (effect: MoveEffect): string => {
     if (!outputs.has(effect)) {
@@ -169,16 +175,16 @@ function partitionsOf(
       return numbers.get(reaction)!;
     });
   };
-  const partitionsIn = ({ components, messages }: Future) => {
+  const partitionsIn = ({ components, messages }: ProcessGraph) => {
     const all: Partition[] = [];
     for (const { nodes, next } of components) {
-      const own = nodes.map((node) => reactionsAt(node, messages));
-      all.push([...own, ...next.map((later) => all[later]!)].reduce(refine));
+      const reactions = nodes.map((node) => reactionsAt(node, messages));
+      all.push([...reactions, ...next.map((later) => all[later]!)].reduce(refine));
     }
     return all;
   };
-  const futures = new Set(analysed.map(({ future }) => future));
-  return new Map(Array.from(futures, (future) => [future, partitionsIn(future)]));
+  const graphs = new Set(analysed.map(({ condensed }) => condensed));
+  return new Map(Array.from(graphs, (condensed) => [condensed, partitionsIn(condensed)]));
 }
 
 /** The coarsest partition that refines two others. A message is dead in it only if it is dead in both. */
@@ -187,13 +193,13 @@ function refine(left: Partition, right: Partition): Partition {
   const latest: number[] = Array(left.length + 1).fill(-1);
   latest[0] = 0;
   const previous = [-1];
-  const inOther = [0];
+  const rightClasses = [0];
   return left.map((first, index) => {
-    let known = latest[first]!;
-    while (known >= 0 && inOther[known] !== right[index]) known = previous[known]!;
-    if (known >= 0) return known;
+    let classId = latest[first]!;
+    while (classId >= 0 && rightClasses[classId] !== right[index]) classId = previous[classId]!;
+    if (classId >= 0) return classId;
     previous.push(latest[first]!);
-    latest[first] = inOther.push(right[index]!) - 1;
+    latest[first] = rightClasses.push(right[index]!) - 1;
     return latest[first];
   });
 }

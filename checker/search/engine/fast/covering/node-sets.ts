@@ -35,8 +35,8 @@ export class NodeSets {
 
   /** The subsets whose nodes agree in a field, or for field 0 in everything. The first subset has the first node. */
   split(set: number, field: number): readonly number[] {
-    const known = findPair(this.#splitIndices, set, field);
-    if (known >= 0) return this.#splits[known]!;
+    const cached = findPair(this.#splitIndices, set, field);
+    if (cached >= 0) return this.#splits[cached]!;
     const byValue = new Map<number, number[]>();
     for (const node of this.nodesOf(set)) {
       const local = this.#graph.localOf(node);

@@ -34,7 +34,7 @@ import type { LocalGraph } from './local-graph.ts';
 import type { NodeSets } from './node-sets.ts';
 
 /** A combination of nodes that decides a property, or in which it throws. */
-interface Decided {
+interface Decision {
   readonly property: number;
   readonly nodes: readonly number[];
   readonly failure?: FunctionFailed;
@@ -80,7 +80,7 @@ export class ProductProperties {
   readonly #keys = pairInterner();
   #instances: readonly Instance[];
   /** The part of the world that the running function has tried to read. */
-  #unknownRead: string | undefined;
+  #unsupportedRead: string | undefined;
 
   constructor(
     configuration: Configuration,
@@ -117,16 +117,16 @@ export class ProductProperties {
   }
 
   /** For each property that some combination of a product decides, one such combination. The caller must drop the property. */
-  *decidedBy(sets: readonly number[], history: number): Generator<Decided> {
+  *decidedBy(sets: readonly number[], history: number): Generator<Decision> {
     for (const instance of this.#instances) {
-      if (this.#isKnown(instance, sets, history) || !this.#instances.includes(instance)) continue;
+      if (this.#hasPassed(instance, sets, history) || !this.#instances.includes(instance)) continue;
       const decided = this.#search(instance, sets, this.#histories.vectorOf(history));
-      if (this.#unknownRead !== undefined) {
-        this.undecidable.set(instance.property, this.#unknownRead);
-        this.#unknownRead = undefined;
+      if (this.#unsupportedRead !== undefined) {
+        this.undecidable.set(instance.property, this.#unsupportedRead);
+        this.#unsupportedRead = undefined;
         this.drop(instance.property);
       } else if (decided !== undefined) yield decided;
-      else this.#notePassed(instance, sets, history);
+      else this.#recordPassed(instance, sets, history);
     }
   }
 
@@ -149,22 +149,22 @@ export class ProductProperties {
           index,
           this.#fill(this.#histories.vectorOf(history), anchors),
         );
-        if (bound >= 0 && this.#unknownRead === undefined) return bound;
+        if (bound >= 0 && this.#unsupportedRead === undefined) return bound;
       } catch (error) {
-        if (this.#unknownRead === undefined) throw error;
+        if (this.#unsupportedRead === undefined) throw error;
       }
-      if (this.#unknownRead === undefined) continue;
+      if (this.#unsupportedRead === undefined) continue;
       const { spec, bounds } = this.#configuration;
       const { name } = bounds.filter(({ measure }) => measure.over === 'state')[index]!;
       throw new ModelError(
-        `${spec}: bound "${name}" reads ${this.#unknownRead}, which a search with network=any does not represent. Bound only local states and the history, or use another network.`,
+        `${spec}: bound "${name}" reads ${this.#unsupportedRead}, which a search with network=any does not represent. Bound only local states and the history, or use another network.`,
       );
     }
     return -1;
   }
 
   /** Evaluates the first combination of a product, and then each part of the product that differs from it in a field that was read. */
-  #search(instance: Instance, product: readonly number[], state: Int32Array): Decided | undefined {
+  #search(instance: Instance, product: readonly number[], state: Int32Array): Decision | undefined {
     checkDeadline();
     const { property } = instance;
     const sets = [...product];
@@ -177,7 +177,7 @@ export class ProductProperties {
       if (isDecided) return { property, nodes };
     } catch (failure) {
       if (failure instanceof FunctionFailed) return { property, nodes, failure };
-      if (this.#unknownRead !== undefined) return undefined;
+      if (this.#unsupportedRead !== undefined) return undefined;
       throw failure;
     }
     for (const [process, field] of reads) {
@@ -191,13 +191,13 @@ export class ProductProperties {
     return undefined;
   }
 
-  #evaluate({ memo }: Instance, state: Int32Array, note: ReadListener): boolean {
+  #evaluate({ memo }: Instance, state: Int32Array, onRead: ReadListener): boolean {
     const { components } = this.#parts;
     // The reads of a miss are a prefix of those of the entry, and recording a read twice is harmless.
-    let result = lookUpVisiting(memo.tree, components, state, note);
+    let result = lookUpVisiting(memo.tree, components, state, onRead);
     if (result === MISS) {
       memo.ask(state);
-      result = lookUpVisiting(memo.tree, components, state, note);
+      result = lookUpVisiting(memo.tree, components, state, onRead);
     }
     return result === 1;
   }
@@ -212,11 +212,11 @@ export class ProductProperties {
     return state;
   }
 
-  #isKnown(instance: Instance, sets: readonly number[], history: number): boolean {
+  #hasPassed(instance: Instance, sets: readonly number[], history: number): boolean {
     return findPair(instance.passed, this.#keyOf(instance, sets, history), 0) >= 0;
   }
 
-  #notePassed(instance: Instance, sets: readonly number[], history: number): void {
+  #recordPassed(instance: Instance, sets: readonly number[], history: number): void {
     const { tree } = instance.memo;
     if (countComponentsReadBy(tree) !== instance.readCount) {
       instance.readCount = countComponentsReadBy(tree);
@@ -248,9 +248,9 @@ export class ProductProperties {
       return new SymmetryCheck(transformed[0]!, {
         location,
         resultOf: (state) => predicate.ask(state, tuple),
-        result: (image, permutation, note) => {
+        result: (image, permutation, onRead) => {
           const processes = tuple.map((process) => symmetry.images.process(process, permutation));
-          return predicate.askWithReads(image, processes, note) === 1 ? 'decided' : 'not decided';
+          return predicate.askWithReads(image, processes, onRead) === 1 ? 'decided' : 'not decided';
         },
       });
     let currentState: Int32Array;
@@ -275,7 +275,7 @@ export class ProductProperties {
       if (typeof name !== 'string' || !UNREPRESENTED.includes(name))
         return Reflect.get(world, name);
       // The function may catch the error, so the read is recorded first.
-      this.#unknownRead = name;
+      this.#unsupportedRead = name;
       throw new ModelError(`reads ${name}`);
     };
     return { ...view, world: (reader) => new Proxy(Object(view.world(reader)), { get }) };

@@ -71,11 +71,11 @@ export class CoveringSearch implements Stoppable {
   readonly properties: ProductProperties;
   readonly #parts: ProtocolParts;
   readonly #configuration: Configuration;
-  readonly #goal: StopCondition;
+  readonly #stopCondition: StopCondition;
   readonly #draft: Draft;
   readonly #initial: readonly CoveringContents[];
   /** The number of discovered nodes and messages from which the current classes were guessed; undefined before the first guess. */
-  #analysed: number | undefined;
+  #analysedCount: number | undefined;
   /** Set if the states so far cannot be trusted, so that the search must restart. */
   #isStale = false;
 
@@ -83,14 +83,14 @@ export class CoveringSearch implements Stoppable {
     compiled: CompiledModel,
     parts: ProtocolParts,
     configuration: Configuration,
-    goal: StopCondition,
+    stopCondition: StopCondition,
   ) {
     const { model, spec } = configuration;
     const graph = new LocalGraph(parts, configuration);
     const isMonotonic = model.kind === 'protocol' && model.history?.isMonotonic === true;
     this.#parts = parts;
     this.#configuration = configuration;
-    this.#goal = goal;
+    this.#stopCondition = stopCondition;
     this.graph = graph;
     this.histories = new Histories(compiled, parts, isMonotonic);
     this.group = new SymmetryGroup(parts, graph, this.histories);
@@ -104,7 +104,7 @@ export class CoveringSearch implements Stoppable {
 
   /** A search that the limit has stopped counts the covered states too, as the limit does. */
   get states(): number {
-    return this.stopped === 'states' ? this.#goal.maxStates : this.store.uncovered;
+    return this.stopped === 'states' ? this.#stopCondition.maxStates : this.store.uncovered;
   }
 
   get depth(): number {
@@ -123,7 +123,7 @@ export class CoveringSearch implements Stoppable {
     return (
       this.stopped !== undefined ||
       this.failure !== undefined ||
-      this.#goal.isEnough([...this.found.keys()])
+      this.#stopCondition.isEnough([...this.found.keys()])
     );
   }
 
@@ -135,7 +135,7 @@ export class CoveringSearch implements Stoppable {
       this.#restart();
       const isExhausted = yield* this.#expandAll();
       if (this.#isOver) return;
-      if (isExhausted && this.#analysed !== undefined) yield* this.#analyse();
+      if (isExhausted && this.#analysedCount !== undefined) yield* this.#analyse();
       this.isComplete = isExhausted && !this.#isStale && this.stopped === undefined;
       if (!this.isComplete) yield* this.#guess();
     }
@@ -166,7 +166,7 @@ export class CoveringSearch implements Stoppable {
   /** Searches breadth-first without closures and guesses. Both get lost among endlessly many local states, which buggy protocols often have. */
   *#searchShallow(expansions: number): Generator<void, void, void> {
     this.#restart();
-    const limit = Math.min(expansions, this.#goal.maxStates);
+    const limit = Math.min(expansions, this.#stopCondition.maxStates);
     for (let expanded = 0; expanded < limit && !this.#isOver; expanded++) {
       const state = this.store.pop();
       if (state === undefined) return;
@@ -182,9 +182,9 @@ export class CoveringSearch implements Stoppable {
       const state = this.store.pop();
       if (state === undefined) return true;
       this.#expand(state);
-      if (this.store.stored > this.#goal.maxStates) this.stop('states');
-      if (this.#analysed === undefined && expanded >= tuning.unguessed) return false;
-      if (this.#analysed !== undefined && expanded >= nextCheck) {
+      if (this.store.stored > this.#stopCondition.maxStates) this.stop('states');
+      if (this.#analysedCount === undefined && expanded >= tuning.unguessed) return false;
+      if (this.#analysedCount !== undefined && expanded >= nextCheck) {
         nextCheck *= 2;
         yield* this.#analyse();
       }
@@ -219,11 +219,11 @@ export class CoveringSearch implements Stoppable {
   #exitsOf(state: CoveringState, closures: readonly Closure[]): readonly LocalMove[] {
     const all: LocalMove[] = [];
     for (const { exits } of closures)
-      for (const move of exits) if (this.#isAffordable(state, move)) all.push(move);
+      for (const move of exits) if (this.#isWithinBudget(state, move)) all.push(move);
     return all;
   }
 
-  #isAffordable(
+  #isWithinBudget(
     { crashes, restarts }: CoveringContents,
     { effect: { fault } }: LocalMove,
   ): boolean {
@@ -232,7 +232,7 @@ export class CoveringSearch implements Stoppable {
   }
 
   #checkMove(state: CoveringState, move: LocalMove): void {
-    if (!this.#isAffordable(state, move)) return;
+    if (!this.#isWithinBudget(state, move)) return;
     if (move.failure) this.#decide(move.failure, { state, enable: move });
     for (const property of move.decides) {
       if (this.found.has(property)) continue;
@@ -248,14 +248,14 @@ export class CoveringSearch implements Stoppable {
 
   #take(parent: CoveringState, move: LocalMove): void {
     const draft = this.#draft;
-    const known = draft.take(parent, move);
+    const oldCount = draft.take(parent, move);
     const bound = this.#boundOn(draft);
     if (bound >= 0) {
       this.prunedCounts[bound]!++;
       return;
     }
     this.transitions++;
-    draft.saturate(known, this.graph.processOf(move.to));
+    draft.saturate(oldCount, this.graph.processOf(move.to));
     this.store.add(draft, { parent, move });
   }
 
@@ -282,30 +282,30 @@ export class CoveringSearch implements Stoppable {
 
   /** Only a guess that the latest nodes or messages refute can lead to a state that has no real execution. */
   #rejectGuess(): void {
-    if (this.#analysed === undefined || this.#analysed === this.#amountSeen)
+    if (this.#analysedCount === undefined || this.#analysedCount === this.#discoveryCount)
       throw new Error('no execution leads to a state of the covering search');
     this.#isStale = true;
   }
 
-  get #amountSeen(): number {
+  get #discoveryCount(): number {
     const { nodes, messages, active } = this.closures.seen;
     return nodes.size + messages.size + active.size;
   }
 
   /** Prepares another attempt, after one that was too long or cannot be trusted. */
   *#guess(): Generator<void, void, void> {
-    const isFirst = this.#analysed === undefined;
+    const isFirst = this.#analysedCount === undefined;
     if (isFirst && this.closures.maxDepth === 0) yield* this.#searchShallow(20 * tuning.shallow);
     if (this.#isOver) return;
     // A wrong guess shows that the model is large, so more walks pay.
-    yield* this.#walk(tuning.idleWalks * (isFirst ? 1 : 10));
+    yield* this.#walkRandomly(tuning.idleWalks * (isFirst ? 1 : 10));
     yield* this.#analyse();
   }
 
   /** Renews the guess if anything new has been seen. The states are stale if it contradicts the earlier one. */
   *#analyse(): Generator<void, void, void> {
-    if (this.#analysed === this.#amountSeen || this.stopped !== undefined) return;
-    const maxPairs = Math.min(MAX_PAIRS, PAIRS_PER_STATE * this.#goal.maxStates);
+    if (this.#analysedCount === this.#discoveryCount || this.stopped !== undefined) return;
+    const maxPairs = Math.min(MAX_PAIRS, PAIRS_PER_STATE * this.#stopCondition.maxStates);
     const analysis = MessageClasses.analyse(this.graph, this.group, this.closures.seen, maxPairs);
     let step = analysis.next();
     for (; !step.done; step = analysis.next()) {
@@ -314,18 +314,18 @@ export class CoveringSearch implements Stoppable {
     }
     if (!step.value.confirms(this.#draft.classes)) this.#isStale = true;
     this.#draft.classes = step.value;
-    this.#analysed = this.#amountSeen;
+    this.#analysedCount = this.#discoveryCount;
   }
 
   /** Takes random walks, so that the next guess knows late nodes and messages too. They decide nothing. */
-  *#walk(maxIdle: number): Generator<void, void, void> {
+  *#walkRandomly(maxIdle: number): Generator<void, void, void> {
     const random = randomNumbers(1);
-    for (let walks = 0, idle = 0, seen = 0; idle < maxIdle && walks < MAX_WALKS; walks++) {
+    for (let walks = 0, idle = 0, lastCount = 0; idle < maxIdle && walks < MAX_WALKS; walks++) {
       this.#restart();
       // Each walk has its own chance of taking an action, such as a timeout, while it could receive or only send.
       const deliveryBias = random(8);
       for (let steps = 0; steps < WALK_LENGTH && this.#step(random, deliveryBias); steps++);
-      if (this.#amountSeen > 1.01 * seen) [idle, seen] = [0, this.#amountSeen];
+      if (this.#discoveryCount > 1.01 * lastCount) [idle, lastCount] = [0, this.#discoveryCount];
       else idle++;
       yield;
       if (this.stopped !== undefined) return;

@@ -61,8 +61,8 @@ export class Images {
   }
 
   #image(id: number, generator: number): number {
-    const known = findPair(this.#byGenerator, id, generator);
-    if (known >= 0) return known;
+    const cached = findPair(this.#byGenerator, id, generator);
+    if (cached >= 0) return cached;
     const image = this.#transposed(id, generator);
     setPair(this.#byGenerator, id, generator, image);
     return image;
@@ -85,23 +85,23 @@ export class SymmetryGroup {
     this.elements = [{ parent: 0, generator: 0, members, to: identity, from: identity }];
     // Only a symmetry has generators.
     const images = () => symmetry!.images;
-    this.nodes = new Images(this, (node, by) =>
+    this.nodes = new Images(this, (node, generator) =>
       graph.node(
-        images().process(graph.processOf(node), by),
-        images().local(graph.localOf(node), by),
+        images().process(graph.processOf(node), generator),
+        images().local(graph.localOf(node), generator),
       ),
     );
-    this.messages = new Images(this, (message, by) =>
+    this.messages = new Images(this, (message, generator) =>
       graph.message(
-        images().process(graph.receiverOf(message), by),
-        images().envelope(graph.envelopeOf(message), by),
+        images().process(graph.receiverOf(message), generator),
+        images().envelope(graph.envelopeOf(message), generator),
       ),
     );
-    this.events = new Images(this, (event, by) => images().events.image(event, by));
-    this.histories = new Images(this, (history, by) => {
+    this.events = new Images(this, (event, generator) => images().events.image(event, generator));
+    this.histories = new Images(this, (history, generator) => {
       const state = histories.vectorOf(history);
       const image = new Int32Array(state.length);
-      symmetry!.states.imageOf(state, by, image);
+      symmetry!.states.imageOf(state, generator, image);
       return histories.idIn(image);
     });
     if (symmetry !== undefined) this.#generate(symmetry);

@@ -128,7 +128,7 @@ function obligationOf(
   states: readonly Int32Array[],
 ): Obligation {
   const met = states.map((state) => predicate.isMet(state));
-  const raised = states.map((state) => predicate.isRaised(state));
+  const raised = states.map((state) => predicate.isTriggered(state));
   return {
     operator,
     isMet: (state) => met[state] ?? true,

@@ -122,7 +122,7 @@ class EvaluatedObligation implements Obligation {
     const isMet = this.#predicate.isMet(vector);
     if (isMet) this.#met.add(state);
     // An obligation that is met in the state that raises it is discharged at once, so only `isEverRaised` matters.
-    if ((isMet && this.isEverTriggered) || !this.#predicate.isRaised(vector)) return;
+    if ((isMet && this.isEverTriggered) || !this.#predicate.isTriggered(vector)) return;
     this.isEverTriggered = true;
     if (!isMet) this.#raised.add(state);
   }

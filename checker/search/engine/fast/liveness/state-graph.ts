@@ -23,7 +23,7 @@ export function* buildStateGraph(
   );
   const edges = new Edges(search, index);
   const starts = new Int32Array(size + 1);
-  orbits?.noteRises();
+  orbits?.recordRises();
   let block: number[] = [];
   for (let state = 0; state < size; state++) {
     if (isWanted(state)) block.push(state);

@@ -17,7 +17,7 @@ export class AbstractStates {
   readonly #byKey = new Map<string, number>();
   readonly #keyOf = (next: readonly number[]): string =>
     next
-      .map((id) => this.textOf(id))
+      .map((id) => this.serialise(id))
       .sort()
       .join(' or ') || 'nothing';
   readonly #initial: ReadonlySet<number>;
@@ -32,9 +32,9 @@ export class AbstractStates {
   /** States with equal canonical JSON share an id, because the model and the abstract system may use different Record classes. */
   idOf(state: object): number {
     const id = this.#states.idOf(state);
-    const known = this.#canonicalIds[id];
-    if (known !== undefined) return known;
-    const key = this.textOf(id);
+    const cached = this.#canonicalIds[id];
+    if (cached !== undefined) return cached;
+    const key = this.serialise(id);
     const first = this.#byKey.get(key) ?? id;
     this.#byKey.set(key, first);
     this.#canonicalIds[id] = first;
@@ -42,7 +42,7 @@ export class AbstractStates {
   }
 
   /** Returns equal strings exactly for equal states. */
-  textOf(id: number): string {
+  serialise(id: number): string {
     return stringifyJson(this.#states.jsonOf(id));
   }
 
@@ -56,8 +56,8 @@ export class AbstractStates {
   }
 
   #successorsOf(id: number): ReadonlySet<number> {
-    const known = this.#successors.get(id);
-    if (known !== undefined) return known;
+    const cached = this.#successors.get(id);
+    if (cached !== undefined) return cached;
     const successors = new Set(
       this.#abstract.actions.flatMap((action) => this.#applyAction(id, action)),
     );
@@ -75,7 +75,7 @@ export class AbstractStates {
         const changes = validateAlternatives(location, action.act(state as never));
         return changes.map((change) => this.idOf({ ...Object(state), ...change }));
       },
-      () => this.textOf(id),
+      () => this.serialise(id),
     );
   }
 }

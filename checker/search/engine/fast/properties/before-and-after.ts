@@ -98,8 +98,8 @@ export class BeforeAndAfter implements Components {
   }
 
   #componentOf(span: Span): number {
-    const known = this.#spans.findIndex(([first, count]) => first === span[0] && count === span[1]);
-    return this.#firstSpan + (known < 0 ? this.#spans.push(span) - 1 : known);
+    const index = this.#spans.findIndex(([first, count]) => first === span[0] && count === span[1]);
+    return this.#firstSpan + (index < 0 ? this.#spans.push(span) - 1 : index);
   }
 }
 

@@ -34,7 +34,7 @@ export const formulaPredicatesOf = (
   properties: readonly Property<Subject>[],
   view: PredicateView,
   calls: ModelCalls,
-  transformed: readonly TransformedStates[],
+  reductions: readonly TransformedStates[],
   stepComponents: Components,
 ): readonly FormulaPredicates[] =>
   properties.flatMap(({ name, predicate }, property): readonly FormulaPredicates[] => {
@@ -43,15 +43,15 @@ export const formulaPredicatesOf = (
     const { formula } = predicate;
     const predicates = predicatesIn(formula).map((atom) => {
       if (atom.over === 'state') {
-        const isTrue = memoiseStatePredicate(location, atom, view, calls, transformed);
+        const isTrue = memoiseStatePredicate(location, atom, view, calls, reductions);
         return { over: atom.over, isTrue: (state: Int32Array) => isTrue(state, []) };
       }
-      if (transformed.length > 0)
+      if (reductions.length > 0)
         throw new ModelError(
           `${location} has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.`,
         );
       const memo = memoisedPredicate(location, atom, true, view, calls, stepComponents);
-      return { over: atom.over, isTrue: (both: Int32Array) => memo.ask(both, []) === 1 };
+      return { over: atom.over, isTrue: (vectors: Int32Array) => memo.ask(vectors, []) === 1 };
     });
     return [{ property, formula, predicates }];
   });

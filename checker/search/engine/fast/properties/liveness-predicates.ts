@@ -25,7 +25,7 @@ export interface LivenessPredicate {
   /** Whether the state satisfies the property's goal. */
   isMet(state: Int32Array): boolean;
   /** Whether the state satisfies the trigger of a `leads-to` property. It is always true for other kinds. */
-  isRaised(state: Int32Array): boolean;
+  isTriggered(state: Int32Array): boolean;
 }
 
 /** Evaluates a predicate for a process or pair. */
@@ -37,11 +37,11 @@ export function memoiseStatePredicate(
   predicate: Predicate,
   view: PredicateView,
   calls: ModelCalls,
-  transformed: readonly TransformedStates[],
+  reductions: readonly TransformedStates[],
 ): Evaluate {
   const memo = memoisedPredicate(location, predicate, true, view, calls);
-  const all = processTuplesOf(predicate, view);
-  const checks = transformed.map((states) => predicateCheck(location, memo, all, states, String));
+  const tuples = processTuplesOf(predicate, view);
+  const checks = reductions.map((states) => predicateCheck(location, memo, tuples, states, String));
   return (state, tuple) => {
     for (const check of checks) check.ask(state);
     return memo.ask(state, predicate.over === 'state' ? [] : tuple) === 1;
@@ -54,20 +54,20 @@ export const livenessPredicatesOf = (
   properties: readonly Property<Subject>[],
   view: PredicateView,
   calls: ModelCalls,
-  transformed: readonly TransformedStates[],
+  reductions: readonly TransformedStates[],
 ): readonly LivenessPredicate[] =>
   properties.flatMap(
     ({ kind, name, predicate, trigger }, property): readonly LivenessPredicate[] => {
       if (!isLiveness(kind) || kind === 'formula') return [];
       const location = `${model}: property "${name}"`;
-      const memoise = (condition: Predicate) =>
-        memoiseStatePredicate(location, condition, view, calls, transformed);
-      const met = memoise(predicate);
-      const raised = trigger === undefined ? () => true : memoise(trigger);
+      const memoise = (part: Predicate) =>
+        memoiseStatePredicate(location, part, view, calls, reductions);
+      const goalHolds = memoise(predicate);
+      const triggerHolds = trigger === undefined ? () => true : memoise(trigger);
       return subjectsOf(location, predicate, trigger ?? predicate, view).map((tuple) => ({
         property,
-        isMet: (state) => met(state, tuple),
-        isRaised: (state) => raised(state, tuple),
+        isMet: (state) => goalHolds(state, tuple),
+        isRaised: (state) => triggerHolds(state, tuple),
       }));
     },
   );

@@ -31,14 +31,14 @@ export class RefinementChecker {
     this.#view = view;
     this.#parent = new Int32Array(width);
     this.#states = new AbstractStates(abstract, calls);
-    const called: ModelFunction<number> = {
+    const modelFunction: ModelFunction<number> = {
       location,
       canSpeculate: view.canSpeculate?.(map),
-      keyOf: (id) => this.#states.textOf(id),
+      keyOf: (id) => this.#states.serialise(id),
     };
     this.#map = new Memo(view.components, (read) =>
       calls.call(
-        called,
+        modelFunction,
         () => this.#states.idOf(map(view.view(read), view.world(read))),
         () => formatModelValue(view.view(read)),
       ),
@@ -60,9 +60,9 @@ export class RefinementChecker {
   /** The abstract state of a step's source, which is cached because consecutive steps usually share their source. */
   #idOfParent(parent: Int32Array): number {
     const last = this.#parent;
-    let same = this.#parentId >= 0;
-    for (let slot = 0; same && slot < last.length; slot++) same = parent[slot] === last[slot];
-    if (!same) {
+    let isSame = this.#parentId >= 0;
+    for (let slot = 0; isSame && slot < last.length; slot++) isSame = parent[slot] === last[slot];
+    if (!isSame) {
       last.set(parent);
       this.#parentId = this.#map.ask(parent);
       if (this.#reads.length !== countComponentsReadBy(this.#map.tree))

@@ -21,24 +21,24 @@ export const checkedAction = (
     location,
     counted,
     isNonEmpty: (state) => partsAfter(0).some((part) => part.ask(state).length > 0),
-    result: (image, transform, note) => {
-      const texts: string[] = [];
+    result: (image, transform, onRead) => {
+      const outcomes: string[] = [];
       // A `forEach` over a Set with one slot per item has hundreds of parts, so this avoids `flatMap`, which is slow.
       for (const part of partsAfter(transform))
-        for (const writes of part.askWithReads(image, note))
-          texts.push(
+        for (const writes of part.askWithReads(image, onRead))
+          outcomes.push(
             formatChanges(
-              changesOf(writes, image, note).map(([slot, id]) => mapBack(transform, slot, id)),
+              changesOf(writes, image, onRead).map(([slot, id]) => mapBack(transform, slot, id)),
             ),
           );
-      return texts.sort().join(' or ');
+      return outcomes.sort().join(' or ');
     },
   });
 
 /** The writes that change a state. Whether one does depends on the slot's current value. */
-const changesOf = (writes: Writes, state: Int32Array, note: ReadListener) =>
+const changesOf = (writes: Writes, state: Int32Array, onRead: ReadListener) =>
   pairsOf(writes).filter(([slot, id]) => {
-    note(slot, 0);
+    onRead(slot, 0);
     return state[slot] !== id;
   });
 

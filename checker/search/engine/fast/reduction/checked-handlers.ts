@@ -27,7 +27,7 @@ const NONE = -1;
 export class CheckedHandlers implements Handlers {
   readonly #handlers: Handlers;
   readonly #values: ProtocolValues;
-  readonly #keepsInitial: boolean;
+  readonly #checksInitial: boolean;
   readonly #checked: CheckedFunction<Call, Results>;
   readonly #receive: Call['run'] = (process, local, envelope) =>
     this.#handlers.receive(process, local, envelope);
@@ -35,7 +35,7 @@ export class CheckedHandlers implements Handlers {
   constructor(handlers: Handlers, values: ProtocolValues, transforms: ProtocolTransformations) {
     this.#handlers = handlers;
     this.#values = values;
-    this.#keepsInitial = transforms.keepsInitial;
+    this.#checksInitial = transforms.keepsInitial;
     const { images } = transforms;
     this.#checked = new CheckedFunction(
       transforms,
@@ -71,7 +71,9 @@ export class CheckedHandlers implements Handlers {
 
   initial(process: number): readonly HandlerResult[] {
     const initial = (self: number) => this.#handlers.initial(self);
-    return this.#keepsInitial ? this.#results('initial', initial, process, NONE) : initial(process);
+    return this.#checksInitial
+      ? this.#results('initial', initial, process, NONE)
+      : initial(process);
   }
 
   act(process: number, local: number, action: string): readonly HandlerResult[] {
@@ -84,8 +86,8 @@ export class CheckedHandlers implements Handlers {
   }
 
   fireTimer(process: number, local: number, timer: string): readonly HandlerResult[] {
-    const serve = (self: number, state: number) => this.#handlers.fireTimer(self, state, timer);
-    return this.#results(`timer "${timer}"`, serve, process, local);
+    const fire = (self: number, state: number) => this.#handlers.fireTimer(self, state, timer);
+    return this.#results(`timer "${timer}"`, fire, process, local);
   }
 
   receive(process: number, local: number, envelope: number): Results {
@@ -102,7 +104,7 @@ export class CheckedHandlers implements Handlers {
   crash(process: number, local: number): readonly HandlerResult[] {
     const crash = (self: number, state: number) => this.#handlers.crash(self, state);
     // If the initial states are checked, a crash needs no check: its result follows from them and the durable fields.
-    return this.#keepsInitial
+    return this.#checksInitial
       ? crash(process, local)
       : this.#results('the post-crash state', crash, process, local);
   }
@@ -114,8 +116,8 @@ export class CheckedHandlers implements Handlers {
 
   byzantineState(process: number): number {
     // This uses the first initial state, and which one comes first may depend on ids.
-    const turn = (self: number) => [{ local: this.#handlers.byzantineState(self), batches: [] }];
-    return this.#results('the first initial state', turn, process, NONE)[0]!.local;
+    const corrupt = (self: number) => [{ local: this.#handlers.byzantineState(self), batches: [] }];
+    return this.#results('the first initial state', corrupt, process, NONE)[0]!.local;
   }
 
   alphabet(process: number): readonly number[] {
@@ -153,8 +155,8 @@ export class CheckedHandlers implements Handlers {
 
   #formatLocal(local: number): string {
     const { timers } = this.#values.runtimeOf(local);
-    const left = Object.entries(timers).map(([timer, ticks]) => `${timer} in ${ticks}`);
-    return [canonicalKey(this.#values.local(local)), ...left].join(', ');
+    const running = Object.entries(timers).map(([timer, ticks]) => `${timer} in ${ticks}`);
+    return [canonicalKey(this.#values.local(local)), ...running].join(', ');
   }
 }
 

@@ -26,36 +26,36 @@ export interface Equivariant<Input, Result> {
  */
 export function checkEquivariance<Input, Result>(
   transforms: Transformations,
-  tested: Equivariant<Input, Result>,
+  fn: Equivariant<Input, Result>,
   input: Input,
   samples = transforms.samples,
 ): Result {
-  const result = tested.evaluate(input);
+  const result = fn.evaluate(input);
   if (!areGuardsOn()) return result;
-  const transform = samples.find((candidate) => differs(tested, input, result, candidate));
+  const transform = samples.find((candidate) => differs(fn, input, result, candidate));
   if (transform === undefined) return result;
-  const image = tested.transformInput(input, transform);
-  const imageResult = runOnImage(() => tested.evaluate(image));
+  const image = fn.transformInput(input, transform);
+  const imageResult = runOnImage(() => fn.evaluate(image));
   const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, (candidate) =>
-    differs(tested, input, result, candidate),
+    differs(fn, input, result, candidate),
   );
   throw new ErrorClass(
-    `${tested.locationOf(input, result, imageResult)} ${fault}.\n` +
-      `  input: ${tested.formatInput(input)}\n  result: ${tested.formatResult(result, input)}\n` +
-      `  ${how}: ${tested.formatInput(image)}\n  result: ${tested.formatResult(imageResult, image)}\n${remedy}`,
+    `${fn.locationOf(input, result, imageResult)} ${fault}.\n` +
+      `  input: ${fn.formatInput(input)}\n  result: ${fn.formatResult(result, input)}\n` +
+      `  ${how}: ${fn.formatInput(image)}\n  result: ${fn.formatResult(imageResult, image)}\n${remedy}`,
   );
 }
 
 /** Whether the result for a transformed input differs from the transformed result. */
 function differs<Input, Result>(
-  tested: Equivariant<Input, Result>,
+  fn: Equivariant<Input, Result>,
   input: Input,
   result: Result,
   transform: number,
 ): boolean {
-  const image = tested.transformInput(input, transform);
-  const imageResult = runOnImage(() => tested.evaluate(image));
-  return !tested.areEqual(tested.transformResult(result, transform), imageResult);
+  const image = fn.transformInput(input, transform);
+  const imageResult = runOnImage(() => fn.evaluate(image));
+  return !fn.areEqual(fn.transformResult(result, transform), imageResult);
 }
 
 /** Identifies an input by a name and two non-negative integers. */
@@ -64,7 +64,7 @@ type InputKey = readonly [name: string, first: number, second: number];
 /** Memoises a function, and tests its equivariance on each new input. */
 export class CheckedFunction<Input, Result> {
   readonly #transforms: Transformations;
-  readonly #tested: Equivariant<Input, Result>;
+  readonly #fn: Equivariant<Input, Result>;
   /** The same function, called once for an image that several transformations produce. Its images count as tested. */
   readonly #memoised: Equivariant<Input, Result>;
   readonly #inputKey: (input: Input) => InputKey;
@@ -74,12 +74,12 @@ export class CheckedFunction<Input, Result> {
 
   constructor(
     transforms: Transformations,
-    tested: Equivariant<Input, Result>,
+    fn: Equivariant<Input, Result>,
     inputKey: (input: Input) => InputKey,
   ) {
     this.#transforms = transforms;
-    this.#tested = tested;
-    this.#memoised = { ...tested, evaluate: (input) => this.#lookUp(input, tested.evaluate) };
+    this.#fn = fn;
+    this.#memoised = { ...fn, evaluate: (input) => this.#lookUp(input, fn.evaluate) };
     this.#inputKey = inputKey;
   }
 
@@ -88,16 +88,16 @@ export class CheckedFunction<Input, Result> {
   }
 
   readonly #check = (input: Input): Result => {
-    const tested = this.#transforms.isExhaustive ? this.#memoised : this.#tested;
-    return checkEquivariance(this.#transforms, tested, input);
+    const fn = this.#transforms.isExhaustive ? this.#memoised : this.#fn;
+    return checkEquivariance(this.#transforms, fn, input);
   };
 
   #lookUp(input: Input, compute: (input: Input) => Result): Result {
     const [name, first, second] = this.#inputKey(input);
     const indices = this.#indices.get(name) ?? pairTable();
     if (indices.size === 0) this.#indices.set(name, indices);
-    const known = findPair(indices, first, second);
-    if (known >= 0) return this.#results[known]!;
+    const cached = findPair(indices, first, second);
+    if (cached >= 0) return this.#results[cached]!;
     const result = compute(input);
     // A check may have stored its own input.
     if (findPair(indices, first, second) < 0)

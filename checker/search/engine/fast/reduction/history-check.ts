@@ -16,7 +16,7 @@ interface Recording {
  */
 export class HistoryCheck {
   readonly #transforms: ProtocolTransformations;
-  readonly #tested: Equivariant<Recording, Int32Array>;
+  readonly #recordFunction: Equivariant<Recording, Int32Array>;
 
   constructor(values: ProtocolValues, history: HistorySlots, transforms: ProtocolTransformations) {
     this.#transforms = transforms;
@@ -29,7 +29,7 @@ export class HistoryCheck {
     };
     const formatHistory = (state: Int32Array) =>
       stringifyJson(history.jsonOf((slot) => state[firstSlot + slot]!) ?? null);
-    this.#tested = {
+    this.#recordFunction = {
       evaluate: ({ state, event }) => history.after(state, event),
       transformInput: ({ state, event }, transform) => ({
         state: imageOf(state, transform),
@@ -46,6 +46,6 @@ export class HistoryCheck {
 
   /** @throws ModelError if recording the event does not commute with a transformation */
   test(state: Int32Array, event: number): void {
-    checkEquivariance(this.#transforms, this.#tested, { state, event });
+    checkEquivariance(this.#transforms, this.#recordFunction, { state, event });
   }
 }

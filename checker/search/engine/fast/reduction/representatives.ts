@@ -24,7 +24,7 @@ interface Reductions {
 export class Representatives {
   /** For each successor of the current state, a bit mask of the families whose minimum has risen. Requires `recordRises`. */
   readonly rises: number[] = [];
-  #notesRises = false;
+  #recordsRises = false;
   readonly #symmetry: Symmetry | undefined;
   readonly #normalisation: Normalisation | undefined;
   readonly #reductions: Reductions;
@@ -42,14 +42,14 @@ export class Representatives {
   }
 
   /** Enables the recording of `rises`. */
-  noteRises(): void {
-    this.#notesRises = true;
+  recordRises(): void {
+    this.#recordsRises = true;
   }
 
   /** Starts the expansion of another state. */
   begin(): void {
     if (this.#successors.length > 0) this.#successors = [];
-    if (this.#notesRises) this.rises.length = 0;
+    if (this.#recordsRises) this.rises.length = 0;
   }
 
   /** The index of the first window bound that a state exceeds, or -1. */
@@ -67,8 +67,8 @@ export class Representatives {
   /** Replaces a successor of the current state with its representative, in place. */
   canonicalize(state: Int32Array): void {
     const after = this.#reductions.keepsSteps ? state.slice() : undefined;
-    const risen = this.#reduce(state);
-    if (this.#notesRises) this.rises.push(risen);
+    const familyMask = this.#reduce(state);
+    if (this.#recordsRises) this.rises.push(familyMask);
     if (after !== undefined) this.#successors.push({ after, representative: state.slice() });
   }
 
@@ -82,9 +82,9 @@ export class Representatives {
 
   /** Returns the representative of any state, without recording it as a successor. */
   representativeOf(state: Int32Array): Int32Array {
-    const own = state.slice();
-    this.#reduce(own);
-    return own;
+    const copy = state.slice();
+    this.#reduce(copy);
+    return copy;
   }
 
   /** A bit mask of the families whose minimum rises in a step. */
@@ -100,9 +100,9 @@ export class Representatives {
   }
 
   #reduce(state: Int32Array): number {
-    const risen = this.#normalisation?.states.normalize(state) ?? 0;
+    const familyMask = this.#normalisation?.states.normalize(state) ?? 0;
     this.#symmetry?.states.canonicalize(state);
-    return risen;
+    return familyMask;
   }
 }
 

@@ -72,7 +72,7 @@ export interface StateFunction {
   /** Whether its result in a state is non-empty. */
   readonly isNonEmpty?: (state: Int32Array) => boolean;
   /** The result for a transformed state, mapped back to the original state. Equal strings mean equal results. */
-  result(image: Int32Array, transform: number, note: ReadListener): string;
+  result(image: Int32Array, transform: number, onRead: ReadListener): string;
   /** The number for `ask` to return, which saves the caller a separate lookup. Defaults to 0. */
   readonly resultOf?: (state: Int32Array, isStored: boolean) => number;
 }
@@ -101,28 +101,28 @@ export class SymmetryCheck {
     let reader: Reader;
     let tests = 0;
     // The latest test that read each component. All images read much the same ones, and the reader would search its list for each.
-    const notedIn = new Float64Array(2 * states.width);
+    const lastReadBy = new Float64Array(2 * states.width);
     // The input is the transformation itself, so 0 stands for the original state.
-    const tested: Equivariant<number, string> = {
+    const fn: Equivariant<number, string> = {
       evaluate: (transform) =>
         result(imageBy(transform), transform, (component, field) => {
           const source = states.sourceOf(transform, component);
-          if (field === 0 && notedIn[source] === tests) return;
-          if (field === 0) notedIn[source] = tests;
+          if (field === 0 && lastReadBy[source] === tests) return;
+          if (field === 0) lastReadBy[source] = tests;
           reader.field(source, field);
         }),
       transformInput: (_, transform) => transform,
-      transformResult: (text) => text,
+      transformResult: (formatted) => formatted,
       areEqual: (a, b) => a === b,
       locationOf: () => location,
       formatInput: (transform) => states.describe(imageBy(transform)),
-      formatResult: (text, transform) =>
-        transform === 0 ? text : `${text}${transforms.translated}`,
+      formatResult: (formatted, transform) =>
+        transform === 0 ? formatted : `${formatted}${transforms.mappedBackSuffix}`,
     };
     this.#passed = new Memo(states.components, (tracker) => {
       reader = tracker;
       tests++;
-      checkEquivariance(transforms, tested, 0, this.#sample?.take());
+      checkEquivariance(transforms, fn, 0, this.#sample?.take());
       return resultOf(this.#state, true);
     });
   }

@@ -30,7 +30,7 @@ export class Normalisation implements Transformations {
   readonly isExhaustive = false;
   /** Rising numbers start at 0, so the initial states are not invariant under shifts. */
   readonly keepsInitial = false;
-  readonly translated = ' (shifted back to the original numbers)';
+  readonly mappedBackSuffix = ' (shifted back to the original numbers)';
   #offsets: readonly number[] = TESTED_OFFSETS;
 
   constructor(families: readonly string[], states: Normaliser) {

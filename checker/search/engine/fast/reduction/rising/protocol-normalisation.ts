@@ -32,9 +32,9 @@ export class ProtocolNormalisation extends Normalisation implements ProtocolTran
     order: NetworkOrder,
   ) {
     const images = new ShiftedProtocol(families, values, order);
-    const known = new Map<ProcessStates, ShiftedValues>();
+    const cache = new Map<ProcessStates, ShiftedValues>();
     const shiftedStates = processStates.map((states) => {
-      return getOrCreate(known, states, () => images.processStates(states));
+      return getOrCreate(cache, states, () => images.processStates(states));
     });
     super(
       families,
@@ -78,12 +78,12 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
   /** Also shifts the clock. */
   override local(local: number, transform: number): number {
     const image = super.local(local, transform);
-    const condition = this.values.runtimeOf(image);
-    const { clock } = condition;
+    const runtime = this.values.runtimeOf(image);
+    const { clock } = runtime;
     const family = this.#names[familyOf(transform, this.#families)];
     if (clock === undefined || clock.family !== family) return image;
     const by = offsetOf(transform, this.#families);
-    return this.values.withRuntime(image, { ...condition, clock: shiftClock(clock, by) });
+    return this.values.withRuntime(image, { ...runtime, clock: shiftClock(clock, by) });
   }
 
   /** The image table for the states of one process, or of all processes in a symmetry class. */

@@ -50,8 +50,8 @@ export class ShiftedValues {
   least(id: number, family: number): number {
     // This call must come first, because it may replace the array.
     const index = this.#spanOffset(id, family);
-    const known = this.#spans[index]!;
-    return known === 1 ? ABSENT : known - 2;
+    const cached = this.#spans[index]!;
+    return cached === 1 ? ABSENT : cached - 2;
   }
 
   /** The maximum of a family in a value, or -1. */
@@ -63,8 +63,8 @@ export class ShiftedValues {
   image(id: number, shift: number): number {
     const family = familyOf(shift, this.#families);
     if (this.least(id, family) === ABSENT) return id;
-    const known = findPair(this.#images, id, shift);
-    if (known >= 0) return known;
+    const cached = findPair(this.#images, id, shift);
+    if (cached >= 0) return cached;
     const image = this.#values.shifted(id, family, offsetOf(shift, this.#families));
     setPair(this.#images, id, shift, image);
     return image;

@@ -41,8 +41,8 @@ export const shiftChecks = (
         const [family, by] = [familyOf(shift, length), offsetOf(shift, length)];
         const values = states.valuesOf(slot);
         // A number below the offset cannot have been shifted along with the others.
-        const isRaised = values.least(id, family) >= by;
-        return [slot, isRaised ? values.image(id, shiftOf(family, -by, length)) : 'not raised'];
+        const wasShifted = values.least(id, family) >= by;
+        return [slot, wasShifted ? values.image(id, shiftOf(family, -by, length)) : 'not raised'];
       },
     ),
   );

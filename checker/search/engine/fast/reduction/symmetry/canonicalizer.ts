@@ -21,7 +21,7 @@ export class Canonicalizer {
   readonly layout: PermutedSlots;
   readonly permutations: Permutations;
   /** For each member, its own slots followed by the unowned slots. */
-  readonly #compared: readonly Int32Array[];
+  readonly #comparedSlots: readonly Int32Array[];
   /** The members, sorted by signature. */
   readonly #order: Int32Array;
   /** The signature of each member in its first slot, which mostly decides the order. */
@@ -31,7 +31,7 @@ export class Canonicalizer {
   #targets: Int32Array = new Int32Array(1 << 8);
   /** The inverse of `#targets`. */
   #sources: Int32Array = new Int32Array(1 << 8);
-  #filled = 0;
+  #filledCount = 0;
   /** The key count of split collections for which `#targets` is valid. */
   #keys = 0;
   /** For each slot, the member that owns it (or -1), and its position among that member's slots. */
@@ -60,7 +60,7 @@ export class Canonicalizer {
     const common = [...this.#owner.keys()].filter(
       (slot) => this.#owner[slot]! < 0 && !split?.has(slot),
     );
-    this.#compared = columns.map((own) => Int32Array.from([...own, ...common]));
+    this.#comparedSlots = columns.map((ownedSlots) => Int32Array.from([...ownedSlots, ...common]));
     this.#ties = new Ties(this);
   }
 
@@ -88,7 +88,7 @@ export class Canonicalizer {
     }
     this.stabilizer = 1;
     if (tied) {
-      this.#ties.settle(state, order);
+      this.#ties.resolve(state, order);
       return;
     }
     const permutation = this.permutations.numberOf(order);
@@ -98,7 +98,7 @@ export class Canonicalizer {
   }
 
   #firstSignature(state: Int32Array, member: number): number {
-    const slots = this.#compared[member]!;
+    const slots = this.#comparedSlots[member]!;
     if (slots.length === 0) return 0;
     return this.layout.values[slots[0]!]!.signature(state[slots[0]!]!, member);
   }
@@ -135,8 +135,8 @@ export class Canonicalizer {
   /** Compares two members by their signatures, first in their own slots and then in the unowned slots. */
   compare(state: Int32Array, a: number, b: number): number {
     const { values } = this.layout;
-    const slots = this.#compared[a]!;
-    const others = this.#compared[b]!;
+    const slots = this.#comparedSlots[a]!;
+    const others = this.#comparedSlots[b]!;
     for (let row = 0; row < slots.length; row++) {
       const first = values[slots[row]!]!.signature(state[slots[row]!]!, a);
       const second = values[others[row]!]!.signature(state[others[row]!]!, b);
@@ -150,22 +150,22 @@ export class Canonicalizer {
     const { width, split } = this.layout;
     if (split !== undefined && split.keyCounter.count !== this.#keys) {
       this.#keys = split.keyCounter.count;
-      this.#filled = 0;
+      this.#filledCount = 0;
     }
-    if (this.#filled <= permutation) this.#fillTargets(permutation);
+    if (this.#filledCount <= permutation) this.#fillTargets(permutation);
     return permutation * width;
   }
 
   #fillTargets(permutation: number): void {
     const { width } = this.layout;
-    for (; this.#filled <= permutation; this.#filled++) {
-      const base = this.#filled * width;
+    for (; this.#filledCount <= permutation; this.#filledCount++) {
+      const base = this.#filledCount * width;
       while (base + width > this.#targets.length) {
         this.#targets = enlarged(this.#targets);
         this.#sources = enlarged(this.#sources);
       }
       for (let slot = 0; slot < width; slot++) {
-        const target = this.#targetOf(slot, this.#filled);
+        const target = this.#targetOf(slot, this.#filledCount);
         this.#targets[base + slot] = target;
         this.#sources[base + target] = slot;
       }

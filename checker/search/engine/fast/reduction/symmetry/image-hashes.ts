@@ -22,7 +22,7 @@ export class ImageHashes {
   /** The number of permutations, whose ids are consecutive. */
   readonly group: number;
   readonly #permutations: Permutations;
-  readonly #ofText = new Map<string, Int32Array>();
+  readonly #byToken = new Map<string, Int32Array>();
 
   constructor(permutations: Permutations) {
     this.#permutations = permutations;
@@ -36,22 +36,22 @@ export class ImageHashes {
 
   /** The number of integers that are cached. */
   get size(): number {
-    return this.#ofText.size * LANES * this.group;
+    return this.#byToken.size * LANES * this.group;
   }
 
   clear(): void {
-    this.#ofText.clear();
+    this.#byToken.clear();
   }
 
   #ofJson(json: Json, isUnordered = false): Int32Array {
-    if (typeof json !== 'object' || json === null) return this.#text(JSON.stringify(json));
+    if (typeof json !== 'object' || json === null) return this.#ofToken(JSON.stringify(json));
     if (isList(json)) {
       const items = json.map((item) => this.#ofJson(item));
       return this.#combined('[', items, isUnordered);
     }
     const id = json['#id'];
     if (typeof id === 'string')
-      return this.#text(`<${id}`, this.#permutations.members.numberOf(id));
+      return this.#ofToken(`<${id}`, this.#permutations.members.numberOf(id));
     const names = Object.keys(json);
     const fields = names.map((name) =>
       this.#ofJson(json[name]!, name === '#map' || name === '#set'),
@@ -60,37 +60,38 @@ export class ImageHashes {
   }
 
   #combined(tag: string, parts: readonly Int32Array[], isUnordered: boolean): Int32Array {
-    const all = this.#text(tag).slice();
+    const hashes = this.#ofToken(tag).slice();
     for (const part of parts) {
       if (isUnordered)
-        for (let index = 0; index < all.length; index++)
-          all[index] = all[index]! + mix(part[index]!);
+        for (let index = 0; index < hashes.length; index++)
+          hashes[index] = hashes[index]! + mix(part[index]!);
       else
-        for (let index = 0; index < all.length; index++)
-          all[index] = mix(all[index]!) + part[index]!;
+        for (let index = 0; index < hashes.length; index++)
+          hashes[index] = mix(hashes[index]!) + part[index]!;
     }
-    for (let index = 0; index < all.length; index++) all[index] = mix(all[index]!);
-    return all;
+    for (let index = 0; index < hashes.length; index++) hashes[index] = mix(hashes[index]!);
+    return hashes;
   }
 
   /** @param member the index of the symmetric id that the token names, if any */
-  #text(text: string, member?: number): Int32Array {
-    const known = this.#ofText.get(text);
-    if (known !== undefined) return known;
+  #ofToken(token: string, member?: number): Int32Array {
+    const cached = this.#byToken.get(token);
+    if (cached !== undefined) return cached;
     const { group } = this;
-    const all = new Int32Array(LANES * group);
+    const hashes = new Int32Array(LANES * group);
     for (let lane = 0; lane < LANES; lane++) {
       let hash = mix(0x9e3779b9 + lane);
       if (member === undefined) {
-        for (let index = 0; index < text.length; index++) hash = mix(hash + text.charCodeAt(index));
-        all.fill(hash, lane * group, (lane + 1) * group);
+        for (let index = 0; index < token.length; index++)
+          hash = mix(hash + token.charCodeAt(index));
+        hashes.fill(hash, lane * group, (lane + 1) * group);
       } else
         for (let permutation = 0; permutation < group; permutation++)
-          all[lane * group + permutation] = mix(
+          hashes[lane * group + permutation] = mix(
             mix(~hash) + this.#permutations.to(permutation, member),
           );
     }
-    this.#ofText.set(text, all);
-    return all;
+    this.#byToken.set(token, hashes);
+    return hashes;
   }
 }

@@ -42,10 +42,10 @@ export class PermutationSample {
     const { samples } = this.#symmetry;
     const account = this.#account;
     const isFull = this.#budget.isFull(account);
-    const taken = isFull ? samples : [samples[account.tests % samples.length]!];
-    if (taken.length < samples.length) this.noteGap();
-    this.#budget.charge(account, this.#counts.calls, taken.length);
-    return taken;
+    const permutations = isFull ? samples : [samples[account.tests % samples.length]!];
+    if (permutations.length < samples.length) this.noteGap();
+    this.#budget.charge(account, this.#counts.calls, permutations.length);
+    return permutations;
   }
 
   noteGap(): void {

@@ -62,8 +62,8 @@ export class Permutations {
 
   /** The transposition of two members. */
   exchange(a: number, b: number): number {
-    const known = this.#exchanges[a * this.#count + b]!;
-    if (known > 0) return known;
+    const cached = this.#exchanges[a * this.#count + b]!;
+    if (cached > 0) return cached;
     const order = Int32Array.from(this.members.ids.keys());
     order[a] = b;
     order[b] = a;

@@ -36,10 +36,10 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
     hasMembers: (id) => images.hasMembers(id),
     permuted: (id, permutation) => images.image(id, permutation),
     signature: (id, member) => {
-      const text = serialiseWith(id, (other) =>
+      const key = serialiseWith(id, (other) =>
         other === member ? '=' : `~${members.classOf(other)}`,
       );
-      return getOrCreate(signatures, text, () => signatures.size);
+      return getOrCreate(signatures, key, () => signatures.size);
     },
   });
 }

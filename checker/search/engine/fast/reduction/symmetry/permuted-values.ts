@@ -28,7 +28,7 @@ const DENSE = 24;
 /** Memoises the permuted images and the signatures of interned values. This is hot: unless a value is new, both are table lookups. */
 export class PermutedValues {
   /** Whether each value contains a member: 0 if unknown, 1 if not, and 2 if so. */
-  readonly #names = growingInts(1 << 8);
+  readonly #hasMembers = growingInts(1 << 8);
   /** The image plus 1, indexed by id and permutation. Groups larger than `DENSE` use `#sparse` instead. */
   readonly #images = growingInts(1 << 8);
   readonly #sparse = pairTable();
@@ -50,15 +50,15 @@ export class PermutedValues {
     // This comes first because a second table would cost a second cache miss.
     const dense = this.#dense > 0 ? (this.#images.data[id * this.#dense + permutation] ?? 0) : 0;
     if (dense > 0) return dense - 1;
-    if (this.#names.data[id] === 1) return id;
-    const known = findPair(this.#sparse, id, permutation);
-    return known >= 0 ? known : this.#addImage(id, permutation);
+    if (this.#hasMembers.data[id] === 1) return id;
+    const cached = findPair(this.#sparse, id, permutation);
+    return cached >= 0 ? cached : this.#addImage(id, permutation);
   }
 
   /** Permuting both the value and the member leaves the signature unchanged. */
   signature(id: number, member: number): number {
-    const known = this.#signatures.data[id * this.#members + member] ?? 0;
-    return known > 0 ? known - 1 : this.#addSignature(id, member);
+    const cached = this.#signatures.data[id * this.#members + member] ?? 0;
+    return cached > 0 ? cached - 1 : this.#addSignature(id, member);
   }
 
   #addImage(id: number, permutation: number): number {
@@ -82,10 +82,10 @@ export class PermutedValues {
   }
 
   hasMembers(id: number): boolean {
-    ensureLength(this.#names, id + 1);
-    const names = this.#names.data;
-    if (names[id] === 0) names[id] = this.#values.hasMembers(id) ? 2 : 1;
-    return names[id] === 2;
+    ensureLength(this.#hasMembers, id + 1);
+    const flags = this.#hasMembers.data;
+    if (flags[id] === 0) flags[id] = this.#values.hasMembers(id) ? 2 : 1;
+    return flags[id] === 2;
   }
 }
 

@@ -54,8 +54,8 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolTransformation
         const process = values.processes.findIndex(
           (candidate) => String(candidate.id) === String(id),
         );
-        const own = process < 0 ? [] : [process];
-        return [...own, ...slotsOf(id, history.fields).map((slot) => firstSlot + slot)];
+        const processSlots = process < 0 ? [] : [process];
+        return [...processSlots, ...slotsOf(id, history.fields).map((slot) => firstSlot + slot)];
       }),
     });
     this.images = images;

@@ -86,7 +86,7 @@ export class RecentOrbits {
     return isNew;
   }
 
-  forget(): void {
+  clear(): void {
     this.#recent = new Int32Array(this.#recent.length);
   }
 
@@ -150,8 +150,8 @@ export class RecentOrbits {
   #termsOf(slot: number, id: number): Int32Array {
     const { slot: first, keys, split, values } = this.#fields[slot]!;
     if (id < 0 || (id === 0 && split !== undefined)) return this.#zeros;
-    const known = this.#terms[slot]![id];
-    if (known !== undefined) return known;
+    const cached = this.#terms[slot]![id];
+    if (cached !== undefined) return cached;
     const terms = this.#hashes.of(first, (split?.keys ?? keys)?.[slot - first], values.valueOf(id));
     this.#terms[slot]![id] = terms;
     this.#termInts += terms.length;

@@ -32,8 +32,8 @@ export function permutedKey(
   }
   const id = json['#id'];
   if (typeof id === 'string') return `<${newName(id) ?? id}>`;
-  let text = '{';
+  let key = '{';
   for (const name of Object.keys(json))
-    text += `${name}:${permutedKey(json[name]!, newName, name === '#map' || name === '#set')},`;
-  return `${text}}`;
+    key += `${name}:${permutedKey(json[name]!, newName, name === '#map' || name === '#set')},`;
+  return `${key}}`;
 }

@@ -24,11 +24,11 @@ export class SharedImages {
   /** @param build returns the id of an image, or a negative number if it has none */
   constructor(
     permutations: Permutations,
-    valueWith: (id: number) => unknown,
+    lookUp: (id: number) => unknown,
     build: (id: number, permutation: number) => number,
   ) {
     this.#permutations = permutations;
-    this.#valueOf = valueWith;
+    this.#valueOf = lookUp;
     this.#build = build;
   }
 
@@ -41,8 +41,8 @@ export class SharedImages {
     let key = '';
     for (const member of members)
       key += String.fromCharCode(this.#permutations.to(permutation, member));
-    const known = orbit.get(key);
-    if (known !== undefined) return known;
+    const cached = orbit.get(key);
+    if (cached !== undefined) return cached;
     const image = this.#build(id, permutation);
     if (image < 0) return image;
     orbit.set(key, image);
@@ -54,8 +54,8 @@ export class SharedImages {
   }
 
   #originOf(id: number): Origin {
-    const known = this.#origins.get(id);
-    if (known !== undefined) return known;
+    const cached = this.#origins.get(id);
+    if (cached !== undefined) return cached;
     const key = canonicalKey(this.#valueOf(id));
     const members = this.#permutations.members.inKey(key);
     const origin = { members, orbit: new Map([[String.fromCharCode(...members), id]]) };

@@ -48,7 +48,7 @@ export function testInitial(
     symmetry.states.imageOf(vector, permutation, image);
     return image.join();
   };
-  const tested = {
+  const fn = {
     evaluate: (permutation: number) =>
       [...new Set(vectors.map((vector) => imageOf(vector, permutation)))].sort().join(' '),
     transformInput: (_: number, permutation: number) => permutation,
@@ -60,7 +60,7 @@ export function testInitial(
     formatResult: (_: string, permutation: number) =>
       permutation === 0 ? initial.map(canonicalKey).join(' and ') : 'not among them',
   };
-  checkEquivariance(symmetry, tested, 0);
+  checkEquivariance(symmetry, fn, 0);
 }
 
 /** Builds, for each action, the check that it is equivariant. A permutation may map it to the same action for another member. */

@@ -38,7 +38,7 @@ export class Ties {
   readonly #best: Int32Array;
   readonly #image: Int32Array;
   /** The number of orderings tried so far that give the smallest image. */
-  #attained = 0;
+  #bestCount = 0;
 
   constructor(states: TiedStates) {
     this.#states = states;
@@ -47,15 +47,15 @@ export class Ties {
   }
 
   /** Replaces a state with its representative, given the members sorted by signature. */
-  settle(state: Int32Array, order: Int32Array): void {
+  resolve(state: Int32Array, order: Int32Array): void {
     const ties = this.#tiesOf(state, order);
-    const tried = ties.reduce((product, { groups }) => product * countOrderings(groups), 1);
-    if (tried > MAX_ORDERINGS) throw tooManyOrderings(tried);
-    this.#attained = 0;
+    const orderings = ties.reduce((product, { groups }) => product * countOrderings(groups), 1);
+    if (orderings > MAX_ORDERINGS) throw tooManyOrderings(orderings);
+    this.#bestCount = 0;
     this.#try(state, order, ties, 0);
     state.set(this.#best);
     this.#states.stabilizer =
-      this.#attained *
+      this.#bestCount *
       ties
         .flatMap(({ groups }) => groups)
         .reduce((product, { length }) => product * factorial(length), 1);
@@ -119,15 +119,15 @@ export class Ties {
     const image = this.#image;
     this.#states.imageOf(state, permutation, image);
     const best = this.#best;
-    let difference = this.#attained === 0 ? -1 : 0;
+    let difference = this.#bestCount === 0 ? -1 : 0;
     for (let slot = 0; slot < image.length && difference === 0; slot++)
       difference = image[slot]! - best[slot]!;
     if (difference > 0) return;
     if (difference < 0) {
       best.set(image);
-      this.#attained = 0;
+      this.#bestCount = 0;
     }
-    this.#attained++;
+    this.#bestCount++;
   }
 }
 
