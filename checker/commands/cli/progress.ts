@@ -87,7 +87,7 @@ function formatProgress(now: SearchProgress, first: SearchProgress | undefined):
   // In a search on disk the number of states can fall, when duplicates are removed.
   const states = Math.max(0, now.states - (last?.states ?? 0));
   const seconds = now.seconds - (last?.seconds ?? 0);
-  // Re-execution counts executions, in the order of their cost: the number of preemptions and faults.
+  // A search over schedules counts executions, in the order of their cost: the number of preemptions and faults.
   if (now.completedCost !== undefined)
     return [
       duration(now.seconds),
