@@ -67,7 +67,7 @@ export const livenessPredicatesOf = (
       return subjectsOf(location, predicate, trigger ?? predicate, view).map((tuple) => ({
         property,
         isMet: (state) => goalHolds(state, tuple),
-        isRaised: (state) => triggerHolds(state, tuple),
+        isTriggered: (state) => triggerHolds(state, tuple),
       }));
     },
   );
