@@ -170,7 +170,7 @@ function* runStrategy(
 
 /** For each coverage target, the path on which the search first reached it. */
 function coveredPaths(search: Search): Exploration['covered'] {
-  const { covered } = search.compiled.labels;
+  const { targets: covered } = search.compiled.labels;
   if (covered === undefined) return undefined;
   const names = new Map(Array.from(covered.numbers, ([name, number]) => [number, name]));
   return new Map(

@@ -36,8 +36,8 @@ const MAX_COMPARED = 500;
 /** Computes the closures of the processes in the state that is being expanded. They are memoised by anchor, by inbox and by the effects that are silent. */
 export class Closures {
   /** Every move of a closure so far, for the coverage of actions and bounds. */
-  readonly taken = new Set<LocalMove>();
-  readonly seen: Discoveries = { nodes: new Set(), messages: new Set(), active: new Set() };
+  readonly usedMoves = new Set<LocalMove>();
+  readonly discoveries: Discoveries = { nodes: new Set(), messages: new Set(), active: new Set() };
   readonly #graph: LocalGraph;
   readonly #draft: Draft;
   readonly #sets: NodeSets;
@@ -89,8 +89,8 @@ export class Closures {
     this.#memos.set(key, withEntry(this.#memos.get(key), [...dependencies], closure));
     this.#size += dependencies.size + closure.exits.length + inbox.length;
     for (const { sends } of dependencies.keys())
-      for (const message of sends) this.seen.messages.add(message);
-    if (closure.exits.length > 0) this.seen.active.add(process);
+      for (const message of sends) this.discoveries.messages.add(message);
+    if (closure.exits.length > 0) this.discoveries.active.add(process);
     return closure;
   }
 
@@ -114,7 +114,7 @@ export class Closures {
     const [exits, decisive]: [LocalMove[], LocalMove[]] = [[], []];
     const visit = (move: LocalMove) => {
       const { from, to, effect } = move;
-      this.taken.add(move);
+      this.usedMoves.add(move);
       if (move.decides.length > 0 || move.failure) decisive.push(move);
       if (effect !== NO_EFFECT && !dependencies.has(effect))
         dependencies.set(effect, this.#draft.isSilent(effect));
@@ -129,7 +129,7 @@ export class Closures {
       this.#forEachMove(node, inbox, visit);
       if (depths.size > this.#maxSize) return undefined;
     }
-    for (const node of depths.keys()) this.seen.nodes.add(node);
+    for (const node of depths.keys()) this.discoveries.nodes.add(node);
     // The moves of a node that may be silent after an exit. They are listed once, since many exits have the same target.
     const silentMoves = new Map<number, readonly LocalMove[]>();
     const silentMovesAt = (node: number) => {

@@ -130,7 +130,7 @@ function countMoves(
 ): Pick<Exploration, 'actions' | 'prunedCounts'> {
   const prunedCounts = [...stateBoundCounts];
   const usedLabels = new Set<number>();
-  for (const move of closures.taken) {
+  for (const move of closures.usedMoves) {
     if (move.prunedBy >= 0 && !move.failure) prunedCounts[move.prunedBy]!++;
     for (const label of move.labels) usedLabels.add(label);
   }

@@ -158,7 +158,7 @@ export class LocalGraph {
   }
 
   #isDown(node: number): boolean {
-    return this.#parts.values.runtimeOf(this.localOf(node)).is === 'down';
+    return this.#parts.values.runtimeOf(this.localOf(node)).status === 'down';
   }
 
   #move(

@@ -155,7 +155,7 @@ export class CoveringSearch implements Stoppable {
     this.prunedCounts = this.#configuration.bounds.map(() => 0);
     this.#isStale = false;
     for (const [index, contents] of this.#initial.entries()) {
-      for (const message of contents.messages) this.closures.seen.messages.add(message);
+      for (const message of contents.messages) this.closures.discoveries.messages.add(message);
       this.#boundOn(contents);
       this.#draft.load(contents);
       this.#draft.saturate(0, -1);
@@ -288,7 +288,7 @@ export class CoveringSearch implements Stoppable {
   }
 
   get #discoveryCount(): number {
-    const { nodes, messages, active } = this.closures.seen;
+    const { nodes, messages, active } = this.closures.discoveries;
     return nodes.size + messages.size + active.size;
   }
 
@@ -306,7 +306,12 @@ export class CoveringSearch implements Stoppable {
   *#analyse(): Generator<void, void, void> {
     if (this.#analysedCount === this.#discoveryCount || this.stopped !== undefined) return;
     const maxPairs = Math.min(MAX_PAIRS, PAIRS_PER_STATE * this.#stopCondition.maxStates);
-    const analysis = MessageClasses.analyse(this.graph, this.group, this.closures.seen, maxPairs);
+    const analysis = MessageClasses.analyse(
+      this.graph,
+      this.group,
+      this.closures.discoveries,
+      maxPairs,
+    );
     let step = analysis.next();
     for (; !step.done; step = analysis.next()) {
       yield;

@@ -40,7 +40,7 @@ export function protocolStateParts({ values, processStates, history }: Protocol)
   const processes = values.processes.map(({ roleName: role, id }, index): GuidedPart => {
     const keyIn = (state: Int32Array) => processStates[index]!.localOf(state[index]!);
     const fieldsIn = (state: Int32Array) => {
-      const { is, timers } = values.runtimeOf(keyIn(state));
+      const { status: is, timers } = values.runtimeOf(keyIn(state));
       const local = fieldsOf(canonicalJson(values.local(keyIn(state))));
       return [...local, ['#is', is], ['#timers', timers]] as const;
     };

@@ -142,7 +142,7 @@ export class EnvironmentSteps {
       return { label: this.#late, state: next };
     }
     for (let process = 0; process < processTicks.length; process++) {
-      const { after, waiting: pausedSenders } = processTicks[process]!;
+      const { after, pausedSenders } = processTicks[process]!;
       next[process] =
         pausedSenders === 0
           ? after

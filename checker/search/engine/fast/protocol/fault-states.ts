@@ -14,7 +14,7 @@ interface FaultChanges {
   /** A clock drifts, which leaves the fault state unchanged. */
   readonly drift: number;
   /** `corrupt + p` makes process p Byzantine. */
-  readonly turn: number;
+  readonly corrupt: number;
   /** `forge + p` only requires that process p is Byzantine, so that it can forge a message. */
   readonly forge: number;
   /** `link + s * processes + r` only requires that no partition blocks the link from s to r. It is not a fault. */
@@ -51,7 +51,7 @@ export class FaultStates {
     const links = this.#partitions.length === 0 ? 0 : processes * processes;
     this.changes = {
       drift,
-      turn: drift + 1,
+      corrupt: drift + 1,
       forge: drift + 1 + processes,
       link,
       count: link + links,
@@ -130,7 +130,7 @@ export class FaultStates {
   }
 
   #applyChange(change: number, id: number): number {
-    const { drift, turn: corrupt, forge, link } = this.changes;
+    const { drift, corrupt, forge, link } = this.changes;
     const [counts, partition, set] = this.#decode(id);
     if (change < drift) {
       const after = this.#counts.after(counts, FAULTS[change]!);

@@ -135,7 +135,7 @@ export class HandlerRunner implements Handlers {
     const value = this.#values.local(local);
     const { timers: running, ...others } = this.#values.runtimeOf(local);
     const timers = filterEntries(running, ([timer]) => durableTimers.includes(timer));
-    const down: RuntimeState = { ...others, is: 'down', timers };
+    const down: RuntimeState = { ...others, status: 'down', timers };
     return this.#startsOf(process).map(({ next }) => ({
       local: this.#values.localId(afterCrash(value, next, durable), down),
       batches: [],
@@ -143,7 +143,7 @@ export class HandlerRunner implements Handlers {
   }
 
   byzantineState(process: number): number {
-    return this.#values.localId(this.#startsOf(process)[0]?.next, { ...UP, is: 'byzantine' });
+    return this.#values.localId(this.#startsOf(process)[0]?.next, { ...UP, status: 'byzantine' });
   }
 
   alphabet(process: number): readonly number[] {
@@ -163,7 +163,7 @@ export class HandlerRunner implements Handlers {
 
   restart(process: number, local: number): readonly HandlerResult[] {
     const runtime = this.#values.runtimeOf(local);
-    const restored = this.#values.withRuntime(local, { ...runtime, is: 'up' });
+    const restored = this.#values.withRuntime(local, { ...runtime, status: 'up' });
     const { recover } = this.#role(process);
     if (recover === undefined) return orUnchanged([], restored);
     const results = this.#run(process, restored, 'recover', NO_MESSAGE, (value) =>

@@ -211,7 +211,7 @@ export class LocalTransitions {
       process,
       local,
       0,
-      () => this.#values.withRuntime(local, { ...this.#values.runtimeOf(local), is: status }),
+      () => this.#values.withRuntime(local, { ...this.#values.runtimeOf(local), status }),
       () => ({ kind, process: this.#name(process) }),
     );
   }
@@ -224,11 +224,11 @@ export class LocalTransitions {
       local,
       by + 1,
       () => {
-        const { timers, ahead: skew, ...rest } = this.#values.runtimeOf(local);
+        const { timers, skew, ...rest } = this.#values.runtimeOf(local);
         return this.#values.withRuntime(local, {
           ...rest,
           timers: afterTicks(timers, by),
-          ahead: kind === 'drift' ? skew + by : skew,
+          skew: kind === 'drift' ? skew + by : skew,
         });
       },
       () => ({ kind, process: this.#name(process), by }),
@@ -317,7 +317,7 @@ export class LocalTransitions {
         decides,
         message,
         failure,
-        ...(this.#labels.covered && { taken: this.#coverageInfo(process, before, local, batches) }),
+        ...(this.#labels.targets && { taken: this.#coverageInfo(process, before, local, batches) }),
       }),
       local,
       toSelf: batches.find(({ to }) => to === process),

@@ -221,15 +221,15 @@ class TrackedWorld implements World<unknown> {
   }
 
   get isUp(): World<unknown>['isUp'] {
-    return (id) => (this.#runtimeOf(id)?.is ?? 'down') !== 'down';
+    return (id) => (this.#runtimeOf(id)?.status ?? 'down') !== 'down';
   }
 
   get isPaused(): World<unknown>['isPaused'] {
-    return (id) => this.#runtimeOf(id)?.is === 'paused';
+    return (id) => this.#runtimeOf(id)?.status === 'paused';
   }
 
   get isByzantine(): World<unknown>['isByzantine'] {
-    return (id) => this.#runtimeOf(id)?.is === 'byzantine';
+    return (id) => this.#runtimeOf(id)?.status === 'byzantine';
   }
 
   get isCut(): World<unknown>['isCut'] {

@@ -27,7 +27,7 @@ export function decodeProtocolState(parts: Decoders, state: Int32Array): StateJs
   const history = parts.history.jsonOf((slot) => id(processes + 1 + slot));
   const json = jsonOfProtocolState({ ...instance, history: undefined }, environment, {
     processes: instance.processes.map(({ id: to }, process) => {
-      const { is: condition, timers, ahead, clock } = values.runtimeOf(id(process));
+      const { status: condition, timers, skew: ahead, clock } = values.runtimeOf(id(process));
       const inbox = values.inboxes.envelopesOf(id(components.inboxOf(process)));
       return {
         local: values.local(id(process)),

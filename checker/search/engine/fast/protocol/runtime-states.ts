@@ -8,17 +8,17 @@ import type { RunningTimers } from '../../../semantics/protocol-state.ts';
 
 /** The part of a process's state that the environment manages. */
 export interface RuntimeState {
-  readonly is: 'up' | 'paused' | 'down' | 'byzantine';
+  readonly status: 'up' | 'paused' | 'down' | 'byzantine';
   /** The running timers, with their remaining ticks. */
   readonly timers: RunningTimers;
   /** The deviation of the clock from true time, in ticks. */
-  readonly ahead: number;
+  readonly skew: number;
   /** The reading of the clock, if the process has one. */
   readonly clock?: Rising | undefined;
 }
 
 /** The initial runtime state of a process, apart from its initial timers. */
-export const UP: RuntimeState = { is: 'up', timers: Object.freeze({}), ahead: 0 };
+export const UP: RuntimeState = { status: 'up', timers: Object.freeze({}), skew: 0 };
 
 export class RuntimeStates {
   readonly #states: RuntimeState[] = [];
@@ -34,13 +34,13 @@ export class RuntimeStates {
     return this.#states[id]!;
   }
 
-  #idByKey({ is: status, timers, ahead: skew, clock }: RuntimeState): number {
+  #idByKey({ status, timers, skew, clock }: RuntimeState): number {
     const names = Object.keys(timers).sort();
     const sorted = Object.fromEntries(names.map((name) => [name, timers[name] || 0]));
     const key = `${status} ${skew} ${clock} ${JSON.stringify(sorted)}`;
     const cached = this.#ids.get(key);
     if (cached !== undefined) return cached;
-    const runtime: RuntimeState = { is: status, timers: Object.freeze(sorted), ahead: skew, clock };
+    const runtime: RuntimeState = { status, timers: Object.freeze(sorted), skew, clock };
     const id = this.#states.push(runtime) - 1;
     this.#ids.set(key, id);
     this.#idsByIdentity.set(runtime, id);

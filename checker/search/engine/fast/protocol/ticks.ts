@@ -21,7 +21,7 @@ export interface Tick {
   /** The senders of the pending messages, as a bit mask, if the process is up. */
   readonly senders: number;
   /** Like `senders`, for a paused process on a synchronous network. */
-  readonly waiting: number;
+  readonly pausedSenders: number;
   /** If the clock ticks independently, its reading and the process state after it ticks. */
   readonly clock: { readonly reading: number; readonly after: number } | undefined;
 }
@@ -69,11 +69,11 @@ export class Ticks {
           clock: exactClock?.next ?? clock,
         })
       : local;
-    const isUp = runtime.is === 'up';
+    const isUp = runtime.status === 'up';
     const senders = values.inboxes
       .envelopesOf(inbox)
       .reduce((bits, envelope) => bits | (1 << values.senderOf(envelope)), 0);
-    const keepsInbox = this.#isSynchronous && runtime.is === 'paused';
+    const keepsInbox = this.#isSynchronous && runtime.status === 'paused';
     const isEmptied = this.#isSynchronous && !keepsInbox;
     const after = processStates.idOf(next, isEmptied ? values.inboxes.empty : inbox);
     return {
@@ -82,7 +82,7 @@ export class Ticks {
       hasEffect,
       isUrgent: isUp && remainingTicks.includes(0),
       senders: isUp ? senders : 0,
-      waiting: keepsInbox ? senders : 0,
+      pausedSenders: keepsInbox ? senders : 0,
       clock: this.#clockOf(processStates, local, inbox),
     };
   }

@@ -34,10 +34,10 @@ export class StepLabels {
   readonly #decided = new Set<number>();
   readonly #messages: number[] = [];
   readonly #failures = new Map<number, FunctionFailed>();
-  readonly covered: CoverageTargets | undefined;
+  readonly targets: CoverageTargets | undefined;
 
   constructor(targets?: CoverageTargets) {
-    this.covered = targets;
+    this.targets = targets;
   }
 
   /** Adds a label and returns its number. @param action the name under which it is counted */
@@ -55,7 +55,7 @@ export class StepLabels {
     this.#messages.push(message);
     this.#actions.push(action);
     if (failure) this.#failures.set(label, failure);
-    const targets = this.covered?.of({ name: action, ...details });
+    const targets = this.targets?.of({ name: action, ...details });
     const decides = targets ? [...properties, ...targets] : properties;
     if (decides.length > 0) {
       this.#allProperties.set(label, decides);

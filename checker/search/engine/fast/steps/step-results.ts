@@ -106,7 +106,7 @@ export class StepResults {
   }
 
   /** The number of steps taken, by label. */
-  taken(): readonly number[] {
+  countsByLabel(): readonly number[] {
     const counts = this.#earlierCounts.slice();
     for (const result of this.#all)
       this.#visitSteps(result, (label, _, times) => {
@@ -117,7 +117,7 @@ export class StepResults {
 
   /** Frees all results. This is allowed only between two blocks of states. */
   clear(): void {
-    this.#earlierCounts = this.taken();
+    this.#earlierCounts = this.countsByLabel();
     this.#all = [];
     this.#memory.clearResults();
   }

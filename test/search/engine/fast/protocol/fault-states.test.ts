@@ -10,7 +10,7 @@ const { model, environment } = configuration;
 if (model.kind !== 'protocol') throw new TypeError('leases are a protocol');
 const budget = { ...NO_FAULTS, partition: 1, byzantine: 2, loss: 1 };
 const faultStates = new FaultStates(model, { ...environment, budget });
-const { turn, forge: lie } = faultStates.changes;
+const { corrupt: turn, forge: lie } = faultStates.changes;
 const processes = [...model.processes.keys()];
 
 /** The content of a fault state; `from` has the senders that are cut off from each process, as bits. */
