@@ -1,6 +1,4 @@
-/**
- * The data of real servers as properties see it (a view), and the hidden details, such as a key's type, that `keyDetails` and traces need.
- */
+/** The data of real servers as properties see it (a view), and hidden details, such as a key's type, for `keyDetails` and traces. */
 
 import { ModelError } from '../../language/errors.ts';
 import { aString, validateArguments } from '../../language/validators.ts';

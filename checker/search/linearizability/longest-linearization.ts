@@ -1,7 +1,4 @@
-/**
- * Linearizes the calls of one counterexample for its report. If no linearization exists, finds the longest partial one. A call's recorded
- * response is its `answer`.
- */
+/** Finds a linearization of a counterexample's calls and responses (`answer`) for its report, or else the longest partial one. */
 
 import { LinearizationSearch } from './linearization-search.ts';
 import type { Order } from './linearizer.ts';

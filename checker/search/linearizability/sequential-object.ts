@@ -1,7 +1,4 @@
-/**
- * The types that linearizability checks of models and of recorded histories share: calls and sequential specifications. `Answer` is the
- * type of a call's response.
- */
+/** The types that all linearizability checks share: calls, their responses (`Answer`), and sequential specifications. */
 
 import type { CallJson } from '../../language/property/calls-json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';

@@ -1,3 +1,5 @@
+/** `holds runs NAME --out FOLDER`: writes a few executions (runs) that together cover a model's steps, for tests in any language. */
+
 import { UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';

@@ -1,7 +1,4 @@
-/**
- * Parses a Jepsen-style history file, in EDN, JSON or Jepsen's log format, into invocation and completion entries for `holds history`. A
- * form is a syntax node of EDN, Clojure's data format.
- */
+/** Parses a Jepsen history (JSON, a log, or EDN, whose syntax nodes are forms) into invocations and completions for `holds history`. */
 
 import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import { parseExactJson, parseExactNumber, parseJsonLine } from '../../language/exact-json.ts';

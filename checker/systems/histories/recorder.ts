@@ -8,10 +8,7 @@ import type {
 import { normalizeResponse, toPlainData } from './normalize-responses.ts';
 import { anObject, type RecordedCall } from './recorded-call.ts';
 
-/**
- * Records the calls that the clients of a test make to a real system, as a history to check for linearizability. A call's response is its
- * `answer`.
- */
+/** Records a test's calls to a real system and their responses (`answer`), as a history to check for linearizability. */
 export interface Recorder<C extends Call, Answer> {
   /**
    * Makes a call, and records its invocation, completion and response. If `run` throws, the call may or may not have taken effect.

@@ -1,7 +1,4 @@
-/**
- * Converts recorded calls and their responses (`answer`) to the threads of a `LinearizationSearch`, with their real-time order as
- * constraints.
- */
+/** Converts recorded calls and responses (`answer`) to the threads of a `LinearizationSearch`, constrained by their real-time order. */
 
 import { addTo } from '../../language/collections.ts';
 import type { ThreadOperation } from '../../search/linearizability/linearization-search.ts';

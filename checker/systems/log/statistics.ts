@@ -1,7 +1,4 @@
-/**
- * The statistics of trace validation: how often each kind of step matches the model (`explained`), and which differences (lines that do not
- * match) are frequent.
- */
+/** Counts how often each kind of step in a log matches the model (`explained`), and groups the differences (non-matching lines). */
 
 import { findClosestMatch } from './closest-match.ts';
 import type { LinePart } from './line-matcher.ts';

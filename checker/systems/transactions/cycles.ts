@@ -10,9 +10,7 @@ import type { Dependency } from './version-order.ts';
 /** The step limit of the search for a shorter cycle. Whether a cycle exists does not depend on it. */
 const MAX_STEPS = 20_000_000;
 
-/**
- * Finds a shortest cycle of dependencies; undefined if the graph is acyclic. The graph is in compressed sparse rows (`starts`, `targets`).
- */
+/** Finds a shortest cycle in a graph of compressed sparse rows (`starts`, `targets`); undefined if it is acyclic. */
 export function findCycle(graph: DependencyGraph): readonly Dependency[] | undefined {
   const states = Int32Array.from({ length: graph.size }, (_, state) => state);
   const componentOf = new Int32Array(graph.size);

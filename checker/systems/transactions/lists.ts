@@ -1,7 +1,4 @@
-/**
- * Indexes a list-append history by key: the appends and reads of each list, from which the order of transactions is inferred. A
- * transaction's `answers` are the responses to its operations.
- */
+/** Indexes the appends, reads and responses (`answers`) of a list-append history by key, to infer the order of its transactions. */
 
 import { UsageError } from '../../language/errors.ts';
 import type { RecordedTransaction } from './transaction.ts';

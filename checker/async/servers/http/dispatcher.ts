@@ -1,7 +1,4 @@
-/**
- * Routes the real `fetch` of tasks through `node:http`, where `agents.ts` can pass it to a fake. `live` is set while a task runs against
- * live fakes.
- */
+/** Routes the real `fetch` of tasks through `node:http`, where `agents.ts` can pass it to a live fake (`live`). */
 
 import { wrapMethod } from '../../runtime/patch.ts';
 

@@ -5,10 +5,7 @@ import { type Command, ErrorReply, encode, FrameReader, itemsOf, type Value } fr
 
 const OLDEST_VERSION = '6.2';
 
-/**
- * A minimal Redis client with which Holds inspects, saves and restores a real database, so that users need not install a particular
- * library.
- */
+/** A minimal Redis client with which Holds inspects, saves and restores a database, so that users need no particular library. */
 export class RedisClient {
   readonly control: ControlSocket<Value>;
   readonly #endpoint: Endpoint;

@@ -1,7 +1,4 @@
-/**
- * The warnings about behaviour of real database sessions that a check did not explore. Each says what was observed (`seen`), why it
- * matters, and the remedy.
- */
+/** The warnings about behaviour of real database sessions that a check did not explore. `seen` says what was observed. */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { truncateLine } from '../../tasks/step-text.ts';

@@ -10,10 +10,7 @@ import { describeDifference, TITLES } from './difference.ts';
 const MAX_GROUPS = 3;
 const MAX_FIELDS = 3;
 
-/**
- * The statistics sections of the trace validation report: the most frequent differences, and how often each kind of step matches
- * (`explained`).
- */
+/** The statistics in a trace validation report: the most frequent differences, and how often each step matches (`explained`). */
 export function formatStatistics(
   { result, source }: ValidatedLog,
   colours: Colours,
