@@ -27,13 +27,13 @@ export function decodeProtocolState(parts: Decoders, state: Int32Array): StateJs
   const history = parts.history.jsonOf((slot) => id(processes + 1 + slot));
   const json = jsonOfProtocolState({ ...instance, history: undefined }, environment, {
     processes: instance.processes.map(({ id: to }, process) => {
-      const { status: condition, timers, skew: ahead, clock } = values.runtimeOf(id(process));
+      const { status, timers, skew, clock } = values.runtimeOf(id(process));
       const inbox = values.inboxes.envelopesOf(id(components.inboxOf(process)));
       return {
         local: values.local(id(process)),
-        status: condition,
+        status,
         timers,
-        timeSkew: ahead,
+        timeSkew: skew,
         clock,
         inbox: inbox.map((envelope) => ({
           from: values.process(values.senderOf(envelope)).id,
