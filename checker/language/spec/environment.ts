@@ -157,11 +157,11 @@ export const environmentChoices = ({
   partitions,
 });
 
-/** The roles that an environment names, each with the field that names it (`subject`). */
+/** The roles that an environment names, each with the field that names it (`what`). */
 export const rolesNamed = (
   environment: Environment,
-): readonly { readonly subject: string; readonly role: string }[] =>
-  (['crashing', 'pausing', 'jumping', 'partitioning', 'lying'] as const).flatMap((subject) => {
-    const roles: NamesOrAll = environment[subject];
-    return roles === 'all' ? [] : roles.map((role) => ({ subject, role }));
+): readonly { readonly what: string; readonly role: string }[] =>
+  (['crashing', 'pausing', 'jumping', 'partitioning', 'lying'] as const).flatMap((what) => {
+    const roles: NamesOrAll = environment[what];
+    return roles === 'all' ? [] : roles.map((role) => ({ what, role }));
   });
