@@ -10,7 +10,10 @@ import { toStateValue } from '../../language/values/state-value.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { StoredJson } from './stored-json.ts';
 
-/** Serialises a state for a later process to read. Returns an empty list if reading would fail because `value` rejects a field name. */
+/**
+ * Serialises a state for a later process to read. Returns an empty list if reading would fail because the library's `value` function, which
+ * creates Records, rejects a field name.
+ */
 export function serialiseState(state: ModelState): readonly Json[] {
   const data = exactJson(state);
   try {
@@ -27,7 +30,7 @@ export function deserialiseState(data: Json): ModelState {
   const untyped = JSON.parse(JSON.stringify(data), (key, value) =>
     key === '#record' ? 'Record' : value,
   );
-  // `serialiseState` wrote this form from a state.
+  // `serialiseState` wrote this JSON from a state.
   return toStateValue(json.read(untyped) as ModelState);
 }
 

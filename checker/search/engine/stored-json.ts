@@ -16,7 +16,7 @@ import { value as comparable, ownFieldCount } from '../../language/values/value.
 
 type AnyRecord = Record<{ [field: string]: unknown }>;
 
-/** Builds the value for each tagged form from its decoded parts. */
+/** Builds the value for each tagged JSON object from its decoded parts. */
 const BUILDERS: Readonly<globalThis.Record<string, (parts: readonly unknown[]) => unknown>> = {
   '#array': (items) => items,
   '#set': (items) => Set(items),
@@ -64,7 +64,7 @@ export class StoredJson {
     return json;
   }
 
-  /** @throws ModelError if the form contains an id or a Record type that the model does not have */
+  /** @throws ModelError if the JSON contains an id or a Record type that the model does not have */
   readonly read = (json: unknown): unknown => {
     if (Array.isArray(json)) return List(json.map(this.read));
     if (!isObject(json)) return json;
@@ -124,7 +124,7 @@ const unknownType = (name: string): ModelError =>
     `the type of the Record ${name} is unknown, because the initial state contains no instance of it. Declare it with records: [${name}].`,
   );
 
-/** Whether a value is a Record with a declared type, as opposed to one that `value` created. */
+/** Whether a value is a Record with a declared type, as opposed to one that the library's `value` function created. */
 export const isTyped = (value: object): value is AnyRecord =>
   Record.isRecord(value) && ownFieldCount(value) === 0;
 

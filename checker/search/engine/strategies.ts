@@ -11,8 +11,8 @@ export interface OpenStates {
 }
 
 /**
- * A kind of feature by which a guided search measures how rare a state is: the shape of one process, the contents of two processes, or the
- * order pattern of one field across all processes.
+ * A kind of feature by which a guided search measures how rare a state is: one process without its numbers, the contents of two processes,
+ * or the relative order of the numbers in one field across all processes.
  */
 export type FeatureKind = 'processes' | 'pairs' | 'columns';
 

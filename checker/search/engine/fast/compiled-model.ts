@@ -47,7 +47,7 @@ export interface ProtocolParts {
   readonly components: ProtocolComponents;
   readonly view: PredicateView;
   readonly symmetry: ProtocolSymmetry | undefined;
-  /** The symmetry comes first, if there is one. */
+  /** The permuted and shifted states on which functions are tested. The symmetry comes first, if there is one. */
   readonly transformed: readonly TransformedStates[];
 }
 
@@ -56,8 +56,9 @@ export interface EngineConfiguration extends Configuration {
   readonly layout?: SlotLayout;
   /** Whether symmetry is tested in every state rather than in a sample. */
   readonly provesSymmetry?: boolean;
+  /** Names the coverage items of each transition, for test generation. */
   readonly covers?: CoverageFunction | undefined;
-  /** See `SearchOptions.isPartial`. */
+  /** Whether the search only looks for counterexamples, and proves nothing. */
   readonly isPartial?: boolean | undefined;
 }
 
@@ -95,12 +96,12 @@ export interface CompiledModel {
   readonly stateParts: StateParts;
   /** Whether the canonical key of some message, or of some value in a state, contains all these parts. */
   hasKeyContaining(parts: readonly string[]): boolean;
-  /** See `Exploration.sent`. */
+  /** The kinds of message that were sent, with their receivers. */
   readonly sent?: Receivers;
   /** The slot layout of a state-machine model; undefined for a protocol. */
   readonly slotLayout?: Slots;
   /** Undefined for a state-machine model. */
   readonly protocol?: ProtocolParts;
-  /** See `Exploration.unsentFields`. */
+  /** Findings about fields that a handler reads but that no message of that kind has. */
   unsentFields(): readonly Finding[];
 }

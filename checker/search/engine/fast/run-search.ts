@@ -113,7 +113,9 @@ interface SearchEnd {
   readonly lassos: ReadonlyMap<number, LivenessDecision>;
 }
 
-/** The decision on each property, and the exception that ended the search. */
+/**
+ * The decision on each property (`nothing` if an exhaustive search found no violation or witness), and the exception that ended the search.
+ */
 function collectFindings(
   search: Search,
   { properties }: Configuration,
@@ -142,7 +144,7 @@ function collectFindings(
   };
 }
 
-/** Runs the chosen strategy, and calls `onTurn` whenever it yields. */
+/** Runs the chosen strategy, and calls the hook `onTurn` whenever it yields. */
 function* runStrategy(
   search: Search,
   configuration: Configuration,
@@ -183,14 +185,16 @@ function coveredPaths(search: Search): Exploration['covered'] {
   );
 }
 
-/** Counts the calls of model functions, and names a function that ran in most states of a large search despite memoisation. */
+/**
+ * Counts the calls of model functions, and names the function (`busiest`) that ran in most states of a large search despite memoisation.
+ */
 function modelCallStatistics({ compiled: { calls }, states }: Search) {
   const { runs, busiest, sampled: sampledCalls } = calls;
   const isBusy = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
   return { modelRuns: runs, sampledCalls, ...(isBusy && { busiest: busiest.location }) };
 }
 
-/** The walk to the state in which a model function threw. @throws the original error if the failure cannot be reproduced */
+/** The trace to the state in which a model function threw. @throws the original error if the failure cannot be reproduced */
 function failingWalk(search: Search, error: FunctionFailed): StateWalk {
   const indexPath = search.indexPathToFailure();
   if (indexPath === undefined) throw error;
@@ -205,7 +209,7 @@ const MAX_FIRST_PATH = 1024;
 /** Replaying a step computes all its alternatives, so no further path is added once the paths have this many. */
 const MAX_SAMPLE_ALTERNATIVES = 2 ** 15;
 
-/** The paths to a sample of states that is spread evenly over the search, starting with the last state. */
+/** The paths to a sample of states that is evenly spaced over the search, starting with the last state. */
 function samplePaths(search: Search): readonly SearchPath[] {
   // Checking the samples needs memory, and running out of it would lose the whole report.
   if (search.stopped === 'memory') return [];

@@ -1,4 +1,7 @@
-/** The tuning constants of the fast engine, gathered in one place so that tests can shrink them. */
+/**
+ * The tuning constants of the fast engine, gathered in one place so that tests can shrink them. The kernel is its WebAssembly inner loop, a
+ * slot is an entry of a state vector, and a split collection has one slot per key.
+ */
 
 /** The maximum number of states in a block, which is the batch that the kernel expands at once. */
 export const MAX_BLOCK = 2 ** 9;
@@ -10,13 +13,16 @@ export const MAX_BLOCK = 2 ** 9;
 export const sizeLimits = {
   /** The maximum number of nodes in the decision tree of one function. A full tree is cleared, and results that repeat soon return. */
   treeNodes: 2 ** 20,
-  /** The maximum size of a state-machine model's memo table in the kernel, and of its terms of orbit fingerprints. A protocol's table grows only with its interned values. */
+  /**
+   * The maximum size of a state-machine model's memo table in the kernel, and of its cache of partial orbit hashes. A protocol's table
+   * grows only with its interned values.
+   */
   tableBytes: 2 ** 26,
   /** The number of entries that are always stored, even for a function whose inputs hardly ever repeat. */
   minEntries: 2 ** 14,
   /** The initial number of buckets of the kernel's memo table, a power of two. */
   buckets: 2 ** 12,
-  /** Adjacent actions share a step table as long as their slots have at most this many combinations of values. */
+  /** Adjacent actions share a memo table as long as their slots have at most this many combinations of values. */
   combinations: 2 ** 14,
   /** Actions are regrouped after this many misses, and whenever that count doubles, because slots gain values over time. */
   firstGrouping: 2 ** 8,
@@ -34,7 +40,7 @@ export const sizeLimits = {
   shardBytes: 2 ** 30,
   /** The numbers of states at which a search considers splitting collections. Only counts decide, so that every run makes the same decision. */
   reviews: [2_000, 16_000, 128_000],
-  /** Testing a symmetry makes the states before a restart many times as costly, so a search with one also has these reviews. */
+  /** Testing a symmetry makes the states before a restart many times as costly, so a search with one also considers it at these. */
   earlyReviews: [100, 400],
   /** The number of orbit fingerprints that are cached, a power of two. */
   recentOrbits: 2 ** 20,

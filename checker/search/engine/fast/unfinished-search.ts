@@ -53,5 +53,5 @@ function thinSample(compiled: CompiledModel, states: readonly Int32Array[]): rea
   return states.filter((_, index) => index % stride === 0);
 }
 
-/** Only such a field is interned as a whole. */
+/** Whether a field is one entry (slot) of the state vector, rather than one per key. Only such a field is interned as a whole. */
 const isSingleSlot = ({ keys, split }: Field): boolean => keys === undefined && split === undefined;

@@ -22,7 +22,7 @@ import { startStopwatch } from './stopwatch.ts';
 /** The time between two checks of the limits, in seconds. The event loop runs at each check. */
 const INTERVAL = 0.1;
 
-/** The time after a limit or Ctrl-C for which a search may continue to its next yield, in seconds. Then it is ended in mid-block. */
+/** The time after a limit or Ctrl-C for which a search may continue to its next yield, in seconds. Then it is ended abruptly. */
 const YIELD_GRACE = 0.5;
 
 /** The fraction of the JavaScript heap that a search may fill. The heap holds the model's values. */

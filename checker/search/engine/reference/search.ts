@@ -22,7 +22,7 @@ interface Node extends SearchTreeNode {
 
 export type DecidedBy = 'state' | 'step' | 'deadlock';
 
-/** Liveness properties have no entry. */
+/** Whether each kind of property is checked on states, steps or deadlocks. Liveness properties have no entry. */
 export const DECIDED_BY: Readonly<Partial<Record<string, DecidedBy>>> = {
   invariant: 'state',
   reachable: 'state',
@@ -44,7 +44,7 @@ export class ReferenceSearch {
   readonly taken = new Map<string, number>();
   /** The lowest of those counts among the transitions of the current state. */
   minTakenCount = Number.POSITIVE_INFINITY;
-  /** See `Exploration`. */
+  /** The kinds of message that were sent, with their receivers, except for a Byzantine process's arbitrary messages (`lie`). */
   readonly sent = new Receivers();
   /** A shortest execution that violates or witnesses each property, keyed by the property's index. */
   readonly found = new Map<number, ModelExecution>();

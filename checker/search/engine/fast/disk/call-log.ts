@@ -27,7 +27,7 @@ const WATCHED = new Set([
 
 /**
  * Logs the calls that ran model functions or interned values. Values cannot be stored, because only the model can construct them. Replaying
- * the same calls in the same order assigns the same ids, however, so stored rows and fingerprints keep their meaning.
+ * the same calls in the same order assigns the same ids, however, so stored states and fingerprints keep their meaning.
  */
 export class CallLog {
   readonly #compiled: CompiledModel;

@@ -32,7 +32,7 @@ export class DiskRows {
     this.#buffer = memory.reserve(BUFFERED_ROWS * memory.rowSize);
   }
 
-  /** Adopts the files of a checkpoint. */
+  /** Adopts the files of a checkpoint, whose `at` is the next state to expand. */
   resume({ states, at, end, depth }: Checkpoint): void {
     this.#stored = states;
     if (at < end) {
@@ -46,7 +46,7 @@ export class DiskRows {
     return this.#new.bytes;
   }
 
-  /** Drops the levels before the one that contains state `at`, and returns the file names of the rest. */
+  /** Drops the levels before the one that contains state `cursor`, and returns the file names of the rest. */
   filesFrom(at: number): readonly string[] {
     const current = this.#levels.findLastIndex(({ first }) => first <= at);
     this.#levels = this.#levels.slice(Math.max(0, current));

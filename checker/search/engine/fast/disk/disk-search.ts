@@ -1,6 +1,7 @@
 /**
  * Implements `--disk`: keeps the states of a breadth-first search in files and writes checkpoints, so that the search can outgrow memory
- * and resume after it was stopped.
+ * and resume after it was stopped. Some saved names are fixed by the file format: `keys` holds fingerprints, `origins` parent pointers,
+ * `at` the next state to expand, `taken` and `cuts` the counts of taken and pruned steps, and `apart` the sampling stride.
  */
 
 import type { Exploration } from '../../engine.ts';
@@ -24,7 +25,7 @@ const SHARE = 20;
 /** The minimum number of checkpoints within a time limit, so that even a series of short runs makes progress. */
 const CHECKPOINTS = 4;
 
-/** Above this number of states, rounds have a fixed size; see `breadthFirst`. */
+/** Above this number of states, the batches of states (rounds) have a fixed size; see `breadthFirst`. */
 const FIXED_ROUNDS = 2 ** 21;
 
 /** The numbers of new states and of fingerprints that may always stay in memory. */
@@ -240,7 +241,7 @@ export class DiskSearch {
         if (search.isOver) break;
       }
     } finally {
-      // If the model's inputs have changed, any other error is only a consequence of that.
+      // If the model's inputs (readings of files and variables) have changed, any other error is only a consequence of that.
       this.#folder.requireSameReadings();
     }
     if (search.isOver) search.restored = undefined;
@@ -273,6 +274,7 @@ export class DiskSearch {
     this.#fixedPaths = found.length;
   }
 
+  /** `lacking` gives the memory limit to resume with, if memory ran out. */
   get statistics(): Pick<Exploration, 'bytesPerState' | 'restored' | 'lacking' | 'isOutdated'> {
     const { restored, stopped } = this.search;
     return {

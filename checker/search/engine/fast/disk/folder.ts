@@ -50,7 +50,7 @@ export interface Checkpoint {
   readonly levels: readonly number[];
   readonly unreduced: number;
   readonly transitions: number;
-  /** The numbers of steps taken, by label, and pruned, by bound. */
+  /** The numbers of steps taken, by label, and pruned (`cuts`), by bound. */
   readonly taken: readonly number[];
   readonly cuts: readonly number[];
   readonly found: readonly {
@@ -58,7 +58,7 @@ export interface Checkpoint {
     readonly indexPath: IndexPath;
     readonly step?: number | undefined;
   }[];
-  /** The stride and the states of `Samples`. */
+  /** The sampling stride, and the sampled states. */
   readonly apart: number;
   readonly sampled: readonly (readonly number[])[];
   readonly layout: SlotLayout;
@@ -66,10 +66,11 @@ export interface Checkpoint {
 
 /** The contents of the checkpoint file, which lists all other files. */
 interface Manifest {
+  /** The inputs of the search. */
   readonly question: SearchInputs;
   /** The version of Holds. Another version may intern values in a different order. */
   readonly holds?: string;
-  /** See `inputDigests`. */
+  /** The digests of the environment variables and files that the model has read. */
   readonly readings: Readonly<Record<string, string>>;
   readonly progress: Checkpoint;
   readonly files: Readonly<Record<string, FileExtent>>;
@@ -97,8 +98,8 @@ export class Folder {
 
   /**
    * Opens a folder and locks it until `close` is called.
-   * @param holds the version of Holds
-   * @param isAlone whether the caller knows that no other process uses the folder, so that there is no need to wait for a heartbeat
+   * @param options `holds` is the version of Holds
+   * @param options.isAlone whether the caller knows that no other process uses the folder, so that there is no need to wait for a heartbeat
    * @throws UsageError if the folder is unwritable, damaged or in use, or contains unrelated files or a different search
    */
   static async open(

@@ -62,7 +62,7 @@ export class Lock {
 
   /**
    * Locks a folder, or returns the process that is using it. Waits for a heartbeat if the previous owner may be alive.
-   * @param isAlone whether the caller knows that no other process uses the folder
+   * @param isSoleUser whether the caller knows that no other process uses the folder
    * @throws Error if the folder cannot be written
    */
   static async acquire(folder: string, isAlone: boolean): Promise<Lock | Owner> {

@@ -1,6 +1,7 @@
 /**
  * Extracts the features of a state: hashes of single processes, of pairs of processes, and of one field across all processes (a column). A
- * guided search prefers states with features that it has rarely seen.
+ * guided search prefers states with features that it has rarely seen. Each process comes as an abstraction with two hashes: `content`, and
+ * the coarser `shape`, which omits numbers.
  */
 
 import type { FeatureKind } from '../../strategies.ts';
@@ -34,7 +35,10 @@ const pairContents: Features = (parts, into) => {
   return count;
 };
 
-/** A column's order pattern shows how the processes disagree: whose log is ahead, or which logs have diverged. */
+/**
+ * A column's order pattern (its values with each number replaced by its rank) shows how the processes disagree: whose log is ahead, or
+ * which logs have diverged.
+ */
 function columnPatterns(): Features {
   const patterns = new Map<number, number>();
   const contents: number[] = [];

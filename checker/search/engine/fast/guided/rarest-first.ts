@@ -18,7 +18,7 @@ const PER_DOUBLING = 4;
 /** The limit on the length of a prolonged dive. In a model whose values grow without bound, every state may be new. */
 const MAX_DIVE = 100;
 
-/** The objects that the episodes of a search share. */
+/** The objects that the episodes of a search (its restarts with other heuristics) share. */
 export interface EpisodeContext {
   readonly search: Search;
   readonly records: StateRecords;
@@ -37,7 +37,10 @@ export class RarestFirst implements OpenStates {
   readonly #heuristic: Heuristic;
   readonly #rarity: Rarity;
   readonly #queue: BucketQueue;
-  /** The result of the latest `Rarity.measure`, indexed by `StateRecords.cellOf`. Counts only rise, so it is a lower bound. */
+  /**
+   * The latest logarithmic feature count from `Rarity.measure`, indexed by a hash of the state's features (its cell). Counts only rise, so
+   * it is a lower bound.
+   */
   readonly #doublings = new Uint8Array(TABLE_MASK + 1);
   /** The state that was chosen last, or -1, and the number of its new successors. */
   #parent = -1;
@@ -47,7 +50,7 @@ export class RarestFirst implements OpenStates {
   /** The number of steps that the dive has taken, and the number at which it ends. */
   #diveLength = 0;
   #diveEnd = 0;
-  /** The id of the process that is isolated during the dive. */
+  /** The id of the process that is isolated during the dive, which avoids its steps and messages. */
   #isolated: string | undefined;
 
   constructor(shared: EpisodeContext, heuristic: Heuristic) {

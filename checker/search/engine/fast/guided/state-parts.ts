@@ -1,4 +1,7 @@
-/** Divides a state into the parts whose novelty a guided search measures: its processes, its shared fields and its history variable. */
+/**
+ * Divides a state into the parts whose novelty a guided search measures: its processes, its shared fields and its history variable. A state
+ * is a vector of value ids (slots).
+ */
 
 import { canonicalJson, type Json } from '../../../../language/values/canonical.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';

@@ -15,14 +15,17 @@ const PATH_COST = 0;
 const IN_FLIGHT = 1;
 /** 1 if the heuristic favours crashes and the path has one, and otherwise 0. */
 const HAS_CRASHED = 2;
-/** 1 until the state is expanded. A state that a dive has taken is still in the queue. */
+/** 1 until the state is expanded. A state that was expanded out of order is still in the queue. */
 const IS_OPEN = 3;
 /** A hash of the abstractions. */
 const ABSTRACT = 4;
 /** The index of the history's abstraction. Those of the parts follow. */
 const HISTORY = 5;
 
-/** Consequences are free, so that the search can follow long chains of messages. */
+/**
+ * An input is a spontaneous step, such as a timeout. Its consequences, such as deliveries, are free, so that the search can follow long
+ * chains of messages.
+ */
 function costOfStep(cause: Cause, { perInput, perFault, favoursCrashes }: Heuristic): number {
   switch (cause) {
     case 'input':
@@ -102,7 +105,10 @@ export class StateRecords {
     return (data[index + ABSTRACT]! + data[index + HAS_CRASHED]!) & TABLE_MASK;
   }
 
-  /** Features are counted separately in each context, so that progress such as a first commit makes everything worth trying again. */
+  /**
+   * Features are counted separately in each context (the history's `shape`, a hash that omits numbers), so that progress such as a first
+   * commit makes everything worth trying again.
+   */
   contextOf(number: number): number {
     const { data } = this.#ints;
     const index = number * this.#width;

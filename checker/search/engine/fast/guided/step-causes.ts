@@ -7,8 +7,9 @@ import type { Transition } from '../../../semantics/transition.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
 
 /**
- * An input is a timeout, a request or another step that a process takes of its own accord. A consequence, such as a delivery, follows from
- * earlier steps. The actions of a state-machine model do not say which they are.
+ * An input is a timeout, a request, a Byzantine process's arbitrary message (`lie`) or another step that a process takes of its own accord.
+ * A consequence, such as a delivery, follows from earlier steps. The actions of a state-machine model do not say which they are. `jump` and
+ * `drift` are clock faults, and `late` delays messages beyond their time bound.
  */
 export type Cause = 'input' | 'consequence' | 'action' | 'crash' | 'fault';
 

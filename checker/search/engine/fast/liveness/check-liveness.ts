@@ -1,6 +1,6 @@
 /**
  * Schedules the liveness check that follows a search, within the time and memory limits. Even a search that was stopped gets one, since a
- * violation may lie among the states that it found.
+ * violation may be among the states that it found.
  */
 
 import { isLiveness } from '../../../../language/property/property.ts';

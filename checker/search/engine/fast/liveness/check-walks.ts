@@ -1,6 +1,6 @@
 /**
  * Checks liveness under the strategy `random`, which builds no state graph: it looks for a fair cycle that violates a property within each
- * single walk.
+ * single random walk.
  */
 
 import { isLiveness } from '../../../../language/property/property.ts';
@@ -121,7 +121,10 @@ function graphOf({ states: walked }: RecordedWalk): {
   };
 }
 
-/** Evaluates an obligation on the states of a walk. The extra state meets it, so that no violation leads there. */
+/**
+ * Evaluates an obligation (a trigger, and a goal that must eventually be met) on the states of a walk. The extra state meets it, so that no
+ * violation leads there.
+ */
 function obligationOf(
   predicate: LivenessPredicate,
   operator: Obligation['operator'],

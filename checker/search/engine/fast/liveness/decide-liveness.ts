@@ -1,6 +1,7 @@
 /**
  * Decides the liveness properties after a search by the fast engine. It evaluates their predicates in each state, builds the state graph,
- * and passes both to the algorithms that look for a fair cycle.
+ * and passes both to the algorithms that look for a fair cycle. An obligation is a trigger and a goal that must eventually be met. The
+ * decision `nothing` means that no violation exists.
  */
 
 import { isLiveness } from '../../../../language/property/property.ts';
@@ -121,7 +122,7 @@ class EvaluatedObligation implements Obligation {
   evaluate(state: number, vector: Int32Array): void {
     const isMet = this.#predicate.isMet(vector);
     if (isMet) this.#met.add(state);
-    // An obligation that is met in the state that raises it is discharged at once, so only `isEverRaised` matters.
+    // An obligation that is met in the state that triggers (raises) it is discharged at once, so only `isEverTriggered` matters.
     if ((isMet && this.isEverTriggered) || !this.#predicate.isTriggered(vector)) return;
     this.isEverTriggered = true;
     if (!isMet) this.#raised.add(state);

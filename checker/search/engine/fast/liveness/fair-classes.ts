@@ -6,7 +6,7 @@ import type { CompiledModel } from '../compiled-model.ts';
 /**
  * Translates the fairness assumptions of a liveness property for the cycle search. A fairness class is a set of transitions that an
  * execution must not postpone forever, such as the steps of one process. This assigns transition labels (by default all of them) to their
- * classes.
+ * classes. Each assumption lists terms that select transitions.
  */
 export function fairClasses(
   compiled: CompiledModel,

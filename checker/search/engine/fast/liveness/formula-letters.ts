@@ -6,7 +6,7 @@ import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 
 /**
  * Evaluates the predicates of a temporal formula once for each state and each transition of the graph, yielding regularly. The truth values
- * are the letters that the formula's automaton reads.
+ * are the letters that the formula's automaton reads. A predicate is `over` one `state`, or over the two `states` of a step.
  */
 export function* evaluateLetters(
   search: Search,

@@ -7,9 +7,9 @@ import type { Search } from '../search/search.ts';
 import { sizeLimits } from '../size-limits.ts';
 
 /**
- * Builds the graph of the first `size` states of a search by expanding them again, yielding regularly. A transition leads to BEYOND if it was
- * pruned or if its target is not among these states.
- * @param isWanted whether the graph needs the transitions from a state
+ * Builds the graph of the first `size` states of a search by expanding them again, yielding regularly. A transition leads to PRUNED if it
+ * was pruned or if its target is not among these states.
+ * @param needsEdges whether the graph needs the transitions from a state
  */
 export function* buildStateGraph(
   search: Search,

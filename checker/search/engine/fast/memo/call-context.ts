@@ -12,7 +12,7 @@ export const currentCopier = (): Cloner | undefined => copier;
 
 let isSpeculationAllowed = false;
 
-/** Whether the running function's callbacks may be called on members that a set lacks: see `allowsSpeculation`. */
+/** Whether the running function's callbacks may be called speculatively, on members that a set lacks: see `allowsSpeculation`. */
 export const canSpeculate = (): boolean => isSpeculationAllowed;
 
 export function allowSpeculation(isAllowed: boolean): void {

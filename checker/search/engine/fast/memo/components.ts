@@ -10,7 +10,7 @@
 export interface Components {
   /** Undefined if no collection can be split. */
   readonly keyCounter?: KeyCounter | undefined;
-  /** The id of a component in the state vector at offset `at`, which is nonzero for the second state of a step. */
+  /** The id of a component in the state vector at offset `index`, which is nonzero for the second state of a step. */
   idOf(vectors: Int32Array, index: number, component: number): number;
   /** The id of a field's value in the component value `id`, or -1 until `storeField` has been called. */
   fieldOf(id: number, field: number): number;
@@ -39,7 +39,7 @@ export interface Reader {
   field(component: number, field: number): void;
   /** Returns the id of a component without recording the read. The caller must record how the value is used. */
   peek(component: number): number;
-  /** Records the use of a split collection, on which a result can depend without reading any of its slots. */
+  /** Records the use of a split collection (one with a slot per key), on which a result can depend without reading any of its slots. */
   noteSplit(): void;
   /** The read-tracking object that has this name and stands for `count` components. The two states of a step share it if they agree in these. */
   objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value;
@@ -51,7 +51,7 @@ export class RenumberedReader implements Reader {
   readonly #times: number;
   readonly #plus: number;
 
-  /** Component `n` is component `times * n + plus` of `reader`. */
+  /** Component `n` is component `stride * n + offset` of `reader`. */
   constructor(reader: Reader, plus: number, times = 1) {
     this.#reader = reader;
     this.#times = times;

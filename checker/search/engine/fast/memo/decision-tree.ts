@@ -1,6 +1,7 @@
 /**
  * The data structure that memoises a model function: a decision tree that branches on each value that the function read, with results at
- * its leaves. One entry thus serves all states that agree on those values, and the function rarely has to run.
+ * its leaves. One entry thus serves all states that agree on those values, and the function rarely has to run. A component is an element of
+ * the state vector, which holds the id of an interned value.
  */
 
 import type { Components } from './components.ts';

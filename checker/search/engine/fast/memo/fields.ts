@@ -56,7 +56,7 @@ export class FieldIds {
 const fieldOf = (state: unknown, name: string, values: Interner): number =>
   hasField(state, name) ? values.idOf(Reflect.get(state, name)) : NO_FIELD;
 
-/** A pseudo-field that every value has. It holds the result of `shapeOf`. */
+/** A pseudo-field that every value has. It holds the result of `kindOf`. */
 const SHAPE = '#shape';
 
 const shapeOf = (value: unknown): string =>
@@ -78,8 +78,8 @@ const hasField = (value: unknown, name: string): value is object =>
 const isSingleton = (value: object): boolean => value instanceof ProcessId || isRising(value);
 
 /**
- * Wraps a value in a proxy that calls `note` with the name of each field that is read. Any other use, such as a method call, reads the
- * whole value and calls `note` without a name. The shape is recorded up front, because no proxy can observe `value === null`.
+ * Wraps a value in a proxy that calls `onRead` with the name of each field that is read. Any other use, such as a method call, reads the
+ * whole value and calls `onRead` without a name. Its kind is recorded up front, because no proxy can observe `value === null`.
  */
 export function trackFields(value: unknown, note: (field?: string) => void): unknown {
   if (currentCopier() !== undefined) return value;

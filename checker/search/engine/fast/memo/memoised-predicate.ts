@@ -1,6 +1,7 @@
 /**
  * Memoises a property's predicate over each process or pair of processes. One table serves all of them, so the predicate runs once for each
- * combination of the local states that it reads, whichever processes have them.
+ * combination of the local states that it reads, whichever processes have them. A component is an element of the state vector: the id of an
+ * interned value.
  */
 
 import { type Components, type Reader, RenumberedReader } from './components.ts';
@@ -86,7 +87,7 @@ export class MemoisedPredicate {
     );
   }
 
-  /** Like `Memo.ask`, for the processes whose local states are the components `tuple`. */
+  /** Looks up or computes the result for the processes whose local states are the components `tuple`. */
   ask(state: Int32Array, tuple: readonly number[], isStored = true): number {
     this.#components.tuple = tuple;
     return this.#memo.ask(state, isStored);
@@ -96,7 +97,7 @@ export class MemoisedPredicate {
     return this.#memo.tree;
   }
 
-  /** Like `ask`, but also reports the read set to `note`, as components of the state. */
+  /** Like `ask`, but also reports the read set to `onRead`, as components of the state. */
   askWithReads(state: Int32Array, tuple: readonly number[], note: ReadListener): number {
     const components = this.#components;
     components.tuple = tuple;

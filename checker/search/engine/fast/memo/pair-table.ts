@@ -61,8 +61,8 @@ function grow(rows: GrowingInts): void {
 const emptyRows = (capacity: number): Int32Array => new Int32Array(4 * capacity).fill(-1);
 
 /**
- * Leaves the low bits of the second id unhashed, so that neighbouring ids land in adjacent rows and share a cache miss. More such bits
- * would create long probe sequences.
+ * Leaves the low bits of the second id unhashed, so that consecutive ids land in adjacent rows and share a cache miss. More such bits would
+ * create long probe sequences.
  */
 function mix(first: number, second: number): number {
   const hash = Math.imul(first + 1, 0x9e3779b1) + Math.imul(second >>> 4, 0x85ebca6b);

@@ -1,6 +1,6 @@
 /**
- * Breadth-first search, the default strategy, so the first violation found has a shortest trace. Each level is expanded in rounds, after
- * each of which the new states are checked.
+ * Breadth-first search, the default strategy, so the first violation found has a shortest trace. Each level is expanded in batches
+ * (rounds), after each of which the new states are checked.
  */
 
 import { sizeLimits } from '../size-limits.ts';
@@ -14,9 +14,9 @@ const MAX_ROUND = 2 ** 17;
 
 /** The hooks of a search on disk. */
 interface Disk {
-  /** Starts or resumes the search. Returns the number of the next state to expand, and the end of its level. */
+  /** Starts or resumes the search. Returns the number of the next state to expand (`at`), and the end of its level. */
   start(): Generator<void, { readonly at: number; readonly end: number }, void>;
-  /** Ends a round, which includes calling `checkNewStates`. @param at the number of the next state to expand */
+  /** Ends a round, which includes calling `checkNewStates`. @param cursor the number of the next state to expand */
   endRound(at: number, end: number): Generator<void, void, void>;
 }
 

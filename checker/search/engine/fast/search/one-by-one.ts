@@ -5,7 +5,7 @@ import type { Search } from './search.ts';
 /** The number of states expanded between two checks of the clock. */
 const SLICE = 512;
 
-/** The loop of depth-first and guided search: expands states one at a time, in the order that the frontier `open` chooses. */
+/** The loop of depth-first and guided search: expands states one at a time, in the order that the frontier chooses. */
 export function* expandOneByOne(search: Search, open: OpenStates): Generator<void, void, void> {
   const { goal } = search;
   const depths = new CompactIntList();

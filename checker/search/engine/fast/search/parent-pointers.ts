@@ -5,7 +5,7 @@ import { CompactIntList } from './compact-int-list.ts';
 /** The index of an initial state, followed by the index of each step among all steps from its source state. */
 export type IndexPath = readonly number[];
 
-/** The number of expanded states per element of `#before`. */
+/** The number of expanded states per element of `#chunkStarts`. */
 const CHUNK = 2 ** 10;
 
 /**
@@ -34,7 +34,7 @@ export class ParentPointers {
     this.#steps.push(step);
   }
 
-  /** Records that the last `found` states are the children of `state`. */
+  /** Records that the last `children` states are the children of `state`. */
   expanded(state: number, found: number): void {
     if (this.#found.length % CHUNK === 0) this.#before.push(this.#steps.length - found);
     this.#found.push(found);

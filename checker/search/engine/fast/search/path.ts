@@ -1,6 +1,7 @@
 /**
  * Reconstructs counterexamples and witnesses after a search. The search stores only the index of each step, so this file replays those
- * steps, undoes any symmetry reduction, and converts the states back into the model's values.
+ * steps, undoes any symmetry reduction, and converts the states back into the model's values. A trace here holds state vectors, and a
+ * `SearchPath` holds the same states as JSON.
  */
 
 import { sumOf } from '../../../../language/collections.ts';
@@ -24,11 +25,11 @@ export interface StateWalk {
 /** The counterexample of a liveness property. */
 export interface LassoPath {
   readonly path: SearchPath & { readonly loop: number };
-  /** The beginning of the path, up to the source of the lasso. Any other walk to that state would serve as well. */
+  /** The beginning of the path, up to the source of the lasso. Any other trace to that state would serve as well. */
   readonly approach: StateWalk;
 }
 
-/** The walk on which a property was decided. */
+/** The trace on which a property was decided. */
 export function walkToFinding(
   search: Search,
   { property, indexPath, step }: SearchFinding,

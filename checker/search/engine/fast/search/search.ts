@@ -1,6 +1,7 @@
 /**
  * The core of the fast engine's search, shared by all strategies. It expands states, adds their successors to the visited set, checks the
- * safety properties, and records the violations and witnesses. A state is stored as a row: its fingerprint and the ids of its values.
+ * safety properties, and records the violations and witnesses. A state is stored as a row: its fingerprint and the ids of its values. A
+ * state or step decides a property if it violates or witnesses it.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -73,6 +74,7 @@ export interface SearchStorage {
 export class Search implements Stoppable {
   readonly compiled: CompiledModel;
   readonly goal: StopCondition;
+  /** The violations and witnesses so far. */
   readonly found: SearchFinding[];
   readonly steps: Steps;
   readonly expander: Expander;
@@ -97,12 +99,12 @@ export class Search implements Stoppable {
   #walk: number[] | undefined;
   #walkCounts: number[] | undefined;
   readonly samples = new Samples();
-  /** Set only by a search on disk. */
+  /** Set only by a search on disk. `mustAdvance` lets it exceed the memory limit until its first checkpoint. */
   disk: DiskProgress | undefined;
   restored: Restored | undefined;
   mustAdvance = false;
 
-  /** @param found the findings of an earlier attempt whose slots were too narrow */
+  /** @param found the findings of an earlier attempt whose slots (value ids) were too narrow */
   constructor(
     compiled: CompiledModel,
     goal: StopCondition,
@@ -154,6 +156,7 @@ export class Search implements Stoppable {
     return this.#walkCounts?.reduce((sum, times) => sum + times, 0) ?? this.expander.transitions;
   }
 
+  /** The number of steps taken, by label (the id of a transition's description). */
   taken(): readonly number[] {
     return this.#walkCounts ?? this.expander.taken();
   }

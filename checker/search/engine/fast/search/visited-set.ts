@@ -40,7 +40,7 @@ export class VisitedSet {
 
   /**
    * Adds fingerprints, given as four integers each, and returns how many were new.
-   * @param fresh receives the indices of the new ones, in ascending order
+   * @param newIndices receives the indices of the new ones, in ascending order
    * @throws RangeError if there is no memory left
    */
   add(fingerprints: Int32Array, fresh: Int32Array): number {

@@ -3,12 +3,12 @@ import { isReachedBy, type ShorteningGoal } from './goals.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 import { MoveMatcher, moveOf, type ReplayableStep } from './moves.ts';
 
-/** The number of disabled moves that are tried again after each later step. */
+/** A move is a step to be replayed in another state. This is the number of disabled moves that are tried again after each later step. */
 const MAX_POSTPONED = 8;
 
 /**
- * The shortest known walk to a goal, such as a violation, while a counterexample is being shortened. Each attempt replays an edited list of
- * steps, and replaces the walk if it still reaches the goal. The walk is valid at all times, so shortening can stop at any point.
+ * The shortest known trace to a goal, such as a violation, while a counterexample is being shortened. Each attempt replays an edited list
+ * of steps, and replaces the trace if it still reaches the goal. The trace is valid at all times, so shortening can stop at any point.
  */
 export class BestWalk implements StateWalk {
   readonly graph: LazyGraph;
@@ -26,7 +26,7 @@ export class BestWalk implements StateWalk {
     this.#matcher = new MoveMatcher(graph);
   }
 
-  /** Sets the effort that may be spent from now on. */
+  /** Sets the effort (a deterministic count of work) that may be spent from now on. */
   setBudget(effort: number): void {
     this.#maxEffort = this.graph.effort + effort;
   }
@@ -35,15 +35,17 @@ export class BestWalk implements StateWalk {
     return Math.max(0, this.#maxEffort - this.graph.effort);
   }
 
-  /** Tries the walk without some consecutive steps, and without all steps that are no longer enabled then. Returns whether it succeeded. */
+  /**
+   * Tries the trace without some consecutive steps, and without all steps that are no longer enabled then. Returns whether it succeeded.
+   */
   tryWithout(first: number, count: number): boolean {
     return first < this.steps.length && this.tryPlan(first, this.steps.slice(first + count), 0);
   }
 
   /**
-   * Keeps the first steps, and continues with those moves of a plan that are enabled. The result replaces the walk if it reaches the goal and
-   * is not longer. Returns whether it did.
-   * @param postponed the number of disabled moves that may still be taken later
+   * Keeps the first steps, and continues with those moves of a plan that are enabled. The result replaces the trace if it reaches the goal
+   * and is not longer. Returns whether it did.
+   * @param maxPostponed the number of disabled moves that may still be taken later
    */
   tryPlan(
     prefixLength: number,

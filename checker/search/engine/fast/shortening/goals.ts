@@ -1,6 +1,6 @@
 /**
- * The conditions that a trace must still meet after it has been shortened: it decides the same property, reaches the same state, or throws
- * the same error.
+ * The conditions that a trace must still meet after it has been shortened: it violates or witnesses (decides) the same property, reaches
+ * the same state, or throws the same error.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -8,7 +8,7 @@ import { areEqual } from '../search/path.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
-/** Says where a walk may end. */
+/** Says where a trace may end. */
 export interface ShorteningGoal {
   readonly isState: (state: Int32Array) => boolean;
   readonly isStep?: (before: Int32Array, step: VectorSuccessor) => boolean;

@@ -68,7 +68,7 @@ export class LazyGraph {
       return { steps: [], isDeadlock: false, failure };
     } catch (error) {
       if (error instanceof FunctionFailed) return { steps: [], isDeadlock: false, failure: error };
-      // Another layout would invalidate the ids in all states, so this state is avoided instead.
+      // Another encoding of states (layout) would invalidate the ids in all states, so this state is avoided instead.
       if (error instanceof LayoutChange) return { steps: [], isDeadlock: false };
       throw error;
     }

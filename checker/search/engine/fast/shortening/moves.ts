@@ -8,7 +8,7 @@ import { shapeOf } from '../search/path.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
-/** A step with its source. In another state, it stands for the most similar step that is enabled there. */
+/** A move: a step with its source. In another state, it stands for the most similar step that is enabled there. */
 export interface ReplayableStep extends VectorSuccessor {
   readonly before: Int32Array;
 }
@@ -20,8 +20,8 @@ export const moveOf = (before: Int32Array, { label, state }: VectorSuccessor): R
 });
 
 /**
- * Repeats moves in other states. Once a step has been removed from a walk, later messages may have other contents, such as a lower term, so
- * only the shape of a transition must match: its kind, its processes, and its action or kind of message.
+ * Repeats moves in other states. Once a step has been removed from a trace, later messages may have other contents, such as a lower term,
+ * so only the signature of a transition must match: its kind, its processes, and its action or kind of message.
  */
 export class MoveMatcher {
   readonly #graph: LazyGraph;
@@ -33,7 +33,7 @@ export class MoveMatcher {
     this.#graph = graph;
   }
 
-  /** The step that is most similar to a move, among all `steps` from a state; undefined if none has its shape. */
+  /** The step that is most similar to a move, among all `steps` from a state; undefined if none has its signature. */
   match(
     move: ReplayableStep,
     state: Int32Array,
@@ -60,7 +60,10 @@ export class MoveMatcher {
     return steps.filter((step) => this.#shapeOf(step.label) === shape);
   }
 
-  /** Counts the equal fields of two messages and the equal writes to slots, less the slots that only one of the moves changes. */
+  /**
+   * Counts the equal fields of two messages and the equal writes to slots (entries of the state vector), less the slots that only one of
+   * the moves changes.
+   */
   #similarity(first: ReplayableStep, second: ReplayableStep): number {
     const fields = this.#contentOf(second.label);
     let score = 4 * this.#contentOf(first.label).filter((field) => fields.includes(field)).length;

@@ -1,4 +1,7 @@
-/** One stage of shortening a counterexample: a search for shortcuts among the states near the current trace (the walk). */
+/**
+ * One stage of shortening a counterexample: a search for shortcuts among the states near the current trace. A move is a step with its
+ * source state.
+ */
 
 import type { BestWalk } from './best-walk.ts';
 import { isReachedBy } from './goals.ts';
@@ -7,15 +10,15 @@ import { moveOf, type ReplayableStep } from './moves.ts';
 interface Node {
   readonly state: Int32Array;
   readonly depth: number;
-  /** The number of steps since the last state that lies on the walk. */
+  /** The number of steps since the last state that is on the trace. */
   readonly detour: number;
   readonly from: { readonly node: Node; readonly move: ReplayableStep } | undefined;
 }
 
 /**
- * Looks for shortcuts and for nearer goals by breadth-first searches that stay within a growing distance of the walk. This is plan
+ * Looks for shortcuts and for nearer goals by breadth-first searches that stay within a growing distance of the trace. This is plan
  * neighbourhood graph search (Nakhost and Müller, 2010).
- * @returns whether the last search excluded no state by its distance, so that the walk is a shortest one
+ * @returns whether the last search excluded no state by its distance, so that the trace is a shortest one
  */
 export function searchNearby(best: BestWalk): boolean {
   for (let radius = 1; best.effortLeft > 0; radius += Math.ceil(radius / 2))
@@ -23,7 +26,7 @@ export function searchNearby(best: BestWalk): boolean {
   return false;
 }
 
-/** Once the effort is spent, only the states of the walk are expanded, which keeps the shortcuts found so far. */
+/** Once the effort (the budget of work) is spent, only the states of the trace are expanded, which keeps the shortcuts found so far. */
 function searchWithin(best: BestWalk, radius: number): boolean {
   const queue = new Queue(best);
   let isExhaustive = true;
@@ -40,7 +43,7 @@ function searchWithin(best: BestWalk, radius: number): boolean {
   return isExhaustive;
 }
 
-/** Queues the successors of a node, unless they are too deep to be of use. Returns the end of a shorter walk if it finds one. */
+/** Queues the successors of a node, unless they are too deep to be of use. Returns the end of a shorter trace if it finds one. */
 function visit({ graph, goal, steps }: BestWalk, node: Node, queue: Queue): Node | undefined {
   if (node.depth === 0 && goal.isState(node.state)) return node;
   if (node.depth + 1 >= steps.length) return undefined;

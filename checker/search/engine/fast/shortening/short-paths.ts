@@ -62,12 +62,12 @@ export class ShortPaths {
     return this.#shorten(walk, (graph) => propertyGoal(graph, property), effort);
   }
 
-  /** A path to the exception that is thrown at the end of a walk. */
+  /** A path to the exception that is thrown at the end of a trace. */
   toFailure(walk: StateWalk): SearchPath {
     return this.#shorten(walk, (graph) => failureGoal(graph, endOf(walk)), EFFORT);
   }
 
-  /** The same lasso with a short approach. */
+  /** The same lasso with a short approach, which is the path from an initial state to the lasso's start. */
   ofLasso({ path, approach }: LassoPath): SearchPath {
     const short = this.#shorten(approach, () => stateGoal(endOf(approach)), EFFORT);
     const steps = short.steps.concat(path.steps.slice(approach.steps.length));

@@ -1,6 +1,6 @@
 /**
  * Shortens a counterexample so that a person can read it: removes steps, searches for shortcuts, and tries random changes, as long as the
- * trace (the walk) still reaches its goal.
+ * trace still reaches its goal.
  */
 
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
@@ -8,16 +8,18 @@ import type { BestWalk } from './best-walk.ts';
 import { moveOf, type ReplayableStep } from './moves.ts';
 import { searchNearby } from './search-nearby.ts';
 
-/** The extra effort for each step of the original walk. It suffices to retrace a long walk a few times. */
+/**
+ * The extra effort (a deterministic count of work) for each step of the original trace. It suffices to retrace a long trace a few times.
+ */
 const EFFORT_PER_STEP = 100;
 
-/** The share of the effort that goes to the search near the walk. */
+/** The share of the effort that goes to the search near the trace. */
 const NEARBY_SHARE = 0.2;
 
 /**
- * Shortens a walk within an effort, as `LazyGraph` counts it. Removing steps gains the most. The search near the walk finds a shortest one in
- * a small model, and random changes help with large ones.
- * @param mayBeLong whether a long walk gets more effort
+ * Shortens a trace within an effort, as `LazyGraph` counts it. Removing steps gains the most. The search near the trace finds a shortest
+ * one in a small model, and random changes help with large ones.
+ * @param mayBeLong whether a long trace gets more effort
  */
 export function shorten(best: BestWalk, effort: number, mayBeLong: boolean): void {
   best.setBudget(effort + (mayBeLong ? EFFORT_PER_STEP * best.steps.length : 0));
@@ -47,7 +49,7 @@ function removeSteps(best: BestWalk): void {
   }
 }
 
-/** Changes the walk at random without making it longer. In the changed walk, other steps may have become redundant. */
+/** Changes the trace at random without making it longer. In the changed trace, other steps may have become redundant. */
 function perturb(best: BestWalk): void {
   const random = randomNumbers(1);
   removeSteps(best);

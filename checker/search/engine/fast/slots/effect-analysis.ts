@@ -19,7 +19,7 @@ import * as allowed from './allow-list.ts';
  * Whether the callbacks that some functions pass to `some`, `filter` and the like may be called speculatively: nothing but its return value
  * shows that such a callback ran. Any nested function or helper could be one, so none of them may have an effect outside its own variables.
  * @param roots the functions that the engine calls, with the state as their first argument
- * @param others values that the roots may receive or call without naming them
+ * @param extraValues values that the roots may receive or call without naming them
  */
 export const allowsSpeculation = (roots: readonly object[], others: readonly unknown[] = []) =>
   withScopes((scopesOf) => {

@@ -40,9 +40,9 @@ export function initialLayout(configuration: Configuration, options: SearchOptio
 }
 
 /**
- * Returns a function that a search calls with its number of states. That function throws `LayoutChange` if memoisation hardly helps
- * because a collection has a new value in many states.
- * @param restored the number of states that an earlier run has reviewed
+ * Returns a function that a search calls with its number of states, and that reviews the layout at certain counts. That function throws
+ * `LayoutChange` if memoisation hardly helps because a collection has a new value in many states.
+ * @param restoredStates the number of states that an earlier run has reviewed
  */
 export function splitReviewer(
   configuration: Configuration,

@@ -7,10 +7,10 @@ import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 
 export type Method = (...args: readonly unknown[]) => unknown;
 
-/** Returns a method that needs only some items, if there is one of this name. It may fall back to `onAll`. */
+/** Returns a method that needs only some items, if there is one of this name. `fallback` runs the method on all items. */
 type Shortcut = (name: string, onAll: (args: readonly unknown[]) => unknown) => Method | undefined;
 
-/** The proxy handler of an array that is filled only when something other than a shortcut needs it. */
+/** The proxy handler of an array that is filled only when something other than a fast path needs it. */
 export class LazyArray implements ProxyHandler<unknown[]> {
   readonly array: unknown[] = [];
   #isFilled = false;

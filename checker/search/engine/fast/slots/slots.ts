@@ -29,7 +29,7 @@ export interface Field {
   readonly slot: number;
   /** The process ids that its slots stand for, in order; undefined unless the field is such a Map. */
   readonly keys: readonly ProcessId[] | undefined;
-  /** The slots of a split collection, one for each key that it has in any state. */
+  /** Set if the collection is split into one slot for each key that it has in any state. */
   readonly split: KeySlots | undefined;
   /** Interns the values of the field's slots. */
   readonly values: Interner;
@@ -165,7 +165,7 @@ export class Slots {
     return keys.flatMap((key, index) => [slot + index, values.idOf(value.get(key))]);
   }
 
-  /** The canonical form of a field, given the id of each slot. */
+  /** The canonical JSON of a field, given the id of each slot. */
   jsonOf(field: Field, idOf: (slot: number) => number): Json {
     const { keys, slot, values, split } = field;
     if (split !== undefined) {

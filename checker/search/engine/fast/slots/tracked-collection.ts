@@ -1,6 +1,7 @@
 /**
  * The proxy that a model function receives for a Set, Map or List that the engine stores with one slot (an entry of the state vector) per
- * key. It behaves like the Immutable.js collection, but records which keys are read and written, so that the call can be memoised by those.
+ * key (a split field). It behaves like the Immutable.js collection, but records which keys are read and written, so that the call can be
+ * memoised by those.
  */
 
 import { is, List, Map, Set } from 'immutable';
@@ -173,10 +174,10 @@ class TrackedCollection implements ProxyHandler<object> {
   }
 
   /**
-   * A method of `IS_RELEVANT` that runs on the relevant members only. It finds them by calling the callback with every known key, so the slots
-   * of the other members need not be read.
+   * A method of `IS_RELEVANT` that runs on the relevant members only. It finds them by calling the callback with every known key, so the
+   * slots of the other members need not be read.
    * @param collect builds the collection on which the method runs
-   * @param onAll runs the method on all members
+   * @param fallback runs the method on all members
    */
   #speculative(
     name: string,
@@ -195,7 +196,7 @@ class TrackedCollection implements ProxyHandler<object> {
     };
   }
 
-  /** Returns the relevant members with the callback's results, stopping at the first one if `isOneEnough`. */
+  /** Returns the relevant members with the callback's results, stopping at the first one if `stopsAtFirst`. */
   #relevant(callback: Method, isRelevant: (result: unknown) => boolean, isOneEnough: boolean) {
     const found: CollectionEntry[] = [];
     for (const [key, index] of this.#candidates()) {

@@ -7,8 +7,9 @@ import { trackedCollection } from './tracked-collection.ts';
 import { TrackedProcessMap } from './tracked-process-map.ts';
 
 /**
- * The state that a function of a state-machine model receives: a read-only proxy that decodes each field from its slots in the state vector
- * on demand. `reader` records these reads, so that the call can be memoised by them.
+ * The state that a function of a state-machine model receives: a read-only proxy that decodes each field from its slots (entries of the
+ * state vector) on demand. `reader` records these reads, so that the call can be memoised by them. A split collection has one slot per key.
+ * During a purity test, a cloner supplies copies of the values.
  * @param isForProperties whether equal Maps may be one object, which is not allowed for actions because writes must know a Map's field
  */
 export const trackedState = (slots: Slots, reader: Reader, isForProperties = false): object =>

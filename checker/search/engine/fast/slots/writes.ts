@@ -1,6 +1,7 @@
 /**
  * Translates the changes that an action of a state-machine model returns into writes to the state vector, whose entries (slots) are the ids
- * of interned values. The search memoises these writes, and applies them without calling the action again.
+ * of interned values. The search memoises these writes, and applies them without calling the action again. A split field is a collection
+ * with one slot per key.
  */
 
 import { canonicalJson } from '../../../../language/values/canonical.ts';

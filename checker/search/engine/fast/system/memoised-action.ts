@@ -47,13 +47,13 @@ export class MemoisedAction {
     return this.#memo.tree;
   }
 
-  /** @param isStored see `Memo.ask` */
+  /** Looks up or computes the steps from a state. If `isStored` is false, a new result is not memoised. */
   ask(state: Int32Array, isStored = true): Alternatives {
     this.#isStored = isStored;
     return this.#results[this.#memo.ask(state, isStored)]!;
   }
 
-  /** See `Memo.askWithReads`. */
+  /** Like `ask`, but also reports the read set to `onRead`. */
   askWithReads(state: Int32Array, note: ReadListener): Alternatives {
     this.#isStored = true;
     return this.#results[this.#memo.askWithReads(state, note)]!;
