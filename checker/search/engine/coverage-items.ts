@@ -17,4 +17,4 @@ export interface TakenTransition {
 }
 
 /** Returns the coverage items of a transition. They must be the same for interchangeable processes. */
-export type CoverageFunction = (taken: TakenTransition) => readonly string[];
+export type CoverageFunction = (transition: TakenTransition) => readonly string[];

@@ -45,9 +45,9 @@ export class StoredJson {
     forEachObject(value, (part) => {
       if (!isTyped(part)) return;
       const name = Record.getDescriptiveName(part);
-      const known = this.#named(name);
-      if (known === undefined) this.#records.push(part);
-      else if (Object.getPrototypeOf(known) !== Object.getPrototypeOf(part))
+      const existing = this.#named(name);
+      if (existing === undefined) this.#records.push(part);
+      else if (Object.getPrototypeOf(existing) !== Object.getPrototypeOf(part))
         throw new ModelError(
           `two Record types are named ${name}, so a stored value would be ambiguous. Give each its own name: Record({ … }, 'Name').`,
         );
@@ -96,26 +96,28 @@ export class StoredJson {
     // The second element distinguishes types with the same name, but only within one process.
     const name = String(Array.isArray(type) ? type[0] : type);
     const fields = this.#fields(json);
-    const named = this.#named(name);
+    const namedType = this.#named(name);
     // This Record was created by `value`, so it needs no type.
-    if (named === undefined && name === 'Record') return comparable(fields);
-    const template = named ?? this.#withFields(Object.keys(fields));
+    if (namedType === undefined && name === 'Record') return comparable(fields);
+    const template = namedType ?? this.#withFields(Object.keys(fields));
     if (template === undefined) throw unknownType(name);
     const unknownField = Object.keys(fields).find((field) => !template.has(field));
-    const missing = Object.keys(template.toObject()).find((field) => !Object.hasOwn(fields, field));
-    if (unknownField !== undefined && missing !== undefined)
+    const missingField = Object.keys(template.toObject()).find(
+      (field) => !Object.hasOwn(fields, field),
+    );
+    if (unknownField !== undefined && missingField !== undefined)
       throw new ModelError(
-        `a stored ${name} has the field "${unknownField}", which the model does not have, but no "${missing}". If the field was renamed, rename it in the stored data. Otherwise, remove it from the stored data.`,
+        `a stored ${name} has the field "${unknownField}", which the model does not have, but no "${missingField}". If the field was renamed, rename it in the stored data. Otherwise, remove it from the stored data.`,
       );
     return template.clear().merge(fields);
   }
 
   /** The only type with exactly these fields. This finds a type whose name has changed, for example through minification. */
   #withFields(names: readonly string[]): AnyRecord | undefined {
-    const matching = this.#records.filter(
+    const matches = this.#records.filter(
       (record) => Object.keys(record.toObject()).toSorted().join() === names.toSorted().join(),
     );
-    return matching.length === 1 ? matching[0] : undefined;
+    return matches.length === 1 ? matches[0] : undefined;
   }
 }
 

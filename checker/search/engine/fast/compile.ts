@@ -13,11 +13,11 @@ import { compileSystem } from './system/compile-system.ts';
 export function compile(configuration: EngineConfiguration, options: SearchOptions): CompiledModel {
   const { model, spec } = configuration;
   const isSymmetric = whyUnreduced(configuration, options) === undefined;
-  const isShifting = shiftsFor(configuration, options);
+  const normalisesRising = shiftsFor(configuration, options);
   const compiled = runAttributed(`${spec}: an initial state or a symmetry`, () =>
     model.kind === 'protocol'
-      ? compileProtocol(model, configuration, isSymmetric, isShifting)
-      : compileSystem(model, configuration, isSymmetric, isShifting),
+      ? compileProtocol(model, configuration, isSymmetric, normalisesRising)
+      : compileSystem(model, configuration, isSymmetric, normalisesRising),
   );
   const { prefix } = options;
   return prefix === undefined

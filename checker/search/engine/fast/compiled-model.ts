@@ -30,7 +30,7 @@ import type { StepLabels } from './steps/step-labels.ts';
 import type { Steps } from './steps/steps.ts';
 
 /** The identity of a message, which fairness classes need. */
-interface MentionedMessage {
+interface MessageIdentity {
   readonly id: number;
   /** A bit mask of the normalised families of rising numbers that occur in the message. */
   readonly families: number;
@@ -91,7 +91,7 @@ export interface CompiledModel {
   readonly calls: ModelCalls;
   readonly labels: StepLabels;
   /** The message that the transitions with this label concern, if any. */
-  messageOf(label: number): MentionedMessage | undefined;
+  messageOf(label: number): MessageIdentity | undefined;
   jsonOf(state: Int32Array): StateJson;
   readonly stateParts: StateParts;
   /** Whether the canonical key of some message, or of some value in a state, contains all these parts. */

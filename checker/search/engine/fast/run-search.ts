@@ -27,10 +27,10 @@ import { expandOneByOne } from './search/one-by-one.ts';
 import {
   countAlternativesAlong,
   pathAlong,
-  type StateWalk,
-  walkAlong,
-  walkToFinding,
-  walkToPath,
+  traceAlong,
+  traceToFinding,
+  traceToPath,
+  type VectorTrace,
 } from './search/path.ts';
 import { randomWalk, walkLimitsOf } from './search/random-walk.ts';
 import type { Search } from './search/search.ts';
@@ -51,9 +51,9 @@ export async function runSearch(
   const results = new Map<number, LivenessDecision>();
   const options = reserveForLiveness(configuration, originalOptions);
   let failure: FunctionFailed | undefined;
-  const untilFailure = async (running: Promise<void>) => {
+  const untilFailure = async (task: Promise<void>) => {
     try {
-      await running;
+      await task;
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
       failure = error;
@@ -68,7 +68,7 @@ export async function runSearch(
   const modelRuns = modelCallStatistics(search);
   const isProven = complete && (await completeProof(configuration, options, search, seconds));
   const { states, transitions, depth } = search;
-  const taken = search.taken();
+  const stepCounts = search.taken();
   await untilFailure(checkLiveness(configuration, originalOptions, search, results, seconds));
   return runInMacrotask(() => ({
     symmetry: symmetryEffect(search, isProven),
@@ -83,7 +83,10 @@ export async function runSearch(
     hashBits: FINGERPRINT_BITS,
     prunedCounts: search.expander.pruned,
     bytesPerState: search.bytes / Math.max(1, search.size),
-    actions: compiled.labels.coverage(actionNames(configuration), (label) => taken[label] ?? 0),
+    actions: compiled.labels.coverage(
+      actionNames(configuration),
+      (label) => stepCounts[label] ?? 0,
+    ),
     ...modelRuns,
     ...(complete && { unsentFields: compiled.unsentFields() }),
     ...(search.stopped !== undefined &&
@@ -123,23 +126,25 @@ function collectFindings(
   paths: ShortPaths,
 ): Pick<Exploration, 'decisions' | 'failure'> {
   const { compiled, states } = search;
-  const constant = properties.map(
+  const isConstant = properties.map(
     (_, index) => states > 1 && compiled.propertyChecker.readsConstants(index),
   );
-  const failing = failure && { error: failure, walk: failingWalk(search, failure) };
-  const walks = new Map(
-    search.found.map((finding) => [finding.property, walkToFinding(search, finding)]),
+  const failureTrace = failure && { error: failure, walk: traceToFailure(search, failure) };
+  const traces = new Map(
+    search.found.map((finding) => [finding.property, traceToFinding(search, finding)]),
   );
   return {
-    ...(failing && { failure: { error: failing.error, path: paths.toFailure(failing.walk) } }),
+    ...(failureTrace && {
+      failure: { error: failureTrace.error, path: paths.toFailure(failureTrace.walk) },
+    }),
     decisions: properties.map(({ kind }, property): EngineDecision => {
-      const walk = walks.get(property);
-      if (walk !== undefined) return { kind: 'found', path: paths.toDecision(property, walk) };
+      const trace = traces.get(property);
+      if (trace !== undefined) return { kind: 'found', path: paths.toDecision(property, trace) };
       const lasso = lassos.get(property);
       if (lasso?.kind === 'found') return { kind: 'found', path: paths.ofLasso(lasso) };
       if (isLiveness(kind)) return lasso ?? { kind: 'undecided' };
       if (!complete || failure) return { kind: 'undecided' };
-      return { kind: 'nothing', ...(constant[property] && { readsConstants: true }) };
+      return { kind: 'nothing', ...(isConstant[property] && { readsConstants: true }) };
     }),
   };
 }
@@ -154,17 +159,17 @@ function* runStrategy(
 ): Generator<void, void, void> {
   const { strategy, seed, episodes, onTurn } = options;
   const stack = strategy === 'dfs' ? [] : undefined;
-  const open = episodes ? new Episodes(search, episodes, seed) : stack;
+  const frontier = episodes ? new Episodes(search, episodes, seed) : stack;
   const onWalk = walkChecker(configuration, options, search, results);
   const slices =
-    open !== undefined
-      ? expandOneByOne(search, open)
+    frontier !== undefined
+      ? expandOneByOne(search, frontier)
       : strategy === 'random'
         ? randomWalk(search, seed, walkLimitsOf(options), onWalk)
         : breadthFirst(search, disk);
-  const review = splitReviewer(configuration, options, search.compiled, disk?.savedStates);
+  const reviewLayout = splitReviewer(configuration, options, search.compiled, disk?.savedStates);
   for (const _ of slices) {
-    review(search.states);
+    reviewLayout(search.states);
     onTurn?.();
     yield;
   }
@@ -176,11 +181,11 @@ function coveredPaths(search: Search): Exploration['covered'] {
   if (covered === undefined) return undefined;
   const names = new Map(Array.from(covered.numbers, ([name, number]) => [number, name]));
   return new Map(
-    search.found.flatMap((found) => {
-      const name = names.get(found.property);
+    search.found.flatMap((finding) => {
+      const name = names.get(finding.property);
       return name === undefined
         ? []
-        : [[name, walkToPath(search.compiled, walkToFinding(search, found))]];
+        : [[name, traceToPath(search.compiled, traceToFinding(search, finding))]];
     }),
   );
 }
@@ -190,15 +195,15 @@ function coveredPaths(search: Search): Exploration['covered'] {
  */
 function modelCallStatistics({ compiled: { calls }, states }: Search) {
   const { runs, busiest, sampled: sampledCalls } = calls;
-  const isBusy = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
-  return { modelRuns: runs, sampledCalls, ...(isBusy && { busiest: busiest.location }) };
+  const isHot = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
+  return { modelRuns: runs, sampledCalls, ...(isHot && { busiest: busiest.location }) };
 }
 
 /** The trace to the state in which a model function threw. @throws the original error if the failure cannot be reproduced */
-function failingWalk(search: Search, error: FunctionFailed): StateWalk {
+function traceToFailure(search: Search, error: FunctionFailed): VectorTrace {
   const indexPath = search.indexPathToFailure();
   if (indexPath === undefined) throw error;
-  return walkAlong(search, indexPath);
+  return traceAlong(search, indexPath);
 }
 
 const MAX_SAMPLES = 16;
@@ -217,14 +222,14 @@ function samplePaths(search: Search): readonly SearchPath[] {
   const paths: SearchPath[] = [];
   let alternatives = 0;
   for (
-    let left = MAX_SAMPLE_STEPS, index = size - 1;
-    left > 0 && index >= 0 && alternatives < MAX_SAMPLE_ALTERNATIVES;
+    let stepsLeft = MAX_SAMPLE_STEPS, index = size - 1;
+    stepsLeft > 0 && index >= 0 && alternatives < MAX_SAMPLE_ALTERNATIVES;
     index -= Math.ceil(size / MAX_SAMPLES)
   ) {
     const indexPath = search
       .indexPathTo(index)
-      .slice(0, (paths.length === 0 ? MAX_FIRST_PATH : left) + 1);
-    left -= indexPath.length;
+      .slice(0, (paths.length === 0 ? MAX_FIRST_PATH : stepsLeft) + 1);
+    stepsLeft -= indexPath.length;
     alternatives += countAlternativesAlong(search, indexPath);
     paths.push(pathAlong(search, indexPath));
   }
@@ -245,9 +250,9 @@ async function completeProof(
   { states, compiled }: Search,
   seconds: () => number,
 ): Promise<boolean> {
-  const untested = sumOf(compiled.transformations, (group) => group.untested);
-  if (untested === 0) return true;
-  if (states * untested > MAX_TESTS) return false;
+  const untestedCount = sumOf(compiled.transformations, (group) => group.untested);
+  if (untestedCount === 0) return true;
+  if (states * untestedCount > MAX_TESTS) return false;
   const recompiled = compile({ ...configuration, provesSymmetry: true }, options);
   for (const group of recompiled.transformations) group.testAll();
   return retryWithWiderSlots(recompiled, configuration, options, async (search) => {

@@ -23,17 +23,18 @@ export function unfinishedStatistics(
 
 /** The parts of a sample of the states. A field whose values the engine has counted gets that count instead of the sample's. */
 function measureStateParts({ compiled, samples, states }: Search): readonly StatePart[] {
-  const sample = thinSample(compiled, samples.states.slice(0, Math.ceil(states / samples.stride)));
+  const sample = downsample(compiled, samples.states.slice(0, Math.ceil(states / samples.stride)));
   const parts = statePartsOf(sample.map((state) => compiled.jsonOf(state)));
   if (sample.length === states) return parts;
   const fields = compiled.slotLayout?.fields ?? [];
-  const varying = fields.filter((field) => !isSingleSlot(field) || field.values.size > 1);
+  const varyingFields = fields.filter((field) => !isSingleSlot(field) || field.values.size > 1);
   return parts.map((part) => {
     const field = fields.find(({ name }) => name === part.name);
     if (field !== undefined && isSingleSlot(field))
       return { ...part, values: Math.min(field.values.size, states) };
     // If only one field varies, each state has its own value of it.
-    if (varying.length === 1 && varying[0] === field) return { ...part, values: states };
+    if (varyingFields.length === 1 && varyingFields[0] === field)
+      return { ...part, values: states };
     return { ...part, sample: sample.length };
   });
 }
@@ -45,7 +46,7 @@ const MAX_SAMPLE_SIZE = 2 ** 19;
  * Selects evenly spaced states from a sample of large ones. The last state, which tends to be the largest, serves as the estimate of their
  * size.
  */
-function thinSample(compiled: CompiledModel, states: readonly Int32Array[]): readonly Int32Array[] {
+function downsample(compiled: CompiledModel, states: readonly Int32Array[]): readonly Int32Array[] {
   const last = states.at(-1);
   if (last === undefined) return states;
   const size = states.length * JSON.stringify(compiled.jsonOf(last)).length;

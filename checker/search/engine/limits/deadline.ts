@@ -47,7 +47,7 @@ export class Deadline {
   /** Runs work until it returns or `checkDeadline` ends it. After one attempt has been ended, no other starts. */
   attempt<Result>(work: () => Result): Attempt<Result> {
     if (this.#cutoff !== undefined) return { cutoff: this.#cutoff };
-    const outer = current;
+    const previous = current;
     current = this;
     try {
       const result = work();
@@ -57,7 +57,7 @@ export class Deadline {
       if (this.#cutoff === undefined) throw error;
       return { cutoff: this.#cutoff };
     } finally {
-      current = outer;
+      current = previous;
     }
   }
 

@@ -79,8 +79,8 @@ export async function runWithin(
   };
   const searchSeconds = () => seconds() - (search.restored?.seconds ?? 0);
   const runSliceWithinDeadline = () => {
-    const left = (limits.seconds ?? Infinity) - searchSeconds();
-    const { result, cutoff } = new Deadline(left, signal, YIELD_GRACE).attempt(runSlice);
+    const secondsLeft = (limits.seconds ?? Infinity) - searchSeconds();
+    const { result, cutoff } = new Deadline(secondsLeft, signal, YIELD_GRACE).attempt(runSlice);
     if (cutoff !== undefined) search.stop(cutoff);
     return result ?? true;
   };
@@ -130,10 +130,10 @@ export const limitsOfLivenessCheck = (
 ): SearchLimits => {
   const { seconds, megabytes } = limits;
   const isTimeLimited = seconds !== undefined || stopped === 'interrupted';
-  const used = process.memoryUsage.rss() / 2 ** 20;
+  const usage = process.memoryUsage.rss() / 2 ** 20;
   return {
     ...(isTimeLimited && { seconds: livenessSeconds(limits) }),
-    ...(megabytes && { megabytes: Math.max(megabytes, used + LIVENESS_SHARE * megabytes) }),
+    ...(megabytes && { megabytes: Math.max(megabytes, usage + LIVENESS_SHARE * megabytes) }),
   };
 };
 
@@ -156,7 +156,7 @@ export function startMemoryGauge(): () => number {
 }
 
 function stopReason(
-  { isCheckingLiveness, mustAdvance }: Stoppable,
+  { isCheckingLiveness, mustAdvance: awaitsCheckpoint }: Stoppable,
   megabytes: number,
   seconds: number,
   limits: SearchLimits,
@@ -164,18 +164,19 @@ function stopReason(
 ): Stop | undefined {
   if (signal?.aborted) return 'interrupted';
   if (limits.seconds !== undefined && seconds >= limits.seconds) return 'time';
-  const maxMegabytes = (limits.megabytes ?? Infinity) * (mustAdvance ? FIRST_CHECKPOINT_SLACK : 1);
+  const maxMegabytes =
+    (limits.megabytes ?? Infinity) * (awaitsCheckpoint ? FIRST_CHECKPOINT_SLACK : 1);
   if (megabytes >= maxMegabytes) return 'memory';
   return isHeapFull(isCheckingLiveness ? LIVENESS_HEAP_SHARE : HEAP_SHARE) ? 'memory' : undefined;
 }
 
 /** Whether the old generation has filled the given fraction of its limit. */
-function isHeapFull(share: number): boolean {
-  const used = getHeapSpaceStatistics()
+function isHeapFull(fraction: number): boolean {
+  const usage = getHeapSpaceStatistics()
     .filter(({ space_name }) => !space_name.startsWith('new'))
     .reduce((sum, { space_used_size }) => sum + space_used_size, 0);
   const limit = getHeapStatistics().heap_size_limit - YOUNG_HEAP;
-  return used > Math.min(share * limit, limit - MIN_FREE_HEAP);
+  return usage > Math.min(fraction * limit, limit - MIN_FREE_HEAP);
 }
 
 /** Whether an error means that an array or a Map cannot grow. */

@@ -14,7 +14,7 @@ import {
   STOPS_SEARCH,
 } from '../../../loading/shared-status.mjs';
 
-let shared: Int32Array = new Int32Array(6);
+let status: Int32Array = new Int32Array(6);
 let onNewName: (name: string) => void = () => {};
 const numbers = new Map<string, number>();
 
@@ -26,20 +26,20 @@ export function publishCallsTo(
   array: Int32Array<SharedArrayBuffer>,
   listener: typeof onNewName,
 ): void {
-  shared = array;
+  status = array;
   onNewName = listener;
 }
 
 /** Records the start of a call, and returns the argument for `endCall`. */
 export function beginCall(name: string): number {
-  const outer = shared[RUNNING_FUNCTION]!;
-  shared[CALLS]!++;
-  shared[RUNNING_FUNCTION] = numbers.get(name) ?? registerName(name);
-  return outer;
+  const outerCall = status[RUNNING_FUNCTION]!;
+  status[CALLS]!++;
+  status[RUNNING_FUNCTION] = numbers.get(name) ?? registerName(name);
+  return outerCall;
 }
 
-export function endCall(outer: number): void {
-  shared[RUNNING_FUNCTION] = outer;
+export function endCall(outerCall: number): void {
+  status[RUNNING_FUNCTION] = outerCall;
 }
 
 /**
@@ -47,32 +47,32 @@ export function endCall(outer: number): void {
  * @returns a test for whether that signal has arrived, and a function to call when the work is done
  */
 export function beginFinalWork(): { readonly isEnded: () => boolean; readonly done: () => void } {
-  const isOn =
-    Atomics.compareExchange(shared, ON_SIGNAL, STOPS_SEARCH, CANCELS_FINAL_CHECKS) === STOPS_SEARCH;
+  const isActive =
+    Atomics.compareExchange(status, ON_SIGNAL, STOPS_SEARCH, CANCELS_FINAL_CHECKS) === STOPS_SEARCH;
   return {
-    isEnded: () => isOn && Atomics.load(shared, ON_SIGNAL) !== CANCELS_FINAL_CHECKS,
-    done: () => void Atomics.compareExchange(shared, ON_SIGNAL, CANCELS_FINAL_CHECKS, STOPS_SEARCH),
+    isEnded: () => isActive && Atomics.load(status, ON_SIGNAL) !== CANCELS_FINAL_CHECKS,
+    done: () => void Atomics.compareExchange(status, ON_SIGNAL, CANCELS_FINAL_CHECKS, STOPS_SEARCH),
   };
 }
 
 /** Records that the checker has control, so that long work on the result of a call is not mistaken for a call that never returns. */
 export function noteControl(): void {
-  shared[CALLS]!++;
+  status[CALLS]!++;
 }
 
 /** Whether the command has received Ctrl-C during the current search. Unlike an event, this is visible during synchronous work. */
-export const isInterrupted = (): boolean => shared[INTERRUPTED] === 1;
+export const isInterrupted = (): boolean => status[INTERRUPTED] === 1;
 
 /** Whether user code is running: a function of a model or a spec, or the top level of their modules. */
-export const isCalling = (): boolean => shared[RUNNING_FUNCTION] !== 0;
+export const isCalling = (): boolean => status[RUNNING_FUNCTION] !== 0;
 
 /** Runs code that calls model or spec functions, and attributes all of it to one name. */
 export function runAttributed<Result>(name: string, run: () => Result): Result {
-  const outer = beginCall(name);
+  const outerCall = beginCall(name);
   try {
     return run();
   } finally {
-    endCall(outer);
+    endCall(outerCall);
   }
 }
 
@@ -81,13 +81,13 @@ export function runAttributed<Result>(name: string, run: () => Result): Result {
  * @param activity such as `searching raft`, or undefined while the checker is idle
  */
 export function setActivity(activity: string | undefined): void {
-  shared[ACTIVITY] = activity === undefined ? 0 : (numbers.get(activity) ?? registerName(activity));
+  status[ACTIVITY] = activity === undefined ? 0 : (numbers.get(activity) ?? registerName(activity));
   noteProgress();
 }
 
 /** Records that the current activity is making progress. */
 export function noteProgress(): void {
-  shared[HEARTBEATS]!++;
+  status[HEARTBEATS]!++;
 }
 
 function registerName(name: string): number {

@@ -7,11 +7,16 @@ import type { SearchOptions } from '../result.ts';
  * the first violation, or, for a variant, at a violation of the property that it is expected to violate.
  */
 export const stopConditionFor = (
-  { properties, violates }: Configuration,
-  { covers, keepGoing = covers !== undefined }: Pick<SearchOptions, 'covers' | 'keepGoing'>,
-): ((found: readonly number[]) => boolean) => {
-  const target = properties.findIndex(({ name }) => name === violates);
-  return (found) =>
+  { properties, violates: expectedViolation }: Configuration,
+  {
+    covers: coverageFunction,
+    keepGoing = coverageFunction !== undefined,
+  }: Pick<SearchOptions, 'covers' | 'keepGoing'>,
+): ((decidedProperties: readonly number[]) => boolean) => {
+  const target = properties.findIndex(({ name }) => name === expectedViolation);
+  return (decidedProperties) =>
     !keepGoing &&
-    found.some((index) => (target < 0 ? !isWitness(properties[index]!.kind) : index === target));
+    decidedProperties.some((index) =>
+      target < 0 ? !isWitness(properties[index]!.kind) : index === target,
+    );
 };

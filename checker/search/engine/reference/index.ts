@@ -20,7 +20,7 @@ import { ReferenceSearch } from './search.ts';
 /** Purity is always tested in this many states at the start, and for this many first occurrences of each action. */
 const ALWAYS_TESTED = 256;
 /** After that, it is tested in one of every this many states. */
-const SAMPLED = 16;
+const SAMPLE_INTERVAL = 16;
 
 /**
  * Searches breadth-first with only the reference semantics. It is several hundred times slower than the fast engine, but simple enough to
@@ -44,15 +44,15 @@ export const referenceEngine: Engine = {
       if (state === undefined) return;
       if (
         Math.min(stateNumber, search.minTakenCount) < ALWAYS_TESTED ||
-        stateNumber % SAMPLED === 0
+        stateNumber % SAMPLE_INTERVAL === 0
       )
         assertPure(configuration, system, state, stateNumber, clones);
       else isSampled = true;
     };
     const { prefix } = options;
     function* slices() {
-      const run = search.run(prefix && replayPath(configuration, prefix).map(lastStateOf));
-      while (!runAttributed(location, () => run.next()).done) {
+      const execution = search.run(prefix && replayPath(configuration, prefix).map(lastStateOf));
+      while (!runAttributed(location, () => execution.next()).done) {
         if (search.states >= maxStates) search.stop('states');
         if (search.depth >= maxDepth) search.stop('depth');
         if (search.stopped !== undefined || isEnough([...search.found.keys()])) return;
@@ -63,10 +63,10 @@ export const referenceEngine: Engine = {
     const failure = await awaitFailure(runWithin(options, search, slices()), search);
     const complete =
       failure === undefined && search.stopped === undefined && !isEnough([...search.found.keys()]);
-    const { states, transitions, depth, stopped, prunedCounts, taken } = search;
+    const { states, transitions, depth, stopped, prunedCounts, taken: actionCounts } = search;
     const decisionOn = (number: number): EngineDecision => {
-      const run = search.found.get(number);
-      if (run !== undefined) return { kind: 'found', path: pathOf(run) };
+      const execution = search.found.get(number);
+      if (execution !== undefined) return { kind: 'found', path: pathOf(execution) };
       if (isLiveness(properties[number]!.kind))
         return { kind: 'undecided', reason: 'the reference engine does not decide liveness' };
       return { kind: complete ? 'nothing' : 'undecided' };
@@ -88,10 +88,12 @@ export const referenceEngine: Engine = {
       sent: search.sent,
       // The canonical keys, which are strings, take most of the memory.
       bytesPerState: search.keyLengths / Math.max(1, states + search.frontier),
-      actions: [...new Set([...actionNames(configuration), ...taken.keys()])].map((name) => ({
-        name,
-        taken: taken.get(name) ?? 0,
-      })),
+      actions: [...new Set([...actionNames(configuration), ...actionCounts.keys()])].map(
+        (name) => ({
+          name,
+          taken: actionCounts.get(name) ?? 0,
+        }),
+      ),
       decisions: properties.map((_, number) => decisionOn(number)),
     };
   },
@@ -105,15 +107,15 @@ const functionNames = (configuration: Configuration): readonly string[] => [
 
 /** Awaits a search, and returns the path to the state in which a function threw, if one did. */
 async function awaitFailure(
-  searching: Promise<void>,
+  task: Promise<void>,
   search: ReferenceSearch,
 ): Promise<Exploration['failure']> {
   try {
-    await searching;
+    await task;
     return undefined;
   } catch (error) {
-    const run = search.current;
-    if (!(error instanceof FunctionFailed) || run === undefined) throw error;
-    return { path: pathOf(run), error };
+    const execution = search.current;
+    if (!(error instanceof FunctionFailed) || execution === undefined) throw error;
+    return { path: pathOf(execution), error };
   }
 }

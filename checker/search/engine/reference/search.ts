@@ -55,7 +55,7 @@ export class ReferenceSearch {
   readonly #configuration: Configuration;
   readonly #system: TransitionSystem;
   readonly #classOf: (state: ModelState, key: string) => string;
-  readonly #seen = new Set<string>();
+  readonly #visited = new Set<string>();
 
   /** @param classOf returns the equivalence class of a state, of which one state is explored; defaults to the canonical key */
   constructor(
@@ -79,12 +79,12 @@ export class ReferenceSearch {
 
   /** The number of states that have been found but not expanded. */
   get frontier(): number {
-    return this.#seen.size - this.states;
+    return this.#visited.size - this.states;
   }
 
   /** Whether the canonical key of any state contains all these substrings. */
   hasKeyContaining(parts: readonly string[]): boolean {
-    return [...this.#seen].some((key) => parts.every((part) => key.includes(part)));
+    return [...this.#visited].some((key) => parts.every((part) => key.includes(part)));
   }
 
   get currentState(): ModelState | undefined {
@@ -106,7 +106,7 @@ export class ReferenceSearch {
       .filter((node) => this.#isNew(node));
     for (const node of level) {
       this.#current = node;
-      this.#noteSent(node.view.inFlight);
+      this.#recordSent(node.view.inFlight);
       this.#check('step', node, { state: node.view, isStart: starts === undefined });
     }
     while (level.length > 0) {
@@ -114,7 +114,8 @@ export class ReferenceSearch {
       for (const node of level) {
         yield;
         this.#current = node;
-        for (const found of this.#expand(node)) if (this.#isNew(found)) next.push(found);
+        for (const successor of this.#expand(node))
+          if (this.#isNew(successor)) next.push(successor);
       }
       level = next;
       if (level.length > 0) this.depth++;
@@ -137,10 +138,10 @@ export class ReferenceSearch {
       }
       this.transitions++;
       const action = actionOf(successor.transition);
-      const taken = (this.taken.get(action) ?? 0) + 1;
-      this.taken.set(action, taken);
-      this.minTakenCount = Math.min(this.minTakenCount, taken);
-      if (action !== 'lie') this.#noteSent(successor.sent ?? []);
+      const count = (this.taken.get(action) ?? 0) + 1;
+      this.taken.set(action, count);
+      this.minTakenCount = Math.min(this.minTakenCount, count);
+      if (action !== 'lie') this.#recordSent(successor.sent ?? []);
       if (target.key !== node.key) {
         const { step } = successor;
         this.#check('step', target, { state: target.view, before: node.view, step });
@@ -149,7 +150,7 @@ export class ReferenceSearch {
     });
   }
 
-  #noteSent(messages: Iterable<Envelope>): void {
+  #recordSent(messages: Iterable<Envelope>): void {
     const { model } = this.#configuration;
     for (const { to, message } of messages) {
       const receiver = model.processes.find(({ id }) => id === to);
@@ -158,13 +159,13 @@ export class ReferenceSearch {
   }
 
   /** Evaluates the undecided properties of one category, and stores the execution for each that is violated or witnessed here. */
-  #check(by: DecidedBy, node: Node, moment: PredicateInput): void {
+  #check(category: DecidedBy, node: Node, input: PredicateInput): void {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;
-      if (this.found.has(number) || DECIDED_BY[kind] !== by) continue;
+      if (this.found.has(number) || DECIDED_BY[kind] !== category) continue;
       const reason = callNamed(
         () => `property "${property.name}"`,
-        () => reasonOf(property, moment),
+        () => reasonOf(property, input),
       );
       if (reason !== undefined) this.found.set(number, executionTo(this.#system, node));
     }
@@ -177,8 +178,8 @@ export class ReferenceSearch {
 
   #isNew({ state, key }: Node): boolean {
     const name = this.#classOf(state, key);
-    if (this.#seen.has(name)) return false;
-    this.#seen.add(name);
+    if (this.#visited.has(name)) return false;
+    this.#visited.add(name);
     this.keyLengths += name.length;
     return true;
   }

@@ -14,9 +14,9 @@ import { runWithin } from '../../limits/run-within.ts';
 import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
-import { withoutGuards } from '../memo/call-context.ts';
+import { withoutChecks } from '../memo/call-context.ts';
 import { whyUnreduced } from '../reduction/applicability.ts';
-import { endOf, type StateWalk, walkToPath } from '../search/path.ts';
+import { endOf, traceToPath, type VectorTrace } from '../search/path.ts';
 import { LazyGraph } from '../shortening/lazy-graph.ts';
 import { ShortPaths } from '../shortening/short-paths.ts';
 import { coverageTest } from './coverage-test.ts';
@@ -151,12 +151,14 @@ function collectFindings(
 ): Pick<Exploration, 'decisions' | 'failure' | 'samples'> {
   const { found, stopped, isComplete, properties } = search;
   const graph = new LazyGraph(compiled);
-  let failure: { error: NonNullable<Exploration['failure']>['error']; walk: StateWalk } | undefined;
+  let failure:
+    | { error: NonNullable<Exploration['failure']>['error']; walk: VectorTrace }
+    | undefined;
   /** Undefined if a function throws along the path, because no trace can pass such a state. */
-  const walkOf = ({ start, labels }: ConcreteExecution): StateWalk | undefined => {
-    const walk = { start: compiled.initial[start]!, steps: [] as StateWalk['steps'][number][] };
+  const walkOf = ({ start, labels }: ConcreteExecution): VectorTrace | undefined => {
+    const walk = { start: compiled.initial[start]!, steps: [] as VectorTrace['steps'][number][] };
     for (const label of labels) {
-      const { steps, failure: error } = withoutGuards(() => graph.expand(endOf(walk)));
+      const { steps, failure: error } = withoutChecks(() => graph.expand(endOf(walk)));
       if (error !== undefined) {
         failure ??= { error, walk };
         return undefined;
@@ -181,7 +183,7 @@ function collectFindings(
     shouldShorten,
   );
   return {
-    samples: sample ? [walkToPath(compiled, sample)] : [],
+    samples: sample ? [traceToPath(compiled, sample)] : [],
     ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.walk) } }),
     decisions: configuration.properties.map((_, property): EngineDecision => {
       const walk = walks.get(property);

@@ -8,7 +8,7 @@ export interface FileExtent {
   readonly sum: number;
 }
 
-const NOTHING: FileExtent = { bytes: 0, sum: 0 };
+const EMPTY: FileExtent = { bytes: 0, sum: 0 };
 
 /** The number of bytes that are read at once to verify the checksum. */
 const CHUNK = 2 ** 22;
@@ -20,40 +20,40 @@ export class AppendOnlyFile {
 
   /** @param extent the prefix that an earlier run wrote. Anything after it is overwritten */
   constructor(path: string, extent?: FileExtent) {
-    this.extent = extent ?? NOTHING;
+    this.extent = extent ?? EMPTY;
     this.#file = detectingDiskFull(() => openSync(path, extent === undefined ? 'w+' : 'r+'));
   }
 
   get isIntact(): boolean {
     const { bytes, sum } = this.extent;
     const chunk = new Uint8Array(Math.min(CHUNK, bytes));
-    let found = 0;
+    let actualSum = 0;
     for (let index = 0; index < bytes; index += CHUNK) {
       const part = chunk.subarray(0, Math.min(CHUNK, bytes - index));
       if (!this.read(index, part)) return false;
-      found = crc32(part, found);
+      actualSum = crc32(part, actualSum);
     }
-    return found === sum;
+    return actualSum === sum;
   }
 
   /** @throws DiskFull */
   add(ints: ArrayBufferView): void {
-    const more = bytesOf(ints);
+    const data = bytesOf(ints);
     const { bytes, sum } = this.extent;
-    for (let index = 0; index < more.length; )
+    for (let index = 0; index < data.length; )
       index += detectingDiskFull(() =>
-        writeSync(this.#file, more, index, more.length - index, bytes + index),
+        writeSync(this.#file, data, index, data.length - index, bytes + index),
       );
-    if (more.length > 0) this.extent = { bytes: bytes + more.length, sum: crc32(more, sum) };
+    if (data.length > 0) this.extent = { bytes: bytes + data.length, sum: crc32(data, sum) };
   }
 
   /** Fills an array from a byte offset. Returns false if the file is too short. */
   read(from: number, into: ArrayBufferView): boolean {
     const bytes = bytesOf(into);
     for (let index = 0; index < bytes.length; ) {
-      const read = readSync(this.#file, bytes, index, bytes.length - index, from + index);
-      if (read === 0) return false;
-      index += read;
+      const bytesRead = readSync(this.#file, bytes, index, bytes.length - index, from + index);
+      if (bytesRead === 0) return false;
+      index += bytesRead;
     }
     return true;
   }

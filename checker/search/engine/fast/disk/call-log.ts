@@ -19,7 +19,7 @@ interface Call {
 }
 
 /** The names of all methods of the logged objects that may call the model or intern values. */
-const WATCHED = new Set([
+const LOGGED_METHODS = new Set([
   ...['boundOn', 'test', 'of', 'withSent', 'record', 'idOf', 'ask', 'from'],
   ...['begin', 'canonicalize', 'representativeOf', 'exceededBound'],
   ...['decidedByInitial', 'decidedByState', 'decidedByDeadlock', 'decidedByTransition', 'drop'],
@@ -33,10 +33,10 @@ export class CallLog {
   readonly #compiled: CompiledModel;
   /** The original, unwrapped methods. */
   readonly #functions: Callable[] = [];
-  #new: Call[] = [];
+  #pendingCalls: Call[] = [];
   /** The calls that canonicalised the current state's successors. They are logged only if a later call does something new. */
   #successors: Call[] = [];
-  #isInside = false;
+  #isInCall = false;
   #callbackArgs: Args[] = [];
 
   constructor(compiled: CompiledModel) {
@@ -44,45 +44,46 @@ export class CallLog {
     const { stateBounds, environment, orbits, propertyChecker, logged } = compiled;
     // The cast is safe because these methods take only numbers, arrays of numbers, state vectors and callbacks.
     for (const target of [compiled, stateBounds, environment, orbits, propertyChecker, ...logged])
-      for (const name of WATCHED) this.#watch(target as unknown as Record<string, Callable>, name);
+      for (const name of LOGGED_METHODS)
+        this.#wrap(target as unknown as Record<string, Callable>, name);
   }
 
-  #watch(target: Record<string, Callable> | undefined, name: string): void {
+  #wrap(target: Record<string, Callable> | undefined, name: string): void {
     const original = target?.[name]?.bind(target);
     if (target === undefined || original === undefined) return;
     const { calls, orbits, propertyChecker } = this.#compiled;
     const index = this.#functions.push(original) - 1;
-    const isOfSuccessors = orbits !== undefined && /^(begin|canonicalize)$/.test(name);
-    const isChanged = name === 'canonicalize';
+    const isCanonicalising = orbits !== undefined && /^(begin|canonicalize)$/.test(name);
+    const mutatesArgs = name === 'canonicalize';
     target[name] = (...args) => {
-      if (this.#isInside) return original(...args);
-      const before = isChanged ? args.map(copyArgument) : args;
-      const known = calls.runs + internCounter.count;
+      if (this.#isInCall) return original(...args);
+      const originalArgs = mutatesArgs ? args.map(copyArgument) : args;
+      const previousCount = calls.runs + internCounter.count;
       const result = this.#invoke(original, args);
-      const isNew = calls.runs + internCounter.count > known || name === 'drop';
+      const isNew = calls.runs + internCounter.count > previousCount || name === 'drop';
       if (name === 'begin') this.#successors = [];
-      if (!isNew && !(isOfSuccessors && propertyChecker.checksTransitions)) return result;
+      if (!isNew && !(isCanonicalising && propertyChecker.checksTransitions)) return result;
       const sum = this.#sumOf(result, args);
-      this.#successors.push({ index, sum, args: before.map(copyArgument) });
-      if (isNew) this.#new.push(...this.#successors.splice(0));
+      this.#successors.push({ index, sum, args: originalArgs.map(copyArgument) });
+      if (isNew) this.#pendingCalls.push(...this.#successors.splice(0));
       return result;
     };
   }
 
   /** Calls a function. If its last argument is a callback, records the arguments that the callback receives. */
   #invoke(run: Callable, args: Args): unknown {
-    this.#isInside = true;
+    this.#isInCall = true;
     this.#callbackArgs = [];
     internCounter.sum = 0;
     const last = args.at(-1);
     try {
       if (typeof last !== 'function') return run(...args);
-      return run(...args.slice(0, -1), (...received: unknown[]) => {
-        this.#callbackArgs.push(received);
-        return last(...received);
+      return run(...args.slice(0, -1), (...callbackArgs: unknown[]) => {
+        this.#callbackArgs.push(callbackArgs);
+        return last(...callbackArgs);
       });
     } finally {
-      this.#isInside = false;
+      this.#isInCall = false;
     }
   }
 
@@ -94,21 +95,23 @@ export class CallLog {
   }
 
   store(file: AppendOnlyFile): void {
-    const lines = this.#new.map(({ index, sum, args }) => JSON.stringify([index, sum, ...args]));
+    const lines = this.#pendingCalls.map(({ index, sum, args }) =>
+      JSON.stringify([index, sum, ...args]),
+    );
     file.add(Buffer.from(lines.map((line) => `${line}\n`).join('')));
-    this.#new = [];
+    this.#pendingCalls = [];
   }
 
   /** Replays the calls that an earlier run stored. Yields the fraction that is done, or undefined if a result differs. */
   *replay(file: AppendOnlyFile): Generator<number | undefined, void, void> {
-    const text = Buffer.alloc(file.extent.bytes);
-    file.read(0, text);
-    for (let start = 0, end = 0; start < text.length; start = end + 1) {
-      end = text.indexOf('\n', start);
-      const [index, sum, ...stored] = JSON.parse(text.toString('utf8', start, end));
-      const args = stored.map(restoreArgument);
+    const contents = Buffer.alloc(file.extent.bytes);
+    file.read(0, contents);
+    for (let start = 0, end = 0; start < contents.length; start = end + 1) {
+      end = contents.indexOf('\n', start);
+      const [index, sum, ...storedArgs] = JSON.parse(contents.toString('utf8', start, end));
+      const args = storedArgs.map(restoreArgument);
       const result = this.#invoke(this.#functions[index]!, args);
-      yield this.#sumOf(result, args) === sum ? end / text.length : undefined;
+      yield this.#sumOf(result, args) === sum ? end / contents.length : undefined;
     }
   }
 }

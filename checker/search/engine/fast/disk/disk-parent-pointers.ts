@@ -11,34 +11,34 @@ export const PARENT_BYTES = 8;
  */
 export class DiskParentPointers {
   readonly #file: AppendOnlyFile;
-  #new: number[] = [];
+  #buffer: number[] = [];
 
   constructor(file: AppendOnlyFile) {
     this.#file = file;
   }
 
   get bytes(): number {
-    return PARENT_BYTES * this.#new.length;
+    return PARENT_BYTES * this.#buffer.length;
   }
 
   begin(number: number): void {
-    this.#new.push(-1 - number);
+    this.#buffer.push(-1 - number);
   }
 
   /** Adds a state whose parent a later call of `expanded` supplies. */
   add(step: number): void {
-    this.#new.push(step);
+    this.#buffer.push(step);
   }
 
-  expanded(state: number, found: number): void {
-    for (let index = this.#new.length - found; index < this.#new.length; index++)
-      this.#new[index]! += state * STEPS;
+  expanded(state: number, children: number): void {
+    for (let index = this.#buffer.length - children; index < this.#buffer.length; index++)
+      this.#buffer[index]! += state * STEPS;
   }
 
   /** Appends the new pointers that are kept to the file. */
   store(isKept: (index: number) => boolean): void {
-    this.#file.add(Float64Array.from(this.#new.filter((_, index) => isKept(index))));
-    this.#new = [];
+    this.#file.add(Float64Array.from(this.#buffer.filter((_, index) => isKept(index))));
+    this.#buffer = [];
   }
 
   indexPathTo(state: number): IndexPath {
@@ -60,8 +60,8 @@ export class DiskParentPointers {
   }
 
   #pointerOf(state: number): number {
-    const stored = this.#file.extent.bytes / PARENT_BYTES;
-    if (state >= stored) return this.#new[state - stored]!;
+    const storedCount = this.#file.extent.bytes / PARENT_BYTES;
+    if (state >= storedCount) return this.#buffer[state - storedCount]!;
     const pointer = new Float64Array(1);
     this.#file.read(PARENT_BYTES * state, pointer);
     return pointer[0]!;

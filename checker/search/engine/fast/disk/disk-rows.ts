@@ -19,23 +19,23 @@ interface Level {
 export class DiskRows {
   readonly #memory: KernelMemory;
   readonly #folder: Folder;
-  #new: Rows;
+  #pendingRows: Rows;
   /** The number of the first state that is not yet in a file. */
-  #stored = 0;
+  #storedCount = 0;
   #levels: Level[] = [];
   readonly #buffer: number;
 
   constructor(memory: KernelMemory, folder: Folder) {
     this.#memory = memory;
     this.#folder = folder;
-    this.#new = new Rows(memory);
+    this.#pendingRows = new Rows(memory);
     this.#buffer = memory.reserve(BUFFERED_ROWS * memory.rowSize);
   }
 
   /** Adopts the files of a checkpoint, whose `at` is the next state to expand. */
-  resume({ states, at, end, depth }: Checkpoint): void {
-    this.#stored = states;
-    if (at < end) {
+  resume({ states, at: cursor, end, depth }: Checkpoint): void {
+    this.#storedCount = states;
+    if (cursor < end) {
       const level = this.#level(depth, 0);
       this.#levels = [{ ...level, first: end - level.file.extent.bytes / this.#memory.rowSize }];
     }
@@ -43,23 +43,23 @@ export class DiskRows {
   }
 
   get bytes(): number {
-    return this.#new.bytes;
+    return this.#pendingRows.bytes;
   }
 
   /** Drops the levels before the one that contains state `cursor`, and returns the file names of the rest. */
-  filesFrom(at: number): readonly string[] {
-    const current = this.#levels.findLastIndex(({ first }) => first <= at);
+  filesFrom(cursor: number): readonly string[] {
+    const current = this.#levels.findLastIndex(({ first }) => first <= cursor);
     this.#levels = this.#levels.slice(Math.max(0, current));
     return this.#levels.map(({ name }) => name);
   }
 
   add(address: number, count: number): void {
-    this.#new.add(address, count);
+    this.#pendingRows.add(address, count);
   }
 
   copy(first: number, count: number, address: number): void {
-    if (first >= this.#stored) {
-      this.#new.copy(first - this.#stored, count, address);
+    if (first >= this.#storedCount) {
+      this.#pendingRows.copy(first - this.#storedCount, count, address);
       return;
     }
     const { bytes, rowSize } = this.#memory;
@@ -69,7 +69,7 @@ export class DiskRows {
   }
 
   fingerprintOf(number: number): Int32Array {
-    return this.#new.fingerprintOf(number - this.#stored);
+    return this.#pendingRows.fingerprintOf(number - this.#storedCount);
   }
 
   /** There is nothing to do, because a checkpoint deletes the files that are no longer needed. */
@@ -78,20 +78,20 @@ export class DiskRows {
   /** Appends the new rows that are kept to the file for a depth. */
   store(depth: number, isKept: (index: number) => boolean): void {
     const { bytes, rowSize } = this.#memory;
-    const { file, first } = this.#level(depth, this.#stored);
+    const { file, first } = this.#level(depth, this.#storedCount);
     const start = this.#buffer;
     let to = start;
-    for (let index = 0; index < this.#new.count; index++) {
+    for (let index = 0; index < this.#pendingRows.count; index++) {
       if (!isKept(index)) continue;
-      this.#new.copy(index, 1, to);
+      this.#pendingRows.copy(index, 1, to);
       to += rowSize;
       if (to < start + BUFFERED_ROWS * rowSize) continue;
       file.add(bytes.subarray(start, to));
       to = start;
     }
     file.add(bytes.subarray(start, to));
-    this.#new = new Rows(this.#memory);
-    this.#stored = first + file.extent.bytes / rowSize;
+    this.#pendingRows = new Rows(this.#memory);
+    this.#storedCount = first + file.extent.bytes / rowSize;
   }
 
   /** The level for a depth, which is either the last one or a new one. */

@@ -20,7 +20,7 @@ import { FINGERPRINT_BYTES, NewFingerprints } from './new-fingerprints.ts';
 
 /** The minimum time between checkpoints, in seconds and as a multiple of the time that the last one took. */
 const INTERVAL = 1;
-const SHARE = 20;
+const COST_FACTOR = 20;
 
 /** The minimum number of checkpoints within a time limit, so that even a series of short runs makes progress. */
 const CHECKPOINTS = 4;
@@ -30,7 +30,7 @@ const FIXED_ROUNDS = 2 ** 21;
 
 /** The numbers of new states and of fingerprints that may always stay in memory. */
 const MIN_NEW = 2 ** 18;
-const MIN_HELD = 2 ** 20;
+const MIN_IN_MEMORY = 2 ** 20;
 
 /**
  * Files hold the fingerprints and parent pointers of all states, and the rows (encoded states) of two levels. Memory holds the states that
@@ -50,20 +50,20 @@ export class DiskSearch {
   /** The number of states in the last checkpoint. */
   savedStates: number;
   /** The number of stored states, and the number that they represent under symmetry. */
-  #stored = 0;
+  #storedCount = 0;
   #unreduced = 0;
   /** The number of fingerprints at the start of the file that have been evicted from the visited set. */
   #evicted = 0;
   /** The number of fingerprints in the visited set, and the size of the search when they were last counted. */
-  #held = 0;
+  #inMemory = 0;
   #size = 0;
   /** The largest numbers of new states and of fingerprints that have fitted into memory. */
   #maxNew = MIN_NEW;
-  #maxHeld = MIN_HELD;
+  #maxInMemory = MIN_IN_MEMORY;
   /** The number of findings whose index paths have been computed, and so survive a renumbering of states. */
   #fixedPaths = 0;
   #savedAt = 0;
-  #saving = 0;
+  #saveSeconds = 0;
   /** The level being expanded, with the position and time at which it was first seen. */
   #level = { at: 0, end: 0, seconds: 0 };
 
@@ -95,17 +95,17 @@ export class DiskSearch {
 
   *start(): Generator<void, { readonly at: number; readonly end: number }, void> {
     const { search } = this;
-    const { saved } = this.#folder;
-    if (saved !== undefined) {
-      yield* this.#restore(saved);
-      return saved;
+    const { saved: checkpoint } = this.#folder;
+    if (checkpoint !== undefined) {
+      yield* this.#restore(checkpoint);
+      return checkpoint;
     }
     search.start();
     yield* this.#store(0);
     return { at: 0, end: search.size };
   }
 
-  *endRound(at: number, end: number): Generator<void, void, void> {
+  *endRound(cursor: number, end: number): Generator<void, void, void> {
     const { search } = this;
     const { maxStates } = search.goal;
     const startedAt = this.#seconds();
@@ -117,25 +117,26 @@ export class DiskSearch {
     if (search.isAborted) return;
     const isDue = this.#isDue();
     const { isFull, hasTooManyNew } = this.#checkMemory();
-    const isUncertain = this.#evicted > 0 && (search.isOver || search.size < FIXED_ROUNDS);
-    if (at === end || isDue || isFull || hasTooManyNew || isUncertain) yield* this.#store();
+    const mayHaveDuplicates = this.#evicted > 0 && (search.isOver || search.size < FIXED_ROUNDS);
+    if (cursor === end || isDue || isFull || hasTooManyNew || mayHaveDuplicates)
+      yield* this.#store();
     if (search.isAborted) return;
     if (isFull) {
       this.#visited.clear();
-      this.#held = 0;
-      this.#evicted = this.#stored;
+      this.#inMemory = 0;
+      this.#evicted = this.#storedCount;
     }
-    if ((isDue || at === search.size) && !search.isOver) {
-      this.#save(at, end);
+    if ((isDue || cursor === search.size) && !search.isOver) {
+      this.#save(cursor, end);
       this.#savedAt = this.#seconds();
-      this.#saving = this.#savedAt - startedAt;
+      this.#saveSeconds = this.#savedAt - startedAt;
     }
-    this.#showProgress(at, end);
+    this.#showProgress(cursor, end);
   }
 
   #isDue(): boolean {
     const { limits, disk: { interval = INTERVAL } = {} } = this.#options;
-    const pause = Math.max(interval, interval * SHARE * this.#saving);
+    const pause = Math.max(interval, interval * COST_FACTOR * this.#saveSeconds);
     const max = (limits.seconds ?? Infinity) / CHECKPOINTS;
     return this.#seconds() - this.#savedAt >= Math.min(pause, max);
   }
@@ -143,24 +144,28 @@ export class DiskSearch {
   /** Decides whether to free memory by emptying the visited set (`isFull`) or by storing the new states (`hasTooManyNew`). */
   #checkMemory(): { readonly isFull: boolean; readonly hasTooManyNew: boolean } {
     const { search } = this;
-    const added = search.size - this.#stored;
-    this.#held += search.size - this.#size;
+    const newCount = search.size - this.#storedCount;
+    this.#inMemory += search.size - this.#size;
     this.#size = search.size;
-    const { mostKeys } = this.#options.disk ?? {};
-    if (mostKeys !== undefined) return { isFull: this.#held >= mostKeys, hasTooManyNew: false };
+    const { mostKeys: maxFingerprints } = this.#options.disk ?? {};
+    if (maxFingerprints !== undefined)
+      return { isFull: this.#inMemory >= maxFingerprints, hasTooManyNew: false };
     if (!hasMemoryLeft(this.#options))
-      return { isFull: this.#held >= this.#maxHeld, hasTooManyNew: added >= this.#maxNew };
-    this.#maxNew = Math.max(this.#maxNew, added);
-    this.#maxHeld = Math.max(this.#maxHeld, this.#held);
+      return {
+        isFull: this.#inMemory >= this.#maxInMemory,
+        hasTooManyNew: newCount >= this.#maxNew,
+      };
+    this.#maxNew = Math.max(this.#maxNew, newCount);
+    this.#maxInMemory = Math.max(this.#maxInMemory, this.#inMemory);
     return { isFull: false, hasTooManyNew: false };
   }
 
   /** Writes the new states to the files, except duplicates of evicted states. @param depth the depth of the new states */
   *#store(depth = this.search.depth + 1): Generator<void, void, void> {
     const { search } = this;
-    const { found, samples, expander } = search;
+    const { found: findings, samples, expander } = search;
     const { symmetry } = search.compiled;
-    const first = this.#stored;
+    const first = this.#storedCount;
     const fingerprints = new NewFingerprints(search.size - first, (index) =>
       this.#rows.fingerprintOf(first + index),
     );
@@ -171,8 +176,8 @@ export class DiskSearch {
     }
     this.#folder.requireLock();
     // These paths depend on state numbers, which are about to change.
-    for (; this.#fixedPaths < found.length; this.#fixedPaths++)
-      found[this.#fixedPaths] = withFixedPath(found[this.#fixedPaths]!);
+    for (; this.#fixedPaths < findings.length; this.#fixedPaths++)
+      findings[this.#fixedPaths] = withFixedPath(findings[this.#fixedPaths]!);
     const numbers = new Set(search.undecided);
     search.undecided = [];
     let number = first;
@@ -191,18 +196,18 @@ export class DiskSearch {
     fingerprints.store(file);
     this.#rows.store(depth, isKept);
     this.#parents.store(isKept);
-    this.#stored = number;
+    this.#storedCount = number;
     this.#unreduced = expander.unreduced;
     search.size = number;
     this.#size = number;
   }
 
-  #save(at: number, end: number): void {
-    const { depth, levels, found, samples, expander } = this.search;
+  #save(cursor: number, end: number): void {
+    const { depth, levels, found: findings, samples, expander } = this.search;
     this.#calls.store(this.#folder.file('calls'));
     const checkpoint: Checkpoint = {
-      states: this.#stored,
-      at,
+      states: this.#storedCount,
+      at: cursor,
       end,
       depth,
       levels,
@@ -211,7 +216,7 @@ export class DiskSearch {
       transitions: expander.transitions,
       taken: Array.from(expander.taken(), (times) => times ?? 0),
       cuts: [...expander.pruned],
-      found: found.map(({ property, indexPath, step }) => ({
+      found: findings.map(({ property, indexPath, step }) => ({
         property,
         indexPath: indexPath(),
         step,
@@ -219,24 +224,24 @@ export class DiskSearch {
       apart: samples.stride,
       sampled: samples.states.map((state) => [...state]),
     };
-    this.#folder.save(checkpoint, ['keys', 'origins', 'calls', ...this.#rows.filesFrom(at)]);
-    this.savedStates = this.#stored;
+    this.#folder.save(checkpoint, ['keys', 'origins', 'calls', ...this.#rows.filesFrom(cursor)]);
+    this.savedStates = this.#storedCount;
     this.search.mustAdvance = false;
   }
 
-  *#restore(saved: Checkpoint): Generator<void, void, void> {
+  *#restore(checkpoint: Checkpoint): Generator<void, void, void> {
     const { search } = this;
-    const { states } = saved;
+    const { states } = checkpoint;
     const megabytes = this.#folder.bytes / 2 ** 20;
     search.size = states;
     search.disk = { megabytes, share: 0, secondsLeft: 0, isRestoring: true };
     try {
-      for (const share of this.#calls.replay(this.#folder.file('calls'))) {
-        if (share === undefined) throw this.#folder.replayMismatch;
+      for (const fraction of this.#calls.replay(this.#folder.file('calls'))) {
+        if (fraction === undefined) throw this.#folder.replayMismatch;
         const seconds = this.#seconds();
-        const secondsLeft = (seconds * (1 - share)) / share;
+        const secondsLeft = (seconds * (1 - fraction)) / fraction;
         search.restored = { states, seconds };
-        search.disk = { megabytes, share, secondsLeft, isRestoring: true };
+        search.disk = { megabytes, share: fraction, secondsLeft, isRestoring: true };
         yield;
         if (search.isOver) break;
       }
@@ -245,33 +250,41 @@ export class DiskSearch {
       this.#folder.requireSameReadings();
     }
     if (search.isOver) search.restored = undefined;
-    else this.#resume(saved);
+    else this.#resume(checkpoint);
   }
 
-  #resume(saved: Checkpoint): void {
+  #resume(checkpoint: Checkpoint): void {
     const { search } = this;
-    const { states, depth, levels, found, apart, sampled, unreduced } = saved;
+    const {
+      states,
+      depth,
+      levels,
+      found: findings,
+      apart: stride,
+      sampled: sampleStates,
+      unreduced,
+    } = checkpoint;
     search.restored = { states, seconds: this.#seconds() };
     search.disk = undefined;
     search.depth = depth;
     search.levels.push(...levels);
     search.found.push(
-      ...found.map(({ indexPath, ...one }) => ({
+      ...findings.map(({ indexPath, ...finding }) => ({
         step: undefined,
-        ...one,
+        ...finding,
         indexPath: () => indexPath,
       })),
     );
-    search.samples.stride = apart;
-    search.samples.states = sampled.map((state) => Int32Array.from(state));
-    search.expander.resume(saved.transitions, saved.taken, saved.cuts);
+    search.samples.stride = stride;
+    search.samples.states = sampleStates.map((state) => Int32Array.from(state));
+    search.expander.resume(checkpoint.transitions, checkpoint.taken, checkpoint.cuts);
     search.expander.unreduced = unreduced;
-    this.#rows.resume(saved);
-    this.#stored = states;
+    this.#rows.resume(checkpoint);
+    this.#storedCount = states;
     this.#size = states;
     this.#unreduced = unreduced;
     this.#evicted = states;
-    this.#fixedPaths = found.length;
+    this.#fixedPaths = findings.length;
   }
 
   /** `lacking` gives the memory limit to resume with, if memory ran out. */
@@ -287,13 +300,13 @@ export class DiskSearch {
     };
   }
 
-  #showProgress(at: number, end: number): void {
+  #showProgress(cursor: number, end: number): void {
     const seconds = this.#seconds();
-    if (this.#level.end !== end) this.#level = { at, end, seconds };
-    const share = (at - this.#level.at) / Math.max(1, end - this.#level.at);
-    const passed = seconds - this.#level.seconds;
-    const secondsLeft = share === 0 ? 0 : (passed * (1 - share)) / share;
-    this.search.disk = { megabytes: this.#folder.bytes / 2 ** 20, share, secondsLeft };
+    if (this.#level.end !== end) this.#level = { at: cursor, end, seconds };
+    const fraction = (cursor - this.#level.at) / Math.max(1, end - this.#level.at);
+    const elapsed = seconds - this.#level.seconds;
+    const secondsLeft = fraction === 0 ? 0 : (elapsed * (1 - fraction)) / fraction;
+    this.search.disk = { megabytes: this.#folder.bytes / 2 ** 20, share: fraction, secondsLeft };
   }
 
   /** Finalises the counts of a search that was stopped. @throws UsageError if another process has taken over the folder */
@@ -302,7 +315,7 @@ export class DiskSearch {
     const { search } = this;
     if (this.#evicted === 0 || search.disk?.isRestoring) return;
     // The states that are not yet stored may include duplicates.
-    search.size = this.#stored;
+    search.size = this.#storedCount;
     search.expander.unreduced = this.#unreduced;
   }
 }

@@ -80,19 +80,19 @@ interface Manifest {
 export class Folder {
   readonly #path: string;
   readonly #inputs: SearchInputs;
-  readonly #holds: string;
+  readonly #version: string;
   readonly #lock: Lock;
   /** The checkpoint that the folder held when it was opened, if any. */
   saved: Checkpoint | undefined;
   /** Whether the search restarts because another version of Holds wrote the folder. */
   isOutdated: true | undefined;
   readonly #files = new Map<string, AppendOnlyFile>();
-  #readings: Manifest['readings'] = {};
+  #inputDigests: Manifest['readings'] = {};
 
-  private constructor(path: string, inputs: SearchInputs, holds: string, lock: Lock) {
+  private constructor(path: string, inputs: SearchInputs, version: string, lock: Lock) {
     this.#path = path;
     this.#inputs = inputs;
-    this.#holds = holds;
+    this.#version = version;
     this.#lock = lock;
   }
 
@@ -105,9 +105,12 @@ export class Folder {
   static async open(
     path: string,
     inputs: SearchInputs,
-    { holds = '', isAlone = false }: { holds?: string | undefined; isAlone?: boolean } = {},
+    {
+      holds: version = '',
+      isAlone = false,
+    }: { holds?: string | undefined; isAlone?: boolean } = {},
   ): Promise<Folder> {
-    const folder = new Folder(path, inputs, holds, await lockFolder(path, isAlone));
+    const folder = new Folder(path, inputs, version, await lockFolder(path, isAlone));
     try {
       folder.#read();
       return folder;
@@ -145,13 +148,13 @@ export class Folder {
 
   /** @throws UsageError if an environment variable or file that the model reads has changed since the checkpoint */
   requireSameReadings(): void {
-    const now = inputDigests();
-    const changed = Object.entries(this.#readings).find(
-      ([name, found]) => (now[name] ?? found) !== found,
+    const digests = inputDigests();
+    const changedInput = Object.entries(this.#inputDigests).find(
+      ([name, digest]) => (digests[name] ?? digest) !== digest,
     );
-    if (changed !== undefined)
+    if (changedInput !== undefined)
       throw this.#unusable(
-        `the model reads ${changed[0]}, which has changed since the search started. Change it back, choose another folder, or delete this one`,
+        `the model reads ${changedInput[0]}, which has changed since the search started. Change it back, choose another folder, or delete this one`,
       );
   }
 
@@ -167,15 +170,15 @@ export class Folder {
     for (const name of names) this.file(name).sync();
     const manifest: Manifest = {
       question: this.#inputs,
-      holds: this.#holds,
+      holds: this.#version,
       readings: inputDigests(),
       progress,
       files: fromKeys(names, (name) => this.file(name).extent),
     };
-    const text = JSON.stringify(manifest);
+    const json = JSON.stringify(manifest);
     const path = join(this.#path, CHECKPOINT);
     detectingDiskFull(() =>
-      writeFileSync(`${path}.next`, `${FORMAT} ${crc32(text)}\n${text}`, { flush: true }),
+      writeFileSync(`${path}.next`, `${FORMAT} ${crc32(json)}\n${json}`, { flush: true }),
     );
     renameSync(`${path}.next`, path);
     syncFolder(this.#path);
@@ -189,33 +192,33 @@ export class Folder {
       return;
     }
     const { format, manifest } = this.#manifest(readFileSync(path, 'utf8'));
-    if (format !== FORMAT || manifest.holds !== this.#holds) this.isOutdated = true;
-    const different = Object.entries(this.#inputs).find(
+    if (format !== FORMAT || manifest.holds !== this.#version) this.isOutdated = true;
+    const mismatch = Object.entries(this.#inputs).find(
       // The program's digest covers Holds itself, so it always differs in an outdated folder.
-      ([part, text]) => manifest.question[part] !== text && !(this.isOutdated && part === PROGRAM),
+      ([part, json]) => manifest.question[part] !== json && !(this.isOutdated && part === PROGRAM),
     );
-    if (different !== undefined)
+    if (mismatch !== undefined)
       throw this.#unusable(
-        `it holds a search with a different ${different[0]}. Choose another folder, or delete this one`,
+        `it holds a search with a different ${mismatch[0]}. Choose another folder, or delete this one`,
       );
     if (this.isOutdated) {
       this.clear();
       return;
     }
-    this.#readings = manifest.readings;
+    this.#inputDigests = manifest.readings;
     this.requireSameReadings();
     this.#keepOnly([CHECKPOINT, ...Object.keys(manifest.files)]);
-    for (const [name, written] of Object.entries(manifest.files)) {
+    for (const [name, extent] of Object.entries(manifest.files)) {
       const filePath = join(this.#path, name);
-      const file = existsSync(filePath) ? new AppendOnlyFile(filePath, written) : undefined;
+      const file = existsSync(filePath) ? new AppendOnlyFile(filePath, extent) : undefined;
       if (file !== undefined) this.#files.set(name, file);
       if (!file?.isIntact) throw this.#damaged(name);
     }
     this.saved = manifest.progress;
   }
 
-  #manifest(text: string): { readonly format: number; readonly manifest: Manifest } {
-    const [, format = FORMAT, sum, manifest = ''] = /^(\d+) (\d+)\n(.*)$/s.exec(text) ?? [];
+  #manifest(json: string): { readonly format: number; readonly manifest: Manifest } {
+    const [, format = FORMAT, sum, manifest = ''] = /^(\d+) (\d+)\n(.*)$/s.exec(json) ?? [];
     if (![FORMAT, ...OUTDATED].includes(Number(format)))
       throw this.#unusable('it was written by another version of Holds');
     if (Number(sum) !== crc32(manifest)) throw this.#damaged(CHECKPOINT);

@@ -38,15 +38,15 @@ interface Owner {
  */
 export class Lock {
   readonly name: string;
-  readonly #text: string;
+  readonly #contents: string;
   readonly #folder: string;
   #heartbeat: Worker | undefined;
   readonly #start: NodeJS.Timeout;
 
-  private constructor(folder: string, name: string, text: string) {
+  private constructor(folder: string, name: string, contents: string) {
     this.#folder = folder;
     this.name = name;
-    this.#text = text;
+    this.#contents = contents;
     for (const name of readdirSync(folder))
       if (isLock(name) && name !== this.name) rmSync(join(folder, name), { force: true });
     // A short search needs no heartbeat thread.
@@ -65,43 +65,43 @@ export class Lock {
    * @param isSoleUser whether the caller knows that no other process uses the folder
    * @throws Error if the folder cannot be written
    */
-  static async acquire(folder: string, isAlone: boolean): Promise<Lock | Owner> {
+  static async acquire(folder: string, isSoleUser: boolean): Promise<Lock | Owner> {
     for (;;) {
       const names = readdirSync(folder);
       const owner = ownerIn(folder, names);
-      if (owner !== undefined && !hasEnded(owner) && !isAlone) {
+      if (owner !== undefined && !hasEnded(owner) && !isSoleUser) {
         process.stderr.write(
           `Process ${owner.pid} on ${owner.host} may still be using ${folder}. Waiting up to ${TIMEOUT / 1000} seconds for its heartbeat.\n`,
         );
         if (await changesWithinTimeout(folder)) return ownerIn(folder) ?? owner;
       }
       const name = `process-${1 + Math.max(0, ...names.map(numberIn))}`;
-      const text = JSON.stringify({
+      const contents = JSON.stringify({
         host: hostname(),
         pid: process.pid,
         pids: pidNamespace(),
         since: Date.now(),
       } satisfies Owner);
       // If several processes take over at once, only one of them succeeds in creating the file.
-      if (tryCreate(join(folder, name), text)) return new Lock(folder, name, text);
+      if (tryCreate(join(folder, name), contents)) return new Lock(folder, name, contents);
     }
   }
 
   /** False if another process took over while this one was suspended. */
   get isHeld(): boolean {
-    return readdirSync(this.#folder).filter(isLock).join() === this.name && this.#isOwn;
+    return readdirSync(this.#folder).filter(isLock).join() === this.name && this.#hasOwnContents;
   }
 
   /** Compares the contents, because a later owner may reuse the file name. */
-  get #isOwn(): boolean {
+  get #hasOwnContents(): boolean {
     const path = join(this.#folder, this.name);
-    return existsSync(path) && readFileSync(path, 'utf8') === this.#text;
+    return existsSync(path) && readFileSync(path, 'utf8') === this.#contents;
   }
 
   release(): void {
     clearTimeout(this.#start);
     void this.#heartbeat?.terminate();
-    if (this.#isOwn) rmSync(join(this.#folder, this.name), { force: true });
+    if (this.#hasOwnContents) rmSync(join(this.#folder, this.name), { force: true });
   }
 }
 
@@ -122,9 +122,9 @@ function ownerIn(folder: string, names = readdirSync(folder)): Owner | undefined
 }
 
 /** Creates a lock file. Returns false if it already exists. */
-function tryCreate(path: string, text: string): boolean {
+function tryCreate(path: string, contents: string): boolean {
   try {
-    writeFileSync(path, text, { flag: 'wx' });
+    writeFileSync(path, contents, { flag: 'wx' });
     return true;
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'EEXIST') return false;
@@ -142,7 +142,7 @@ async function changesWithinTimeout(folder: string): Promise<boolean> {
       })
       .join();
   const before = state();
-  for (let waited = 0; waited < TIMEOUT; waited += HEARTBEAT / 4) {
+  for (let elapsed = 0; elapsed < TIMEOUT; elapsed += HEARTBEAT / 4) {
     await sleep(HEARTBEAT / 4);
     if (state() !== before) return true;
   }

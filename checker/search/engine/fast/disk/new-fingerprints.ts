@@ -23,14 +23,14 @@ export class NewFingerprints {
   readonly #ends: Uint32Array;
   /** The position of each fingerprint, in order of discovery. */
   readonly #positions: Uint32Array;
-  readonly #areKnown: Uint8Array;
+  readonly #duplicateFlags: Uint8Array;
 
   constructor(count: number, fingerprintOf: (index: number) => Int32Array) {
     const bits = Math.max(1, Math.min(MAX_BITS, Math.ceil(Math.log2(count + 1))));
     this.#shift = 32 - bits;
     this.#ints = new Uint32Array(INTS * count);
     this.#positions = new Uint32Array(count);
-    this.#areKnown = new Uint8Array(count);
+    this.#duplicateFlags = new Uint8Array(count);
     const ends = new Uint32Array(2 ** bits + 1);
     for (let index = 0; index < count; index++)
       ends[(fingerprintOf(index)[0]! >>> this.#shift) + 1]!++;
@@ -49,9 +49,9 @@ export class NewFingerprints {
 
   /** Marks the fingerprints that occur among the first `count` in a file, yielding regularly. */
   *compare(file: AppendOnlyFile, count: number): Generator<void, void, void> {
-    const old = new Uint32Array(INTS * Math.min(CHUNK, count));
+    const storedInts = new Uint32Array(INTS * Math.min(CHUNK, count));
     for (let first = 0; first < count; first += CHUNK) {
-      const part = old.subarray(0, INTS * Math.min(CHUNK, count - first));
+      const part = storedInts.subarray(0, INTS * Math.min(CHUNK, count - first));
       file.read(FINGERPRINT_BYTES * first, part);
       this.#mark(part);
       yield;
@@ -59,35 +59,35 @@ export class NewFingerprints {
   }
 
   /** This is a hot loop. Stored fingerprints are mostly sorted too, so its memory accesses are nearly sequential. */
-  #mark(old: Uint32Array): void {
+  #mark(storedInts: Uint32Array): void {
     const ints = this.#ints;
     const ends = this.#ends;
     const shift = this.#shift;
-    for (let index = 0; index < old.length; index += INTS) {
-      const first = old[index]!;
+    for (let index = 0; index < storedInts.length; index += INTS) {
+      const first = storedInts[index]!;
       const bucket = first >>> shift;
       const end = ends[bucket]!;
       for (let position = bucket === 0 ? 0 : ends[bucket - 1]!; position < end; position++)
         if (
           ints[INTS * position] === first &&
-          ints[INTS * position + 1] === old[index + 1] &&
-          ints[INTS * position + 2] === old[index + 2]
+          ints[INTS * position + 1] === storedInts[index + 1] &&
+          ints[INTS * position + 2] === storedInts[index + 2]
         )
-          this.#areKnown[position] = 1;
+          this.#duplicateFlags[position] = 1;
     }
   }
 
   /** Whether `compare` found a fingerprint in the file. @param index its position in order of discovery */
   isKnown(index: number): boolean {
-    return this.#areKnown[this.#positions[index]!] === 1;
+    return this.#duplicateFlags[this.#positions[index]!] === 1;
   }
 
   /** Appends the fingerprints that `compare` did not find to the file. */
   store(file: AppendOnlyFile): void {
     const ints = this.#ints;
     let to = 0;
-    for (let position = 0; position < this.#areKnown.length; position++) {
-      if (this.#areKnown[position] === 1) continue;
+    for (let position = 0; position < this.#duplicateFlags.length; position++) {
+      if (this.#duplicateFlags[position] === 1) continue;
       for (let int = 0; int < INTS; int++) ints[to++] = ints[INTS * position + int]!;
     }
     file.add(ints.subarray(0, to));

@@ -45,8 +45,8 @@ export class Abstractions {
   indexOf(state: Int32Array, index: number): number {
     const part = this.#parts[index]!;
     const key = part.keyIn(state);
-    const known = this.#indices[index]!.get(key);
-    if (known !== undefined) return known;
+    const cached = this.#indices[index]!.get(key);
+    if (cached !== undefined) return cached;
     this.#indices[index]!.set(key, this.all.length);
     return this.all.push(this.#abstractionOf(part, state)) - 1;
   }
@@ -69,8 +69,8 @@ export class Abstractions {
 
   #fieldValue(column: number, json: Json): FieldValue {
     const content = mix(hashOf(json, hashNumber), column);
-    const known = this.#fields.get(content);
-    if (known?.column === column) return known;
+    const cached = this.#fields.get(content);
+    if (cached?.column === column) return cached;
     const value = { column, content, json };
     this.#fields.set(content, value);
     return value;

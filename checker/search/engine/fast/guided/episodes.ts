@@ -12,26 +12,26 @@ import { StepCauses } from './step-causes.ts';
  * episodes are faster than separate searches would be. The last episode lasts until the search ends.
  */
 export class Episodes implements OpenStates {
-  readonly #shared: EpisodeContext;
-  readonly #later: Episode[];
+  readonly #context: EpisodeContext;
+  readonly #remainingEpisodes: Episode[];
   #current: RarestFirst;
   /** The size of the search at which the current episode ends. */
   #end: number;
   /** The number of initial states, once they have all been added. */
-  #initial: number | undefined;
+  #initialCount: number | undefined;
 
-  constructor(search: Search, [first, ...later]: readonly Episode[], seed: number) {
+  constructor(search: Search, [first, ...remainingEpisodes]: readonly Episode[], seed: number) {
     if (first === undefined) throw new Error('a round has no episode');
     const { compiled } = search;
-    this.#shared = {
+    this.#context = {
       search,
       records: new StateRecords(compiled),
       causes: new StepCauses(compiled.labels),
       extractors: featureExtractors(),
       random: randomNumbers(seed),
     };
-    this.#later = later;
-    this.#current = new RarestFirst(this.#shared, first.heuristic);
+    this.#remainingEpisodes = remainingEpisodes;
+    this.#current = new RarestFirst(this.#context, first.heuristic);
     this.#end = first.states;
   }
 
@@ -44,14 +44,14 @@ export class Episodes implements OpenStates {
   }
 
   pop(): number | undefined {
-    const { search } = this.#shared;
-    this.#initial ??= search.size;
-    const next = search.size >= this.#end ? this.#later.shift() : undefined;
+    const { search } = this.#context;
+    this.#initialCount ??= search.size;
+    const next = search.size >= this.#end ? this.#remainingEpisodes.shift() : undefined;
     if (next !== undefined) {
       search.forgetVisited();
       this.#end += next.states;
-      this.#current = new RarestFirst(this.#shared, next.heuristic);
-      for (let state = 0; state < this.#initial; state++) this.#current.push(state);
+      this.#current = new RarestFirst(this.#context, next.heuristic);
+      for (let state = 0; state < this.#initialCount; state++) this.#current.push(state);
     }
     return this.#current.pop();
   }

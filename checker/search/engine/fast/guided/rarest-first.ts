@@ -33,7 +33,7 @@ export interface EpisodeContext {
  */
 export class RarestFirst implements OpenStates {
   length = 0;
-  readonly #shared: EpisodeContext;
+  readonly #context: EpisodeContext;
   readonly #heuristic: Heuristic;
   readonly #rarity: Rarity;
   readonly #queue: BucketQueue;
@@ -41,7 +41,7 @@ export class RarestFirst implements OpenStates {
    * The latest logarithmic feature count from `Rarity.measure`, indexed by a hash of the state's features (its cell). Counts only rise, so
    * it is a lower bound.
    */
-  readonly #doublings = new Uint8Array(TABLE_MASK + 1);
+  readonly #logCounts = new Uint8Array(TABLE_MASK + 1);
   /** The state that was chosen last, or -1, and the number of its new successors. */
   #parent = -1;
   #successors = 0;
@@ -51,23 +51,23 @@ export class RarestFirst implements OpenStates {
   #diveLength = 0;
   #diveEnd = 0;
   /** The id of the process that is isolated during the dive, which avoids its steps and messages. */
-  #isolated: string | undefined;
+  #isolatedId: string | undefined;
 
-  constructor(shared: EpisodeContext, heuristic: Heuristic) {
-    this.#shared = shared;
+  constructor(context: EpisodeContext, heuristic: Heuristic) {
+    this.#context = context;
     this.#heuristic = heuristic;
-    this.#rarity = new Rarity(heuristic.features.map((kind) => shared.extractors[kind]));
-    this.#queue = new BucketQueue(shared.random);
+    this.#rarity = new Rarity(heuristic.features.map((kind) => context.extractors[kind]));
+    this.#queue = new BucketQueue(context.random);
   }
 
   /** Adds an initial state, or the next new successor of the state that was chosen last. The expander must still have that successor. */
   push(state: number): void {
-    const { search, records, causes } = this.#shared;
+    const { search, records, causes } = this.#context;
     records.add(state, search.stateAt(state));
     if (this.#parent >= 0) {
       const label = search.expander.labelOf(this.#successors++);
       records.link(state, this.#parent, causes.causeOf(label), this.#heuristic);
-      if (this.#isolated === undefined || !causes.involves(label, this.#isolated))
+      if (this.#isolatedId === undefined || !causes.involves(label, this.#isolatedId))
         this.#candidates.push(state);
     }
     this.#queue.push(state, this.#minRankOf(state));
@@ -76,13 +76,13 @@ export class RarestFirst implements OpenStates {
 
   pop(): number | undefined {
     if (this.length === 0) return undefined;
-    const { records } = this.#shared;
+    const { records } = this.#context;
     const isDiving = this.#diveLength < this.#diveEnd && this.#candidates.length > 0;
     if (isDiving) this.#diveLength++;
     else this.#beginDive();
     const state = isDiving ? this.#bestCandidate() : this.#bestOfAll();
     // A later dive would probably isolate another process, so this one continues while it finds new features of every kind.
-    if (this.#isolated !== undefined && this.#doublings[records.cellOf(state)] === 0)
+    if (this.#isolatedId !== undefined && this.#logCounts[records.cellOf(state)] === 0)
       this.#diveEnd = Math.min(MAX_DIVE, this.#diveLength + this.#heuristic.dive);
     this.#rarity.countMeasured();
     records.close(state);
@@ -94,24 +94,24 @@ export class RarestFirst implements OpenStates {
   }
 
   #beginDive(): void {
-    const { search, random } = this.#shared;
+    const { search, random } = this.#context;
     const { parts } = search.compiled.stateParts;
     this.#diveLength = 0;
     this.#diveEnd = this.#heuristic.dive;
-    if (this.#heuristic.isolates) this.#isolated = parts[random(parts.length)]?.id;
+    if (this.#heuristic.isolates) this.#isolatedId = parts[random(parts.length)]?.id;
   }
 
   /** Like `#bestOfAll`, this measures the chosen state last. */
   #bestCandidate(): number {
     let best = -1;
-    let lowest = Infinity;
+    let minRank = Infinity;
     let ties = 0;
     for (const state of this.#candidates) {
       const rank = this.#rankOf(state);
-      if (rank > lowest) continue;
-      ties = rank < lowest ? 1 : ties + 1;
-      lowest = rank;
-      if (this.#shared.random(ties) === 0) best = state;
+      if (rank > minRank) continue;
+      ties = rank < minRank ? 1 : ties + 1;
+      minRank = rank;
+      if (this.#context.random(ties) === 0) best = state;
     }
     this.#rankOf(best);
     return best;
@@ -122,7 +122,7 @@ export class RarestFirst implements OpenStates {
     const queue = this.#queue;
     for (;;) {
       const state = queue.pop();
-      if (!this.#shared.records.isOpen(state)) continue;
+      if (!this.#context.records.isOpen(state)) continue;
       const lowerBound = this.#minRankOf(state);
       const rank = lowerBound > queue.rank ? lowerBound : this.#rankOf(state);
       if (rank <= queue.rank) return state;
@@ -131,15 +131,15 @@ export class RarestFirst implements OpenStates {
   }
 
   #minRankOf(state: number): number {
-    const { records } = this.#shared;
-    const doublings = this.#doublings[records.cellOf(state)]!;
-    return PER_DOUBLING * doublings + records.costOf(state, this.#heuristic);
+    const { records } = this.#context;
+    const logCount = this.#logCounts[records.cellOf(state)]!;
+    return PER_DOUBLING * logCount + records.costOf(state, this.#heuristic);
   }
 
   #rankOf(state: number): number {
-    const { records } = this.#shared;
-    const doublings = this.#rarity.measure(records.contextOf(state), records.abstractionsOf(state));
-    this.#doublings[records.cellOf(state)] = doublings;
+    const { records } = this.#context;
+    const logCount = this.#rarity.measure(records.contextOf(state), records.abstractionsOf(state));
+    this.#logCounts[records.cellOf(state)] = logCount;
     return this.#minRankOf(state);
   }
 }

@@ -9,32 +9,32 @@ const MAX_COUNT = 0xffff;
  * each feature (a coarse hash of some processes) in each context (a hash of the history variable).
  */
 export class Rarity {
-  readonly #kinds: readonly Features[];
+  readonly #extractors: readonly Features[];
   readonly #counts = new Uint16Array(TABLE_MASK + 1);
   /** The features of the state that was measured last. */
   readonly #features: number[] = [];
   #length = 0;
-  readonly #ofKind: number[] = [];
+  readonly #buffer: number[] = [];
 
-  constructor(kinds: readonly Features[]) {
-    this.#kinds = kinds;
+  constructor(extractors: readonly Features[]) {
+    this.#extractors = extractors;
   }
 
   /** How common a state is: the sum, over the kinds, of the binary logarithm of the count of its rarest feature. */
   measure(context: number, parts: readonly Abstraction[]): number {
-    let doublings = 0;
+    let logCount = 0;
     this.#length = 0;
-    for (let kind = 0; kind < this.#kinds.length; kind++) {
-      const count = this.#kinds[kind]!(parts, this.#ofKind);
+    for (let kind = 0; kind < this.#extractors.length; kind++) {
+      const count = this.#extractors[kind]!(parts, this.#buffer);
       let minCount = MAX_COUNT;
       for (let index = 0; index < count; index++) {
-        const feature = mix(this.#ofKind[index]!, context + kind) & TABLE_MASK;
+        const feature = mix(this.#buffer[index]!, context + kind) & TABLE_MASK;
         this.#features[this.#length++] = feature;
         minCount = Math.min(minCount, this.#counts[feature]!);
       }
-      doublings += 32 - Math.clz32(minCount);
+      logCount += 32 - Math.clz32(minCount);
     }
-    return doublings;
+    return logCount;
   }
 
   /** Counts the features of the state that was measured last. */

@@ -43,9 +43,9 @@ export function protocolStateParts({ values, processStates, history }: Protocol)
   const processes = values.processes.map(({ roleName: role, id }, index): GuidedPart => {
     const keyIn = (state: Int32Array) => processStates[index]!.localOf(state[index]!);
     const fieldsIn = (state: Int32Array) => {
-      const { status: is, timers } = values.runtimeOf(keyIn(state));
+      const { status, timers } = values.runtimeOf(keyIn(state));
       const local = fieldsOf(canonicalJson(values.local(keyIn(state))));
-      return [...local, ['#is', is], ['#timers', timers]] as const;
+      return [...local, ['#is', status], ['#timers', timers]] as const;
     };
     return { role, id: String(id), keyIn, fieldsIn };
   });
@@ -69,28 +69,28 @@ export function protocolStateParts({ values, processStates, history }: Protocol)
 /** A process of a state-machine model consists of its entries in the Maps that are keyed by process ids. */
 export function systemStateParts(slots: Slots): StateParts {
   const ids = new Set(slots.fields.flatMap(({ keys = [] }) => keys));
-  const shared = slots.fields.filter(({ keys }) => keys === undefined);
+  const sharedFields = slots.fields.filter(({ keys }) => keys === undefined);
   return {
     history: { role: '', keyIn: () => 0, fieldsIn: () => [] },
     parts: [
       ...Array.from(ids, (id) => processOf(id, slots.fields)),
-      ...shared.map((field) => sharedPart(field, slots)),
+      ...sharedFields.map((field) => sharedPart(field, slots)),
     ],
     inFlightIn: () => 0,
   };
 }
 
-function processOf(id: ProcessId, all: readonly Field[]): GuidedPart {
-  const own = all.flatMap((field) => {
+function processOf(id: ProcessId, fields: readonly Field[]): GuidedPart {
+  const entries = fields.flatMap((field) => {
     const index = field.keys?.indexOf(id) ?? -1;
     return index < 0 ? [] : { field, slot: field.slot + index };
   });
   return {
     role: '#process',
     id: String(id),
-    keyIn: (state) => own.reduce((hash, { slot }) => mix(hash, state[slot]!), 0),
+    keyIn: (state) => entries.reduce((hash, { slot }) => mix(hash, state[slot]!), 0),
     fieldsIn: (state) =>
-      own.flatMap(({ field, slot }) => fieldsOf(field.values.jsonOf(state[slot]!), field.name)),
+      entries.flatMap(({ field, slot }) => fieldsOf(field.values.jsonOf(state[slot]!), field.name)),
   };
 }
 

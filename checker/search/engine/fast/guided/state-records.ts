@@ -18,7 +18,7 @@ const HAS_CRASHED = 2;
 /** 1 until the state is expanded. A state that was expanded out of order is still in the queue. */
 const IS_OPEN = 3;
 /** A hash of the abstractions. */
-const ABSTRACT = 4;
+const FEATURE_HASH = 4;
 /** The index of the history's abstraction. Those of the parts follow. */
 const HISTORY = 5;
 
@@ -68,7 +68,7 @@ export class StateRecords {
       hash = (hash + (part === 0 ? mix(all[index]!.shape, 0) : all[index]!.content)) | 0;
     }
     data[offset + IS_OPEN] = 1;
-    data[offset + ABSTRACT] = hash;
+    data[offset + FEATURE_HASH] = hash;
     data[offset + IN_FLIGHT] = this.#compiled.stateParts.inFlightIn(state);
   }
 
@@ -76,12 +76,13 @@ export class StateRecords {
   link(number: number, parent: number, cause: Cause, heuristic: Heuristic): void {
     const { data } = this.#ints;
     const index = number * this.#width;
-    const before = parent * this.#width;
-    const onlySends = cause === 'input' && data[index + ABSTRACT] === data[before + ABSTRACT];
+    const parentIndex = parent * this.#width;
+    const onlySends =
+      cause === 'input' && data[index + FEATURE_HASH] === data[parentIndex + FEATURE_HASH];
     data[index + PATH_COST] =
-      data[before + PATH_COST]! + (onlySends ? 0 : costOfStep(cause, heuristic));
+      data[parentIndex + PATH_COST]! + (onlySends ? 0 : costOfStep(cause, heuristic));
     const isFavoured = cause === 'crash' && heuristic.favoursCrashes;
-    data[index + HAS_CRASHED] = isFavoured ? 1 : data[before + HAS_CRASHED]!;
+    data[index + HAS_CRASHED] = isFavoured ? 1 : data[parentIndex + HAS_CRASHED]!;
   }
 
   isOpen(number: number): boolean {
@@ -102,7 +103,7 @@ export class StateRecords {
   cellOf(number: number): number {
     const { data } = this.#ints;
     const index = number * this.#width;
-    return (data[index + ABSTRACT]! + data[index + HAS_CRASHED]!) & TABLE_MASK;
+    return (data[index + FEATURE_HASH]! + data[index + HAS_CRASHED]!) & TABLE_MASK;
   }
 
   /**

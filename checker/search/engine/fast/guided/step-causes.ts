@@ -37,7 +37,7 @@ const CAUSES: Readonly<Record<Transition['kind'], Cause>> = {
 };
 
 /** The cause of a step, the id of the process that takes it, and the id of the sender of its message. */
-interface Origin {
+interface StepInfo {
   readonly cause: Cause;
   readonly process: string | undefined;
   readonly from: string | undefined;
@@ -47,31 +47,31 @@ interface Origin {
 export class StepCauses {
   readonly #labels: StepLabels;
   /** By label. */
-  readonly #origins: (Origin | undefined)[] = [];
+  readonly #infos: (StepInfo | undefined)[] = [];
 
   constructor(labels: StepLabels) {
     this.#labels = labels;
   }
 
   causeOf(label: number): Cause {
-    return this.#originOf(label).cause;
+    return this.#infoOf(label).cause;
   }
 
   /** Whether a process takes the step, or sent its message. */
   involves(label: number, id: string): boolean {
-    const { process, from } = this.#originOf(label);
+    const { process, from } = this.#infoOf(label);
     return process === id || from === id;
   }
 
-  #originOf(label: number): Origin {
+  #infoOf(label: number): StepInfo {
     // A sparse array would be slow.
-    while (this.#origins.length <= label) this.#origins.push(undefined);
-    this.#origins[label] ??= originOf(this.#labels.transitionOf(label)!);
-    return this.#origins[label];
+    while (this.#infos.length <= label) this.#infos.push(undefined);
+    this.#infos[label] ??= infoOf(this.#labels.transitionOf(label)!);
+    return this.#infos[label];
   }
 }
 
-const originOf = (step: Transition): Origin => ({
+const infoOf = (step: Transition): StepInfo => ({
   cause: CAUSES[step.kind],
   process: 'process' in step ? step.process : undefined,
   from: 'from' in step ? step.from : undefined,

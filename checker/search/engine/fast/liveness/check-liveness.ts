@@ -49,13 +49,13 @@ export async function checkLiveness(
 ): Promise<void> {
   if (!needsGraph(configuration, options) || search.hasEnough) return;
   // The model's results for these states are memoised, so it need not run again.
-  const expanded = search.isAborted ? search.states - search.frontier : search.states;
+  const expandedCount = search.isAborted ? search.states - search.frontier : search.states;
   if (!search.isAborted) {
     const slices = until(decideLiveness(configuration, search, results), () => search.isAborted);
     await runWithin(reserveForLiveness(configuration, options), search, slices, seconds);
   }
-  if (search.isAborted && expanded > 0 && options.signal?.reason !== RESULT_NOT_NEEDED)
-    await checkAfterAbort(configuration, options, search, expanded, results);
+  if (search.isAborted && expandedCount > 0 && options.signal?.reason !== RESULT_NOT_NEEDED)
+    await checkAfterAbort(configuration, options, search, expandedCount, results);
 }
 
 function* until(slices: Generator<void, void, void>, isOver: () => boolean) {
@@ -74,7 +74,7 @@ async function checkAfterAbort(
   results: Map<number, LivenessDecision>,
 ): Promise<void> {
   const isInterrupted = search.stopped === 'interrupted';
-  const finalWork = isInterrupted ? beginFinalWork() : undefined;
+  const finalChecks = isInterrupted ? beginFinalWork() : undefined;
   let isOver = false;
   const check: Stoppable = {
     isCheckingLiveness: true,
@@ -88,7 +88,7 @@ async function checkAfterAbort(
   };
   const slices = until(
     checkPrefixes(configuration, search, states, results),
-    () => isOver || finalWork?.isEnded() === true,
+    () => isOver || finalChecks?.isEnded() === true,
   );
   const options = {
     limits: limitsOfLivenessCheck(limits, search.stopped),
@@ -98,7 +98,7 @@ async function checkAfterAbort(
   try {
     await runWithin(options, check, slices);
   } finally {
-    finalWork?.done();
+    finalChecks?.done();
   }
 }
 
@@ -111,9 +111,9 @@ function* checkPrefixes(
 ): Generator<void, void, void> {
   for (let max = FIRST_PREFIX; ; max *= GROWTH) {
     yield* decideLiveness(configuration, search, results, Math.min(max, states));
-    const isOpen = configuration.properties.some(
+    const hasUndecided = configuration.properties.some(
       ({ kind }, property) => isLiveness(kind) && !isDecided(results, property),
     );
-    if (!isOpen || max >= states) return;
+    if (!hasUndecided || max >= states) return;
   }
 }

@@ -13,7 +13,7 @@ import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
-import { walkToPath } from '../search/path.ts';
+import { traceToPath } from '../search/path.ts';
 import type { RecordedWalk } from '../search/random-walk.ts';
 import type { Search } from '../search/search.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
@@ -29,13 +29,13 @@ export function walkChecker(
   options: SearchOptions,
   search: Search,
   results: Map<number, LivenessDecision>,
-): ((walked: RecordedWalk) => void) | undefined {
+): ((recording: RecordedWalk) => void) | undefined {
   if (!configuration.properties.some(({ kind }) => isLiveness(kind))) return undefined;
   const isEnough = stopConditionFor(configuration, options);
-  return (walked) => {
-    if (!checkWalk(configuration, search.compiled, walked, results)) return;
-    const found = search.found.map(({ property }) => property);
-    if (isEnough([...found, ...results.keys()])) search.end();
+  return (recording) => {
+    if (!checkWalk(configuration, search.compiled, recording, results)) return;
+    const decidedProperties = search.found.map(({ property }) => property);
+    if (isEnough([...decidedProperties, ...results.keys()])) search.end();
   };
 }
 
@@ -46,47 +46,47 @@ export function walkChecker(
 function checkWalk(
   { properties, model }: Configuration,
   compiled: CompiledModel,
-  walked: RecordedWalk,
+  recording: RecordedWalk,
   results: Map<number, LivenessDecision>,
 ): boolean {
-  const open = compiled.propertyChecker.obligations.filter(
+  const obligations = compiled.propertyChecker.obligations.filter(
     ({ property }) => !results.has(property),
   );
-  if (open.length === 0 || walked.states.length === 0) return false;
-  const { graph, edges, states } = graphOf(walked);
+  if (obligations.length === 0 || recording.states.length === 0) return false;
+  const { graph, edges, states } = graphOf(recording);
   const fairTerms = new FairTerms(model);
-  const before = results.size;
-  for (const predicate of open) {
+  const previousCount = results.size;
+  for (const predicate of obligations) {
     const { kind, fairness = [] } = properties[predicate.property]!;
     if (!isLiveness(kind) || kind === 'formula' || results.has(predicate.property)) continue;
-    const fair = fairClasses(compiled, fairness, fairTerms, new Set(graph.labels));
-    const decision = decide(graph, fair, obligationOf(predicate, kind, states));
+    const constraints = fairClasses(compiled, fairness, fairTerms, new Set(graph.labels));
+    const decision = decide(graph, constraints, obligationOf(predicate, kind, states));
     if (decision.verdict !== 'violated') continue;
     const { source, stem, cycle } = decision.lasso;
-    const prefix = walked.steps.slice(
+    const prefix = recording.steps.slice(
       0,
-      walked.states.findIndex(({ state }) => state === states[source]),
+      recording.states.findIndex(({ state }) => state === states[source]),
     );
     const steps = [...prefix, ...[...stem, ...cycle].map((edge) => edges[edge]!)];
-    const start = walked.states[0]!.state;
-    const path = walkToPath(compiled, { start, steps });
+    const start = recording.states[0]!.state;
+    const path = traceToPath(compiled, { start, steps });
     results.set(predicate.property, {
       kind: 'found',
       path: { ...path, loop: prefix.length + stem.length },
       approach: { start, steps: prefix },
     });
   }
-  return results.size > before;
+  return results.size > previousCount;
 }
 
 /** The graph of the states that a walk expanded. An extra last state, about which nothing is known, stands for all other states. */
-function graphOf({ states: walked }: RecordedWalk): {
+function graphOf({ states: recording }: RecordedWalk): {
   readonly graph: Graph;
   readonly edges: readonly VectorSuccessor[];
   readonly states: readonly Int32Array[];
 } {
   const numbers = new Map<string, number>();
-  const distinct = walked.filter(({ state }) => {
+  const distinct = recording.filter(({ state }) => {
     const key = state.join();
     return !numbers.has(key) && numbers.set(key, numbers.size);
   });
@@ -130,12 +130,12 @@ function obligationOf(
   operator: Obligation['operator'],
   states: readonly Int32Array[],
 ): Obligation {
-  const met = states.map((state) => predicate.isMet(state));
-  const raised = states.map((state) => predicate.isTriggered(state));
+  const isMetAt = states.map((state) => predicate.isMet(state));
+  const isTriggeredAt = states.map((state) => predicate.isTriggered(state));
   return {
     operator,
-    isMet: (state) => met[state] ?? true,
-    isTriggered: (state) => raised[state] ?? false,
-    isEverTriggered: raised.includes(true),
+    isMet: (state) => isMetAt[state] ?? true,
+    isTriggered: (state) => isTriggeredAt[state] ?? false,
+    isEverTriggered: isTriggeredAt.includes(true),
   };
 }

@@ -43,20 +43,20 @@ export function* decideLiveness(
   const { compiled } = search;
   const obligations = yield* evaluateObligations(configuration, search, states);
   const { formulas } = compiled.propertyChecker;
-  const isWanted = (state: number) =>
+  const needsEdges = (state: number) =>
     formulas.length > 0 || obligations.some((obligation) => mayBePending(obligation, state));
-  const graph = yield* buildStateGraph(search, states, isWanted);
+  const graph = yield* buildStateGraph(search, states, needsEdges);
   for (const [property, { name, kind, fairness = [] }] of configuration.properties.entries()) {
     if (!isLiveness(kind) || isDecided(results, property)) continue;
-    const fair = fairClasses(compiled, fairness, new FairTerms(configuration.model));
+    const constraints = fairClasses(compiled, fairness, new FairTerms(configuration.model));
     const formula = formulas.find((candidate) => candidate.property === property);
-    const ofProperty = obligations.filter((obligation) => obligation.property === property);
+    const ownObligations = obligations.filter((obligation) => obligation.property === property);
     const decision =
       formula === undefined
-        ? yield* decideAll(graph, fair, ofProperty)
+        ? yield* decideAll(graph, constraints, ownObligations)
         : yield* decideFormula(
             graph,
-            fair,
+            constraints,
             name,
             formula.formula,
             yield* evaluateLetters(search, graph, formula),
@@ -68,12 +68,12 @@ export function* decideLiveness(
 /** Decides a property from its obligations, of which there is one for each process or pair of processes. */
 function* decideAll(
   graph: Graph,
-  fair: FairnessConstraints,
+  constraints: FairnessConstraints,
   obligations: readonly Obligation[],
 ): Generator<void, Verdict, void> {
   let decision: Verdict = { verdict: 'holds' };
   for (const obligation of obligations) {
-    const verdict = decide(graph, fair, obligation);
+    const verdict = decide(graph, constraints, obligation);
     // Do not yield before a violation is stored, because the time limit may already have passed.
     if (verdict.verdict === 'violated') return verdict;
     if (verdict.verdict !== 'holds') decision = verdict;
@@ -105,27 +105,27 @@ class EvaluatedObligation implements Obligation {
   readonly operator: Obligation['operator'];
   isEverTriggered = false;
   readonly #predicate: LivenessPredicate;
-  readonly #met: BitSet;
-  readonly #raised: BitSet;
+  readonly #goalStates: BitSet;
+  readonly #triggerStates: BitSet;
 
   constructor(predicate: LivenessPredicate, operator: Obligation['operator'], states: number) {
     this.property = predicate.property;
     this.operator = operator;
     this.#predicate = predicate;
-    this.#met = new BitSet(states);
-    this.#raised = new BitSet(states);
+    this.#goalStates = new BitSet(states);
+    this.#triggerStates = new BitSet(states);
   }
 
-  readonly isMet = (state: number): boolean => this.#met.has(state);
-  readonly isTriggered = (state: number): boolean => this.#raised.has(state);
+  readonly isMet = (state: number): boolean => this.#goalStates.has(state);
+  readonly isTriggered = (state: number): boolean => this.#triggerStates.has(state);
 
   evaluate(state: number, vector: Int32Array): void {
     const isMet = this.#predicate.isMet(vector);
-    if (isMet) this.#met.add(state);
+    if (isMet) this.#goalStates.add(state);
     // An obligation that is met in the state that triggers (raises) it is discharged at once, so only `isEverTriggered` matters.
     if ((isMet && this.isEverTriggered) || !this.#predicate.isTriggered(vector)) return;
     this.isEverTriggered = true;
-    if (!isMet) this.#raised.add(state);
+    if (!isMet) this.#triggerStates.add(state);
   }
 }
 
@@ -162,16 +162,16 @@ function decisionOf(
 function explainUndecided(
   { bounds }: Configuration,
   { expander, stopped }: Search,
-  isEverRaised: boolean,
+  isEverTriggered: boolean,
 ): { readonly reason?: string } {
   if (stopped !== undefined) return {};
   const { pruned } = expander;
-  const pruning = bounds.filter((_, bound) => (pruned[bound] ?? 0) > 0);
-  const names = pruning.map(({ name }) => name).join(' or ');
-  const hasGuard = pruning.some(({ measure }) => ['each', 'state'].includes(measure.over));
+  const pruningBounds = bounds.filter((_, bound) => (pruned[bound] ?? 0) > 0);
+  const names = pruningBounds.map(({ name }) => name).join(' or ');
+  const hasGuard = pruningBounds.some(({ measure }) => ['each', 'state'].includes(measure.over));
   const cause = `an execution can reach a state in which a bound (${names}) prunes a transition, so its continuation is unknown${hasGuard ? GUARD_ADVICE : ''}`;
   return {
-    reason: isEverRaised
+    reason: isEverTriggered
       ? `before it is settled, ${cause}`
       : `no state within the bounds triggers it, and ${cause}`,
   };

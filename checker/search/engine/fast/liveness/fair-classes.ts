@@ -15,14 +15,14 @@ export function fairClasses(
   labels: Iterable<number> = allLabels(compiled),
 ): FairClasses {
   const ids = new Map<string, number>();
-  const strong: boolean[] = [];
+  const isStrongByClass: boolean[] = [];
   const families: number[] = [];
-  const idOf = (key: string, isStrong: boolean, mentioned: number): number => {
-    const known = ids.get(key);
-    if (known !== undefined) return known;
-    ids.set(key, strong.length);
-    families.push(mentioned);
-    return strong.push(isStrong) - 1;
+  const idOf = (key: string, isStrong: boolean, familyMask: number): number => {
+    const existingId = ids.get(key);
+    if (existingId !== undefined) return existingId;
+    ids.set(key, isStrongByClass.length);
+    families.push(familyMask);
+    return isStrongByClass.push(isStrong) - 1;
   };
   const classesOf: (readonly number[])[] = [];
   for (const label of labels) {
@@ -31,18 +31,18 @@ export function fairClasses(
     const message = compiled.messageOf(label);
     classesOf[label] = fairness.flatMap(({ strength, terms }, assumption) =>
       terms.flatMap((term, number) => {
-        const found = fairTerms.classOf(term, transition);
-        if (found === undefined) return [];
+        const match = fairTerms.classOf(term, transition);
+        if (match === undefined) return [];
         const isStrong = strength === 'strong';
-        const name = `${assumption} ${number} ${found.key}`;
+        const name = `${assumption} ${number} ${match.key}`;
         // The id is needed because different messages can be formatted identically: a rising number that is `none` may appear as 0.
-        return found.isSingleMessage && message !== undefined
+        return match.isSingleMessage && message !== undefined
           ? [idOf(`${name} ${message.id}`, isStrong, message.families)]
           : [idOf(name, isStrong, 0)];
       }),
     );
   }
-  return { classesOf, strong, families };
+  return { classesOf, strong: isStrongByClass, families };
 }
 
 function* allLabels(compiled: CompiledModel): Generator<number, void, void> {

@@ -14,28 +14,28 @@ export function* evaluateLetters(
   { predicates }: FormulaPredicates,
 ): Generator<void, Valuation, void> {
   const { starts, targets } = graph;
-  const holds = predicates.map(
+  const truthValues = predicates.map(
     ({ over }) => new BitSet(over === 'state' ? graph.size : targets.length),
   );
   const evaluate = (over: 'state' | 'states', number: number, vectors: Int32Array) => {
     for (const [index, predicate] of predicates.entries())
-      if (predicate.over === over && predicate.isTrue(vectors)) holds[index]!.add(number);
+      if (predicate.over === over && predicate.isTrue(vectors)) truthValues[index]!.add(number);
   };
   const hasSteps = predicates.some(({ over }) => over === 'states');
   const { width } = search.compiled;
-  const both = new Int32Array(2 * width);
+  const statePair = new Int32Array(2 * width);
   for (let state = 0; state < graph.size; state++) {
     if (state % PREDICATE_SLICE === 0) yield;
     const vector = search.moveTo(state, graph.size - state);
     evaluate('state', state, vector);
-    both.set(vector);
+    statePair.set(vector);
     for (let edge = starts[state]!; hasSteps && edge < starts[state + 1]!; edge++) {
       if (targets[edge]! < 0) continue;
-      both.set(search.stateAt(targets[edge]!), width);
-      evaluate('states', edge, both);
+      statePair.set(search.stateAt(targets[edge]!), width);
+      evaluate('states', edge, statePair);
     }
   }
-  const isAsWanted: Valuation['now'] = ({ predicate, wanted }, number) =>
-    holds[predicate]!.has(number) === wanted;
-  return { now: isAsWanted, step: isAsWanted };
+  const literalHolds: Valuation['now'] = ({ predicate, wanted: polarity }, number) =>
+    truthValues[predicate]!.has(number) === polarity;
+  return { now: literalHolds, step: literalHolds };
 }

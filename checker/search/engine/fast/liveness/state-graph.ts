@@ -14,7 +14,7 @@ import { sizeLimits } from '../size-limits.ts';
 export function* buildStateGraph(
   search: Search,
   size: number,
-  isWanted: (state: number) => boolean,
+  needsEdges: (state: number) => boolean,
 ): Generator<void, Graph, void> {
   const { initial, orbits } = search.compiled;
   const index = new StateIndex(search, size);
@@ -24,12 +24,12 @@ export function* buildStateGraph(
   const edges = new Edges(search, index);
   const starts = new Int32Array(size + 1);
   orbits?.recordRises();
-  let block: number[] = [];
+  let batch: number[] = [];
   for (let state = 0; state < size; state++) {
-    if (isWanted(state)) block.push(state);
-    if (block.length < sizeLimits.block && state < size - 1) continue;
-    yield* edges.add(block, starts);
-    block = [];
+    if (needsEdges(state)) batch.push(state);
+    if (batch.length < sizeLimits.block && state < size - 1) continue;
+    yield* edges.add(batch, starts);
+    batch = [];
   }
   // The states that were skipped get empty edge ranges.
   for (let state = 0; state < size; state++)
@@ -62,20 +62,20 @@ class Edges {
   }
 
   /** Adds the edges from some states, and writes the end of each state's range to `ends[state + 1]`. */
-  *add(block: readonly number[], ends: Int32Array): Generator<void, void, void> {
+  *add(batch: readonly number[], ends: Int32Array): Generator<void, void, void> {
     const { expander } = this.#search;
     // An incomplete search has not counted the pruned transitions of the states that it did not expand.
     const mayPrune = this.#search.isOver || expander.pruned.some((count) => count > 0);
-    this.#search.load(block);
-    expander.begin(block.length);
-    for (let index = 0; index < block.length; ) {
+    this.#search.load(batch);
+    expander.begin(batch.length);
+    for (let index = 0; index < batch.length; ) {
       const to = expander.findAgain(index);
       let next = 0;
       for (; index < to; index++) {
-        next = this.#addSuccessors(block[index]!, index, next);
+        next = this.#addSuccessors(batch[index]!, index, next);
         if (mayPrune)
           for (const label of expander.prunedLabelsAt(index)) this.#push(PRUNED, label, 0);
-        ends[block[index]! + 1] = this.#count;
+        ends[batch[index]! + 1] = this.#count;
       }
       yield;
     }
@@ -130,13 +130,13 @@ class StateIndex {
 
   /** The bucket that holds a fingerprint, or the empty one where it belongs. */
   #bucketOf(fingerprints: Int32Array, index: number): number {
-    const own = this.#fingerprints;
+    const stored = this.#fingerprints;
     for (let bucket = fingerprints[4 * index]! & this.#mask; ; bucket = (bucket + 1) & this.#mask) {
       const number = this.#buckets[bucket]! - 1;
       if (number < 0) return bucket;
-      let lane = 0;
-      while (lane < 4 && own[4 * number + lane] === fingerprints[4 * index + lane]) lane++;
-      if (lane === 4) return bucket;
+      let word = 0;
+      while (word < 4 && stored[4 * number + word] === fingerprints[4 * index + word]) word++;
+      if (word === 4) return bucket;
     }
   }
 }

@@ -5,10 +5,10 @@
 
 import type { Cloner } from '../../../../language/values/clones.ts';
 
-let copier: Cloner | undefined;
+let cloner: Cloner | undefined;
 
 /** Clones the inputs of a model function during a purity test. Undefined during the real call, which gets read-tracking proxies. */
-export const currentCopier = (): Cloner | undefined => copier;
+export const currentCloner = (): Cloner | undefined => cloner;
 
 let isSpeculationAllowed = false;
 
@@ -25,36 +25,36 @@ export const isOnImage = (): boolean => isImage;
 
 /** Runs a model function on a transformed input. The caller compares the result with the original one, so no purity test is needed. */
 export function runOnImage<Result>(run: () => Result): Result {
-  const outer = isImage;
+  const previous = isImage;
   isImage = true;
   try {
     return run();
   } finally {
-    isImage = outer;
+    isImage = previous;
   }
 }
 
-let isGuarded = true;
+let isChecking = true;
 
-export const areGuardsOn = (): boolean => isGuarded;
+export const areChecksOn = (): boolean => isChecking;
 
 /** Runs work without testing purity or equivariance. Nothing may be concluded from it until the reference semantics have confirmed it. */
-export function withoutGuards<Result>(work: () => Result): Result {
-  const outer = isGuarded;
-  isGuarded = false;
+export function withoutChecks<Result>(work: () => Result): Result {
+  const previous = isChecking;
+  isChecking = false;
   try {
     return work();
   } finally {
-    isGuarded = outer;
+    isChecking = previous;
   }
 }
 
-export function withCopier<Result>(next: Cloner | undefined, run: () => Result): Result {
-  const outer = copier;
-  copier = next;
+export function withCloner<Result>(next: Cloner | undefined, run: () => Result): Result {
+  const previous = cloner;
+  cloner = next;
   try {
     return run();
   } finally {
-    copier = outer;
+    cloner = previous;
   }
 }

@@ -26,7 +26,7 @@ export interface KeyCounter {
 /** The slots of a state-machine model, as components without fields. */
 export const slotComponents = (keyCounter: KeyCounter): Components => ({
   keyCounter,
-  idOf: (vectors, at, component) => vectors[at + component]!,
+  idOf: (vectors, offset, component) => vectors[offset + component]!,
   fieldOf: (id) => id,
   storeField: () => {},
 });
@@ -48,26 +48,26 @@ export interface Reader {
 /** Translates component indices for another reader. This is a class because creating closures for every call is slower. */
 export class RenumberedReader implements Reader {
   readonly #reader: Reader;
-  readonly #times: number;
-  readonly #plus: number;
+  readonly #stride: number;
+  readonly #offset: number;
 
   /** Component `n` is component `stride * n + offset` of `reader`. */
-  constructor(reader: Reader, plus: number, times = 1) {
+  constructor(reader: Reader, offset: number, stride = 1) {
     this.#reader = reader;
-    this.#times = times;
-    this.#plus = plus;
+    this.#stride = stride;
+    this.#offset = offset;
   }
 
   whole(component: number): number {
-    return this.#reader.whole(this.#times * component + this.#plus);
+    return this.#reader.whole(this.#stride * component + this.#offset);
   }
 
   field(component: number, field: number): void {
-    this.#reader.field(this.#times * component + this.#plus, field);
+    this.#reader.field(this.#stride * component + this.#offset, field);
   }
 
   peek(component: number): number {
-    return this.#reader.peek(this.#times * component + this.#plus);
+    return this.#reader.peek(this.#stride * component + this.#offset);
   }
 
   noteSplit(): void {
@@ -75,6 +75,6 @@ export class RenumberedReader implements Reader {
   }
 
   objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value {
-    return this.#reader.objectOf(name, this.#times * first + this.#plus, count, make);
+    return this.#reader.objectOf(name, this.#stride * first + this.#offset, count, make);
   }
 }

@@ -151,19 +151,19 @@ export function addEntry(
   const knownReads: number[] = [];
   let node = -1;
   let id = 0;
-  for (let known = nodes.data[0]! === 0 ? -1 : 0; known >= 0; known = childOf(tree, node, id)) {
-    node = known;
+  for (let child = nodes.data[0]! === 0 ? -1 : 0; child >= 0; child = childOf(tree, node, id)) {
+    node = child;
     const read = nodes.data[1 + 2 * node]!;
     if (read < 0) return;
     id = idOf(read);
     knownReads.push(read);
   }
   // The purity checks wrap `includes` during a search, which makes it slow. A pure function repeats the known reads in their order.
-  const others = knownReads.every((read, index) => reads[index] === read)
+  const newReads = knownReads.every((read, index) => reads[index] === read)
     ? reads.slice(knownReads.length)
     : reads.filter((read) => !knownReads.includes(read));
-  noteReads(tree, others);
-  for (const read of others) {
+  noteReads(tree, newReads);
+  for (const read of newReads) {
     node = addChild(tree, node, id, read);
     id = idOf(read);
   }

@@ -7,7 +7,7 @@ import { Record } from 'immutable';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { isRising } from '../../../../language/values/rising.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
-import { currentCopier } from './call-context.ts';
+import { currentCloner } from './call-context.ts';
 import { MAX_FIELDS } from './decision-tree.ts';
 import { ensureLength, type GrowingInts, growingInts } from './growing-ints.ts';
 import { Interner } from './interner.ts';
@@ -49,7 +49,7 @@ export class FieldIds {
     const table = this.#tables[field - 1]!;
     ensureLength(table, local + 1);
     table.data[local] =
-      1 + (name === SHAPE ? values.idOf(shapeOf(state)) : fieldOf(state, name, values));
+      1 + (name === KIND ? values.idOf(kindOf(state)) : fieldOf(state, name, values));
   }
 }
 
@@ -57,9 +57,9 @@ const fieldOf = (state: unknown, name: string, values: Interner): number =>
   hasField(state, name) ? values.idOf(Reflect.get(state, name)) : NO_FIELD;
 
 /** A pseudo-field that every value has. It holds the result of `kindOf`. */
-const SHAPE = '#shape';
+const KIND = '#shape';
 
-const shapeOf = (value: unknown): string =>
+const kindOf = (value: unknown): string =>
   typeof value !== 'object' || value === null
     ? 'no fields'
     : Array.isArray(value)
@@ -81,30 +81,30 @@ const isSingleton = (value: object): boolean => value instanceof ProcessId || is
  * Wraps a value in a proxy that calls `onRead` with the name of each field that is read. Any other use, such as a method call, reads the
  * whole value and calls `onRead` without a name. Its kind is recorded up front, because no proxy can observe `value === null`.
  */
-export function trackFields(value: unknown, note: (field?: string) => void): unknown {
-  if (currentCopier() !== undefined) return value;
-  note(SHAPE);
+export function trackFields(value: unknown, onRead: (field?: string) => void): unknown {
+  if (currentCloner() !== undefined) return value;
+  onRead(KIND);
   if (typeof value !== 'object' || value === null || Array.isArray(value) || isSingleton(value)) {
-    note();
+    onRead();
     return value;
   }
-  return new Proxy(value, new FieldTracker(note));
+  return new Proxy(value, new FieldTracker(onRead));
 }
 
 /** A class, because creating the traps for each call would cost more than most calls. */
 class FieldTracker implements ProxyHandler<object> {
-  readonly #note: (field?: string) => void;
+  readonly #onRead: (field?: string) => void;
 
-  constructor(note: (field?: string) => void) {
-    this.#note = note;
+  constructor(onRead: (field?: string) => void) {
+    this.#onRead = onRead;
   }
 
   get(target: object, name: string | symbol): unknown {
     if (typeof name === 'string' && hasField(target, name)) {
-      this.#note(name);
+      this.#onRead(name);
       return Reflect.get(target, name);
     }
-    this.#note();
+    this.#onRead();
     if (name === PROXY_TARGET) return target;
     const member: unknown = Reflect.get(target, name);
     // Binding a class would hide its static members.
@@ -113,22 +113,22 @@ class FieldTracker implements ProxyHandler<object> {
   }
 
   getPrototypeOf(target: object): object | null {
-    this.#note();
+    this.#onRead();
     return Reflect.getPrototypeOf(target);
   }
 
   has(target: object, name: string | symbol): boolean {
-    this.#note();
+    this.#onRead();
     return Reflect.has(target, name);
   }
 
   ownKeys(target: object): (string | symbol)[] {
-    this.#note();
+    this.#onRead();
     return Reflect.ownKeys(target);
   }
 
   getOwnPropertyDescriptor(target: object, name: string | symbol): PropertyDescriptor | undefined {
-    this.#note();
+    this.#onRead();
     return Reflect.getOwnPropertyDescriptor(target, name);
   }
 }

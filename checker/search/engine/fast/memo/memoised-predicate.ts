@@ -98,12 +98,12 @@ export class MemoisedPredicate {
   }
 
   /** Like `ask`, but also reports the read set to `onRead`, as components of the state. */
-  askWithReads(state: Int32Array, tuple: readonly number[], note: ReadListener): number {
+  askWithReads(state: Int32Array, tuple: readonly number[], onRead: ReadListener): number {
     const components = this.#components;
     components.tuple = tuple;
     return this.#memo.askWithReads(state, (component, field) => {
-      const whole = components.absoluteComponent(component);
-      if (whole !== undefined) note(whole, field);
+      const absolute = components.absoluteComponent(component);
+      if (absolute !== undefined) onRead(absolute, field);
     });
   }
 }

@@ -21,8 +21,8 @@ export const pairInterner = (): PairInterner => ({
 
 /** The id of a pair, a new one if it has none. */
 export function internPair({ ids, pairs }: PairInterner, first: number, second: number): number {
-  const known = findPair(ids, first, second);
-  if (known >= 0) return known;
+  const existingId = findPair(ids, first, second);
+  if (existingId >= 0) return existingId;
   const id = ids.size;
   setPair(ids, first, second, id);
   ensureLength(pairs, 2 * id + 2);

@@ -26,9 +26,9 @@ export function findPair(
   const mask = (rows.length >> 2) - 1;
   for (let slot = mix(first, second) & mask; ; slot = (slot + 1) & mask) {
     const index = slot << 2;
-    const found = rows[index]!;
-    if (found === first && rows[index + 1] === second) return rows[index + 2]!;
-    if (found < 0) return -1;
+    const key = rows[index]!;
+    if (key === first && rows[index + 1] === second) return rows[index + 2]!;
+    if (key < 0) return -1;
   }
 }
 

@@ -17,8 +17,8 @@ export abstract class TrackedObject implements ProxyHandler<object> {
   /** Caches a computed field, so that reading it twice gives the same object. */
   protected cached(name: string, make: () => unknown): unknown {
     this.#values ??= new Map();
-    const known = this.#values.get(name);
-    if (known !== undefined) return known;
+    const cachedValue = this.#values.get(name);
+    if (cachedValue !== undefined) return cachedValue;
     const value = make();
     this.#values.set(name, value);
     return value;

@@ -7,7 +7,7 @@ import { findPair, pairTable, setPair } from './pair-table.ts';
 export class TupleInterner {
   readonly #tuples: (readonly number[])[] = [[]];
   /** Maps (prefix, last id) to the longer list. */
-  readonly #longer = pairTable();
+  readonly #children = pairTable();
 
   idOf(tuple: readonly number[]): number {
     let id = 0;
@@ -20,10 +20,10 @@ export class TupleInterner {
   }
 
   #appendOne(prefix: number, last: number): number {
-    const known = findPair(this.#longer, prefix, last);
-    if (known >= 0) return known;
+    const existingId = findPair(this.#children, prefix, last);
+    if (existingId >= 0) return existingId;
     const id = this.#tuples.push([...this.#tuples[prefix]!, last]) - 1;
-    setPair(this.#longer, prefix, last, id);
+    setPair(this.#children, prefix, last, id);
     return id;
   }
 }

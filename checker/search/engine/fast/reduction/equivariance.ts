@@ -4,7 +4,7 @@
  * skipped while the engine's self-checks (guards) are off.
  */
 
-import { areGuardsOn, runOnImage } from '../memo/call-context.ts';
+import { areChecksOn, runOnImage } from '../memo/call-context.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
 import type { Transformations } from './transformations.ts';
 
@@ -31,7 +31,7 @@ export function checkEquivariance<Input, Result>(
   samples = transforms.samples,
 ): Result {
   const result = fn.evaluate(input);
-  if (!areGuardsOn()) return result;
+  if (!areChecksOn()) return result;
   const transform = samples.find((candidate) => differs(fn, input, result, candidate));
   if (transform === undefined) return result;
   const image = fn.transformInput(input, transform);

@@ -17,23 +17,23 @@ interface Disk {
   /** Starts or resumes the search. Returns the number of the next state to expand (`at`), and the end of its level. */
   start(): Generator<void, { readonly at: number; readonly end: number }, void>;
   /** Ends a round, which includes calling `checkNewStates`. @param cursor the number of the next state to expand */
-  endRound(at: number, end: number): Generator<void, void, void>;
+  endRound(cursor: number, end: number): Generator<void, void, void>;
 }
 
 /** Yields regularly, so that the caller can enforce limits. The stored states, in order of discovery, serve as the queue. */
 export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void, void> {
   const { goal } = search;
   if (disk === undefined) search.start();
-  let { at, end } = disk ? yield* disk.start() : { at: 0, end: search.size };
-  while (at < search.size && !search.isOver) {
+  let { at: cursor, end } = disk ? yield* disk.start() : { at: 0, end: search.size };
+  while (cursor < search.size && !search.isOver) {
     if (search.depth === goal.maxDepth) {
       search.stop('depth');
       return;
     }
-    yield* expandLevel(search, at, end, disk);
-    at = end;
+    yield* expandLevel(search, cursor, end, disk);
+    cursor = end;
     end = search.size;
-    if (end > at) search.enterLevel(end - at);
+    if (end > cursor) search.enterLevel(end - cursor);
   }
 }
 
@@ -45,17 +45,17 @@ function* expandLevel(
   disk: Disk | undefined,
 ): Generator<void, void, void> {
   const { minRound, block } = sizeLimits;
-  for (let at = from; at < end && !search.isOver; ) {
-    const to = Math.min(end, at + Math.min(MAX_ROUND, Math.max(minRound, search.size >>> 4)));
+  for (let cursor = from; cursor < end && !search.isOver; ) {
+    const to = Math.min(end, cursor + Math.min(MAX_ROUND, Math.max(minRound, search.size >>> 4)));
     const size = Math.min(block, Math.max(MIN_SLICE, search.size >>> 6));
-    for (; at < to && !search.isAborted; at += size) {
-      search.expand(at, Math.min(to, at + size));
-      search.frontier = search.size - Math.min(to, at + size);
+    for (; cursor < to && !search.isAborted; cursor += size) {
+      search.expand(cursor, Math.min(to, cursor + size));
+      search.frontier = search.size - Math.min(to, cursor + size);
       yield;
     }
-    at = Math.min(at, to);
-    yield* disk?.endRound(at, end) ?? search.checkNewStates();
+    cursor = Math.min(cursor, to);
+    yield* disk?.endRound(cursor, end) ?? search.checkNewStates();
     // A search on disk may have removed duplicates.
-    search.frontier = search.size - at;
+    search.frontier = search.size - cursor;
   }
 }

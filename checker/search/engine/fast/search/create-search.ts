@@ -16,7 +16,7 @@ export function createSearch(
   configuration: Configuration,
   options: SearchOptions,
   storage: Pick<SearchStorage, 'slotSize' | 'storeIn'>,
-  found: readonly SearchFinding[] = [],
+  findings: readonly SearchFinding[] = [],
 ): Search {
   const { limits, strategy } = options;
   const goal = {
@@ -26,7 +26,7 @@ export function createSearch(
   };
   const isOrdered = strategy === 'bfs';
   const keepsRows = !isOrdered || needsGraph(configuration, options);
-  return new Search(compiled, goal, { ...storage, isOrdered, keepsRows }, found);
+  return new Search(compiled, goal, { ...storage, isOrdered, keepsRows }, findings);
 }
 
 /**
@@ -39,17 +39,17 @@ export async function retryWithWiderSlots<Result>(
   options: SearchOptions,
   run: (search: Search) => Promise<Result>,
 ): Promise<Result> {
-  let found: readonly SearchFinding[] = [];
+  let findings: readonly SearchFinding[] = [];
   // Local states and inboxes take many values, and short rows gain nothing from narrow slots.
   const isWide = compiled.width <= 8 || compiled.slots > compiled.width + 1;
   for (const slotSize of isWide ? ([4] as const) : ([1, 2, 4] as const)) {
-    const search = createSearch(compiled, configuration, options, { slotSize }, found);
+    const search = createSearch(compiled, configuration, options, { slotSize }, findings);
     try {
       return await run(search);
     } catch (error) {
       if (!(error instanceof SlotOverflow)) throw error;
       // The paths are computed now, so that the memory of this search can be freed.
-      found = search.found.map(withFixedPath);
+      findings = search.found.map(withFixedPath);
     }
   }
   throw new Error('the id of a value has more than 31 bits');

@@ -6,26 +6,26 @@ import type { Search } from './search.ts';
 const SLICE = 512;
 
 /** The loop of depth-first and guided search: expands states one at a time, in the order that the frontier chooses. */
-export function* expandOneByOne(search: Search, open: OpenStates): Generator<void, void, void> {
+export function* expandOneByOne(search: Search, frontier: OpenStates): Generator<void, void, void> {
   const { goal } = search;
   const depths = new CompactIntList();
   const addNew = (depth: number) => {
-    for (; depths.length < search.size; depths.push(depth)) open.push(depths.length);
+    for (; depths.length < search.size; depths.push(depth)) frontier.push(depths.length);
   };
   let isTruncated = false;
   search.start();
   addNew(0);
-  for (let iteration = 0; open.length > 0 && !search.isOver; iteration++) {
-    const state = open.pop()!;
+  for (let iteration = 0; frontier.length > 0 && !search.isOver; iteration++) {
+    const state = frontier.pop()!;
     const depth = depths.at(state);
     search.reach(depth);
     if (depth >= goal.maxDepth) {
       isTruncated = true;
       continue;
     }
-    const known = search.size;
+    const previousSize = search.size;
     search.expand(state, state + 1);
-    search.frontier = open.length + search.size - known;
+    search.frontier = frontier.length + search.size - previousSize;
     yield* search.checkNewStates();
     addNew(depth + 1);
     if (iteration % SLICE === 0) yield;

@@ -14,9 +14,9 @@ const CHUNK = 2 ** 10;
  */
 export class ParentPointers {
   readonly #steps = new CompactIntList();
-  readonly #found = new CompactIntList();
+  readonly #childCounts = new CompactIntList();
   /** For each chunk, the number of states that had been found before its first state was expanded. */
-  readonly #before: number[] = [];
+  readonly #chunkStarts: number[] = [];
   /** The states in order of expansion; undefined if that is the order of discovery. */
   readonly #order: CompactIntList | undefined;
 
@@ -35,29 +35,31 @@ export class ParentPointers {
   }
 
   /** Records that the last `children` states are the children of `state`. */
-  expanded(state: number, found: number): void {
-    if (this.#found.length % CHUNK === 0) this.#before.push(this.#steps.length - found);
-    this.#found.push(found);
+  expanded(state: number, children: number): void {
+    if (this.#childCounts.length % CHUNK === 0)
+      this.#chunkStarts.push(this.#steps.length - children);
+    this.#childCounts.push(children);
     this.#order?.push(state);
   }
 
   indexPathTo(state: number): IndexPath {
     const indexPath = [this.#steps.at(state)];
-    const initial = this.#before[0] ?? Infinity;
-    let chunk = this.#before.length - 1;
+    const initial = this.#chunkStarts[0] ?? Infinity;
+    let chunk = this.#chunkStarts.length - 1;
     for (let last = state; last >= initial; ) {
       // A parent is found before its children, so the chunk never increases.
-      while (this.#before[chunk]! > last) chunk--;
-      let first = this.#before[chunk]!;
-      let expanded = chunk * CHUNK;
-      while (first + this.#found.at(expanded) <= last) first += this.#found.at(expanded++);
-      last = this.#order?.at(expanded) ?? expanded;
+      while (this.#chunkStarts[chunk]! > last) chunk--;
+      let first = this.#chunkStarts[chunk]!;
+      let position = chunk * CHUNK;
+      while (first + this.#childCounts.at(position) <= last)
+        first += this.#childCounts.at(position++);
+      last = this.#order?.at(position) ?? position;
       indexPath.push(this.#steps.at(last));
     }
     return indexPath.reverse();
   }
 
   get bytes(): number {
-    return this.#steps.bytes + this.#found.bytes;
+    return this.#steps.bytes + this.#childCounts.bytes;
   }
 }

@@ -17,7 +17,7 @@ import type { IndexPath } from './parent-pointers.ts';
 import type { Search, SearchFinding } from './search.ts';
 
 /** A path through concrete, unreduced states, each a vector of value ids. */
-export interface StateWalk {
+export interface VectorTrace {
   readonly start: Int32Array;
   readonly steps: readonly VectorSuccessor[];
 }
@@ -26,31 +26,31 @@ export interface StateWalk {
 export interface LassoPath {
   readonly path: SearchPath & { readonly loop: number };
   /** The beginning of the path, up to the source of the lasso. Any other trace to that state would serve as well. */
-  readonly approach: StateWalk;
+  readonly approach: VectorTrace;
 }
 
 /** The trace on which a property was decided. */
-export function walkToFinding(
+export function traceToFinding(
   search: Search,
   { property, indexPath, step }: SearchFinding,
-): StateWalk {
+): VectorTrace {
   const { compiled, expander } = search;
-  const walk = walkAlong(search, indexPath());
-  if (step === undefined) return walk;
-  const before = endOf(walk);
+  const trace = traceAlong(search, indexPath());
+  if (step === undefined) return trace;
+  const previous = endOf(trace);
   const { byStep } = compiled.propertyChecker.testsOf(property);
-  const last = findStep(expander, before, (candidate) =>
-    compiled.orbits === undefined ? candidate.number === step : byStep(before, candidate),
+  const last = findStep(expander, previous, (candidate) =>
+    compiled.orbits === undefined ? candidate.number === step : byStep(previous, candidate),
   );
-  return { ...walk, steps: [...walk.steps, last] };
+  return { ...trace, steps: [...trace.steps, last] };
 }
 
 export const pathAlong = (search: Search, indexPath: IndexPath): SearchPath =>
-  walkToPath(search.compiled, walkAlong(search, indexPath));
+  traceToPath(search.compiled, traceAlong(search, indexPath));
 
 /** The total number of steps among which a path chooses its own. */
 export function countAlternativesAlong(search: Search, indexPath: IndexPath): number {
-  const { start, steps } = walkAlong(search, indexPath);
+  const { start, steps } = traceAlong(search, indexPath);
   const sources = [start, ...steps.slice(0, -1).map(({ state }) => state)];
   return sumOf(sources, (state) => search.expander.stepsFrom(state).length);
 }
@@ -66,27 +66,30 @@ export function lassoPathOf(
 ): LassoPath {
   const { compiled, expander } = search;
   const { labels, orbits } = compiled;
-  const { start, steps } = walkAlong(search, search.indexPathTo(source));
-  const all = [...steps];
+  const { start, steps } = traceAlong(search, search.indexPathTo(source));
+  const allSteps = [...steps];
   for (const edge of [...stem, ...cycle]) {
-    const before = endOf({ start, steps: all });
+    const previous = endOf({ start, steps: allSteps });
     const edgeLabel = graph.labels[edge]!;
-    const shape = shapeOf(labels.transitionOf(edgeLabel));
+    const signature = signatureOf(labels.transitionOf(edgeLabel));
     const target = search.stateAt(graph.targets[edge]!);
     const isOfEdge = ({ label, state }: VectorSuccessor): boolean =>
       orbits === undefined
         ? label === edgeLabel
-        : orbits.risenBetween(before, state) === risesIn(graph, edge) &&
-          shapeOf(labels.transitionOf(label)) === shape;
+        : orbits.risenBetween(previous, state) === risesIn(graph, edge) &&
+          signatureOf(labels.transitionOf(label)) === signature;
     const isWanted = (step: IndexedStep) =>
       areEqual(representative(compiled, step.state), target) && isOfEdge(step);
-    all.push(findStep(expander, before, isWanted));
+    allSteps.push(findStep(expander, previous, isWanted));
   }
-  const path = walkToPath(compiled, { start, steps: all });
+  const path = traceToPath(compiled, { start, steps: allSteps });
   return { path: { ...path, loop: steps.length + stem.length }, approach: { start, steps } };
 }
 
-export const walkToPath = (compiled: CompiledModel, { start, steps }: StateWalk): SearchPath => ({
+export const traceToPath = (
+  compiled: CompiledModel,
+  { start, steps }: VectorTrace,
+): SearchPath => ({
   initial: compiled.jsonOf(start),
   steps: steps.flatMap(({ label, state }) => {
     const transition = compiled.labels.transitionOf(label);
@@ -98,29 +101,29 @@ export const walkToPath = (compiled: CompiledModel, { start, steps }: StateWalk)
  * Replays an index path. A reduced search took its steps from representatives, so each is replaced by a concrete step into the same orbit.
  * Such a step exists because the states of an orbit have the same steps, up to permutations and shifts.
  */
-export function walkAlong(
+export function traceAlong(
   { compiled, expander }: Search,
   [first = 0, ...numbers]: IndexPath,
-): StateWalk {
+): VectorTrace {
   const { orbits } = compiled;
   const start = compiled.initial[first]!;
   const steps: VectorSuccessor[] = [];
-  let reached = representative(compiled, start);
+  let current = representative(compiled, start);
   for (const number of numbers) {
-    const taken = findStep(expander, reached, (step) => step.number === number);
-    reached = representative(compiled, taken.state);
+    const reducedStep = findStep(expander, current, (step) => step.number === number);
+    current = representative(compiled, reducedStep.state);
     steps.push(
       orbits === undefined
-        ? taken
+        ? reducedStep
         : findStep(expander, endOf({ start, steps }), ({ state }) =>
-            areEqual(representative(compiled, state), reached),
+            areEqual(representative(compiled, state), current),
           ),
     );
   }
   return { start, steps };
 }
 
-export const endOf = ({ start, steps }: StateWalk): Int32Array => steps.at(-1)?.state ?? start;
+export const endOf = ({ start, steps }: VectorTrace): Int32Array => steps.at(-1)?.state ?? start;
 
 function findStep(
   expander: Expander,
@@ -137,7 +140,7 @@ function representative({ orbits }: CompiledModel, state: Int32Array): Int32Arra
 }
 
 /** Identifies a transition while ignoring the contents of its message, whose rising numbers may be shifted. */
-export const shapeOf = (transition: Transition | undefined): string =>
+export const signatureOf = (transition: Transition | undefined): string =>
   transition === undefined
     ? ''
     : stringifyJson({

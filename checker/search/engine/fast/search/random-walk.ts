@@ -52,23 +52,23 @@ export function* randomWalk(
   search: Search,
   seed: number,
   limits: WalkLimits,
-  onWalk?: (walked: RecordedWalk) => void,
+  onWalk?: (recording: RecordedWalk) => void,
 ): Generator<void, void, void> {
   const random = randomNumbers(seed);
   search.start();
   const starts = search.size;
-  const deadStarts = new Set<number>();
+  const terminalStarts = new Set<number>();
   let steps = 0;
-  let fruitless = 0;
+  let stepsSinceNewState = 0;
   let sinceYield = 0;
-  const isWithinLimits = () => steps < limits.steps && fruitless < limits.fruitless;
-  while (!search.isOver && deadStarts.size < starts && isWithinLimits()) {
+  const isWithinLimits = () => steps < limits.steps && stepsSinceNewState < limits.fruitless;
+  while (!search.isOver && terminalStarts.size < starts && isWithinLimits()) {
     const start = random(starts);
-    const known = search.size;
+    const previousSize = search.size;
     const length = yield* walk(search, start, random, onWalk);
-    if (length === 0) deadStarts.add(start);
+    if (length === 0) terminalStarts.add(start);
     steps += length;
-    fruitless = search.size > known ? 0 : fruitless + length;
+    stepsSinceNewState = search.size > previousSize ? 0 : stepsSinceNewState + length;
     sinceYield += Math.max(1, length);
     if (sinceYield < SLICE) continue;
     sinceYield = 0;
@@ -84,23 +84,23 @@ function* walk(
   search: Search,
   start: number,
   random: (limit: number) => number,
-  onWalk?: (walked: RecordedWalk) => void,
+  onWalk?: (recording: RecordedWalk) => void,
 ): Generator<void, number, void> {
   const states: RecordedWalk['states'][number][] = [];
   const steps: IndexedStep[] = [];
   const { expander, goal } = search;
-  const longest = isLimit(goal.maxDepth) ? goal.maxDepth : DEFAULT_LENGTH;
+  const maxLength = isLimit(goal.maxDepth) ? goal.maxDepth : DEFAULT_LENGTH;
   search.beginWalk(start);
   let state = search.stateAt(start);
   let length = 0;
-  for (; length < longest && !search.isOver; length++) {
+  for (; length < maxLength && !search.isOver; length++) {
     const successors = search.successorsOf(state);
     if (onWalk) states.push({ state, successors, pruned: expander.prunedLabelsAt(0) });
-    const chosen = successors[random(successors.length)];
-    if (chosen === undefined) break;
-    if (onWalk) steps.push(chosen);
-    search.walk(state, chosen);
-    state = chosen.state;
+    const step = successors[random(successors.length)];
+    if (step === undefined) break;
+    if (onWalk) steps.push(step);
+    search.walk(state, step);
+    state = step.state;
     search.reach(length + 1);
     if ((length + 1) % SLICE === 0) yield;
   }

@@ -57,8 +57,8 @@ export class Rows {
   }
 
   /** Releases the chunks that hold only states before the given one. */
-  release(before: number): void {
-    for (; (this.#first + 1) * CHUNK <= before; this.#first++) {
+  release(firstNeeded: number): void {
+    for (; (this.#first + 1) * CHUNK <= firstNeeded; this.#first++) {
       this.#spare = this.#chunks[this.#first];
       this.#chunks[this.#first] = undefined;
     }

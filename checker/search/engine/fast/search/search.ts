@@ -153,7 +153,7 @@ export class Search implements Stoppable {
   }
 
   get transitions(): number {
-    return this.#walkCounts?.reduce((sum, times) => sum + times, 0) ?? this.expander.transitions;
+    return this.#walkCounts?.reduce((sum, count) => sum + count, 0) ?? this.expander.transitions;
   }
 
   /** The number of steps taken, by label (the id of a transition's description). */
@@ -237,7 +237,7 @@ export class Search implements Stoppable {
         if (visit === undefined) expander.findAll(index, end);
         this.#checkLabels(from);
       }
-      this.#addFound(from, index, end);
+      this.#addSuccessors(from, index, end);
       index = end;
     }
     if (!this.#storage.keepsRows) rows.release(from);
@@ -251,13 +251,13 @@ export class Search implements Stoppable {
     const after = new Int32Array(width);
     return (index, state, first, end) => {
       for (let successor = first; successor < end; successor++) {
-        const decided = propertyChecker.decidedByTransition(
+        const decidedProperties = propertyChecker.decidedByTransition(
           state,
           expander.stateOf(successor, after),
         );
-        if (decided.length > 0)
+        if (decidedProperties.length > 0)
           this.#decide(
-            decided,
+            decidedProperties,
             () => this.indexPathTo(from + index),
             expander.infos[INFO * successor + STEP_INDEX]!,
           );
@@ -272,7 +272,7 @@ export class Search implements Stoppable {
       this.rows.copy(number, 1, block + index * this.#memory.rowSize);
   }
 
-  #addFound(from: number, start: number, end: number): void {
+  #addSuccessors(from: number, start: number, end: number): void {
     const { expander } = this;
     const count = this.#visited.add(expander.fingerprints, expander.indices);
     expander.keep(count);
@@ -310,23 +310,25 @@ export class Search implements Stoppable {
     const { expander } = this;
     const { infos } = expander;
     for (let index = 0; index < infos.length; index += INFO) {
-      const decided = this.compiled.propertyChecker.decidedByLabel(expander.labelOf(index / INFO));
+      const decidedProperties = this.compiled.propertyChecker.decidedByLabel(
+        expander.labelOf(index / INFO),
+      );
       const number = from + infos[index + PARENT]!;
-      if (decided.length > 0)
-        this.#decide(decided, () => this.indexPathTo(number), infos[index + STEP_INDEX]!);
+      if (decidedProperties.length > 0)
+        this.#decide(decidedProperties, () => this.indexPathTo(number), infos[index + STEP_INDEX]!);
     }
   }
 
   /** @param indexPath the path to the state before the step */
   #checkStep(state: Int32Array, step: IndexedStep, indexPath: () => IndexPath): void {
     const { propertyChecker } = this.compiled;
-    const decided = [
+    const decidedProperties = [
       ...(propertyChecker.checksLabels ? propertyChecker.decidedByLabel(step.label) : []),
       ...(propertyChecker.checksTransitions
         ? propertyChecker.decidedByUnreduced(state, step.state)
         : []),
     ];
-    this.#decide(decided, indexPath, step.number);
+    this.#decide(decidedProperties, indexPath, step.number);
   }
 
   /** Checks the properties of the states found since the last call. Yields regularly, because predicates may be slow. */
@@ -395,13 +397,13 @@ export class Search implements Stoppable {
 
   /** Takes one step of a random walk, and checks both the step and its target. */
   walk(state: Int32Array, step: IndexedStep): void {
-    const walked = this.#walkCounts!;
-    walked[step.label] = (walked[step.label] ?? 0) + 1;
+    const counts = this.#walkCounts!;
+    counts[step.label] = (counts[step.label] ?? 0) + 1;
     this.#checkStep(state, step, this.#indexPathOfWalk());
     this.#walk!.push(step.number);
-    const decided = this.compiled.propertyChecker.decidedByState(step.state);
+    const decidedProperties = this.compiled.propertyChecker.decidedByState(step.state);
     if (this.#add(step.state) && this.size > this.goal.maxStates) this.stop('states');
-    else this.#decide(decided, this.#indexPathOfWalk());
+    else this.#decide(decidedProperties, this.#indexPathOfWalk());
   }
 
   #indexPathOfWalk(): () => IndexPath {
@@ -426,8 +428,8 @@ export class Search implements Stoppable {
     const states = Array.from({ length: count }, (_, index) =>
       this.steps.read(address + index * rowSize),
     );
-    const failing = states.findIndex((state) => this.#isFailing(state));
-    return failing < 0 ? undefined : this.indexPathTo(first + failing);
+    const failingIndex = states.findIndex((state) => this.#isFailing(state));
+    return failingIndex < 0 ? undefined : this.indexPathTo(first + failingIndex);
   }
 
   #isFailing(state: Int32Array): boolean {

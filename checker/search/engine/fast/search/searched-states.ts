@@ -1,6 +1,6 @@
 import type { SearchedState } from '../../engine.ts';
 import { SlotOverflow } from '../kernel/kernel-memory.ts';
-import { withoutGuards } from '../memo/call-context.ts';
+import { withoutChecks } from '../memo/call-context.ts';
 import { LayoutChange } from '../slots/slots.ts';
 import type { Search } from './search.ts';
 
@@ -26,7 +26,7 @@ export function searchedStates(search: Search, hasVisitedSet: boolean): readonly
 /** Returns undefined if an unreduced state has values that the state encoding of a reduced search cannot represent. */
 function unlessOverflow<Result>(run: () => Result): Result | undefined {
   try {
-    return withoutGuards(run);
+    return withoutChecks(run);
   } catch (error) {
     if (error instanceof SlotOverflow || error instanceof LayoutChange) return undefined;
     throw error;

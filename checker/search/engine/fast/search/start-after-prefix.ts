@@ -23,28 +23,28 @@ export function startAfterPrefix(
       checkDeadline();
       return areEqualJson(compiled.jsonOf(state), json);
     });
-  let ends = withJson(initial, compiled.initial);
+  let endStates = withJson(initial, compiled.initial);
   for (const [index, { transition, state: json }] of steps.entries()) {
-    const text = transitionKey(transition);
-    const successors = ends.flatMap((state) => expander.stepsFrom(state));
-    const named = successors.filter(({ label }) => {
+    const key = transitionKey(transition);
+    const successors = endStates.flatMap((state) => expander.stepsFrom(state));
+    const candidates = successors.filter(({ label }) => {
       const candidate = compiled.labels.transitionOf(label);
-      return candidate?.kind === transition.kind && transitionKey(candidate) === text;
+      return candidate?.kind === transition.kind && transitionKey(candidate) === key;
     });
     const targets = withJson(
       json,
-      named.map(({ state }) => state),
+      candidates.map(({ state }) => state),
     );
     // This engine omits some steps that change nothing, or that lead where another step does.
-    ends =
+    endStates =
       targets.length > 0
         ? targets
-        : withJson(json, [...ends, ...successors.map(({ state }) => state)]);
-    if (ends.length === 0)
+        : withJson(json, [...endStates, ...successors.map(({ state }) => state)]);
+    if (endStates.length === 0)
       throw new ModelError(
         `step ${index + 1} (${descriptionOf(transition)}) of the trace gave a different result when it was repeated.\n${HIDDEN_STATE_REMEDY}`,
       );
   }
   compiled.propertyChecker.startMidway();
-  return { ...compiled, initial: ends };
+  return { ...compiled, initial: endStates };
 }

@@ -43,12 +43,12 @@ export class VisitedSet {
    * @param newIndices receives the indices of the new ones, in ascending order
    * @throws RangeError if there is no memory left
    */
-  add(fingerprints: Int32Array, fresh: Int32Array): number {
+  add(fingerprints: Int32Array, newIndices: Int32Array): number {
     const shards = this.#shards;
-    let found = 0;
+    let newCount = 0;
     for (let first = 0; 4 * first < fingerprints.length; first += MAX_BATCH) {
       const batch = fingerprints.subarray(4 * first, 4 * (first + MAX_BATCH));
-      const before = found;
+      const previousCount = newCount;
       for (let index = 0; index < shards.length; index++) {
         while (!shards[index]!.fits(batch.length / 4)) {
           const { regions, bytes } = shards[index]!;
@@ -56,11 +56,11 @@ export class VisitedSet {
           if (isTooLarge) shards.push(shards[index]!.split());
           else shards[index]!.grow();
         }
-        found += shards[index]!.add(batch, first, fresh, found);
+        newCount += shards[index]!.add(batch, first, newIndices, newCount);
       }
-      if (shards.length > 1) fresh.subarray(before, found).sort();
+      if (shards.length > 1) newIndices.subarray(previousCount, newCount).sort();
     }
-    return found;
+    return newCount;
   }
 
   /** The size of the lines that are in use. */
@@ -89,11 +89,11 @@ class Shard {
   }
 
   /** Adds the fingerprints that belong to this shard. @param first the index to report for the first one */
-  add(fingerprints: Int32Array, first: number, fresh: Int32Array, to: number): number {
+  add(fingerprints: Int32Array, first: number, newIndices: Int32Array, to: number): number {
     const { input, fresh: result, insert } = this.#kernel;
     this.#ints.set(fingerprints, input.value / 4);
     const count = insert(fingerprints.length / 4, first);
-    fresh.set(this.#ints.subarray(result.value / 4, result.value / 4 + count), to);
+    newIndices.set(this.#ints.subarray(result.value / 4, result.value / 4 + count), to);
     this.size += count;
     return count;
   }

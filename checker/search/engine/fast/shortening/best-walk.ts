@@ -1,4 +1,4 @@
-import type { StateWalk } from '../search/path.ts';
+import type { VectorTrace } from '../search/path.ts';
 import { isReachedBy, type ShorteningGoal } from './goals.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 import { MoveMatcher, moveOf, type ReplayableStep } from './moves.ts';
@@ -10,7 +10,7 @@ const MAX_POSTPONED = 8;
  * The shortest known trace to a goal, such as a violation, while a counterexample is being shortened. Each attempt replays an edited list
  * of steps, and replaces the trace if it still reaches the goal. The trace is valid at all times, so shortening can stop at any point.
  */
-export class BestWalk implements StateWalk {
+export class BestTrace implements VectorTrace {
   readonly graph: LazyGraph;
   readonly goal: ShorteningGoal;
   start: Int32Array;
@@ -18,7 +18,7 @@ export class BestWalk implements StateWalk {
   readonly #matcher: MoveMatcher;
   #maxEffort = 0;
 
-  constructor(graph: LazyGraph, goal: ShorteningGoal, { start, steps }: StateWalk) {
+  constructor(graph: LazyGraph, goal: ShorteningGoal, { start, steps }: VectorTrace) {
     this.graph = graph;
     this.goal = goal;
     this.start = start;
@@ -50,43 +50,43 @@ export class BestWalk implements StateWalk {
   tryPlan(
     prefixLength: number,
     plan: readonly ReplayableStep[],
-    postponed = MAX_POSTPONED,
+    maxPostponed = MAX_POSTPONED,
   ): boolean {
-    const taken: ReplayableStep[] = [];
-    for (const move of this.#follow(this.steps[prefixLength]!.before, plan, postponed)) {
-      taken.push(move);
+    const newSteps: ReplayableStep[] = [];
+    for (const move of this.#replay(this.steps[prefixLength]!.before, plan, maxPostponed)) {
+      newSteps.push(move);
       if (isReachedBy(this.goal, move.before, move)) {
-        this.steps = this.steps.slice(0, prefixLength).concat(taken);
+        this.steps = this.steps.slice(0, prefixLength).concat(newSteps);
         return true;
       }
-      if (prefixLength + taken.length === this.steps.length) break;
+      if (prefixLength + newSteps.length === this.steps.length) break;
     }
     return false;
   }
 
-  *#follow(
+  *#replay(
     start: Int32Array,
     plan: readonly ReplayableStep[],
-    postponed: number,
+    maxPostponed: number,
   ): Generator<ReplayableStep> {
-    const waiting: ReplayableStep[] = [];
+    const queue: ReplayableStep[] = [];
     let state = start;
     let { steps } = this.graph.expand(state);
-    for (const planned of plan) {
+    for (const move of plan) {
       this.graph.effort++;
-      waiting.push(planned);
+      queue.push(move);
       // The earlier moves are known to be disabled until a step has been taken.
-      for (let index = waiting.length - 1; index < waiting.length; index++) {
+      for (let index = queue.length - 1; index < queue.length; index++) {
         if (this.effortLeft === 0) return;
-        const step = this.#matcher.match(waiting[index]!, state, steps);
+        const step = this.#matcher.match(queue[index]!, state, steps);
         if (step === undefined) continue;
         yield moveOf(state, step);
         state = step.state;
         steps = this.graph.expand(state).steps;
-        waiting.splice(index, 1);
+        queue.splice(index, 1);
         index = -1;
       }
-      if (waiting.length > postponed) waiting.shift();
+      if (queue.length > maxPostponed) queue.shift();
     }
   }
 }

@@ -29,7 +29,7 @@ export class LazyGraph {
   effort = 0;
   readonly compiled: CompiledModel;
   readonly #expander: Expander;
-  readonly #known = new Map<string, Expansion>();
+  readonly #cache = new Map<string, Expansion>();
   #slots = 0;
 
   constructor(compiled: CompiledModel) {
@@ -41,16 +41,16 @@ export class LazyGraph {
     checkDeadline();
     this.effort++;
     const key = state.join();
-    const known = this.#known.get(key);
-    if (known !== undefined) return known;
+    const cached = this.#cache.get(key);
+    if (cached !== undefined) return cached;
     const expansion = this.#compute(state);
     this.effort += EXPANSION_EFFORT + expansion.steps.length;
     this.#slots += (1 + expansion.steps.length) * (state.length + STATE_OVERHEAD);
     if (this.#slots > MAX_SLOTS) {
-      this.#known.clear();
+      this.#cache.clear();
       this.#slots = 0;
     }
-    this.#known.set(key, expansion);
+    this.#cache.set(key, expansion);
     return expansion;
   }
 

@@ -4,7 +4,7 @@
  */
 
 import { stringifyJson } from '../../../../language/values/canonical.ts';
-import { shapeOf } from '../search/path.ts';
+import { signatureOf } from '../search/path.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
@@ -26,7 +26,7 @@ export const moveOf = (before: Int32Array, { label, state }: VectorSuccessor): R
 export class MoveMatcher {
   readonly #graph: LazyGraph;
   /** Both are indexed by label. */
-  readonly #shapes = new Map<number, string>();
+  readonly #signatures = new Map<number, string>();
   readonly #contents = new Map<number, readonly string[]>();
 
   constructor(graph: LazyGraph) {
@@ -39,10 +39,10 @@ export class MoveMatcher {
     state: Int32Array,
     steps: readonly VectorSuccessor[],
   ): VectorSuccessor | undefined {
-    const candidates = this.#withShapeOf(move, steps);
+    const candidates = this.#withSignatureOf(move, steps);
     if (candidates.length <= 1) return candidates[0];
     // The alternatives of an action may differ in nothing but their order.
-    const rank = this.#withShapeOf(move, this.#graph.expand(move.before).steps).findIndex(
+    const rank = this.#withSignatureOf(move, this.#graph.expand(move.before).steps).findIndex(
       (step) =>
         step.label === move.label && step.state.every((id, slot) => id === move.state[slot]),
     );
@@ -52,12 +52,12 @@ export class MoveMatcher {
     return candidates[scores.indexOf(scores.reduce((a, b) => Math.max(a, b)))];
   }
 
-  #withShapeOf(
+  #withSignatureOf(
     { label }: ReplayableStep,
     steps: readonly VectorSuccessor[],
   ): readonly VectorSuccessor[] {
-    const shape = this.#shapeOf(label);
-    return steps.filter((step) => this.#shapeOf(step.label) === shape);
+    const signature = this.#signatureOf(label);
+    return steps.filter((step) => this.#signatureOf(step.label) === signature);
   }
 
   /**
@@ -75,17 +75,17 @@ export class MoveMatcher {
     return score;
   }
 
-  #shapeOf(label: number): string {
-    const known = this.#shapes.get(label);
-    if (known !== undefined) return known;
-    const shape = shapeOf(this.#graph.compiled.labels.transitionOf(label));
-    this.#shapes.set(label, shape);
-    return shape;
+  #signatureOf(label: number): string {
+    const cached = this.#signatures.get(label);
+    if (cached !== undefined) return cached;
+    const signature = signatureOf(this.#graph.compiled.labels.transitionOf(label));
+    this.#signatures.set(label, signature);
+    return signature;
   }
 
   #contentOf(label: number): readonly string[] {
-    const known = this.#contents.get(label);
-    if (known !== undefined) return known;
+    const cached = this.#contents.get(label);
+    if (cached !== undefined) return cached;
     const transition = this.#graph.compiled.labels.transitionOf(label);
     const fields = transition && 'message' in transition ? Object.entries(transition.message) : [];
     const content = fields.map((field) => stringifyJson(field));

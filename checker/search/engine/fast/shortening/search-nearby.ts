@@ -3,7 +3,7 @@
  * source state.
  */
 
-import type { BestWalk } from './best-walk.ts';
+import type { BestTrace } from './best-walk.ts';
 import { isReachedBy } from './goals.ts';
 import { moveOf, type ReplayableStep } from './moves.ts';
 
@@ -20,31 +20,31 @@ interface Node {
  * neighbourhood graph search (Nakhost and Müller, 2010).
  * @returns whether the last search excluded no state by its distance, so that the trace is a shortest one
  */
-export function searchNearby(best: BestWalk): boolean {
-  for (let radius = 1; best.effortLeft > 0; radius += Math.ceil(radius / 2))
-    if (searchWithin(best, radius)) return true;
+export function searchNearby(trace: BestTrace): boolean {
+  for (let radius = 1; trace.effortLeft > 0; radius += Math.ceil(radius / 2))
+    if (searchWithin(trace, radius)) return true;
   return false;
 }
 
 /** Once the effort (the budget of work) is spent, only the states of the trace are expanded, which keeps the shortcuts found so far. */
-function searchWithin(best: BestWalk, radius: number): boolean {
-  const queue = new Queue(best);
+function searchWithin(trace: BestTrace, radius: number): boolean {
+  const queue = new Queue(trace);
   let isExhaustive = true;
   for (const node of queue.nodes) {
-    if (node.detour > (best.effortLeft > 0 ? radius : 0)) {
+    if (node.detour > (trace.effortLeft > 0 ? radius : 0)) {
       isExhaustive = false;
       continue;
     }
-    const end = visit(best, node, queue);
+    const end = visit(trace, node, queue);
     if (end === undefined) continue;
-    adopt(best, end);
+    adopt(trace, end);
     break;
   }
   return isExhaustive;
 }
 
 /** Queues the successors of a node, unless they are too deep to be of use. Returns the end of a shorter trace if it finds one. */
-function visit({ graph, goal, steps }: BestWalk, node: Node, queue: Queue): Node | undefined {
+function visit({ graph, goal, steps }: BestTrace, node: Node, queue: Queue): Node | undefined {
   if (node.depth === 0 && goal.isState(node.state)) return node;
   if (node.depth + 1 >= steps.length) return undefined;
   for (const step of graph.expand(node.state).steps) {
@@ -56,22 +56,22 @@ function visit({ graph, goal, steps }: BestWalk, node: Node, queue: Queue): Node
   return undefined;
 }
 
-function adopt(best: BestWalk, end: Node): void {
+function adopt(trace: BestTrace, end: Node): void {
   const moves: ReplayableStep[] = [];
   let node = end;
   for (; node.from !== undefined; node = node.from.node) moves.push(node.from.move);
-  best.start = node.state;
-  best.steps = moves.reverse();
+  trace.start = node.state;
+  trace.steps = moves.reverse();
 }
 
 /** The states that a search has seen, in breadth-first order from the initial states. */
 class Queue {
   readonly nodes: Node[] = [];
-  readonly #seen = new Set<string>();
-  readonly #onWalk: ReadonlySet<string>;
+  readonly #visited = new Set<string>();
+  readonly #onTrace: ReadonlySet<string>;
 
-  constructor({ graph, start, steps }: BestWalk) {
-    this.#onWalk = new Set(
+  constructor({ graph, start, steps }: BestTrace) {
+    this.#onTrace = new Set(
       [start, ...steps.map(({ state }) => state)].map((vector) => vector.join()),
     );
     for (const state of [start, ...graph.compiled.initial]) this.add(state);
@@ -80,9 +80,9 @@ class Queue {
 
   add(state: Int32Array, from?: Node['from']): void {
     const key = state.join();
-    if (this.#seen.has(key)) return;
-    this.#seen.add(key);
-    const detour = this.#onWalk.has(key) ? 0 : 1 + (from?.node.detour ?? 0);
+    if (this.#visited.has(key)) return;
+    this.#visited.add(key);
+    const detour = this.#onTrace.has(key) ? 0 : 1 + (from?.node.detour ?? 0);
     this.nodes.push({ state, depth: from ? from.node.depth + 1 : 0, detour, from });
   }
 }

@@ -10,10 +10,10 @@ import type { SearchPath } from '../../../trace/trace.ts';
 import { Deadline } from '../../limits/deadline.ts';
 import { isOutOfMemory } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
-import { withoutGuards } from '../memo/call-context.ts';
-import { endOf, type LassoPath, type StateWalk, walkToPath } from '../search/path.ts';
+import { withoutChecks } from '../memo/call-context.ts';
+import { endOf, type LassoPath, traceToPath, type VectorTrace } from '../search/path.ts';
 import type { Search } from '../search/search.ts';
-import { BestWalk } from './best-walk.ts';
+import { BestTrace } from './best-walk.ts';
 import { failureGoal, propertyGoal, type ShorteningGoal, stateGoal } from './goals.ts';
 import { LazyGraph } from './lazy-graph.ts';
 import { shorten } from './shorten.ts';
@@ -33,69 +33,75 @@ export class ShortPaths {
   readonly #search: FinishedSearch;
   readonly #deadline: Deadline;
   /** The properties whose traces get only a share of `SHARED_EFFORT`. */
-  readonly #minor: readonly number[];
+  readonly #lowPriority: readonly number[];
   #isEnabled: boolean;
   #graph: LazyGraph | undefined;
 
   /** @param elapsed the seconds that count towards the time limit so far */
   constructor(
     search: FinishedSearch,
-    { properties, violates }: Configuration,
-    { strategy, limits, signal, show }: SearchOptions,
+    { properties, violates: expectedViolation }: Configuration,
+    { strategy, limits, signal, show: shownWitness }: SearchOptions,
     elapsed: number,
     mayBeLong = strategy !== 'bfs',
   ) {
     this.#search = search;
     this.#deadline = new Deadline((limits.seconds ?? Infinity) - elapsed, signal);
     this.#isEnabled = mayBeLong && search.stopped !== 'memory';
-    const found = search.found.map(({ property }) => property);
-    const isExpected = found.some((property) => properties[property]?.name === violates);
-    this.#minor = found.filter((property) => {
+    const decidedProperties = search.found.map(({ property }) => property);
+    const isExpected = decidedProperties.some(
+      (property) => properties[property]?.name === expectedViolation,
+    );
+    this.#lowPriority = decidedProperties.filter((property) => {
       const { name, kind = 'reachable' } = properties[property] ?? {};
-      return isWitness(kind) ? name !== show : isExpected && name !== violates;
+      return isWitness(kind) ? name !== shownWitness : isExpected && name !== expectedViolation;
     });
   }
 
   /** The path to a violation or a witness. */
-  toDecision(property: number, walk: StateWalk): SearchPath {
-    const effort = this.#minor.includes(property) ? SHARED_EFFORT / this.#minor.length : EFFORT;
-    return this.#shorten(walk, (graph) => propertyGoal(graph, property), effort);
+  toDecision(property: number, trace: VectorTrace): SearchPath {
+    const effort = this.#lowPriority.includes(property)
+      ? SHARED_EFFORT / this.#lowPriority.length
+      : EFFORT;
+    return this.#shorten(trace, (graph) => propertyGoal(graph, property), effort);
   }
 
   /** A path to the exception that is thrown at the end of a trace. */
-  toFailure(walk: StateWalk): SearchPath {
-    return this.#shorten(walk, (graph) => failureGoal(graph, endOf(walk)), EFFORT);
+  toFailure(trace: VectorTrace): SearchPath {
+    return this.#shorten(trace, (graph) => failureGoal(graph, endOf(trace)), EFFORT);
   }
 
   /** The same lasso with a short approach, which is the path from an initial state to the lasso's start. */
   ofLasso({ path, approach }: LassoPath): SearchPath {
-    const short = this.#shorten(approach, () => stateGoal(endOf(approach)), EFFORT);
-    const steps = short.steps.concat(path.steps.slice(approach.steps.length));
-    return { ...short, steps, loop: path.loop - (short.removed ?? 0) };
+    const shortTrace = this.#shorten(approach, () => stateGoal(endOf(approach)), EFFORT);
+    const steps = shortTrace.steps.concat(path.steps.slice(approach.steps.length));
+    return { ...shortTrace, steps, loop: path.loop - (shortTrace.removed ?? 0) };
   }
 
   #shorten(
-    walk: StateWalk,
+    trace: VectorTrace,
     goalIn: (graph: LazyGraph) => ShorteningGoal,
     effort: number,
   ): SearchPath {
     const { compiled } = this.#search;
-    let short = walk;
-    if (this.#isEnabled && walk.steps.length > 0)
+    let shortTrace = trace;
+    if (this.#isEnabled && trace.steps.length > 0)
       this.#attempt(() => {
         this.#graph ??= new LazyGraph(compiled);
-        const best = new BestWalk(this.#graph, goalIn(this.#graph), walk);
-        short = best;
+        const best = new BestTrace(this.#graph, goalIn(this.#graph), trace);
+        shortTrace = best;
         shorten(best, effort, effort === EFFORT);
       });
-    const removed = walk.steps.length - short.steps.length;
-    return removed > 0 ? { ...walkToPath(compiled, short), removed } : walkToPath(compiled, walk);
+    const removed = trace.steps.length - shortTrace.steps.length;
+    return removed > 0
+      ? { ...traceToPath(compiled, shortTrace), removed }
+      : traceToPath(compiled, trace);
   }
 
   /** Whatever goes wrong in a state that the search has not visited, it must not cost a counterexample. */
   #attempt(work: () => void): void {
     try {
-      this.#deadline.attempt(() => withoutGuards(work));
+      this.#deadline.attempt(() => withoutChecks(work));
     } catch (error) {
       if (!(error instanceof ModelError || isOutOfMemory(error))) throw error;
       this.#isEnabled = false;

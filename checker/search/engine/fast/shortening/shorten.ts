@@ -4,7 +4,7 @@
  */
 
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
-import type { BestWalk } from './best-walk.ts';
+import type { BestTrace } from './best-walk.ts';
 import { moveOf, type ReplayableStep } from './moves.ts';
 import { searchNearby } from './search-nearby.ts';
 
@@ -21,65 +21,65 @@ const NEARBY_SHARE = 0.2;
  * one in a small model, and random changes help with large ones.
  * @param mayBeLong whether a long trace gets more effort
  */
-export function shorten(best: BestWalk, effort: number, mayBeLong: boolean): void {
-  best.setBudget(effort + (mayBeLong ? EFFORT_PER_STEP * best.steps.length : 0));
-  removeChunks(best);
-  best.setBudget(Math.min(effort, best.effortLeft));
-  removeSteps(best);
-  const left = best.effortLeft;
-  best.setBudget(NEARBY_SHARE * left);
-  if (searchNearby(best)) return;
-  best.setBudget((1 - NEARBY_SHARE) * left);
-  perturb(best);
+export function shorten(trace: BestTrace, effort: number, mayBeLong: boolean): void {
+  trace.setBudget(effort + (mayBeLong ? EFFORT_PER_STEP * trace.steps.length : 0));
+  removeChunks(trace);
+  trace.setBudget(Math.min(effort, trace.effortLeft));
+  removeSteps(trace);
+  const effortLeft = trace.effortLeft;
+  trace.setBudget(NEARBY_SHARE * effortLeft);
+  if (searchNearby(trace)) return;
+  trace.setBudget((1 - NEARBY_SHARE) * effortLeft);
+  perturb(trace);
 }
 
 /** Delta debugging: tries to remove each half, then each quarter, and so on. */
-function removeChunks(best: BestWalk): void {
-  for (let size = best.steps.length >> 1; size > 1; size >>= 1)
-    for (let first = 0; first + size < best.steps.length && best.effortLeft > 0; )
-      if (!best.tryWithout(first, size)) first += size;
+function removeChunks(trace: BestTrace): void {
+  for (let size = trace.steps.length >> 1; size > 1; size >>= 1)
+    for (let first = 0; first + size < trace.steps.length && trace.effortLeft > 0; )
+      if (!trace.tryWithout(first, size)) first += size;
 }
 
 /** Removes single steps until none can be removed. */
-function removeSteps(best: BestWalk): void {
-  for (let length = Infinity; best.steps.length < length; ) {
-    length = best.steps.length;
-    for (let index = length - 2; index >= 0 && best.effortLeft > 0; index--)
-      best.tryWithout(index, 1);
+function removeSteps(trace: BestTrace): void {
+  for (let length = Infinity; trace.steps.length < length; ) {
+    length = trace.steps.length;
+    for (let index = length - 2; index >= 0 && trace.effortLeft > 0; index--)
+      trace.tryWithout(index, 1);
   }
 }
 
 /** Changes the trace at random without making it longer. In the changed trace, other steps may have become redundant. */
-function perturb(best: BestWalk): void {
+function perturb(trace: BestTrace): void {
   const random = randomNumbers(1);
-  removeSteps(best);
-  while (best.effortLeft > 0 && best.steps.length > 1) {
-    const { length } = best.steps;
+  removeSteps(trace);
+  while (trace.effortLeft > 0 && trace.steps.length > 1) {
+    const { length } = trace.steps;
     const index = random(length);
-    if (!best.tryPlan(index, mutatePlan(best, index, random))) continue;
-    for (const removed of [index + 1, index, random(length)]) best.tryWithout(removed, 1);
-    if (best.steps.length < length) removeSteps(best);
+    if (!trace.tryPlan(index, mutatePlan(trace, index, random))) continue;
+    for (const candidate of [index + 1, index, random(length)]) trace.tryWithout(candidate, 1);
+    if (trace.steps.length < length) removeSteps(trace);
   }
 }
 
 /** The steps from a position on, with a random change there: a step is replaced, inserted, advanced, delayed, or removed with another. */
 function mutatePlan(
-  best: BestWalk,
+  trace: BestTrace,
   index: number,
   random: (limit: number) => number,
 ): readonly ReplayableStep[] {
-  const rest = best.steps.slice(index + 1);
-  const own = best.steps[index]!;
-  const { steps } = best.graph.expand(own.before);
-  const alternative = moveOf(own.before, steps[random(steps.length)] ?? own);
-  const later = random(rest.length + 1);
-  const without = rest.toSpliced(later, 1);
+  const rest = trace.steps.slice(index + 1);
+  const current = trace.steps[index]!;
+  const { steps } = trace.graph.expand(current.before);
+  const alternative = moveOf(current.before, steps[random(steps.length)] ?? current);
+  const position = random(rest.length + 1);
+  const remainder = rest.toSpliced(position, 1);
   const plans = [
     [alternative, ...rest],
-    [alternative, own, ...rest],
-    [...rest.slice(later, later + 1), own, ...without],
-    rest.toSpliced(later, 0, own),
-    without,
+    [alternative, current, ...rest],
+    [...rest.slice(position, position + 1), current, ...remainder],
+    rest.toSpliced(position, 0, current),
+    remainder,
   ];
   return plans[random(plans.length)]!;
 }

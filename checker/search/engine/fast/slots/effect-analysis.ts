@@ -21,19 +21,19 @@ import * as allowed from './allow-list.ts';
  * @param roots the functions that the engine calls, with the state as their first argument
  * @param extraValues values that the roots may receive or call without naming them
  */
-export const allowsSpeculation = (roots: readonly object[], others: readonly unknown[] = []) =>
+export const allowsSpeculation = (roots: readonly object[], extraValues: readonly unknown[] = []) =>
   withScopes((scopesOf) => {
     const analysis = new Analysis(scopesOf);
     return (
       roots.every((root) => analysis.isSafeFunction(unwrapFunction(root), true)) &&
-      others.every((value) => analysis.isSafe(value))
+      extraValues.every((value) => analysis.isSafe(value))
     );
   });
 
 /** Follows the values that functions can reach. */
 class Analysis {
   readonly #scopesOf: ScopesOf;
-  readonly #seen = new Set<object>();
+  readonly #visited = new Set<object>();
 
   constructor(scopesOf: ScopesOf) {
     this.#scopesOf = scopesOf;
@@ -41,9 +41,9 @@ class Analysis {
 
   /** Whether a value is plain data, or a function without effects, or is made of such values. */
   isSafe(value: unknown): boolean {
-    if (!isObjectOrFunction(value) || value instanceof ProcessId || this.#seen.has(value))
+    if (!isObjectOrFunction(value) || value instanceof ProcessId || this.#visited.has(value))
       return true;
-    this.#seen.add(value);
+    this.#visited.add(value);
     if (isProxy(value)) return false;
     if (typeof value === 'function') return this.isSafeFunction(unwrapFunction(value), false);
     if (isRecord(value)) return this.isSafe(value.toObject());
@@ -65,12 +65,14 @@ class Analysis {
     const syntax = syntaxOf(fn);
     // The factory of a Record, or a collection of another copy of Immutable.js. A subclass may have methods of its own.
     if (isImmutable(Reflect.get(fn, 'prototype'))) return syntax?.node.type !== 'ClassExpression';
-    return syntax !== undefined && new Source(syntax, this.#scopesOf(fn), this, isRoot).isSafe;
+    return (
+      syntax !== undefined && new FunctionChecker(syntax, this.#scopesOf(fn), this, isRoot).isSafe
+    );
   }
 }
 
 /** Checks the syntax tree of one function against the allow-list. */
-class Source {
+class FunctionChecker {
   readonly #node: Node;
   readonly #references: ReadonlyMap<Node, Reference>;
   /** The variables of the closure, the innermost scope first. */
@@ -164,9 +166,9 @@ class Source {
     if (name === undefined) return undefined;
     if (this.#isGlobal(node.object))
       return allowed.METHODS.has(name) || allowed.ITERATORS.has(name);
-    const holder = this.#captured(node.object)?.value;
-    if (isNamespace(holder) && Object.hasOwn(holder, name))
-      return this.#analysis.isSafe(Reflect.get(holder, name));
+    const receiver = this.#captured(node.object)?.value;
+    if (isNamespace(receiver) && Object.hasOwn(receiver, name))
+      return this.#analysis.isSafe(Reflect.get(receiver, name));
     return allowed.ARRAY_MUTATORS.has(name) ? false : undefined;
   }
 
@@ -174,9 +176,9 @@ class Source {
   #isSafeCall({ callee }: CallExpression, owner: Node): boolean {
     if (callee.type !== 'MemberExpression') return true;
     const name = nameOf(callee);
-    const holder = this.#captured(callee.object)?.value;
+    const receiver = this.#captured(callee.object)?.value;
     // For example, `rules.isMajority(…)` or `handlers[kind](…)`.
-    if (isNamespace(holder) && (name === undefined || Object.hasOwn(holder, name))) return true;
+    if (isNamespace(receiver) && (name === undefined || Object.hasOwn(receiver, name))) return true;
     if (name === undefined) return false;
     if (allowed.ITERATORS.has(name)) return this.#isGlobal(callee.object);
     if (!allowed.ARRAY_MUTATORS.has(name)) return allowed.METHODS.has(name);

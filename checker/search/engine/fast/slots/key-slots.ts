@@ -21,10 +21,14 @@ interface CollectionKind {
   make(entries: readonly CollectionEntry[]): object;
 }
 
-export const SET: CollectionKind = { make: (all) => Set(all.map(([key]) => key)) };
-export const MAP: CollectionKind = { make: (all) => Map(all.map(([key, item]) => [key, item])) };
-export const LIST: CollectionKind = { make: (all) => List(all.map(([, item]) => item)) };
-export const ARRAY: CollectionKind = { make: (all) => toStateValue(all.map(([, item]) => item)) };
+export const SET: CollectionKind = { make: (entries) => Set(entries.map(([key]) => key)) };
+export const MAP: CollectionKind = {
+  make: (entries) => Map(entries.map(([key, item]) => [key, item])),
+};
+export const LIST: CollectionKind = { make: (entries) => List(entries.map(([, item]) => item)) };
+export const ARRAY: CollectionKind = {
+  make: (entries) => toStateValue(entries.map(([, item]) => item)),
+};
 
 /** Returns undefined for a value that cannot be split. */
 export function kindOf(value: unknown): CollectionKind | undefined {
@@ -72,20 +76,20 @@ export class KeySlots {
    * @throws ModelError if the key is not plain data
    */
   assign(key: unknown): number {
-    const known = this.indexOf(key);
+    const existing = this.indexOf(key);
     // Immutable.js considers Records of two classes equal, but a model can tell them apart.
-    if (known >= 0)
-      return key === this.keys[known] || canonicalKey(key) === canonicalKey(this.keys[known])
-        ? known
+    if (existing >= 0)
+      return key === this.keys[existing] || canonicalKey(key) === canonicalKey(this.keys[existing])
+        ? existing
         : UNSUITABLE;
     if (this.keys.length === this.capacity) return FULL;
     noteInterned(canonicalKey(key));
     if (isComparedByIdentity(key)) return UNSUITABLE;
-    const stored = toStateValue(key);
-    const index = this.keys.push(stored) - 1;
-    this.#indices.set(stored, index);
+    const frozen = toStateValue(key);
+    const index = this.keys.push(frozen) - 1;
+    this.#indices.set(frozen, index);
     this.#counter.count++;
-    const failure = this.orbitOf(stored)
+    const failure = this.orbitOf(frozen)
       .map((image) => this.assign(image))
       .find((result) => result < 0);
     return failure ?? index;

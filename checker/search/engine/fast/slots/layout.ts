@@ -48,16 +48,16 @@ export function splitReviewer(
   configuration: Configuration,
   options: SearchOptions,
   { calls, slotLayout, symmetry }: CompiledModel,
-  restored = 0,
+  restoredStates = 0,
 ): (states: number) => void {
   const isAutomatic = options.engine === 'auto' && canSplit(configuration, options);
-  const early = symmetry ? sizeLimits.earlyReviews : [];
-  const all = [...early, ...sizeLimits.reviews].sort((a, b) => a - b);
-  const pending = isAutomatic ? all.filter((states) => states > restored) : [];
+  const earlyThresholds = symmetry ? sizeLimits.earlyReviews : [];
+  const all = [...earlyThresholds, ...sizeLimits.reviews].sort((a, b) => a - b);
+  const pending = isAutomatic ? all.filter((states) => states > restoredStates) : [];
   return (states) => {
     if (states < (pending[0] ?? Infinity)) return;
     // Among a few states, only a collection with more values than there are states stands out.
-    const values = early.includes(pending.shift()!) ? states : states / STATES_PER_VALUE;
+    const values = earlyThresholds.includes(pending.shift()!) ? states : states / STATES_PER_VALUE;
     const split = slotLayout && calls.runs >= states / 2 ? worthSplitting(slotLayout, values) : [];
     if (split.length > 0) throw new LayoutChange('', Object.fromEntries(split));
   };

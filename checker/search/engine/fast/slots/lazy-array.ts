@@ -8,14 +8,17 @@ import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 export type Method = (...args: readonly unknown[]) => unknown;
 
 /** Returns a method that needs only some items, if there is one of this name. `fallback` runs the method on all items. */
-type Shortcut = (name: string, onAll: (args: readonly unknown[]) => unknown) => Method | undefined;
+type FastPath = (
+  name: string,
+  fallback: (args: readonly unknown[]) => unknown,
+) => Method | undefined;
 
 /** The proxy handler of an array that is filled only when something other than a fast path needs it. */
 export class LazyArray implements ProxyHandler<unknown[]> {
   readonly array: unknown[] = [];
   #isFilled = false;
   readonly #items: () => readonly unknown[];
-  readonly #shortcut: Shortcut;
+  readonly #fastPath: FastPath;
 
   static {
     for (const trap of Object.getOwnPropertyNames(Reflect).filter((name) => name !== 'get'))
@@ -28,16 +31,16 @@ export class LazyArray implements ProxyHandler<unknown[]> {
       );
   }
 
-  constructor(items: () => readonly unknown[], shortcut: Shortcut) {
+  constructor(items: () => readonly unknown[], fastPath: FastPath) {
     this.#items = items;
-    this.#shortcut = shortcut;
+    this.#fastPath = fastPath;
   }
 
   get(array: unknown[], name: string | symbol): unknown {
     if (name === PROXY_TARGET) return [...this.#fill()];
     const method =
       !this.#isFilled && typeof name === 'string' && name in array
-        ? this.#shortcut(name, (args) => Reflect.get(this.#fill(), name).apply(array, args))
+        ? this.#fastPath(name, (args) => Reflect.get(this.#fill(), name).apply(array, args))
         : undefined;
     return method ?? Reflect.get(this.#fill(), name);
   }

@@ -102,9 +102,9 @@ export class Slots {
 
   /** Whether the field names, or the canonical key of any interned value, contain all these substrings. */
   hasKeyContaining(parts: readonly string[]): boolean {
-    const own = this.fields.map(({ name }) => fieldInKey(name));
+    const fieldKeys = this.fields.map(({ name }) => fieldInKey(name));
     return (
-      parts.every((part) => own.includes(part)) ||
+      parts.every((part) => fieldKeys.includes(part)) ||
       this.fields.some(
         ({ values, split }) =>
           values.hasKeyContaining(parts) ||
@@ -142,7 +142,7 @@ export class Slots {
         `${location} changes ${name}, which the initial state does not have. ${unknownName(
           'field',
           name,
-          this.fields.map((known) => known.name),
+          this.fields.map((candidate) => candidate.name),
         )} If it is optional, begin with ${name}: undefined.`,
       );
     }

@@ -23,16 +23,19 @@ export function splitAction({ act, each }: SystemAction, slots: Slots): readonly
 
 /** The field that a function returns in every state: it reads no other field, and does nothing with this one. */
 function fieldSelectedBy(members: (state: never) => unknown, slots: Slots): Field | undefined {
-  const { proxy: opaque, revoke } = Proxy.revocable({}, {});
+  const { proxy: sentinel, revoke } = Proxy.revocable({}, {});
   revoke();
-  const read = new Set<string>();
+  const readFields = new Set<string>();
   const state = {};
   for (const { name } of slots.fields)
-    Object.defineProperty(state, name, { enumerable: true, get: () => read.add(name) && opaque });
+    Object.defineProperty(state, name, {
+      enumerable: true,
+      get: () => readFields.add(name) && sentinel,
+    });
   try {
     // The cast is safe because the state has the fields of the function's own system.
-    const isSelected = members(state as never) === opaque && read.size === 1;
-    return isSelected ? slots.fields.find(({ name }) => read.has(name)) : undefined;
+    const isSelected = members(state as never) === sentinel && readFields.size === 1;
+    return isSelected ? slots.fields.find(({ name }) => readFields.has(name)) : undefined;
   } catch {
     return undefined;
   }

@@ -8,7 +8,7 @@ import { is, List, Map, Set } from 'immutable';
 import { runSpeculatively } from '../../../../language/model/rules.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { syntaxOf } from '../../function-syntax.ts';
-import { canSpeculate, currentCopier } from '../memo/call-context.ts';
+import { canSpeculate, currentCloner } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Interner } from '../memo/interner.ts';
 import { ABSENT, ARRAY, type CollectionEntry, type KeySlots, LIST, MAP, SET } from './key-slots.ts';
@@ -29,7 +29,7 @@ interface Source {
 }
 
 /** The items of a field that one call has read, by index. Reading one again must give the same object. */
-interface Seen {
+interface ReadCache {
   readonly items: unknown[];
   /** The clones of the keys, in a purity test. */
   readonly clones: unknown[];
@@ -71,36 +71,36 @@ class TrackedCollection implements ProxyHandler<object> {
   readonly proxy: object;
   readonly #source: Source;
   readonly #reader: Reader;
-  readonly #seen: Seen;
-  #real: object | undefined;
+  readonly #cache: ReadCache;
+  #materialised: object | undefined;
 
-  constructor(source: Source, reader: Reader, changes: readonly Change[], seen: Seen) {
+  constructor(source: Source, reader: Reader, changes: readonly Change[], cache: ReadCache) {
     const { kind } = source.split;
     this.split = source.split;
     this.changes = changes;
     this.proxy = new Proxy(kind === SET ? Set() : kind === MAP ? Map() : List(), this);
     this.#source = source;
     this.#reader = reader;
-    this.#seen = seen;
+    this.#cache = cache;
   }
 
-  get(empty: object, name: string | symbol): unknown {
+  get(target: object, name: string | symbol): unknown {
     if (name === HANDLER) return this;
-    if (name === PROXY_TARGET) return this.#whole();
+    if (name === PROXY_TARGET) return this.#materialise();
     const { kind } = this.split;
     // Building a real Set would hash every member.
     if (name === Symbol.iterator && kind === SET) return () => this.#members().values();
     if (name === 'size') return this.#entries().length;
     // Probing for a property that no collection has must not read the state.
-    if (!(name in empty)) return undefined;
-    if (typeof name !== 'string') return this.#memberOfWhole(name);
-    const own =
+    if (!(name in target)) return undefined;
+    if (typeof name !== 'string') return this.#delegatedMember(name);
+    const method =
       kind === SET
         ? this.#setMethod(name)
         : kind === MAP
           ? this.#mapMethod(name)
           : this.#listMethod(name);
-    return own ?? (GENERIC.test(name) ? Reflect.get(empty, name) : this.#memberOfWhole(name));
+    return method ?? (GENERIC.test(name) ? Reflect.get(target, name) : this.#delegatedMember(name));
   }
 
   #setMethod(name: string): Method | undefined {
@@ -117,16 +117,16 @@ class TrackedCollection implements ProxyHandler<object> {
       case 'union':
       case 'merge':
       case 'concat':
-        return (...all) => this.#withEach(name, all, true);
+        return (...args) => this.#withEach(name, args, true);
       case 'subtract':
-        return (...all) => this.#withEach(name, all, ABSENT);
+        return (...args) => this.#withEach(name, args, ABSENT);
       case 'toArray':
         return () => this.#lazyArray();
       // Unlike an array's `flatMap`, that of a Set flattens any collection.
       case 'flatMap':
         return undefined;
       default:
-        return this.#speculative(name, Set, (args) => this.#callOnWhole(name, ...args));
+        return this.#speculative(name, Set, (args) => this.#delegate(name, ...args));
     }
   }
 
@@ -150,14 +150,12 @@ class TrackedCollection implements ProxyHandler<object> {
     switch (name) {
       case 'get':
         return (key, fallback) =>
-          isIndex(key)
-            ? orElse(this.#itemOf(key), fallback)
-            : this.#callOnWhole(name, key, fallback);
+          isIndex(key) ? orElse(this.#itemOf(key), fallback) : this.#delegate(name, key, fallback);
       case 'set':
         return (key, item) =>
           isIndex(key) && this.#itemOf(key) !== ABSENT
             ? this.#with(key, item).proxy
-            : this.#callOnWhole(name, key, item);
+            : this.#delegate(name, key, item);
       default:
         return undefined;
     }
@@ -168,7 +166,7 @@ class TrackedCollection implements ProxyHandler<object> {
     if (!canSpeculate()) return this.#members();
     const handler = new LazyArray(
       () => this.#members(),
-      (name, onAll) => this.#speculative(name, (some) => some, onAll),
+      (name, fallback) => this.#speculative(name, (subset) => subset, fallback),
     );
     return new Proxy(handler.array, handler);
   }
@@ -182,32 +180,32 @@ class TrackedCollection implements ProxyHandler<object> {
   #speculative(
     name: string,
     collect: (members: unknown[]) => object,
-    onAll: (args: readonly unknown[]) => unknown,
+    fallback: (args: readonly unknown[]) => unknown,
   ): Method | undefined {
     if (!canSpeculate() || !Object.hasOwn(IS_RELEVANT, name)) return undefined;
     return (...args) => {
       const [callback] = args;
-      if (args.length !== 1 || !takesOnlyMember(callback)) return onAll(args);
-      const isOneEnough = name === 'some' || name === 'every';
-      const found = this.#relevant(callback, IS_RELEVANT[name]!, isOneEnough);
-      const results = new globalThis.Map(found);
-      const some = collect([...results.keys()]);
-      return Reflect.get(some, name).call(some, (member: unknown) => results.get(member));
+      if (args.length !== 1 || !takesOnlyMember(callback)) return fallback(args);
+      const stopsAtFirst = name === 'some' || name === 'every';
+      const matches = this.#findRelevant(callback, IS_RELEVANT[name]!, stopsAtFirst);
+      const results = new globalThis.Map(matches);
+      const subset = collect([...results.keys()]);
+      return Reflect.get(subset, name).call(subset, (member: unknown) => results.get(member));
     };
   }
 
   /** Returns the relevant members with the callback's results, stopping at the first one if `stopsAtFirst`. */
-  #relevant(callback: Method, isRelevant: (result: unknown) => boolean, isOneEnough: boolean) {
-    const found: CollectionEntry[] = [];
+  #findRelevant(callback: Method, isRelevant: (result: unknown) => boolean, stopsAtFirst: boolean) {
+    const matches: CollectionEntry[] = [];
     for (const [key, index] of this.#candidates()) {
-      const isRead = index in this.#seen.items;
+      const isRead = index in this.#cache.items;
       if (isRead && !this.#has(key, index)) continue;
       const result = isRead ? callback(key) : speculate(callback, key, () => this.#has(key, index));
       if (result !== ABSENT && isRelevant(result) && this.#has(key, index))
-        found.push([key, result]);
-      if (isOneEnough && found.length > 0) break;
+        matches.push([key, result]);
+      if (stopsAtFirst && matches.length > 0) break;
     }
-    return found;
+    return matches;
   }
 
   /**
@@ -217,13 +215,13 @@ class TrackedCollection implements ProxyHandler<object> {
   #candidates(): readonly (readonly [key: unknown, index: number])[] {
     const { kind, keys } = this.split;
     if (kind === LIST || kind === ARRAY) return keys.map((key, index) => [key, index]);
-    const copier = currentCopier();
+    const cloner = currentCloner();
     const indices: number[] = [];
     // A purity test visits only real members, in another order, and so also tests that speculation makes no difference.
     for (let index = 0; index < keys.length; index++)
-      if (copier === undefined || this.#stored(index) !== ABSENT) indices.push(index);
+      if (cloner === undefined || this.#readSlot(index) !== ABSENT) indices.push(index);
     const candidates: (readonly [key: unknown, index: number])[] = [];
-    for (const index of copier?.reorder(indices) ?? indices)
+    for (const index of cloner?.reorder(indices) ?? indices)
       if (this.changes.every((change) => change[2] !== index))
         candidates.push([this.keyAt(index), index]);
     for (const [key, item, index] of this.changes)
@@ -234,10 +232,10 @@ class TrackedCollection implements ProxyHandler<object> {
   /** The key of a slot, as this call sees it. */
   keyAt(index: number): unknown {
     const key = this.split.keys[index];
-    const copier = currentCopier();
-    if (copier === undefined) return key;
-    this.#seen.clones[index] ??= copier.copyOf(key);
-    return this.#seen.clones[index];
+    const cloner = currentCloner();
+    if (cloner === undefined) return key;
+    this.#cache.clones[index] ??= cloner.copyOf(key);
+    return this.#cache.clones[index];
   }
 
   #has(key: unknown, index: number): boolean {
@@ -250,12 +248,12 @@ class TrackedCollection implements ProxyHandler<object> {
 
   #itemAt(key: unknown, index: number): unknown {
     for (const change of this.changes) if (isChangeOf(change, key, index)) return change[1];
-    return index < 0 ? ABSENT : this.#stored(index);
+    return index < 0 ? ABSENT : this.#readSlot(index);
   }
 
   /** The item of a slot in the state. */
-  #stored(index: number): unknown {
-    const { items } = this.#seen;
+  #readSlot(index: number): unknown {
+    const { items } = this.#cache;
     if (index in items) return items[index];
     const id = this.#reader.whole(this.#source.slot + index);
     items[index] = id === 0 ? ABSENT : this.#source.values.inputOf(id);
@@ -271,14 +269,14 @@ class TrackedCollection implements ProxyHandler<object> {
     if (isSame && (!isAdded || key === (last ? last[0] : this.keyAt(index)))) return this;
     const changes = this.changes.filter((change) => change !== last);
     changes.push([key, item, index]);
-    return new TrackedCollection(this.#source, this.#reader, changes, this.#seen);
+    return new TrackedCollection(this.#source, this.#reader, changes, this.#cache);
   }
 
   /** Gives every member of some collections the same item. Immutable.js has special cases for other arguments, such as strings. */
   #withEach(name: string, args: readonly unknown[], item: unknown): unknown {
     const isList = (value: unknown): value is Iterable<unknown> =>
       Array.isArray(value) || Set.isSet(value) || List.isList(value);
-    if (!args.every(isList)) return this.#callOnWhole(name, ...args);
+    if (!args.every(isList)) return this.#delegate(name, ...args);
     const members = args.flatMap((list) => [...list]);
     return members.reduce((set: TrackedCollection, member) => set.#with(member, item), this).proxy;
   }
@@ -296,21 +294,21 @@ class TrackedCollection implements ProxyHandler<object> {
     return this.#entries().map(([member]) => member);
   }
 
-  #whole(): object {
-    this.#real ??= this.split.kind.make(this.#entries());
-    return this.#real;
+  #materialise(): object {
+    this.#materialised ??= this.split.kind.make(this.#entries());
+    return this.#materialised;
   }
 
-  #callOnWhole(name: string | symbol, ...args: readonly unknown[]): unknown {
-    const whole = this.#whole();
-    const result: unknown = Reflect.get(whole, name).apply(whole, args);
-    return result === whole ? this.proxy : result;
+  #delegate(name: string | symbol, ...args: readonly unknown[]): unknown {
+    const collection = this.#materialise();
+    const result: unknown = Reflect.get(collection, name).apply(collection, args);
+    return result === collection ? this.proxy : result;
   }
 
-  #memberOfWhole(name: string | symbol): unknown {
-    const member: unknown = Reflect.get(this.#whole(), name);
+  #delegatedMember(name: string | symbol): unknown {
+    const member: unknown = Reflect.get(this.#materialise(), name);
     return typeof member === 'function'
-      ? (...args: readonly unknown[]) => this.#callOnWhole(name, ...args)
+      ? (...args: readonly unknown[]) => this.#delegate(name, ...args)
       : member;
   }
 }

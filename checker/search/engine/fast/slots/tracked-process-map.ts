@@ -6,13 +6,13 @@
 import { is, Map } from 'immutable';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
-import { currentCopier } from '../memo/call-context.ts';
+import { currentCloner } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Field } from './slots.ts';
 
 /** The new values, indexed like the keys. Other positions are `UNCHANGED` or beyond the end. */
 type Changes = readonly unknown[];
-type Visit = (this: unknown, value: unknown, key: ProcessId, map: unknown) => unknown;
+type Callback = (this: unknown, value: unknown, key: ProcessId, map: unknown) => unknown;
 
 /** A field that holds a Map keyed by process ids, with the reader of its slots. */
 interface Source {
@@ -52,7 +52,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
   readonly #source: Source;
   readonly #changes: Changes;
   /** The real Map, built when a method first needs it. */
-  #real: Map<ProcessId, unknown> | undefined;
+  #materialised: Map<ProcessId, unknown> | undefined;
   #map: Map<ProcessId, unknown> | undefined;
 
   private constructor(source: Source, changes: Changes) {
@@ -88,7 +88,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
   get(_: unknown, name: string | symbol): unknown {
     switch (name) {
       case PROXY_TARGET:
-        return this.#realMap();
+        return this.#materialise();
       case CHANGES:
         return this;
       case 'get':
@@ -100,7 +100,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
       case 'update':
         return this.#update.bind(this);
       case 'map':
-        return this.#mapped.bind(this);
+        return this.#mapValues.bind(this);
       case 'every':
         return this.#every.bind(this);
       case 'some':
@@ -115,7 +115,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
       case 'size':
         return this.#source.keys.length;
       default:
-        return this.#memberOfReal(name);
+        return this.#delegatedMember(name);
     }
   }
 
@@ -136,7 +136,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
     if (index < changes.length && changes[index] !== UNCHANGED) return changes[index];
     const { field, reader, copies } = this.#source;
     const id = reader.whole(field.slot + index);
-    if (currentCopier() === undefined) return field.values.valueOf(id);
+    if (currentCloner() === undefined) return field.values.valueOf(id);
     copies[index] ??= field.values.inputOf(id);
     return copies[index];
   }
@@ -147,7 +147,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
 
   #set(key: ProcessId, value: unknown): Map<ProcessId, unknown> {
     const index = this.#indexOf(key);
-    if (index < 0) return this.#realMap().set(key, value);
+    if (index < 0) return this.#materialise().set(key, value);
     // Immutable.js does the same, and an action may rely on it to detect that nothing changed.
     if (this.#at(index) === value) return this.#map!;
     const changes = this.#changes.slice();
@@ -156,9 +156,9 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
     return TrackedProcessMap.mapOf(this.#source, changes);
   }
 
-  #mapped(visit: Visit, self?: unknown): Map<ProcessId, unknown> {
+  #mapValues(callback: Callback, self?: unknown): Map<ProcessId, unknown> {
     const values = this.#source.keys.map((key, index) =>
-      visit.call(self, this.#at(index), key, this.#map),
+      callback.call(self, this.#at(index), key, this.#map),
     );
     const isSame = values.every((value, index) => value === this.#at(index));
     return isSame ? this.#map! : TrackedProcessMap.mapOf(this.#source, values);
@@ -169,24 +169,24 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
     // In these signatures, the first of several arguments is the key and the last is the updater.
     const key = args[0] as ProcessId;
     if (args.length === 1 || !this.#has(key))
-      return Reflect.apply(this.#realMap().update, this.#realMap(), args);
+      return Reflect.apply(this.#materialise().update, this.#materialise(), args);
     const updater = args.at(-1) as (value: unknown) => unknown;
     return this.#set(key, updater(this.#get(key)));
   }
 
-  #every(visit: Visit, self?: unknown): boolean {
-    return this.#source.keys.every((key) => visit.call(self, this.#get(key), key, this.#map));
+  #every(callback: Callback, self?: unknown): boolean {
+    return this.#source.keys.every((key) => callback.call(self, this.#get(key), key, this.#map));
   }
 
-  #some(visit: Visit, self?: unknown): boolean {
-    return this.#source.keys.some((key) => visit.call(self, this.#get(key), key, this.#map));
+  #some(callback: Callback, self?: unknown): boolean {
+    return this.#source.keys.some((key) => callback.call(self, this.#get(key), key, this.#map));
   }
 
   /** Stops at the first `false`, and returns the number of visited entries, as in Immutable.js. */
-  #forEach(visit: Visit, self?: unknown): number {
+  #forEach(callback: Callback, self?: unknown): number {
     const { keys } = this.#source;
     const last = keys.findIndex(
-      (key) => visit.call(self, this.#get(key), key, this.#map) === false,
+      (key) => callback.call(self, this.#get(key), key, this.#map) === false,
     );
     return last < 0 ? keys.length : last + 1;
   }
@@ -195,18 +195,20 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
     return this.#source.keys.some((key) => is(this.#get(key), value));
   }
 
-  #memberOfReal(name: string | symbol): unknown {
-    const real = this.#realMap();
-    const member: unknown = Reflect.get(real, name);
+  #delegatedMember(name: string | symbol): unknown {
+    const map = this.#materialise();
+    const member: unknown = Reflect.get(map, name);
     if (typeof member !== 'function') return member;
     return (...args: readonly unknown[]) => {
-      const result: unknown = Reflect.apply(member, real, args);
-      return result === real ? this.#map : result;
+      const result: unknown = Reflect.apply(member, map, args);
+      return result === map ? this.#map : result;
     };
   }
 
-  #realMap(): Map<ProcessId, unknown> {
-    this.#real ??= Map(this.#source.keys.map((key): [ProcessId, unknown] => [key, this.#get(key)]));
-    return this.#real;
+  #materialise(): Map<ProcessId, unknown> {
+    this.#materialised ??= Map(
+      this.#source.keys.map((key): [ProcessId, unknown] => [key, this.#get(key)]),
+    );
+    return this.#materialised;
   }
 }

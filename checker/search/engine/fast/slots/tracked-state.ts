@@ -1,5 +1,5 @@
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
-import { currentCopier } from '../memo/call-context.ts';
+import { currentCloner } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
 import type { Slots } from './slots.ts';
@@ -47,18 +47,18 @@ class TrackedState extends TrackedObject {
           trackedCollection({ slot, split, values }, reader),
         );
       });
-    const copier = currentCopier();
+    const cloner = currentCloner();
     if (keys === undefined) {
       const id = reader.whole(slot);
-      return copier ? this.cached(name, () => values.inputOf(id)) : values.valueOf(id);
+      return cloner ? this.cached(name, () => values.inputOf(id)) : values.valueOf(id);
     }
     return this.cached(name, () => {
       const map = reader.objectOf(name, slot, keys.length, () =>
         TrackedProcessMap.mapOf({ field, keys, reader, copies: [] }),
       );
       // Clones outlive the call, but the reader does not.
-      return copier && this.#isForProperties
-        ? copier.cloneObject(map, () => Reflect.get(map, PROXY_TARGET))
+      return cloner && this.#isForProperties
+        ? cloner.cloneObject(map, () => Reflect.get(map, PROXY_TARGET))
         : map;
     });
   }

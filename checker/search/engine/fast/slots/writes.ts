@@ -22,21 +22,21 @@ export function writesOf(slots: Slots, location: string, changes: object, reader
   for (const name of Object.keys(changes)) {
     const field = slots.fieldNamed(name);
     const value: unknown = Reflect.get(changes, name);
-    const ofField =
+    const fieldWrites =
       field?.split && reader
         ? writesOfSplit(slots, location, field, value, reader)
         : writesOfField(slots, location, name, value);
-    writes = writes.length === 0 ? ofField : writes.concat(ofField);
+    writes = writes.length === 0 ? fieldWrites : writes.concat(fieldWrites);
   }
   return writes;
 }
 
 function writesOfField(slots: Slots, location: string, name: string, value: unknown): Writes {
-  const tracked = processMapChangesOf(value);
+  const handler = processMapChangesOf(value);
   // A Map that comes from another field is written as a whole.
-  return tracked === undefined || tracked.field !== slots.fieldNamed(name)
+  return handler === undefined || handler.field !== slots.fieldNamed(name)
     ? slots.writes(location, name, value)
-    : tracked.writes();
+    : handler.writes();
 }
 
 /** Writes only the slots that change. A collection that does not derive from the field therefore reads all its slots. */
@@ -47,10 +47,10 @@ function writesOfSplit(
   value: unknown,
   reader: Reader,
 ) {
-  const tracked = trackedCollectionOf(value);
+  const handler = trackedCollectionOf(value);
   const pairs =
-    tracked !== undefined && tracked.split === field.split
-      ? tracked.changes.map(([key, item]) => writeOf(location, field, [key, item]))
+    handler !== undefined && handler.split === field.split
+      ? handler.changes.map(([key, item]) => writeOf(location, field, [key, item]))
       : pairsOf(slots.writes(location, field.name, value)).slice(0, field.split!.keys.length);
   return pairs
     .filter(([slot, id]) => reader.whole(slot) !== id)

@@ -54,9 +54,9 @@ export class MemoisedAction {
   }
 
   /** Like `ask`, but also reports the read set to `onRead`. */
-  askWithReads(state: Int32Array, note: ReadListener): Alternatives {
+  askWithReads(state: Int32Array, onRead: ReadListener): Alternatives {
     this.#isStored = true;
-    return this.#results[this.#memo.askWithReads(state, note)]!;
+    return this.#results[this.#memo.askWithReads(state, onRead)]!;
   }
 
   #idOf(result: Alternatives): number {
@@ -92,13 +92,13 @@ function memoisedParts(
       : { kind: 'action', action: name, member: canonicalJson(member) },
   );
   const roots = each === undefined ? [action.act] : [each.members, each.act];
-  const called: ModelFunction<Alternatives> = {
+  const fn: ModelFunction<Alternatives> = {
     location,
     checksItself,
     canSpeculate: slots.hasSplitSet && allowsSpeculation(roots, [member, ...replacements]),
-    keyOf: (all) => [all.length, ...all.map(String).sort()].join(';'),
-    textOf: (all) =>
-      all
+    keyOf: (alternatives) => [alternatives.length, ...alternatives.map(String).sort()].join(';'),
+    textOf: (alternatives) =>
+      alternatives
         .map((writes) => formatWrites(slots, writes))
         .sort()
         .join(' or ') || 'nothing',
@@ -112,7 +112,7 @@ function memoisedParts(
     (act) =>
       new MemoisedAction(label, components, (reader) =>
         calls.call(
-          called,
+          fn,
           () => run(act, reader),
           () => formatModelValue(trackedState(slots, reader)),
         ),

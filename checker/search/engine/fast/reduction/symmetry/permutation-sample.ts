@@ -1,4 +1,4 @@
-import { Account, type GuardBudget } from '../../memo/guard-budget.ts';
+import { Account, type CheckBudget } from '../../memo/guard-budget.ts';
 import { internCounter } from '../../memo/intern-counter.ts';
 import type { CallCounts, ModelCalls } from '../../memo/model-calls.ts';
 import type { Symmetry } from './symmetry.ts';
@@ -13,7 +13,7 @@ export class PermutationSample {
   hasGaps = false;
   readonly #location: string;
   readonly #symmetry: Symmetry;
-  readonly #budget: GuardBudget;
+  readonly #budget: CheckBudget;
   readonly #counts: CallCounts;
   /** States in which an action is enabled have a separate share of the budget (account), so that a rare action is still tested. */
   readonly #steps = new Account();
