@@ -3,7 +3,7 @@
  * source state.
  */
 
-import type { BestTrace } from './best-walk.ts';
+import type { BestTrace } from './best-trace.ts';
 import { isReachedBy } from './goals.ts';
 import { moveOf, type ReplayableStep } from './moves.ts';
 

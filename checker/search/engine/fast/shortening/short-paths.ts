@@ -13,7 +13,7 @@ import type { SearchOptions } from '../../result.ts';
 import { withoutChecks } from '../memo/call-context.ts';
 import { endOf, type LassoPath, traceToPath, type VectorTrace } from '../search/path.ts';
 import type { Search } from '../search/search.ts';
-import { BestTrace } from './best-walk.ts';
+import { BestTrace } from './best-trace.ts';
 import { failureGoal, propertyGoal, type ShorteningGoal, stateGoal } from './goals.ts';
 import { LazyGraph } from './lazy-graph.ts';
 import { shorten } from './shorten.ts';

@@ -4,7 +4,7 @@
  */
 
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
-import type { BestTrace } from './best-walk.ts';
+import type { BestTrace } from './best-trace.ts';
 import { moveOf, type ReplayableStep } from './moves.ts';
 import { searchNearby } from './search-nearby.ts';
 

@@ -1,4 +1,4 @@
-import { Account, type CheckBudget } from '../../memo/guard-budget.ts';
+import { Account, type CheckBudget } from '../../memo/check-budget.ts';
 import { internCounter } from '../../memo/intern-counter.ts';
 import type { CallCounts, ModelCalls } from '../../memo/model-calls.ts';
 import type { Symmetry } from './symmetry.ts';
