@@ -10,7 +10,7 @@ const { model, environment } = configuration;
 if (model.kind !== 'protocol') throw new TypeError('leases are a protocol');
 const budget = { ...NO_FAULTS, partition: 1, byzantine: 2, loss: 1 };
 const faultStates = new FaultStates(model, { ...environment, budget });
-const { corrupt: turn, forge: lie } = faultStates.changes;
+const { corrupt, forge } = faultStates.changes;
 const processes = [...model.processes.keys()];
 
 /** The content of a fault state; `from` has the senders that are cut off from each process, as bits. */
@@ -30,7 +30,7 @@ const changesOf = ([id, faults]: Next): readonly Next[] =>
     [faultStates.after(FAULTS.indexOf('loss'), id), { ...faults, loss: faults.loss + 1 }] as const,
     ...processes.map((process): Next => {
       const byzantine = [...new Set([...faults.byzantine, process])].sort();
-      return [faultStates.after(turn + process, id), { ...faults, byzantine }];
+      return [faultStates.after(corrupt + process, id), { ...faults, byzantine }];
     }),
     ...faultStates.partitionSteps(id).map(({ to, partition }): Next => {
       const times = faults.partition + (partition === undefined ? 0 : 1);
@@ -43,7 +43,7 @@ function expectFaults([id, { loss, partition, byzantine, from }]: Next): void {
   expect(faultStates.countsOf(id)).toEqual(counts);
   for (const fault of FAULTS) expect(counts[fault]).toBeLessThanOrEqual(budget[fault]);
   for (const process of processes) {
-    expect(faultStates.after(lie + process, id) === id).toBe(byzantine.includes(process));
+    expect(faultStates.after(forge + process, id) === id).toBe(byzantine.includes(process));
     expect(faultStates.blockedSenders(id, process)).toBe(from[process]);
     for (const sender of processes) {
       const isCut = (from[process]! & (1 << sender)) !== 0;
