@@ -10,7 +10,10 @@ import type { TaskFault } from './tasks/settings.ts';
 import type { TaskStatusOf } from './tasks/status.ts';
 import type { PropertyData } from './tasks/values/snapshot.ts';
 
-/** The client that a task receives for a fake: the methods of the fake and of its parts, each of which returns a promise. */
+/**
+ * The client that a task receives for a fake: the methods of the fake and of its parts (nested objects with methods), each of which returns
+ * a promise.
+ */
 export type Client<Fake> = {
   readonly [Name in keyof Fake as Fake[Name] extends Method
     ? Name

@@ -214,6 +214,7 @@ const PARAMETERS: FaultParameters = {
   pause: budget,
 };
 
+/** A state's `beyond` names the bound that it exceeds. In a bound, `of` measures a state and `words` describes the limit. */
 const measureOf = (bound: TaskBound) => (view: unknown) =>
   (view as State)[HIDDEN_FIELD].beyond === bound ? Infinity : 0;
 

@@ -7,7 +7,7 @@ import { shared } from '../runtime/shared.ts';
 
 const { names, values } = shared('holds.processGlobals', () => ({
   names: new Set<PropertyKey>(),
-  /** By the host of a process, or by `globalThis` outside all processes. */
+  /** By the host (virtual environment) of a process, or by `globalThis` outside all processes. */
   values: new WeakMap<object, Map<PropertyKey, unknown>>(),
 }));
 

@@ -1,6 +1,6 @@
 /**
  * Implements the option `replaces` of `inEveryOrder`: while Holds runs a task, calls on an imported object, such as a database client, go
- * to a fake.
+ * to a fake. A part of a fake is a nested object with methods, such as `prisma.order`.
  */
 
 import { ModelError } from '../../language/errors.ts';

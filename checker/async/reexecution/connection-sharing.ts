@@ -23,7 +23,7 @@ export class ConnectionSharing {
     return this.#explored.some((shared) => shared !== server);
   }
 
-  /** Applies what has been seen. If this returns true, schedules have new moves, so the search must begin again. */
+  /** Applies the sharing detected so far. If this returns true, there are new schedules, so the search must begin again. */
   update(): boolean {
     const prompt = [...this.#asked].filter((server) => !this.allowsLate(server));
     this.#explored = [...this.#seen];

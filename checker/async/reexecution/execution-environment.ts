@@ -1,4 +1,7 @@
-/** The state that all tasks and fakes of one execution share when code runs against real servers or live fakes. */
+/**
+ * The state that all tasks and fakes of one execution share when code runs against real servers or live fakes. A host holds the virtual
+ * timers, clock and random numbers of a process.
+ */
 
 import type { ModelError } from '../../language/errors.ts';
 import type { RandomChoices } from '../../language/sources/random-choices.ts';
@@ -54,7 +57,7 @@ export class ExecutionEnvironment {
   readonly mode: ExecutionMode;
   readonly quiescence: Quiescence;
   readonly hasServers: boolean;
-  /** Beside servers, the clock starts at the real date, because code compares it with theirs. */
+  /** With real servers, the clock starts at the real date, because code compares it with theirs. */
   readonly origin = runAs(HOLDS, Date.now);
   /** The virtual milliseconds that have passed. */
   time: number;
@@ -100,7 +103,7 @@ export class ExecutionEnvironment {
     return host;
   }
 
-  /** Beside servers: whether the user's code has started this timer itself, and not a driver or another package. */
+  /** With real servers: whether the user's code has started this timer itself, and not a driver or another package. */
   isOwnTimer = (id: number): boolean => this.#isOwn.get(id)?.() === true;
 
   get hasReadDate(): boolean {
@@ -109,10 +112,10 @@ export class ExecutionEnvironment {
 
   /** The hooks of the runtime, for an owner with its own implementation of `fetch`. */
   hooks(fetch: (request: Request) => Promise<Response>): NonNullable<Runtime['live']> {
-    const { reject: refuse, mode, quiescence } = this;
+    const { reject, mode, quiescence } = this;
     return {
       fetch,
-      abortSearch: refuse,
+      abortSearch: reject,
       isSilent: mode.isSilent,
       noteMessage: quiescence.noteUnseenWork,
     };

@@ -1,6 +1,6 @@
 /**
  * Runs the tasks once against real servers or live fakes. The search repeatedly asks for the possible scheduling decisions (moves), and
- * takes one.
+ * takes one. An actor is a task or one of its concurrent requests.
  */
 
 import type { Servers } from '../servers/contract.ts';
@@ -41,7 +41,7 @@ export class Execution implements MoveContext {
   current: TaskActor | undefined;
   /** The task to which code is attributed if its async context names none. */
   lastTask: Task | undefined;
-  /** The responses of servers and fakes in the last step, without values. */
+  /** The responses of servers and fakes in the last step, without values (their `shape`). */
   observed: string[] = [];
   readonly #fakeMoves = new FakeMoves(this);
   readonly #budgets: Record<LiveFault, number>;

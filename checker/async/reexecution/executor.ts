@@ -1,6 +1,6 @@
 /**
  * The entry point of the executor for real servers and live fakes. It rejects unsupported options, searches the schedules, and assembles
- * the result.
+ * the result. A finding's `seen` says what was observed.
  */
 
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
@@ -22,7 +22,10 @@ import type { LiveProgram } from './program.ts';
 import { ScheduleSearch } from './search/search.ts';
 import { type CheckSession, withSession } from './session.ts';
 
-/** Checks a program by running it from the beginning for each schedule. */
+/**
+ * Checks a program by running it from the beginning for each schedule. In the result, `cuts` counts the steps that each bound pruned, and
+ * `refuted` lists the findings of other scopes that this search disproves.
+ */
 export const reexecutorOf = (program: LiveProgram): Executor => ({
   async search(configuration, options) {
     rejectUnsupported(configuration, options);
@@ -147,11 +150,11 @@ const ONE_STEP = 'A statement or a script is one step, so races inside it were n
 function undecided(
   { name, kind, atEnd }: Property<Subject>,
   isComplete: boolean,
-  { evaluator: judge }: ScheduleSearch,
+  { evaluator }: ScheduleSearch,
 ): PropertyResult {
   if (!isComplete) return { name, kind, status: 'undecided' };
   if (kind === 'reachable') return { name, kind, status: 'unreachable' };
-  if (atEnd === undefined || judge.hasSeenEnd) return { name, kind, status: 'holds' };
+  if (atEnd === undefined || evaluator.hasSeenEnd) return { name, kind, status: 'holds' };
   return { name, kind, status: 'undecided', reason: 'no execution came to its end' };
 }
 
@@ -163,7 +166,7 @@ const isViolatedAtEnd = ({ decided }: ScheduleSearch, { properties }: Configurat
 /** Code that bypasses its clients has only one interleaving, whose verdict says nothing about races. */
 function rejectIdle({ runner, evaluator: judge }: ScheduleSearch, hasServers: boolean): void {
   if (runner.hasRequests || runner.hasTimers) return;
-  const errors = judge.endings.findings().map(({ seen }) => ` ${seen}`);
+  const errors = evaluator.endings.findings().map(({ seen }) => ` ${seen}`);
   throw new ModelError(
     hasServers
       ? `no task made a request that Holds could see, so nothing was tested.${errors.join('')} Check the URL and the password of the code's client, that the tasks await their queries, and that the driver is neither mocked nor native.`
@@ -181,6 +184,7 @@ function rejectUnsupported(
     throw new ModelError(
       `property "${property.name}" needs stored states, which real servers and live fakes do not have. Use invariant, reachable or atEnd. A task that never ends is always a violation.`,
     );
+  // Only built-in bounds have a description (`words`).
   const bound = bounds.find(({ words }) => words === undefined);
   if (bound !== undefined)
     throw new ModelError(

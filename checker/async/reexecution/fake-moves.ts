@@ -1,6 +1,7 @@
 /**
  * Lists the scheduling decisions (moves) that concern live fakes: when a call takes effect, when its response arrives, and whether a fault
- * strikes in between.
+ * strikes in between. A `shape` is a description without values, which is equal in every repetition. A deferral delays a response without a
+ * fault, and a `stray` is a request that takes effect after its timeout.
  */
 
 import { inCall } from '../tasks/step-text.ts';

@@ -1,4 +1,7 @@
-/** Creates the proxies through which a task calls live fakes, so that each call waits until the scheduler lets it run. */
+/**
+ * Creates the proxies through which a task calls live fakes, so that each call waits until the scheduler lets it run. A part of a fake is a
+ * nested object with methods, such as `prisma.order`.
+ */
 
 import { getOrCreate } from '../../language/collections.ts';
 import { isObject } from '../../language/validators.ts';

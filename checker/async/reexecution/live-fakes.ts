@@ -1,6 +1,7 @@
 /**
  * Holds the live fakes of one execution: the user's own objects, created afresh and never copied. Their calls stay pending until the
- * scheduler runs them.
+ * scheduler runs them. A host holds the virtual timers, clock and random numbers of a process. An owner is the task or fake to which
+ * running code belongs.
  */
 
 import { mapValues } from '../../language/collections.ts';
@@ -30,7 +31,7 @@ import { createWorld, isForOwnServer, responderTo } from './world.ts';
 
 export type LiveCallOutcome = { readonly value: unknown } | { readonly error: unknown };
 
-/** A call of a fake whose response the task has not received. */
+/** A call of a fake whose response the task has not received. Its `shape` describes it without the arguments, and its `text` with them. */
 export interface FakeCall extends TaskActor {
   readonly shape: string;
   readonly text: () => string;

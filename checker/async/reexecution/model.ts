@@ -16,7 +16,7 @@ export const LIVE_CAPABILITIES: Capabilities = {
     'uses real servers or live fakes. Its code is re-executed in this process for each schedule, and no states are stored.',
 };
 
-/** The executor applies these bounds itself. */
+/** The executor applies these bounds itself, so their measure (`of`) is constant. `words` describes a limit in the report. */
 export const LIVE_BOUNDS = {
   [FORMER_NAMES.preemptions]: {
     limit: 2,

@@ -15,16 +15,16 @@ export interface MoveContext {
   readonly fakes: LiveFakes;
   /** The present incarnation of each task. */
   readonly tasks: readonly Task[];
-  /** The actor whose step this is. */
+  /** The actor (a task or one of its requests) whose step this is. */
   readonly current: TaskActor | undefined;
   /** Sentences that the verdict must include because of this execution. */
   readonly caveats: Set<string>;
   hasBudget(fault: LiveFault): boolean;
   /** Attributes the following code to an actor. After undefined, no switch is a preemption. */
   switchTo(actor: TaskActor | undefined): void;
-  /** Notes what a server or a fake has done in this step, without values. A repetition must observe the same. */
+  /** Notes what a server or a fake has done in this step, without values (its `shape`). A repetition must observe the same. */
   observe(shape: string): void;
-  /** Lets the code and the servers work until nothing moves. */
+  /** Lets the code and the servers work until they are quiescent. */
   settle(): Promise<void>;
   crash(task: Task): Promise<void>;
   /** Replaces a crashed task by its next incarnation. */

@@ -38,7 +38,7 @@ export interface Move {
   readonly endsDeferral?: boolean;
   /** Whether a saved schedule takes it unless it names one of the alternatives. */
   readonly isImplied?: boolean;
-  /** Makes a deferral dormant: it delays the response of this other move, and is tried only if a message turns out to follow that. */
+  /** Makes a deferral conditional: it delays the response of this other move, and is tried only if a message turns out to follow that. */
   readonly delays?: Move | undefined;
   take(): unknown;
 }

@@ -9,10 +9,10 @@ import { PendingOperations } from './pending-operations.ts';
 const TIMEOUT = 3000;
 const BUSY_LIMIT = 15_000;
 
-/** Turns of the event loop before waiting becomes sleeping. */
+/** Iterations of the event loop before waiting becomes sleeping. */
 const SPINS = 30;
 
-/** After a turn of the event loop, all ticks and promise callbacks have run. */
+/** After an iteration of the event loop, all ticks and promise callbacks have run. */
 export const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** Polls a condition in real time, and returns whether it became true. */
@@ -55,8 +55,8 @@ export class Quiescence {
   };
 
   /**
-   * Lets the code and the servers work until nothing moves.
-   * @param proceed does one thing that needs no decision, and returns whether there was one
+   * Lets the code and the servers work until they are quiescent.
+   * @param proceed performs one action that needs no decision, and returns whether there was one
    * @param taskName names the running task in errors
    */
   async reach(

@@ -25,7 +25,10 @@ export const valueText = (value: unknown): string => {
 export const serialiseLiveValue = (value: unknown): Json =>
   canonicalJson(dataOrName(value) ?? null);
 
-/** The tables or keys of a server in a trace. Rows have no order, so a table is a set, and a trace shows the rows that come and go. */
+/**
+ * The tables or keys of a server in a trace. `exact` replaces incomplete values. Rows have no order, so a table is a set, and a trace shows
+ * the rows that come and go.
+ */
 export function serialiseServer(view: unknown, earlier?: Json): Json {
   const { exact = {} } = detailsOf(view);
   const parts = Object.entries(Object.getOwnPropertyDescriptors(view)).flatMap(
@@ -41,7 +44,9 @@ export function serialiseServer(view: unknown, earlier?: Json): Json {
   return Object.fromEntries(parts);
 }
 
-/** Adds what a trace does not show of Redis keys. Tags are no part of a path, so whatever ignores a key ignores this too. */
+/**
+ * Adds the expiry and type of Redis keys, which traces omit. `#` tags are no part of a path, so whatever ignores a key ignores this too.
+ */
 export function withKeyTraits(json: Json, view: unknown): Json {
   const { keys } = detailsOf(view);
   if (keys === undefined) return json;

@@ -1,6 +1,7 @@
 /**
  * Lists the scheduling decisions (moves) that concern real servers: when a request is sent, when a response or message arrives, and which
- * transaction a deadlock aborts.
+ * transaction a deadlock aborts. A `shape` is a description without values, which is equal in every repetition. An actor is a task or one
+ * of its concurrent requests. A deferral delays a commit or a response without a fault.
  */
 
 import { ModelError } from '../../language/errors.ts';

@@ -1,6 +1,6 @@
 /**
  * Sets up and tears down one check with real servers or live fakes: it opens the servers, takes over the sockets, and restores the data
- * after each execution.
+ * after each execution. A move is one scheduling decision. An owner is the task or fake to which running code belongs.
  */
 
 import type { Finding } from '../../language/findings/finding.ts';
@@ -28,7 +28,7 @@ import { Quiescence } from './quiescence.ts';
 import { Task } from './task.ts';
 import { createWorld, guardAgainstReuse } from './world.ts';
 
-/** Re-execution takes over the sockets and the async contexts of the process, so its checks take turns. */
+/** Re-execution takes over the sockets and the async contexts of the process, so its checks run one at a time. */
 const turns = shared('holds.reexecution', () => ({ last: Promise.resolve() }));
 
 /** Opens the servers of a program, and closes them when `use` has ended in any way. */

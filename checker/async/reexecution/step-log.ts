@@ -10,7 +10,7 @@ export interface LoggedStep {
   text: string;
   /** The state afterwards, if it was recorded. */
   state?: StateJson;
-  /** The request of the task that takes the step, and whether that has more to do. */
+  /** If the task acts as a server, the request that takes the step, and whether that has more to do. */
   call?: string;
   isUnfinished?: boolean;
   /** Says that it waits, fails, or suffers a fault. */

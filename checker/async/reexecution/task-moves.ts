@@ -1,4 +1,7 @@
-/** Lists the scheduling decisions (moves) that concern the life cycle of re-executed tasks. */
+/**
+ * Lists the scheduling decisions (moves) that concern the life cycle of re-executed tasks. A `call` names a request to a task that acts as
+ * a server, and is empty for the task itself. A `shape` is a description without values, which is equal in every repetition.
+ */
 
 import type { Move } from './move.ts';
 import type { MoveContext } from './move-context.ts';

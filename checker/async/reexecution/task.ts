@@ -1,4 +1,8 @@
-/** Runs the code of one task against real servers or live fakes, and tracks its status, failures and requests. */
+/**
+ * Runs the code of one task against real servers or live fakes, and tracks its status, failures and requests. A `call` names a request to a
+ * task that acts as a server, and is empty for the task itself. A host holds the virtual timers, clock and random numbers of a process.
+ * `at` is a task's status.
+ */
 
 import { ModelError } from '../../language/errors.ts';
 import { runAs } from '../runtime/live-context.ts';

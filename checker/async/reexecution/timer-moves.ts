@@ -1,4 +1,7 @@
-/** Lists the scheduling decisions (moves) that concern virtual time in re-executed code. */
+/**
+ * Lists the scheduling decisions (moves) that concern virtual time in re-executed code. A host holds the virtual timers, clock and random
+ * numbers of a process.
+ */
 
 import { getOrCreate } from '../../language/collections.ts';
 import type { Finding } from '../../language/findings/finding.ts';
@@ -24,8 +27,8 @@ const MAX_TIMERS_PER_STEP = 500;
 
 /**
  * The moves in which timers fire and time passes. With fakes alone, each timer is a step, as with snapshots. Drivers of real servers use
- * timers internally, in ways that vary with the state of their pools. Beside a server, the shortest timers therefore fire by
- * themselves, and all timers that become due together fire in one step.
+ * timers internally, in ways that vary with the state of their pools. With a real server, the shortest timers therefore fire by themselves,
+ * and all timers that become due together fire in one step.
  */
 export class TimerMoves {
   readonly #context: MoveContext;
@@ -94,7 +97,7 @@ export class TimerMoves {
     return [{ actor: undefined, kind: 'progress', variant: 'wait', shape: 'time passes', take }];
   }
 
-  /** The findings about timers that a pending request outruns. */
+  /** The findings about timers that never fire before a pending request completes. */
   outrun(): readonly Finding[] {
     const { tasks, environment, fakes, servers } = this.#context;
     const calls = [
@@ -207,7 +210,7 @@ export class TimerMoves {
         environment.time = Math.max(time, host.reached);
       };
       const actor = task && { task, call };
-      // The shape omits the delay, which may be random.
+      // The `shape`, which identifies a move in repetitions, omits the delay, which may be random.
       return { actor, kind: 'progress', variant: 'timer', shape: 'a timer', take };
     });
   }

@@ -1,6 +1,7 @@
 /**
  * Creates the clients through which tasks call snapshotted fakes. A client turns each method call into a request for the scheduler, and
- * hides the fake's fields.
+ * hides the fake's fields. A part of a fake is a nested object with methods, such as `prisma.order`. A driver is the client half of a
+ * built-in fake.
  */
 
 import type { ReplacedImports } from '../modules/replace-imports.ts';

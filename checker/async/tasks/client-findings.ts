@@ -1,4 +1,4 @@
-/** Warnings about how a task uses the client of a fake, which both executors report. */
+/** Warnings about how a task uses the client of a fake. A finding's `seen` says what was observed. */
 
 import type { Finding } from '../../language/findings/finding.ts';
 

@@ -5,7 +5,7 @@
 
 import { isObject } from '../../language/validators.ts';
 
-/** Calls a method of a fake from a task. The method of a part has a dotted name, such as `user.update`. */
+/** Calls a method of a fake from a task. The method of a nested object has a dotted name, such as `user.update`. */
 export type SendRequest = (method: string, args: readonly unknown[]) => PromiseLike<unknown>;
 
 /** The facilities that a driver gets in one process. */

@@ -1,4 +1,7 @@
-/** Classifies the ways in which a task can fail or hang, and phrases the resulting violations and warnings for both executors. */
+/**
+ * Classifies the ways in which a task can fail or hang, and phrases the resulting violations and warnings for async code. A finding's
+ * `seen` says what was observed.
+ */
 
 import type { Finding } from '../../language/findings/finding.ts';
 import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
@@ -51,7 +54,7 @@ export function classifyFailure(error: unknown, source: ErrorSource | undefined)
   return { kind: isBug ? 'bug' : 'error', error, source };
 }
 
-/** Whether a failure violates the spec, unless a property singles it out. */
+/** Whether a failure violates the spec, unless a property accounts for it. */
 export const isViolation = (kind: FailureKind): boolean => kind !== 'error' && kind !== 'fault';
 
 /** A way in which a task has ended, or failed to end, in some execution. */

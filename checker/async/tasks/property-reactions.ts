@@ -1,4 +1,7 @@
-/** Determines whether a spec's properties take a task's failure or hang into account. Holds reports only those that no property expects. */
+/**
+ * Determines whether a spec's properties take a task's failure or hang into account. Holds reports only those that no property expects.
+ * `at` is a task's status.
+ */
 
 import { isCollection } from 'immutable';
 import type { PropertyTest } from '../../language/model/monitor.ts';
@@ -129,7 +132,7 @@ function evaluate(
   try {
     return { holds: test.holds(watch(state, ''), before), reads, primitives };
   } catch {
-    // A supposed state may be one that the property cannot handle. The search reports exceptions in real states.
+    // A hypothetical state may be one that the property cannot handle. The search reports exceptions in real states.
     return { holds: false, reads, primitives };
   }
 }

@@ -1,4 +1,4 @@
-// The settings that both executors of async code obey: the fault budgets, and the two built-in bounds.
+// The settings of a check of async code: the fault budgets, and the two built-in bounds.
 import { currentName, FORMER_NAMES } from '../../language/former-names.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 

@@ -3,7 +3,10 @@
 import { fromKeys } from '../../language/collections.ts';
 import type { Fields, PropertyData } from './values/property-data.ts';
 
-/** The status of a task, as properties see it. An `idle` task may begin later, a task that is `down` has crashed, and `error` is a message. */
+/**
+ * The status of a task, as properties see it. `at` is its phase: an `idle` task may begin later, a task that is `down` has crashed, and
+ * `error` is a message.
+ */
 export interface TaskStatus<Result = unknown> {
   readonly at: 'idle' | 'running' | 'done' | 'failed' | 'down';
   readonly result?: PropertyData<Result>;

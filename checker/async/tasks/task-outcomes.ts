@@ -12,14 +12,17 @@ import {
 import { type Reaction, stronger } from './property-reactions.ts';
 import { formatValue } from './values/format-value.ts';
 
-/** A kind of failure of one task, and the strongest reaction of the properties to it so far. */
+/**
+ * A kind of failure of one task, and the strongest reaction of the properties to it so far: they ignore it, notice it (read it), or expect
+ * it.
+ */
 interface SeenFailure {
   readonly ending: Ending;
   readonly kind: FailureKind;
   readonly reaction: Reaction;
 }
 
-/** Records how tasks end during one search, whichever executor runs them. */
+/** Records how tasks end during one search, with snapshots or re-execution. */
 export class TaskOutcomes {
   /** The first two distinct results of each task that has succeeded. */
   readonly #results = new Map<string, Set<string>>();

@@ -1,6 +1,6 @@
 /**
- * The rules of virtual time that both executors share: latencies, pauses, and the warning about a timer that never gets to fire before a
- * response.
+ * The rules of virtual time in async code: latencies, pauses, and the warning about a timer that never gets to fire before a response. A
+ * finding's `seen` says what was observed.
  */
 
 import type { Finding } from '../../language/findings/finding.ts';
@@ -24,7 +24,7 @@ export const exploredByPause = (task: string) =>
   TIME_CODES.map((code) => ({ code, subject: task }));
 
 /**
- * The findings about the timers of a task that a pending request of any task would outrun.
+ * The findings about the timers of a task that would never fire before a pending request of any task completes.
  * @param requests the pending requests of this task
  */
 export function outrunTimers(

@@ -6,7 +6,7 @@
 import { rowOf, tableOf } from '../../../output/render/statements/rows.ts';
 import { BEGINS, type LoggedStep, WAITS } from '../step-log.ts';
 
-/** A step with its number in the trace, and with the name of its task or request. */
+/** A step with its number in the trace, and the name of its task or request (`actor`). Its `incident` is a wait, error or fault. */
 interface Step extends LoggedStep {
   readonly number: number;
   readonly actor: string | undefined;
@@ -20,8 +20,8 @@ type Mark = readonly [step: Step, reason: string];
 const [MIN_MARKS, MAX_MARKS] = [6, 10];
 
 /**
- * Returns the reason for each marked step by its number, and the tables that the marks are about. Without a switch, a wait or a fault
- * nothing is marked, because any statement could be to blame.
+ * Returns the reason for each marked step by its number, and the tables that the marks are about (`focus`). Without a context switch, a
+ * wait or a fault nothing is marked, because any statement could be to blame.
  * @param checked the tables that the property has read. Conflicts in those come before all others
  */
 export function chooseMarks(

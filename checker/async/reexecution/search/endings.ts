@@ -1,4 +1,6 @@
-/** The built-in properties of re-executed code: no task fails unexpectedly, hangs, or leaves a transaction open. */
+/**
+ * The built-in properties of re-executed code: no task fails unexpectedly, hangs, or leaves a transaction open. `at` is a task's status.
+ */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { PropertyTest } from '../../../language/model/monitor.ts';
@@ -18,7 +20,10 @@ import type { Execution } from '../execution.ts';
 import { nameOf, type TaskActor } from '../move.ts';
 import type { Task } from '../task.ts';
 
-/** Records how tasks end in the executions of one search, and applies the rules of `tasks/endings.ts`. */
+/**
+ * Records how tasks end in the executions of one search, and checks the built-in properties. The spec's properties may ignore, notice or
+ * expect a failure (their `Reaction`); only an ignored one can be a violation.
+ */
 export class Endings {
   readonly #tests: readonly PropertyTest[];
   readonly #outcomes = new TaskOutcomes();

@@ -1,4 +1,7 @@
-/** The two policies that choose the moves of an execution: repeat a prefix and then explore, or follow a saved schedule. */
+/**
+ * The two policies that choose the moves (scheduling decisions) of an execution: repeat a prefix and then explore, or follow a saved
+ * schedule.
+ */
 
 import { truncateLine } from '../../tasks/step-text.ts';
 import type { Execution } from '../execution.ts';
@@ -37,7 +40,7 @@ export class Divergence extends Error {
   }
 }
 
-/** Repeats a prefix, and then explores: it takes the free moves and leaves the others to later executions. */
+/** Repeats a prefix, and then explores: it takes the moves that cost no preemption and leaves the others to later executions. */
 export class PrefixGuide implements Guide {
   /** The last choice so far. */
   last: Choice | undefined;
@@ -45,7 +48,7 @@ export class PrefixGuide implements Guide {
   hasLeftPrefix = false;
   #path: readonly Choice[];
   readonly #schedules: Schedules | undefined;
-  /** The last choice of each actor, with its task. */
+  /** The last choice of each actor (task or request), with its task. */
   readonly #latest = new Map<string, readonly [Task, Choice]>();
   /** The keys of the messages that could be received before the last step. */
   #messages: readonly string[] = [];
@@ -79,8 +82,9 @@ export class PrefixGuide implements Guide {
   }
 
   /**
-   * A new message could have overtaken the last response of each actor. For another task than its receiver, that matters only if the two
-   * share memory. It counts as two preemptions there, or it would double the executions of every program with a listener.
+   * A new message could have overtaken the last response of each actor, so this queues (`wake`) the schedules that delay those. For another
+   * task than its receiver, that matters only if the two share memory. It counts as two preemptions there, or it would double the
+   * executions of every program with a listener.
    */
   #noteMessages(moves: readonly NamedMove[]): void {
     const messages = moves.filter(({ variant }) => variant === 'message');

@@ -1,6 +1,6 @@
 /**
- * Drives single executions for the search over schedules: it takes moves until the end or a bound, and evaluates the properties along the
- * way.
+ * Drives single executions for the search over schedules: it takes moves (scheduling decisions) until the end or a bound, and evaluates the
+ * properties along the way.
  */
 
 import { ModelError } from '../../../language/errors.ts';

@@ -1,4 +1,7 @@
-/** The work list of the search over schedules. Each entry is a prefix of moves that no execution has tried yet. */
+/**
+ * The work list of the search over schedules. Each entry is a prefix of moves (scheduling decisions) that no execution has tried yet. A
+ * `shape` is a description without values, which is equal in every repetition.
+ */
 
 import { sumOf } from '../../../language/collections.ts';
 import type { Execution } from '../execution.ts';
@@ -15,7 +18,7 @@ export interface Choice {
   readonly cost: number;
   /** The signatures that the server's own choices have led to after it. */
   serverChoices?: Set<string>;
-  /** The key of the dormant deferral that delays its response, until that is woken. */
+  /** The key of the move that delays its response (a deferral). That move is dormant: it is not queued until `wake` is called. */
   dormant?: string | undefined;
 }
 
@@ -111,7 +114,10 @@ const withoutRedundant = (moves: readonly NamedMove[]): readonly NamedMove[] =>
     ? moves.filter(({ endsDeferral }) => !endsDeferral)
     : moves;
 
-/** The running actor continues with its oldest move for as long as it can, and then any other may. */
+/**
+ * The moves that cost no preemption. The running actor (task or request) continues with its oldest move for as long as it can, and then any
+ * other may.
+ */
 function freeMoves(moves: readonly NamedMove[], { current }: Execution): readonly NamedMove[] {
   const oldest = new Map<string, NamedMove>();
   for (const move of moves)

@@ -1,6 +1,6 @@
 /**
  * The main loop for real servers and live fakes: a stateless search that runs the code once for each schedule, fewest preemptions first,
- * and confirms each violation by repeating it.
+ * and confirms each violation by repeating it. A move is one scheduling decision.
  */
 
 import { addCount } from '../../../language/collections.ts';

@@ -1,4 +1,7 @@
-/** Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. */
+/**
+ * Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. A move is
+ * one scheduling decision.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { type Json, stringifyJson } from '../../../language/values/canonical.ts';
@@ -32,14 +35,15 @@ const WHOLE_SECOND = /\dT\d\d:\d\d:\d\d["+-]/;
 
 /**
  * Decides `serializable`. It runs every schedule in which no two tasks overlap, and then repeats each with other random numbers, at a later
- * time and with advanced sequences. Whatever differs in the repetition is generated, which includes foreign keys and returned ids.
+ * time and with advanced sequences. Whatever differs in the repetition is generated and therefore masked, which includes foreign keys and
+ * returned ids.
  */
 export class SerialOutcomes {
   readonly #session: CheckSession;
   readonly #settings: TaskSettings;
   readonly #ignore: readonly string[];
   readonly #mask: Mask;
-  /** The masked outcomes, by their text. It is empty until `collect` has finished. */
+  /** The masked outcomes, by their JSON string. It is empty until `collect` has finished. */
   readonly #allowed = new Map<string, { readonly order: readonly string[]; readonly json: Json }>();
   #fakes: readonly string[] = [];
 

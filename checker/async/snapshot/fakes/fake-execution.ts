@@ -1,4 +1,7 @@
-/** Runs one method call or timer of a fake on a restored snapshot, and captures the result and the next snapshot. */
+/**
+ * Runs one method call or timer of a fake on a restored snapshot, and captures the result and the next snapshot. `given` holds the
+ * arguments of a call. A host holds the virtual timers, clock and random numbers of a process.
+ */
 
 import { ModelError, thrownMessage } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
@@ -22,7 +25,7 @@ import {
 /** The label of the timers that another timer has started. */
 const BY_TIMER = 'timer';
 
-/** A call that has slept this often is taken to wait for something. */
+/** A call that has slept (awaited its own timer) this often is assumed to wait for something. */
 const MAX_SLEEPS = 100;
 
 /** After that, a moving clock grows by this factor with each sleep, so that it reaches any deadline of up to a year. */

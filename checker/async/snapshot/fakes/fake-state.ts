@@ -12,7 +12,7 @@ export interface FakeEvent {
   readonly method?: string;
   /** The snapshots of the arguments. */
   readonly given?: readonly unknown[];
-  /** See `FakeHost.age`. */
+  /** How many milliseconds ago the call began, if its sleeps advance its clock. */
   readonly age?: number;
 }
 

@@ -1,4 +1,7 @@
-/** Wraps a user's fake object, so that the scheduler can compute the effect of a call in any state without changing that object. */
+/**
+ * Wraps a user's fake object, so that the scheduler can compute the effect of a call in any state without changing that object. `given`
+ * holds the arguments of a call.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import type { RandomChoices } from '../../../language/sources/random-choices.ts';
@@ -114,7 +117,7 @@ export class Fake {
     return this.#data.sharingCalls.has(`${this.name}.${method}`);
   }
 
-  /** Calls a method. Returns undefined if the call is blocked. */
+  /** Calls a method; `waiting` is set if the call has already begun to sleep. Returns undefined if the call is blocked. */
   after(
     state: Fields,
     { method, given: args, waiting }: Call,

@@ -20,9 +20,9 @@ export interface CallEffect {
 /** A call that fails after this many sleeps may have been polling. */
 const MIN_POLLS = 3;
 
-/** Functions that run one call under different conditions. */
+/** Functions that run one call in different states. */
 interface CallRunner {
-  /** Runs it in the present state; see `FakeHost.age`. */
+  /** Runs it in the present state, as if it had begun `age` milliseconds ago. */
   run(age?: number): FakeEventResult;
   runInInitialState(): FakeEventResult;
   changesOf(execution: FakeEventResult): Fields;
@@ -31,7 +31,8 @@ interface CallRunner {
 }
 
 /**
- * Decides what the sleeps in a call mean. Latency is skipped, a poll blocks until it succeeds or gives up, and a long sleep may take its time.
+ * Decides what the sleeps in a call mean; `waiting` records a sleep that has already begun. Latency is skipped, a poll blocks until it
+ * succeeds or gives up, and a long sleep may take its time.
  * @returns undefined if the call is blocked
  */
 export function effectOfCall(

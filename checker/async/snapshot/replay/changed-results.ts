@@ -1,6 +1,6 @@
 /**
  * Warns about a task that mutates an object which a fake has returned. Holds copies results, so the fake would miss a change that it sees
- * in an ordinary test.
+ * in an ordinary test. A finding's `seen` says what was observed. `of` is the name of a fake.
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';

@@ -23,8 +23,8 @@ export interface Waiting {
 }
 
 /**
- * An event of a process: a request gets its response or a timer fires, both identified by a number, or a named call begins. The time is
- * recorded only if the code then read the clock, so that it does not distinguish states otherwise.
+ * An event of a process: a request gets its response or a timer fires, both identified by a number (`about`), or a named call begins. The
+ * time is recorded only if the code then read the clock, so that it does not distinguish states otherwise.
  */
 export type TaskEvent = readonly [
   about: number | string,

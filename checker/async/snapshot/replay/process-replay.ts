@@ -1,4 +1,8 @@
-/** Runs a task's code from the beginning and feeds it a log of responses and timer events, to find out what it does next. */
+/**
+ * Runs a task's code from the beginning and feeds it a log of responses and timer events, to find out what it does next. In a request, `of`
+ * names the fake and `given` holds the arguments. A `call` names a request to a task that acts as a server, and is empty for the task
+ * itself. In a log, `life` counts restarts and `began` is the start time.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { inCurrentContext } from '../../runtime/async-context.ts';
@@ -86,7 +90,7 @@ class ProcessReplay implements Runtime {
   readonly #name: string;
   readonly #events: EventLog['events'];
   readonly #requests = new Map<number, FakeRequest>();
-  /** The continuation of each request, which receives its response. */
+  /** The callback of each request, which receives its response. */
   readonly #continuations = new Map<number, (outcome?: CallOutcome | null) => void>();
   readonly #ended = new Map<string, CallOutcome>();
   readonly #failures = new Map<string, Failure>();

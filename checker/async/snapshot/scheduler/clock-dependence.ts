@@ -1,4 +1,7 @@
-/** Detects tasks whose behaviour depends on how long requests take, for the warning `clock-stands-still`. */
+/**
+ * Detects tasks whose behaviour depends on how long requests take, for the warning `clock-stands-still`. A task's `progress` is its event
+ * log and scheduling state. `of` is the name of a fake.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { ORDINARY_LATENCY } from '../../tasks/time.ts';

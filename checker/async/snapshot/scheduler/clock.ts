@@ -1,6 +1,6 @@
 /**
- * Advances the virtual clock of the snapshot executor. Time passes only when every task waits, and then to the earliest moment at which one
- * can continue.
+ * Advances the virtual clock of async code with snapshotted fakes. Time passes only when every task waits, and then to the earliest moment
+ * at which one can continue.
  */
 
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';

@@ -1,4 +1,7 @@
-/** The transitions in which the snapshot executor injects faults into tasks: crashes, restarts, duplicates, lost requests and pauses. */
+/**
+ * The transitions that inject faults into async tasks with snapshotted fakes: crashes, restarts, duplicates, lost requests and pauses.
+ * `words` is the description of a step. A task's `progress` is its event log and scheduling state. `at` is a task's status.
+ */
 
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import type { TaskFault } from '../../tasks/settings.ts';
@@ -114,7 +117,9 @@ function lossSteps(actor: Process, live: LiveProcess, ready: ReadyEvent): readon
   ];
 }
 
-/** A request that has timed out takes effect after all. Nobody receives its response. */
+/**
+ * A request that has timed out (one of `strays`; `life` is its task's incarnation) takes effect after all. Nobody receives its response.
+ */
 function lateEffectSteps({ name, fakes }: Process, state: State): readonly TaskStep[] {
   const { strays: timedOutRequests = [], time } = state[HIDDEN_FIELD];
   return timedOutRequests.flatMap(({ task, life, id, request }, index) => {

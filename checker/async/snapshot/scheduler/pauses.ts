@@ -1,5 +1,6 @@
 /**
  * The transitions of the fault `pause`, in which virtual time jumps ahead while a task could continue, so that timeouts and leases expire.
+ * `words` is the description of a step. A task's `progress` is its event log and scheduling state.
  */
 
 import { canonicalKey } from '../../../language/values/canonical-key.ts';

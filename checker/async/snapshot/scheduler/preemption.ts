@@ -1,4 +1,7 @@
-/** Counts preemptions for the snapshot executor, whose search is bounded by their number in each process. */
+/**
+ * Counts preemptions for async code with snapshotted fakes, whose search is bounded by their number in each process. A `call` names a
+ * request to a task that acts as a server, and is empty for the task itself.
+ */
 
 import { readyTimers } from '../../runtime/virtual-timers.ts';
 import { type EventCandidate, type LiveProcess, parallelismOf } from './ready-events.ts';

@@ -1,4 +1,8 @@
-/** Computes the transitions of one task in the snapshot executor, by replaying its code with each event that it could receive next. */
+/**
+ * Computes the transitions of one task with snapshotted fakes, by replaying its code with each event that it could receive next. `words` is
+ * the description of a step. A task's `progress` is its event log and scheduling state. `HIDDEN_FIELD` keys the state that properties
+ * cannot see.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
@@ -138,7 +142,10 @@ export class Process {
     return snapshot.died === undefined ? changed : this.disconnect(live, changed);
   }
 
-  /** The process after an event. The log records the time only if the code reads the clock. */
+  /**
+   * The process after an event. `life` counts its restarts, `began` is its start time, and `earlier` has its results before a crash. The
+   * log records the time only if the code reads the clock.
+   */
   after(
     live: LiveProcess,
     event: TaskEvent,
@@ -199,7 +206,10 @@ export class Process {
     };
   }
 
-  /** Completes a step in which the process crashes or dies. The fakes that observe crashes learn of it, and take no more of its requests. */
+  /**
+   * Completes a step in which the process crashes or dies. The fakes that observe crashes learn of it, and take no more of its timed-out
+   * requests (`strays`).
+   */
   disconnect({ state, time }: LiveProcess, step: TaskStep): TaskStep {
     const observers = [...this.fakes].filter(([, fake]) => fake.observesCrashes);
     if (observers.length === 0) return step;

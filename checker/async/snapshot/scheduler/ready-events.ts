@@ -1,6 +1,6 @@
 /**
  * Lists the events that a task can receive next in a state: responses, timers, and new requests if it is a server. The scheduler branches
- * on them.
+ * on them. `words` is the description of a step. In a request, `of` names the fake and `given` holds the arguments.
  */
 
 import { readyTimers } from '../../runtime/virtual-timers.ts';

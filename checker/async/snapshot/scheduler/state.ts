@@ -1,5 +1,5 @@
 /**
- * The states and transitions of the model into which the snapshot executor turns async code. The field names of states appear in saved
+ * The states and transitions of the model that represents async code with snapshotted fakes. The field names of states appear in saved
  * traces.
  */
 

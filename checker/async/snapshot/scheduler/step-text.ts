@@ -1,4 +1,7 @@
-/** Describes the steps of tasks for the traces of the snapshot executor: the request, its response, and what the code did next. */
+/**
+ * Describes the steps of tasks with snapshotted fakes for traces: the request, its response, and what the code did next. In a request, `of`
+ * names the fake and `given` holds the arguments.
+ */
 
 import { clip } from '../../../output/report/layout.ts';
 import { originalCall } from '../../tasks/driver.ts';
@@ -28,7 +31,10 @@ export function responseText(outcome: CallOutcome, isRead: boolean): string {
   return outcome.returned === undefined && !isRead ? '' : ` → ${formatValue(outcome.returned)}`;
 }
 
-/** Describes what the code did after an event, apart from its requests: `returns 'booked'`, `throws Error('taken')`, `size 0 → 1`. */
+/**
+ * Describes what the code did after an event, apart from its requests (`exposed` has a server's fields, `died` an uncaught error): `returns
+ * 'booked'`, `throws Error('taken')`, `size 0 → 1`.
+ */
 export function progressText(
   now: Pick<ProcessSnapshot, 'ended' | 'exposed' | 'died' | 'current'>,
   before: Pick<ProcessSnapshot, 'ended' | 'exposed'> | undefined,

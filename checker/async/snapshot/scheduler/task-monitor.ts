@@ -1,4 +1,7 @@
-/** Watches a search of the snapshot executor for tasks that fail or hang, which the spec's own properties may not notice. */
+/**
+ * Watches a search of async code with snapshotted fakes for tasks that fail or hang, which the spec's own properties may not notice. `at`
+ * is a task's status.
+ */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Monitor, PropertyTest, SearchSummary } from '../../../language/model/monitor.ts';
@@ -22,7 +25,11 @@ import type { State } from './state.ts';
 import { requestText } from './step-text.ts';
 import { unexploredIn } from './unexplored.ts';
 
-/** Records how tasks end in the reachable states of one search, and turns that into violations and warnings. */
+/**
+ * Records how tasks end in the reachable states of one search, and turns that into violations and warnings. A wait or failure is noticed if
+ * a property reacts to it. The search evaluates the `probes` in each state, and `refuted` lists the findings of other scopes that it
+ * disproves.
+ */
 export class TaskMonitor implements Monitor {
   readonly probes: readonly ((state: State) => boolean)[];
   readonly refuted: Monitor['refuted'];

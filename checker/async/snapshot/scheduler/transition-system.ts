@@ -1,4 +1,7 @@
-/** Assembles tasks, fakes and faults into an ordinary state-machine model, which the engine can search like any other. */
+/**
+ * Assembles tasks, fakes and faults into an ordinary state-machine model, which the engine can search like any other. `words` is the
+ * description of a step.
+ */
 
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
@@ -67,7 +70,7 @@ function actionOf(
   return {
     name,
     member,
-    checksItself: true,
+    checksItself: true, // The replay does its own purity checks.
     act: (state) => steps(state).map(({ changes }) => changes),
     choices: (state) =>
       steps(state).map((step) => ({ ...step, member: undefined, words: step.words() })),

@@ -1,4 +1,7 @@
-/** Warnings about executions that the snapshot executor leaves out, for example because of a bound or because requests take no time. */
+/**
+ * Warnings about executions that a search with snapshotted fakes leaves out, for example because of a bound or because requests take no
+ * time. A finding's `seen` says what was observed. A task's `progress` is its event log and scheduling state.
+ */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';

@@ -1,6 +1,7 @@
 /**
  * Serialises a graph of JavaScript objects to a JSON tree, so that a fake's data, arguments and results can be stored in a state.
- * `rebuild.ts` is the inverse.
+ * `rebuild.ts` is the inverse. An identity is a class, function or symbol, which is stored by key, and a flaw is the reason why a value
+ * cannot be copied.
  */
 
 import { isImmutable } from 'immutable';
@@ -35,6 +36,7 @@ export interface CapturePolicy {
   propertiesOf?(object: object, kind: KindName | undefined): PropertyDescriptorMap;
   /** Whether properties will see the value as data, in which Immutable.js collections stand for Maps and Sets. */
   readonly isExposed?: boolean;
+  /** The numbers of the objects that are restored in place. */
   readonly pins?: ReadonlyMap<object, number>;
 }
 

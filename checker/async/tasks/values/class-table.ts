@@ -1,4 +1,7 @@
-/** Classes, functions and symbols cannot be copied into a snapshot, so a snapshot refers to them by keys that this table assigns. */
+/**
+ * Classes, functions and symbols cannot be copied into a snapshot, so a snapshot refers to them by keys that this table assigns. A replay
+ * is one run of a task's code from its start.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { currentRuntime } from '../../runtime/runtime.ts';

@@ -1,4 +1,7 @@
-/** Saves and restores the data of a fake, so that each call can run on the fake as it is in a given state. */
+/**
+ * Saves and restores the data of a fake, so that each call can run on the fake as it is in a given state. A `Tree` is the JSON encoding of
+ * an object graph, and a flaw is the reason why an instance cannot be copied.
+ */
 
 import { ModelError } from '../../../language/errors.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';

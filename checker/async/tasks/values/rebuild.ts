@@ -1,4 +1,7 @@
-/** Recreates a graph of objects from the JSON tree that `capture.ts` produced, so that code can run on a copy of a snapshot. */
+/**
+ * Recreates a graph of objects from the JSON tree that `capture.ts` produced, so that code can run on a copy of a snapshot. An `identity`
+ * refers to a class, function or symbol, and a `flaw` says why a property could not be copied.
+ */
 
 import { abortSearch } from '../../runtime/runtime.ts';
 import { clearProperties, KINDS, type Kind } from './built-in-objects.ts';
@@ -14,7 +17,7 @@ import {
 
 /**
  * Converts a tree back to a value.
- * @param pinned returns a pinned object, which is then overwritten
+ * @param pinned returns an object that is restored in place (pinned) instead of being copied
  */
 export function rebuild(
   root: Tree,

@@ -1,6 +1,6 @@
 /**
  * Snapshots of the values that pass between tasks and fakes. A snapshot is immutable, so it can be part of a state, and `restore` makes a
- * fresh copy of it.
+ * fresh copy of it. A `Tree` is the JSON encoding of an object graph, and a flaw is the reason why a value cannot be copied.
  */
 
 import { ModelError } from '../../../language/errors.ts';
@@ -20,7 +20,7 @@ const FULL_TEXT = `${HIDDEN_FIELD} key`;
 
 /** The snapshot of a value that is not a primitive. */
 interface Snapshot {
-  /** The tree as JSON. It is abridged if the snapshot has the key of a full text. */
+  /** The tree as JSON. It is abridged if the snapshot has the key of the full JSON. */
   readonly [TEXT]: string;
   readonly [FULL_TEXT]?: string;
 }

@@ -6,8 +6,8 @@
 import type { KindName } from './built-in-objects.ts';
 
 /**
- * A graph of objects as JSON. It is the same for two graphs exactly if code cannot distinguish them. Objects are numbered in the order
- * in which they begin, and each later occurrence is a `ref` to that number.
+ * A graph of objects as JSON. It is the same for two graphs exactly if code cannot distinguish them. Objects are numbered in the order in
+ * which they begin, and each later occurrence is a `ref` to that number. An `identity` refers to a class, function or symbol by its key.
  */
 export type Tree = string | number | boolean | null | Leaf | ObjectTree;
 

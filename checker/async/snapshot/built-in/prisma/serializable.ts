@@ -10,7 +10,7 @@ import type { ReadWriteSets, TableAccess, Transaction } from './transaction.ts';
 
 type Heaps = Readonly<Record<string, Heap>>;
 
-/** The footprint that a transaction would leave if it committed now. */
+/** The footprint (read and write sets) that a transaction would leave if it committed now. */
 export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps): ReadWriteSets {
   const byTable = (select: (access: TableAccess, heap: Heap) => readonly object[]) =>
     mapValues(tables, (access, name) => select(access, heaps[name]!));

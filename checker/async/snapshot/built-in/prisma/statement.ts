@@ -1,6 +1,6 @@
 /**
  * Runs one statement of `fakePrisma` inside a transaction: decides which row versions it sees, takes its row locks, and collects its
- * writes.
+ * writes. A slot is the index of a committed row.
  */
 
 import { uniqueViolation, writeConflict } from './errors.ts';
