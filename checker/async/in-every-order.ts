@@ -89,9 +89,9 @@ export function inEveryOrder<
 >(
   definition: Definition<World, Results, D>,
 ): System<View<World, Results>, ParametersAndBounds<D>, NoRules>;
-export function inEveryOrder(options: object): ErasedSystem {
+export function inEveryOrder(options: object): UntypedSystem {
   // The next line validates it.
-  const definition = withTasks(options) as Erased;
+  const definition = withTasks(options) as Untyped;
   validateArguments('inEveryOrder', { definition: DEFINITION }, { definition });
   const { name, world } = definition;
   const hasServers = typeof world !== 'function' && consistsOfServers(name, world);
@@ -106,7 +106,7 @@ export function inEveryOrder(options: object): ErasedSystem {
 }
 
 /** A definition without its type parameters. The overloads have checked the tasks against the clients and the parameters. */
-interface Erased {
+interface Untyped {
   readonly name: string;
   readonly parameters?: ParameterDeclarations;
   readonly world: Members | (() => Members);
@@ -123,9 +123,9 @@ function withTasks(options: object): object {
   return { ...others, tasks };
 }
 
-type ErasedSystem = Omit<System<never, never, NoRules>, 'types'>;
+type UntypedSystem = Omit<System<never, never, NoRules>, 'types'>;
 
-function createReexecutedModel(definition: Erased, world: LiveProgram['world']): ErasedSystem {
+function createReexecutedModel(definition: Untyped, world: LiveProgram['world']): UntypedSystem {
   const { name, replaces = {} } = definition;
   return {
     name,
@@ -148,7 +148,7 @@ function createReexecutedModel(definition: Erased, world: LiveProgram['world']):
   };
 }
 
-function createSnapshotModel(definition: Erased, world: Members): ErasedSystem {
+function createSnapshotModel(definition: Untyped, world: Members): UntypedSystem {
   const { name } = definition;
   const fakes = createFakes(world);
   const tasks = Object.entries(definition.tasks);
@@ -188,20 +188,20 @@ function createSnapshotModel(definition: Erased, world: Members): ErasedSystem {
 }
 
 function rejectNameClashes(
-  { name, world, tasks, parameters = {} }: Erased,
+  { name, world, tasks, parameters = {} }: Untyped,
   settings: object,
 ): void {
-  const shared = Object.keys(tasks).find(
+  const duplicate = Object.keys(tasks).find(
     (task) => typeof world !== 'function' && Object.hasOwn(world, task),
   );
-  if (shared !== undefined)
+  if (duplicate !== undefined)
     throw new ModelError(
-      `${name}: "${shared}" names both a fake and a task. Properties refer to both by name, so rename one of them.`,
+      `${name}: "${duplicate}" names both a fake and a task. Properties refer to both by name, so rename one of them.`,
     );
-  const taken = Object.keys(parameters).find((parameter) => Object.hasOwn(settings, parameter));
-  if (taken !== undefined)
+  const reserved = Object.keys(parameters).find((parameter) => Object.hasOwn(settings, parameter));
+  if (reserved !== undefined)
     throw new ModelError(
-      `${name}: "${taken}" is a built-in setting of inEveryOrder. Rename your parameter.`,
+      `${name}: "${reserved}" is a built-in setting of inEveryOrder. Rename your parameter.`,
     );
 }
 

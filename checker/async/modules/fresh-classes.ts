@@ -27,18 +27,18 @@ export class FreshClasses {
   }
 
   /** Returns the function that one copy of the bundle calls with each function and class that it declares. */
-  collector(): (declared: unknown, name: string) => void {
+  collector(): (candidate: unknown, name: string) => void {
     const counts = new Map<string, number>();
-    return (declared, name) => {
-      if (!isClass(declared)) return;
+    return (candidate, name) => {
+      if (!isClass(candidate)) return;
       const index = counts.get(name) ?? 0;
       counts.set(name, index + 1);
-      const namesakes = this.#byName.get(name) ?? [];
-      namesakes[index] ??= { bundle: this, name };
-      this.#byName.set(name, namesakes);
-      declarations.set(declared, namesakes[index]);
-      if ([ordinaryInstanceOf, Error[Symbol.hasInstance]].includes(declared[Symbol.hasInstance]))
-        Reflect.defineProperty(declared, Symbol.hasInstance, {
+      const sameName = this.#byName.get(name) ?? [];
+      sameName[index] ??= { bundle: this, name };
+      this.#byName.set(name, sameName);
+      declarations.set(candidate, sameName[index]);
+      if ([ordinaryInstanceOf, Error[Symbol.hasInstance]].includes(candidate[Symbol.hasInstance]))
+        Reflect.defineProperty(candidate, Symbol.hasInstance, {
           value: hasInstance,
           configurable: true,
         });

@@ -29,8 +29,9 @@ export function replaceImports(
         `replaces: world has no fake named ${name}. Use the same name in replaces and in world. A real server needs no replacement.`,
       );
     for (const [field, part] of Object.entries(fake)) {
-      const own: unknown = Reflect.get(object, field);
-      if (isObject(own) && isObject(part) && isPart(part)) replace(own, part, [name, field]);
+      const original: unknown = Reflect.get(object, field);
+      if (isObject(original) && isObject(part) && isPart(part))
+        replace(original, part, [name, field]);
     }
     replace(object, fake, [name]);
   }
@@ -49,16 +50,16 @@ const replacements = new WeakSet<object>();
  */
 function replaceObject(object: object, label: string, methods: readonly string[]): void {
   for (const [name, descriptor] of membersToReplace(object, methods)) {
-    const own: unknown = descriptor.get ?? descriptor.value;
-    if (replacements.has(Object(own))) continue;
-    const isField = descriptor.get !== undefined || isObject(own);
+    const original: unknown = descriptor.get ?? descriptor.value;
+    if (replacements.has(Object(original))) continue;
+    const isField = descriptor.get !== undefined || isObject(original);
     // Numbers and strings are harmless.
-    if (!isField && typeof own !== 'function' && !methods.includes(name)) continue;
-    const other: PropertyDescriptor = isField
+    if (!isField && typeof original !== 'function' && !methods.includes(name)) continue;
+    const replacement: PropertyDescriptor = isField
       ? fieldFor(object, name, descriptor)
-      : methodFor(object, name, own);
-    const isDone = Reflect.defineProperty(object, name, { ...other, configurable: true });
-    if (!isDone || (!isField && Reflect.get(object, name) !== other.value))
+      : methodFor(object, name, original);
+    const isDefined = Reflect.defineProperty(object, name, { ...replacement, configurable: true });
+    if (!isDefined || (!isField && Reflect.get(object, name) !== replacement.value))
       throw new ModelError(
         `replaces: ${label}.${name} cannot be replaced, because ${label} is frozen or a Proxy. Load the code with freshModules, and pass a fake for the module that exports ${label}.`,
       );
@@ -82,8 +83,8 @@ function membersToReplace(object: object, methods: readonly string[]) {
 const replacementOf = (object: object): object | undefined =>
   currentRuntime()?.replacementFor(object);
 
-function methodFor(object: object, name: string, own: unknown): PropertyDescriptor {
-  const real = typeof own === 'function' ? own : () => undefined;
+function methodFor(object: object, name: string, original: unknown): PropertyDescriptor {
+  const real = typeof original === 'function' ? original : () => undefined;
   const currentTarget = () => {
     const client = replacementOf(object);
     return client === undefined ? real : Reflect.get(client, name);
@@ -103,18 +104,18 @@ function fieldFor(
   name: string,
   { get, set, value }: PropertyDescriptor,
 ): PropertyDescriptor {
-  let own: unknown = value;
+  let original: unknown = value;
   const getter = function (this: unknown): unknown {
     const client = replacementOf(object);
     if (client !== undefined) return Reflect.get(client, name);
-    return get ? Reflect.apply(get, this, []) : own;
+    return get ? Reflect.apply(get, this, []) : original;
   };
   replacements.add(getter);
   return {
     get: getter,
     set(this: unknown, args: unknown) {
       if (set) Reflect.apply(set, this, [args]);
-      else own = args;
+      else original = args;
     },
   };
 }

@@ -65,7 +65,7 @@ export class ExecutionEnvironment {
   readonly start: number;
   rejection: ModelError | undefined;
   readonly #hosts: VirtualHost[] = [];
-  readonly #isOwn = new Map<number, () => boolean>();
+  readonly #isUserTimer = new Map<number, () => boolean>();
   #timers = 0;
 
   constructor(mode: ExecutionMode, quiescence: Quiescence, hasServers: boolean) {
@@ -93,7 +93,7 @@ export class ExecutionEnvironment {
       identify: (kind) => {
         this.quiescence.noteEvent();
         if (this.hasServers && kind !== 'immediate')
-          this.#isOwn.set(this.#timers, isCalledByUser(timerFunctions()));
+          this.#isUserTimer.set(this.#timers, isCalledByUser(timerFunctions()));
         return [this.#timers++, callOf()];
       },
       ...(choices && { onChoice: choices.note }),
@@ -104,7 +104,7 @@ export class ExecutionEnvironment {
   }
 
   /** With real servers: whether the user's code has started this timer itself, and not a driver or another package. */
-  isOwnTimer = (id: number): boolean => this.#isOwn.get(id)?.() === true;
+  isUserTimer = (id: number): boolean => this.#isUserTimer.get(id)?.() === true;
 
   get hasReadDate(): boolean {
     return this.#hosts.some(({ hasReadDate }) => hasReadDate);
@@ -117,7 +117,7 @@ export class ExecutionEnvironment {
       fetch,
       abortSearch: reject,
       isSilent: mode.isSilent,
-      noteMessage: quiescence.noteUnseenWork,
+      noteMessage: quiescence.noteUntrackedWork,
     };
   }
 

@@ -10,7 +10,7 @@ import { FakeMoves } from './fake-moves.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import {
   isBeginning,
-  isEnabling,
+  isNonFault,
   type Move,
   type NamedMove,
   nameMoves,
@@ -89,18 +89,18 @@ export class Execution implements MoveContext {
     if (this.#isOver) return [];
     const choices = this.serverMoves.choices();
     if (choices.length > 0) return nameMoves(choices, names);
-    const possible = [
+    const candidates = [
       ...taskMoves(this),
       ...this.serverMoves.moves(),
       ...this.#fakeMoves.moves(),
       ...this.timerMoves.moves(),
     ].filter(({ budget }) => budget === undefined || this.hasBudget(budget));
-    const ready = this.environment.mode.isSerial ? this.#withoutOverlap(possible) : possible;
+    const ready = this.environment.mode.isSerial ? this.#withoutOverlap(candidates) : candidates;
     // A restart may come at any time, so it does not keep the clock from moving.
-    const running = ready.filter((move) => isEnabling(move) && move.budget === undefined);
-    const more = running.length === 0 ? this.timerMoves.afterWaiting() : this.#pauses(running);
-    const all = [...ready, ...more];
-    return nameMoves(all.length === 0 || all.some(isEnabling) ? all : [this.#end(), ...all], names);
+    const running = ready.filter((move) => isNonFault(move) && move.budget === undefined);
+    const timeMoves = running.length === 0 ? this.timerMoves.afterWaiting() : this.#pauses(running);
+    const all = [...ready, ...timeMoves];
+    return nameMoves(all.length === 0 || all.some(isNonFault) ? all : [this.#end(), ...all], names);
   }
 
   #withoutOverlap(moves: readonly Move[]): readonly Move[] {
@@ -135,10 +135,10 @@ export class Execution implements MoveContext {
     this.serverMoves.beginStep();
     this.#fakeMoves.beginStep();
     const { lines } = this.environment.log;
-    const earlier = lines.at(-1);
+    const previous = lines.at(-1);
     await move.take();
     await this.settle();
-    if (lines.at(-1) !== earlier) noteMove(move, lines.at(-1));
+    if (lines.at(-1) !== previous) noteMove(move, lines.at(-1));
     for (const task of this.tasks) if (task.isDown) await this.crash(task);
     this.serverMoves.endStep();
   }

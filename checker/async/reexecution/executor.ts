@@ -44,21 +44,21 @@ export const reexecutorOf = (program: LiveProgram): Executor => ({
       const isReplay = schedule !== undefined;
       return collectResult(search, { program, configuration, isComplete, session, isReplay });
     };
-    const executed = await withSession(program, limit, searchIn)
-      .catch((error) => afterCutoff(error, limit, configuration))
+    const result = await withSession(program, limit, searchIn)
+      .catch((error) => resultAfterLimit(error, limit, configuration))
       .catch(rethrowWithoutPasswords)
       .finally(limit.stop);
-    const awaited = executed.stopped && limit.expiry?.awaited;
+    const awaited = result.stopped && limit.expiry?.awaited;
     return {
-      ...executed,
+      ...result,
       method: ['re-execution', 'fewest preemptions and faults first'],
-      reexecution: executed.reexecution && { ...executed.reexecution, awaited },
+      reexecution: result.reexecution && { ...result.reexecution, awaited },
     };
   },
 });
 
 /** The result of a check that was cut off before its search began. Any other error may be about data that was not restored. */
-function afterCutoff(
+function resultAfterLimit(
   error: unknown,
   { expiry, signal }: WaitLimit,
   { properties }: Configuration,
@@ -93,7 +93,7 @@ interface Context {
 
 function collectResult(search: ScheduleSearch, context: Context): ExecutorResult {
   const { program, configuration, isComplete, session, isReplay } = context;
-  const { runner, schedules, decided } = search;
+  const { runner, schedules, results: decided } = search;
   const { settings } = program;
   const declared = configuration.properties.filter(
     ({ name, kind }) => !isReplay || kind !== 'reachable' || decided.has(name),
@@ -125,9 +125,9 @@ function collectResult(search: ScheduleSearch, context: Context): ExecutorResult
       ),
     ],
     findings: [
-      ...(isExhaustive ? search.evaluator.endings.findings(witnesses) : []),
-      ...(isExhaustive && settings.pause === 0 ? runner.outrun.values() : []),
-      ...Array.from(runner.cutOff, (task) => taskCutOff(task, settings)),
+      ...(isExhaustive ? search.evaluator.builtIns.findings(witnesses) : []),
+      ...(isExhaustive && settings.pause === 0 ? runner.timerFindings.values() : []),
+      ...Array.from(runner.prunedTasks, (task) => taskCutOff(task, settings)),
       ...runner.findings.values(),
       ...search.choices.findings(),
       ...session.findings,
@@ -154,12 +154,15 @@ function undecided(
 ): PropertyResult {
   if (!isComplete) return { name, kind, status: 'undecided' };
   if (kind === 'reachable') return { name, kind, status: 'unreachable' };
-  if (atEnd === undefined || evaluator.hasSeenEnd) return { name, kind, status: 'holds' };
+  if (atEnd === undefined || evaluator.hasReachedEnd) return { name, kind, status: 'holds' };
   return { name, kind, status: 'undecided', reason: 'no execution came to its end' };
 }
 
 /** Whether a task hangs or an `atEnd` fails, which also happens if no client can connect. */
-const isViolatedAtEnd = ({ decided }: ScheduleSearch, { properties }: Configuration): boolean =>
+const isViolatedAtEnd = (
+  { results: decided }: ScheduleSearch,
+  { properties }: Configuration,
+): boolean =>
   !decided.has(NO_TASK_FAILURE) &&
   (decided.has(NO_HANG) || properties.some(({ name, atEnd }) => atEnd && decided.has(name)));
 

@@ -35,12 +35,14 @@ export class FakeMoves {
   moves(): readonly Move[] {
     const calls = [...this.#context.fakes.calls].filter(({ task }) => !task.isDown);
     return [
-      ...calls.flatMap((call) => (call.isInvoked ? this.#returns(call) : this.#sends(call, calls))),
+      ...calls.flatMap((call) =>
+        call.isInvoked ? this.#responseMoves(call) : this.#sendMoves(call, calls),
+      ),
       ...[...this.#timedOut].flatMap((call) => this.#lateEffects(call)),
     ];
   }
 
-  #sends(call: FakeCall, all: readonly FakeCall[]): readonly Move[] {
+  #sendMoves(call: FakeCall, calls: readonly FakeCall[]): readonly Move[] {
     const { task, shape } = call;
     const { hasBudget } = this.#context;
     const send = (fault?: ResponseFault) => this.#send(call, fault);
@@ -48,7 +50,7 @@ export class FakeMoves {
     const moves = [direct];
     // Within a process, a response can be overtaken without any fault.
     const canBeOvertaken =
-      all.some((other) => other !== call && other.task === task) ||
+      calls.some((other) => other !== call && other.task === task) ||
       task.idleCalls.length + task.unfinishedCalls.length > 1 ||
       task.host.timers.pending().size > 0 ||
       this.#context.environment.mode.sharing?.allowsLate();
@@ -67,7 +69,7 @@ export class FakeMoves {
     return moves;
   }
 
-  #returns(call: FakeCall): readonly Move[] {
+  #responseMoves(call: FakeCall): readonly Move[] {
     const { outcome } = call;
     if (outcome === undefined) return [];
     const shape = `the response to ${call.shape}`;

@@ -10,17 +10,17 @@ import { Task } from './task.ts';
  * @param onFound is called before that task can have ended
  */
 export async function findIssuingTask(deliver: () => void, onFound: (task: Task) => void) {
-  const resumed: unknown[] = [];
-  let settled = 0;
+  const resumedOwners: unknown[] = [];
+  let settledCount = 0;
   const stop = builtIn?.('node:v8').promiseHooks.createHook({
-    settled: () => void settled++,
-    before: () => void resumed.push(currentOwner()),
+    settled: () => void settledCount++,
+    before: () => void resumedOwners.push(currentOwner()),
   });
   deliver();
   // A pool hands the connection to the next task before it passes the result on.
-  const index = settled > 1 ? -1 : 0;
+  const index = settledCount > 1 ? -1 : 0;
   await undefined;
   stop?.();
-  const task = resumed.filter((owner) => owner instanceof Task).at(index);
+  const task = resumedOwners.filter((owner) => owner instanceof Task).at(index);
   if (task !== undefined) onFound(task);
 }

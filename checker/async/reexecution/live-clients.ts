@@ -5,7 +5,7 @@
 
 import { getOrCreate } from '../../language/collections.ts';
 import { isObject } from '../../language/validators.ts';
-import { PROBED } from '../tasks/client-findings.ts';
+import { IMPLICIT_MEMBERS } from '../tasks/client-findings.ts';
 import { isAsyncFunction, isAsyncGenerator, isPart, methodsOf } from '../tasks/values/members.ts';
 
 /** Makes a call of a fake's method a step. `invoke` calls the method when the scheduler decides. */
@@ -44,7 +44,8 @@ export class LiveClients {
       typeof fake === 'function'
         ? this.#step(label, undefined, fake)
         : viewOf(fake, (name, member) => {
-            if (!(name in fake || PROBED.includes(name))) this.#onMissing(`${label}.${name}`);
+            if (!(name in fake || IMPLICIT_MEMBERS.includes(name)))
+              this.#onMissing(`${label}.${name}`);
             if (typeof member === 'function') return this.#step(`${label}.${name}`, fake, member);
             return isObject(member) && isPart(member)
               ? this.of(member, `${label}.${name}`)
@@ -79,8 +80,8 @@ export class LiveClients {
 
   #step(label: string, self: unknown, method: object): (...args: readonly unknown[]) => unknown {
     return (...args) => {
-      const passed = args.map((arg) => this.#wrapArgument(arg, label));
-      const invoke = () => Reflect.apply(Object(method), self, passed);
+      const wrappedArgs = args.map((arg) => this.#wrapArgument(arg, label));
+      const invoke = () => Reflect.apply(Object(method), self, wrappedArgs);
       if (isAsyncGenerator(method)) return this.#iterator(label, Object(invoke()));
       return this.#submit(label, args, invoke).then((value) => this.#wrapResult(value, label));
     };
@@ -100,8 +101,8 @@ export class LiveClients {
     if (typeof argument !== 'function') return argument;
     const callback = new Proxy(argument, {
       apply: (_, self, args) => {
-        const received = args.map((arg) => this.#wrapResult(arg, label));
-        return this.#runCallback(() => Reflect.apply(argument, self, received));
+        const callbackArgs = args.map((arg) => this.#wrapResult(arg, label));
+        return this.#runCallback(() => Reflect.apply(argument, self, callbackArgs));
       },
     });
     this.#arguments.set(argument, callback);
@@ -120,7 +121,7 @@ const viewOf = (object: object, read: (name: string, member: unknown) => unknown
     has: (_, name) => name in object,
     ownKeys: () => Reflect.ownKeys(object),
     getOwnPropertyDescriptor(_, name) {
-      const found = Reflect.getOwnPropertyDescriptor(object, name);
-      return found && { ...found, configurable: true };
+      const descriptor = Reflect.getOwnPropertyDescriptor(object, name);
+      return descriptor && { ...descriptor, configurable: true };
     },
   });

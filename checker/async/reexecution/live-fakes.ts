@@ -111,7 +111,7 @@ export class LiveFakes {
       const isSynchronous = result !== undefined && !('then' in Object(result));
       if (
         isSynchronous &&
-        [...this.#replaced.values()].some(([of]) => call.shape.startsWith(`${of}.`))
+        [...this.#replaced.values()].some(([fakeName]) => call.shape.startsWith(`${fakeName}.`))
       )
         this.findings.push(synchronousMethod(call.shape));
       return result;
@@ -135,7 +135,7 @@ export class LiveFakes {
     for (const fake of Object.values(this.byName)) {
       const method: unknown = Reflect.get(fake, onCrash);
       if (typeof method !== 'function') continue;
-      runAs(owner, async () => method.call(fake, task.name)).catch(this.#failed);
+      runAs(owner, async () => method.call(fake, task.name)).catch(this.#onUncaught);
     }
   }
 
@@ -193,17 +193,17 @@ export class LiveFakes {
       environment: this.#environment,
       host: this.host,
       live: this.#environment.hooks(fetch),
-      callFake: (of) =>
-        abortSearch(`a fake calls ${of} through a replaced module. Call that fake directly.`),
+      callFake: (fakeName) =>
+        abortSearch(`a fake calls ${fakeName} through a replaced module. Call that fake directly.`),
       replacementFor: (object) => this.#replacementIn(this.byName, object),
       caller: () => task?.name ?? '',
-      uncaught: this.#failed,
+      uncaught: this.#onUncaught,
     };
   }
 
-  readonly #failed = (error: unknown): void => {
-    const ending = describeFailure('a fake', classifyFailure(error, undefined));
-    const message = `${violationText(ending)} outside a call, where no task can receive the error.`;
+  readonly #onUncaught = (error: unknown): void => {
+    const diagnosis = describeFailure('a fake', classifyFailure(error, undefined));
+    const message = `${violationText(diagnosis)} outside a call, where no task can receive the error.`;
     this.#environment.reject(new ModelError(message, { cause: error }));
   };
 }

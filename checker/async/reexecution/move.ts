@@ -48,7 +48,7 @@ export interface NamedMove extends Move {
   readonly key: string;
 }
 
-export const isEnabling = ({ kind }: Move): boolean => kind !== 'fault';
+export const isNonFault = ({ kind }: Move): boolean => kind !== 'fault';
 
 /** Whether a task or a request to a server begins with this move. */
 export const isBeginning = ({ shape }: Move): boolean => shape === 'begins';
@@ -60,7 +60,7 @@ export function nameMoves(moves: readonly Move[], tasks: readonly string[]): rea
   const counts = new Map<string, number>();
   const rank = (move: Move) =>
     (move.actor === undefined ? -1 : tasks.indexOf(move.actor.task.name)) +
-    (isEnabling(move) ? 0 : tasks.length + 1);
+    (isNonFault(move) ? 0 : tasks.length + 1);
   return moves
     .toSorted((a, b) => rank(a) - rank(b))
     .map((move) => {

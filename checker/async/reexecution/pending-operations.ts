@@ -17,7 +17,7 @@ const hooks = builtIn?.('node:async_hooks');
 const providers: object = Reflect.get(hooks ?? {}, 'asyncWrapProviders') ?? {};
 
 /** Callbacks for operations whose end cannot be observed. */
-interface UnseenWork {
+interface UntrackedWork {
   /** The code has started a thread. */
   onThread(): void;
   /** The code has started an operation that it will probably wait for. */
@@ -30,16 +30,16 @@ interface UnseenWork {
 export class PendingOperations {
   readonly #pending = new Map<number, { readonly type: string; readonly resource: object }>();
   /** The types of native resources that have turned out to stay open. */
-  readonly #endless = new Set<string>();
+  readonly #longLivedTypes = new Set<string>();
   readonly #hook;
 
-  constructor(unseen: UnseenWork) {
+  constructor(untracked: UntrackedWork) {
     this.#hook = hooks?.createHook({
       init: (id, type, _, resource) => {
         if (INERT.includes(type) || currentRuntime()?.live === undefined) return;
-        if (type === 'WORKER') unseen.onThread();
-        else if (type === 'ZLIB') unseen.onOperation();
-        else if (type === 'Timeout') unseen.onTimer();
+        if (type === 'WORKER') untracked.onThread();
+        else if (type === 'ZLIB') untracked.onOperation();
+        else if (type === 'Timeout') untracked.onTimer();
         else if (FINITE.test(type) || this.#isNative(type, resource))
           this.#pending.set(id, { type, resource });
       },
@@ -68,13 +68,13 @@ export class PendingOperations {
   ignoreNative(): void {
     for (const [id, { type }] of this.#pending) {
       if (FINITE.test(type)) continue;
-      this.#endless.add(type);
+      this.#longLivedTypes.add(type);
       this.#pending.delete(id);
     }
   }
 
   #isNative(type: string, resource: object): boolean {
-    if (type in providers || this.#endless.has(type)) return false;
+    if (type in providers || this.#longLivedTypes.has(type)) return false;
     return hooks !== undefined && !(resource instanceof hooks.AsyncResource);
   }
 }

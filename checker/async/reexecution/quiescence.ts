@@ -13,31 +13,31 @@ const BUSY_LIMIT = 15_000;
 const SPINS = 30;
 
 /** After an iteration of the event loop, all ticks and promise callbacks have run. */
-export const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+export const nextIteration = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** Polls a condition in real time, and returns whether it became true. */
 export async function pollUntil(isTrue: () => boolean, timeout = TIMEOUT): Promise<boolean> {
-  for (let turns = 0; turns < SPINS + timeout && !isTrue(); turns++)
-    await (turns < SPINS ? nextTurn() : sleep(1));
+  for (let polls = 0; polls < SPINS + timeout && !isTrue(); polls++)
+    await (polls < SPINS ? nextIteration() : sleep(1));
   return isTrue();
 }
 
 /** Finds out when the process has done all that it can do without a decision of the scheduler. */
 export class Quiescence {
   /** Whether the code has started work in this execution whose end Holds cannot see. */
-  hasUnseenWork = false;
+  hasUntrackedWork = false;
   readonly #work: PendingOperations;
   /** Counts what the code does that the scheduler sees: requests, timers and ends of tasks. */
   #events = 0;
   /** The count at which the code last started work that it probably waits for. */
-  #unseenAt = -1;
+  #untrackedAt = -1;
 
   constructor(reject: (error: ModelError) => void) {
     this.#work = new PendingOperations({
       onThread: () => reject(new ModelError(THREAD)),
-      onOperation: this.noteUnseenWork,
+      onOperation: this.noteUntrackedWork,
       onTimer: () => {
-        this.hasUnseenWork = true;
+        this.hasUntrackedWork = true;
       },
     });
   }
@@ -49,9 +49,9 @@ export class Quiescence {
     this.#events++;
   };
 
-  readonly noteUnseenWork = (): void => {
-    this.hasUnseenWork = true;
-    this.#unseenAt = this.#events;
+  readonly noteUntrackedWork = (): void => {
+    this.hasUntrackedWork = true;
+    this.#untrackedAt = this.#events;
   };
 
   /**
@@ -67,23 +67,23 @@ export class Quiescence {
     for (let idle = 0; ; ) {
       const hasMoved = await servers.advance();
       const events = this.#events;
-      await nextTurn();
+      await nextIteration();
       if (this.#work.isPending || servers.isBusy) await this.#wait(idle++, taskName);
       else if (hasMoved || this.#events !== events || proceed()) continue;
-      else if (this.#unseenAt !== events) return;
-      else if (!(await this.#seesEvent())) this.#unseenAt = -1;
+      else if (this.#untrackedAt !== events) return;
+      else if (!(await this.#awaitEvent())) this.#untrackedAt = -1;
     }
   }
 
   /** @throws ModelError if code that seems to hang continues after all, because of something that Holds does not control */
   async confirmHang(taskName: string): Promise<void> {
-    if (!this.hasUnseenWork || !(await this.#seesEvent())) return;
+    if (!this.hasUntrackedWork || !(await this.#awaitEvent())) return;
     throw new ModelError(
       `${taskName} waits for something that Holds cannot control, such as another thread or a timer function that a module saved before Holds was loaded. Import Holds first, or pass the code a fake instead.`,
     );
   }
 
-  #seesEvent(): Promise<boolean> {
+  #awaitEvent(): Promise<boolean> {
     const events = this.#events;
     return pollUntil(() => this.#events !== events);
   }

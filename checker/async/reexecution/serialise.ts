@@ -29,14 +29,14 @@ export const serialiseLiveValue = (value: unknown): Json =>
  * The tables or keys of a server in a trace. `exact` replaces incomplete values. Rows have no order, so a table is a set, and a trace shows
  * the rows that come and go.
  */
-export function serialiseServer(view: unknown, earlier?: Json): Json {
+export function serialiseServer(view: unknown, previous?: Json): Json {
   const { exact = {} } = detailsOf(view);
   const parts = Object.entries(Object.getOwnPropertyDescriptors(view)).flatMap(
     ([name, { value }]) => {
       // A locked table has no value, and keeps the rows that it last had.
       const json: Json | undefined =
         value === undefined
-          ? Object(earlier)[name]
+          ? Object(previous)[name]
           : serialisePart(Object.hasOwn(exact, name) ? exact[name] : value);
       return json === undefined ? [] : [[name, json] as const];
     },
@@ -47,7 +47,7 @@ export function serialiseServer(view: unknown, earlier?: Json): Json {
 /**
  * Adds the expiry and type of Redis keys, which traces omit. `#` tags are no part of a path, so whatever ignores a key ignores this too.
  */
-export function withKeyTraits(json: Json, view: unknown): Json {
+export function withKeyMetadata(json: Json, view: unknown): Json {
   const { keys } = detailsOf(view);
   if (keys === undefined) return json;
   const annotate = (text: string, has: (details: KeyDetails) => boolean) =>

@@ -115,12 +115,12 @@ export class ServerMoves {
     }
   }
 
-  #noteSharing(how: string): void {
+  #noteSharing(reason: string): void {
     if (this.#context.hasBudget('crash'))
       throw new ModelError(
-        `a task cannot crash alone, because the tasks ${how}. Give each task its own clients, or make the tasks requests of one server.`,
+        `a task cannot crash alone, because the tasks ${reason}. Give each task its own clients, or make the tasks requests of one server.`,
       );
-    this.#context.caveats.add(`The tasks ${how}, so the verdict is about a single process.`);
+    this.#context.caveats.add(`The tasks ${reason}, so the verdict is about a single process.`);
   }
 
   /** The choices that a server must make before anything else happens. */
@@ -177,14 +177,14 @@ export class ServerMoves {
   moves(): readonly Move[] {
     return this.#context.servers.connections
       .flatMap((candidate) => [
-        ...this.#sends(candidate),
-        ...this.#returns(candidate),
-        ...this.#messages(candidate),
+        ...this.#sendMoves(candidate),
+        ...this.#responseMoves(candidate),
+        ...this.#messageMoves(candidate),
       ])
       .toSorted(byShape);
   }
 
-  #sends(connection: ServerConnection<Task>): readonly Move[] {
+  #sendMoves(connection: ServerConnection<Task>): readonly Move[] {
     const { next: request, canDeferCommit, hasDeferredCommit } = connection;
     const actor = request && this.#actorOf(request);
     if (request === undefined || actor === undefined) return [];
@@ -210,10 +210,10 @@ export class ServerMoves {
       { actor, shape, kind: 'fault', budget: 'loss', variant: 'lost', take: lose },
     ];
     const defer = () => send(undefined, true);
-    if (canDeferCommit && this.#hasRivals(actor, connection))
+    if (canDeferCommit && this.#hasConcurrentWork(actor, connection))
       moves.push({ actor, shape, kind: 'deferral', variant: 'uncommitted', take: defer });
     const mayBeLate = this.#context.environment.mode.sharing?.allowsLate(connection.server);
-    const delays = mayBeLate && this.#hasRivals(actor, connection) ? undefined : direct;
+    const delays = mayBeLate && this.#hasConcurrentWork(actor, connection) ? undefined : direct;
     const delay = async () => {
       await send('delay');
       if (!connection.pending?.response) return;
@@ -227,7 +227,7 @@ export class ServerMoves {
   }
 
   /** Whether any other statement could run before this one commits. */
-  #hasRivals({ task }: TaskActor, connection: ServerConnection<Task>): boolean {
+  #hasConcurrentWork({ task }: TaskActor, connection: ServerConnection<Task>): boolean {
     const { tasks, servers } = this.#context;
     return (
       tasks.some((other) => other !== task && (other.isActive || other.status.at === 'running')) ||
@@ -237,7 +237,7 @@ export class ServerMoves {
     );
   }
 
-  #returns(connection: ServerConnection<Task>): readonly Move[] {
+  #responseMoves(connection: ServerConnection<Task>): readonly Move[] {
     const { request, response } = connection.pending ?? {};
     const actor = request && this.#actorOf(request);
     if (!request || !actor || !response || actor.task.isDown) return [];
@@ -250,7 +250,7 @@ export class ServerMoves {
     ];
   }
 
-  #messages(connection: ServerConnection<Task>): readonly Move[] {
+  #messageMoves(connection: ServerConnection<Task>): readonly Move[] {
     const { message, user } = connection;
     const { tasks, environment } = this.#context;
     // A connection that subscribed before the check belongs to no task.
@@ -270,7 +270,7 @@ export class ServerMoves {
     actor: TaskActor,
     text: string,
     fault?: ResponseFault,
-    sent?: ServerRequest<Task>,
+    sentRequest?: ServerRequest<Task>,
   ) {
     const { pending, server } = connection;
     const response = pending?.response;
@@ -283,7 +283,7 @@ export class ServerMoves {
       ...this.#context.environment.log.lines.slice(-1),
     ];
     this.#lines.set(connection, lines);
-    const [last, request] = [lines.at(-1), sent ?? pending?.request];
+    const [last, request] = [lines.at(-1), sentRequest ?? pending?.request];
     if (last && request) {
       last.statement = { ...request, server, rows: response?.rows };
       last.incident = incidentOf(pending);
@@ -331,11 +331,11 @@ export class ServerMoves {
   async #drop(connection: ServerConnection<Task>, task: Task): Promise<void> {
     task.hasLostConnection = true;
     const { timers } = task.host;
-    const earlier = timers.pending();
+    const oldTimers = timers.pending();
     await connection.drop(task);
     await this.#context.settle();
     for (const [id, { wait }] of timers.pending())
-      if (!earlier.has(id) && wait <= RECONNECT) task.run(() => timers.fire(id));
+      if (!oldTimers.has(id) && wait <= RECONNECT) task.run(() => timers.fire(id));
   }
 
   /** Logs a request that passes without a step of its own. */

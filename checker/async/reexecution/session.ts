@@ -29,7 +29,7 @@ import { Task } from './task.ts';
 import { createWorld, guardAgainstReuse } from './world.ts';
 
 /** Re-execution takes over the sockets and the async contexts of the process, so its checks run one at a time. */
-const turns = shared('holds.reexecution', () => ({ last: Promise.resolve() }));
+const queue = shared('holds.reexecution', () => ({ last: Promise.resolve() }));
 
 /** Opens the servers of a program, and closes them when `use` has ended in any way. */
 export function withSession<Result>(
@@ -38,9 +38,9 @@ export function withSession<Result>(
   use: (session: CheckSession) => Promise<Result>,
 ): Promise<Result> {
   const result = limit
-    .awaitTurn('another check in this process', turns.last)
+    .awaitTurn('another check in this process', queue.last)
     .then(() => runAs(HOLDS, () => CheckSession.run(program, limit, use)).finally(endLiveContexts));
-  turns.last = Promise.allSettled([turns.last, result]).then(ignore);
+  queue.last = Promise.allSettled([queue.last, result]).then(ignore);
   return result;
 }
 
@@ -106,7 +106,7 @@ export class CheckSession {
   async #execute<Result>(mode: ExecutionMode, drive: (execution: Execution) => Promise<Result>) {
     const active = this.#active;
     const environment = new ExecutionEnvironment(mode, active.quiescence, this.hasServers);
-    active.quiescence.hasUnseenWork = false;
+    active.quiescence.hasUntrackedWork = false;
     active.executions++;
     active.environment = environment;
     try {
@@ -173,7 +173,7 @@ class ActiveExecution implements Scheduler<Task> {
 
   /** The events of sockets and HTTP servers that were opened before the check have no owner, but tasks cause those that they can reach. */
   #adopt(prototype: object): () => void {
-    const own = Reflect.getOwnPropertyDescriptor(prototype, 'emit');
+    const descriptor = Reflect.getOwnPropertyDescriptor(prototype, 'emit');
     const emit = Reflect.get(prototype, 'emit');
     const taskOfStep = () =>
       this.environment && !currentOwner() ? this.execution?.lastTask : undefined;
@@ -186,8 +186,8 @@ class ActiveExecution implements Scheduler<Task> {
     };
     Reflect.defineProperty(prototype, 'emit', { value, configurable: true, writable: true });
     return () => {
-      if (own === undefined) Reflect.deleteProperty(prototype, 'emit');
-      else Reflect.defineProperty(prototype, 'emit', own);
+      if (descriptor === undefined) Reflect.deleteProperty(prototype, 'emit');
+      else Reflect.defineProperty(prototype, 'emit', descriptor);
     };
   }
 

@@ -10,18 +10,18 @@ import type { Task } from './task.ts';
 /** The moves in which tasks and requests begin, and in which tasks crash, restart or are delivered again. */
 export const taskMoves = (context: MoveContext): readonly Move[] =>
   context.tasks.flatMap((task) => [
-    ...starts(context, task),
+    ...startMoves(context, task),
     ...task.idleCalls.map((call): Move => {
       const take = () => task.begin(call);
       return { actor: { task, call }, kind: 'progress', shape: 'begins', take };
     }),
-    ...crashes(context, task),
+    ...crashMoves(context, task),
   ]);
 
-function starts(context: MoveContext, task: Task): readonly Move[] {
+function startMoves(context: MoveContext, task: Task): readonly Move[] {
   const actor = { task, call: '' };
   /** A second attempt never sees the same time as the first. */
-  const again = (next: () => Task, text: string) => () => {
+  const retry = (next: () => Task, text: string) => () => {
     context.environment.time++;
     const started = next();
     context.switchTo({ task: started, call: '' });
@@ -30,7 +30,7 @@ function starts(context: MoveContext, task: Task): readonly Move[] {
   if (task.isDown) {
     if (task.failures.get('')?.kind === 'uncaught') return [];
     // An execution does not end while a crashed task can restart.
-    const take = again(() => context.restart(task), 'restarts');
+    const take = retry(() => context.restart(task), 'restarts');
     return [{ actor, kind: 'progress', budget: 'restart', variant: 'restart', shape: '', take }];
   }
   if (task.hasBegun) return [];
@@ -38,21 +38,21 @@ function starts(context: MoveContext, task: Task): readonly Move[] {
   if (task.name === original)
     return [{ actor, kind: 'progress', shape: 'begins', take: () => task.begin('') }];
   if (!context.tasks.some(({ name, hasBegun }) => name === original && hasBegun)) return [];
-  const take = again(() => task, 'is delivered');
+  const take = retry(() => task, 'is delivered');
   return [{ actor, kind: 'fault', budget: 'duplication', shape: 'begins', take }];
 }
 
-function crashes(context: MoveContext, task: Task): readonly Move[] {
+function crashMoves(context: MoveContext, task: Task): readonly Move[] {
   if (!context.hasBudget('crash') || task.isDown) return [];
   const { environment, servers, fakes, current } = context;
   if (!task.isActive && ![...fakes.calls].some((call) => call.task === task)) return [];
   // Otherwise a crash now equals one right after the task's last request, which is a move of that request.
-  const matters =
+  const isDistinct =
     !environment.hasServers ||
     fakes.observesCrashes ||
     (task.isServer && current?.task === task) ||
     servers.connections.some(({ user, holdsLocks }) => user === task && holdsLocks);
-  if (!matters) return [];
+  if (!isDistinct) return [];
   const take = () => {
     environment.log.add(task.name, () => 'crashes');
     return context.crash(task);

@@ -67,7 +67,7 @@ export class Task implements Owner {
   readonly #unfinished = new Set<string>();
   readonly #ended = new Map<string, TaskStatus>();
   /** How calls ended in earlier incarnations. Their callers have seen that. */
-  readonly #earlier: CallStatuses;
+  readonly #previous: CallStatuses;
   #server: ServerTask | undefined;
 
   constructor(definition: TaskDefinition, environment: ExecutionEnvironment, previous?: Task) {
@@ -75,8 +75,8 @@ export class Task implements Owner {
     this.name = definition.name;
     this.environment = environment;
     this.#incarnation = previous === undefined ? 0 : previous.#incarnation + 1;
-    this.#earlier = previous
-      ? { ...previous.#earlier, ...Object.fromEntries(previous.#ended) }
+    this.#previous = previous
+      ? { ...previous.#previous, ...Object.fromEntries(previous.#ended) }
       : {};
     this.host = environment.newHost(`${this.name} ${this.#incarnation}`, () => this.call);
     this.#clients = definition.connect(this);
@@ -117,12 +117,13 @@ export class Task implements Owner {
 
   get status(): TaskStatus {
     const ended = Object.fromEntries(this.#ended);
-    const death = this.failures.get('');
-    const end: TaskStatus = death?.kind === 'uncaught' ? failedWith(death.error) : { at: 'down' };
-    if (this.isDown) return { ...visibleResults({ ...this.#earlier, ...ended }), ...end };
+    const failure = this.failures.get('');
+    const end: TaskStatus =
+      failure?.kind === 'uncaught' ? failedWith(failure.error) : { at: 'down' };
+    if (this.isDown) return { ...visibleResults({ ...this.#previous, ...ended }), ...end };
     if (!this.hasBegun && this.#incarnation === 0 && this.name !== this.definition.original)
       return IDLE;
-    return liveStatus(this.#earlier, ended, this.#server && this.#statusOfServer(this.#server));
+    return liveStatus(this.#previous, ended, this.#server && this.#statusOfServer(this.#server));
   }
 
   #statusOfServer(server: ServerTask) {

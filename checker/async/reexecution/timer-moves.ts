@@ -10,7 +10,7 @@ import { raise } from '../runtime/process-events.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 import { inCall } from '../tasks/step-text.ts';
-import { HOUR, outrunTimers, pauseText } from '../tasks/time.ts';
+import { HOUR, lateTimerFindings, pauseText } from '../tasks/time.ts';
 import type { Move, TaskActor } from './move.ts';
 import type { MoveContext } from './move-context.ts';
 import type { Task } from './task.ts';
@@ -33,7 +33,7 @@ const MAX_TIMERS_PER_STEP = 500;
 export class TimerMoves {
   readonly #context: MoveContext;
   /** The time that the shortest timers of the user's code have reached. They fire without moving the shared clock. */
-  #reached = 0;
+  #shortTimerTime = 0;
 
   constructor(context: MoveContext) {
     this.#context = context;
@@ -52,8 +52,8 @@ export class TimerMoves {
         ({ wait, isNext, task }) => wait <= 1 && (isNext || task !== undefined),
       );
       if (timer === undefined || count++ >= MAX_TIMERS_PER_STEP) return false;
-      if (this.#context.environment.isOwnTimer(timer.id))
-        this.#reached = Math.max(this.#reached, timer.due);
+      if (this.#context.environment.isUserTimer(timer.id))
+        this.#shortTimerTime = Math.max(this.#shortTimerTime, timer.due);
       this.#fire(timer);
       return true;
     };
@@ -63,7 +63,7 @@ export class TimerMoves {
   async updateServers(): Promise<boolean> {
     const { servers, environment } = this.#context;
     const lag =
-      Math.max(environment.time, this.#reached) - environment.start - servers.clock.elapsed;
+      Math.max(environment.time, this.#shortTimerTime) - environment.start - servers.clock.elapsed;
     if (!environment.hasServers || lag <= 0) return false;
     await servers.passTime(lag);
     return true;
@@ -98,7 +98,7 @@ export class TimerMoves {
   }
 
   /** The findings about timers that never fire before a pending request completes. */
-  outrun(): readonly Finding[] {
+  findings(): readonly Finding[] {
     const { tasks, environment, fakes, servers } = this.#context;
     const calls = [
       ...[...fakes.calls].filter(({ isInvoked }) => !isInvoked),
@@ -110,26 +110,28 @@ export class TimerMoves {
     return tasks
       .filter(({ isDown }) => !isDown)
       .flatMap((task) => {
-        const own = calls.filter((call) => call.task === task);
-        return outrunTimers(
+        const taskCalls = calls.filter((call) => call.task === task);
+        return lateTimerFindings(
           task.definition.original,
-          environment.hasServers ? this.#ownTimers(task) : task.host.timers.pending(),
+          environment.hasServers ? this.#userTimers(task) : task.host.timers.pending(),
           () => environment.time,
-          own,
+          taskCalls,
         );
       });
   }
 
   /** The timers of a task without those of its drivers, and the timeouts of its waiting statements. */
-  #ownTimers(task: Task): ReadonlyMap<number, PendingTimer> {
+  #userTimers(task: Task): ReadonlyMap<number, PendingTimer> {
     const { environment, servers } = this.#context;
-    const own = task.isActive ? timersOf(task).filter(({ id }) => environment.isOwnTimer(id)) : [];
+    const userTimers = task.isActive
+      ? timersOf(task).filter(({ id }) => environment.isUserTimer(id))
+      : [];
     const waits = servers.connections.flatMap(({ pending, timeout }) =>
       pending?.request.task === task && timeout && timeout.due < Infinity ? timeout : [],
     );
     const common = { kind: 'timeout', call: task.call, hasRef: true } as const;
     return new Map(
-      [...own, ...waits].map((timer, id) => [id, { ...common, ...timer, isNext: true }]),
+      [...userTimers, ...waits].map((timer, id) => [id, { ...common, ...timer, isNext: true }]),
     );
   }
 
@@ -163,10 +165,10 @@ export class TimerMoves {
   /** Returns a function that fires the next of the timers that `atEnd` starts from now on, itself or in a fake. */
   timersOfAtEnd(): () => void {
     const { host } = this.#context.fakes;
-    const earlier = host.timers.pending();
+    const oldTimers = host.timers.pending();
     return () => {
       const [timer] = timersIn(host)
-        .filter(({ id }) => !earlier.has(id))
+        .filter(({ id }) => !oldTimers.has(id))
         .sort(byDue);
       if (timer !== undefined) this.#fire(timer);
     };

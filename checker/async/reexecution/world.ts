@@ -12,21 +12,21 @@ import type { LiveProgram, WorldMembers } from './program.ts';
 import { serialiseLiveValue } from './serialise.ts';
 
 /** The members of a world, by kind. */
-interface SortedMembers {
+interface MembersByKind {
   readonly servers: Readonly<Record<string, Server>>;
   readonly fakes: WorldMembers;
 }
 
 /** @throws ModelError if the function throws, or does not return servers and fakes */
-export function createWorld({ world, tasks }: LiveProgram): SortedMembers {
-  const created = callWorld(world);
-  if (!isObject(created) || Array.isArray(created) || created instanceof Promise)
+export function createWorld({ world, tasks }: LiveProgram): MembersByKind {
+  const members = callWorld(world);
+  if (!isObject(members) || Array.isArray(members) || members instanceof Promise)
     throw new ModelError(
-      `world returned ${describeValue(created)}. Return the servers and fakes by name, as in world: () => ({ store: new FakeStore() }), and do async setup before the check.`,
+      `world returned ${describeValue(members)}. Return the servers and fakes by name, as in world: () => ({ store: new FakeStore() }), and do async setup before the check.`,
     );
   const servers: Record<string, Server> = {};
   const fakes: Record<string, object> = {};
-  for (const [name, member] of Object.entries(created)) {
+  for (const [name, member] of Object.entries(members)) {
     if (tasks.has(name))
       throw new ModelError(
         `"${name}" names both a member of the world and a task. Properties refer to both by name, so rename one of them.`,
@@ -58,11 +58,11 @@ function asFake(name: string, member: unknown): object {
 }
 
 /** Returns a function that rejects a later world if it has the same fake as this one, with other data. */
-export function guardAgainstReuse(first: WorldMembers): (later: WorldMembers) => void {
+export function guardAgainstReuse(first: WorldMembers): (nextWorld: WorldMembers) => void {
   const dataOf = (fake: object) => stringifyJson(serialiseLiveValue(fake));
   const initial = new Map(Object.values(first).map((fake) => [fake, dataOf(fake)]));
-  return (later) => {
-    for (const [name, fake] of Object.entries(later))
+  return (nextWorld) => {
+    for (const [name, fake] of Object.entries(nextWorld))
       if (initial.has(fake) && initial.get(fake) !== dataOf(fake))
         throw new ModelError(
           `world.${name} still has the data of an earlier execution. Create it inside the function, as in world: () => ({ ${name}: new Fake() }).`,

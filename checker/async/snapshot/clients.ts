@@ -6,7 +6,7 @@
 
 import type { ReplacedImports } from '../modules/replace-imports.ts';
 import { abortSearch } from '../runtime/runtime.ts';
-import { PROBED } from '../tasks/client-findings.ts';
+import { IMPLICIT_MEMBERS } from '../tasks/client-findings.ts';
 import { driverOf, type SendRequest } from '../tasks/driver.ts';
 import { memberAt } from '../tasks/values/members.ts';
 import type { Fake } from './fakes/fake.ts';
@@ -16,37 +16,37 @@ import type { CallFake, Connect } from './replay/process-replay.ts';
 /** Gives a process a client for each fake, both as an argument and in place of the objects that it imports. */
 export const connectTo =
   (fakes: ReadonlyMap<string, Fake>, replaced: ReplacedImports): Connect =>
-  (ask) => {
+  (callFake) => {
     const clients = Object.fromEntries(
       Array.from(fakes, ([name, fake]) => {
-        const isReplacing = [...replaced.values()].some(([of]) => of === name);
-        return [name, connectedClient(fake, withGenerators(fake, ask), isReplacing)];
+        const isReplacing = [...replaced.values()].some(([fakeName]) => fakeName === name);
+        return [name, connectedClient(fake, withGenerators(fake, callFake), isReplacing)];
       }),
     );
 
     return {
       clients,
-      classesOf: (of) => fakes.get(of)?.classes,
-      fakeOf: (of) => fakes.get(of)?.own,
-      sharesResult: (of, method) => fakes.get(of)?.sharesResult(method) === true,
+      classesOf: (fakeName) => fakes.get(fakeName)?.classes,
+      fakeOf: (fakeName) => fakes.get(fakeName)?.instance,
+      sharesResult: (fakeName, method) => fakes.get(fakeName)?.sharesResult(method) === true,
       instead: new Map(Array.from(replaced, ([object, path]) => [object, memberAt(clients, path)])),
     };
   };
 
 /** A fake, or one of its parts. */
-interface Site {
+interface ClientInfo {
   readonly label: string;
   /** Receives the name of a member that a task reads and the fake lacks. */
   readonly onMissing: (member: string) => undefined;
 }
 
-function connectedClient(fake: Fake, ask: CallFake, isReplacing: boolean): object {
-  const { name, own, methods, parts, missingMembers } = fake;
+function connectedClient(fake: Fake, callFake: CallFake, isReplacing: boolean): object {
+  const { name, instance, methods, parts, missingMembers } = fake;
   // A replaced object, or the library that a built-in fake imitates, has the member. In other fakes it may be an optional one.
-  const siteOf = (label: string, part: object): Site => ({
+  const infoOf = (label: string, part: object): ClientInfo => ({
     label,
     onMissing: (member) =>
-      isReplacing || driverOf(own) || driverOf(part)
+      isReplacing || driverOf(instance) || driverOf(part)
         ? abortSearch(
             `${label}.${member} is not implemented by the fake. Add a method ${member} to its class, or to a subclass. If the code only reads it, add a getter: get ${member}() { return undefined; }`,
           )
@@ -55,14 +55,20 @@ function connectedClient(fake: Fake, ask: CallFake, isReplacing: boolean): objec
   const connect = (part: object, send: SendRequest): SendRequest =>
     driverOf(part)?.connect({ fake: part, send, clientWith }) ?? send;
   function clientWith(send: SendRequest): object {
-    const inner = Object.entries(parts).map(([field, names]) => {
-      const part: object = Reflect.get(own, field);
+    const partClients = Object.entries(parts).map(([field, names]) => {
+      const part: object = Reflect.get(instance, field);
       const sendToPart = connect(part, (method, args) => send(`${field}.${method}`, args));
-      return [field, clientOf(part, siteOf(`${name}.${field}`, part), names, sendToPart)];
+      return [field, clientOf(part, infoOf(`${name}.${field}`, part), names, sendToPart)];
     });
-    return clientOf(own, siteOf(name, own), methods, send, Object.fromEntries(inner));
+    return clientOf(
+      instance,
+      infoOf(name, instance),
+      methods,
+      send,
+      Object.fromEntries(partClients),
+    );
   }
-  return clientWith(connect(own, (method, args) => ask(name, method, args)));
+  return clientWith(connect(instance, (method, args) => callFake(name, method, args)));
 }
 
 /**
@@ -71,7 +77,7 @@ function connectedClient(fake: Fake, ask: CallFake, isReplacing: boolean): objec
  */
 function clientOf(
   fake: object,
-  site: Site,
+  info: ClientInfo,
   methods: readonly string[],
   send: SendRequest,
   parts: object = {},
@@ -83,19 +89,19 @@ function clientOf(
         ? Reflect.apply(Reflect.get(fake, method), client, args)
         : send(method, args),
   ]);
-  const client = guardFields(fake, site, { ...Object.fromEntries(members), ...parts });
+  const client = guardFields(fake, info, { ...Object.fromEntries(members), ...parts });
   return client;
 }
 
 /** Adds the fake's getters to the members, and keeps tasks from its fields. */
-function guardFields(fake: object, { label, onMissing }: Site, members: object): object {
+function guardFields(fake: object, { label, onMissing }: ClientInfo, members: object): object {
   const rejectField = (name: string | symbol): never =>
     abortSearch(
       `${label}.${String(name)} is a field of the fake, so only the fake's ordinary methods can access it. A getter, or a method that takes a callback, runs as part of the calling task and must call another method instead. If the field is a constant, make it a getter. A fake cannot store a listener, so for a subscription let the task loop over a blocking method.`,
     );
   return new Proxy(members, {
     get: (target, name, client) => {
-      if (typeof name === 'symbol' || name in target || PROBED.includes(name))
+      if (typeof name === 'symbol' || name in target || IMPLICIT_MEMBERS.includes(name))
         return Reflect.get(target, name);
       if (isGetter(fake, name)) return Reflect.get(fake, name, client);
       return Object.hasOwn(fake, name) ? rejectField(name) : onMissing(name);
@@ -106,8 +112,8 @@ function guardFields(fake: object, { label, onMissing }: Site, members: object):
 
 function isGetter(object: object, name: string): boolean {
   for (let holder = object; holder !== null; holder = Object.getPrototypeOf(holder)) {
-    const found = Reflect.getOwnPropertyDescriptor(holder, name);
-    if (found !== undefined) return found.get !== undefined;
+    const descriptor = Reflect.getOwnPropertyDescriptor(holder, name);
+    if (descriptor !== undefined) return descriptor.get !== undefined;
   }
   return false;
 }

@@ -3,7 +3,7 @@
 import type { Finding } from '../../language/findings/finding.ts';
 
 /** The members that `await` and `JSON.stringify` look for in every object. */
-export const PROBED = ['then', 'toJSON'];
+export const IMPLICIT_MEMBERS = ['then', 'toJSON'];
 
 export const missingMember = (member: string): Finding => ({
   code: 'missing-fake-member',

@@ -21,7 +21,7 @@ export interface DriverContext {
 /** The part of a built-in fake that imitates the client library rather than the server. */
 export interface FakeDriver {
   /** Returns the function that handles the calls of one process. */
-  connect(link: DriverContext): SendRequest;
+  connect(context: DriverContext): SendRequest;
   /** Whether the driver handles a callback of this method. Otherwise such a method runs as part of the task. */
   takesCallback?(method: string): boolean;
   /** Whether each process has one connection, on which requests and responses stay in order. */

@@ -58,7 +58,7 @@ export function classifyFailure(error: unknown, source: ErrorSource | undefined)
 export const isViolation = (kind: FailureKind): boolean => kind !== 'error' && kind !== 'fault';
 
 /** A way in which a task has ended, or failed to end, in some execution. */
-export interface Ending {
+export interface Diagnosis {
   /** The name of a task, or of a server and its request: `server.ann`. */
   readonly task: string;
   /** The rest of a sentence whose subject is the task. */
@@ -74,7 +74,7 @@ const VERBS: Readonly<Record<FailureKind, string>> = {
   error: 'throws',
 };
 
-export function describeFailure(task: string, { kind, error, source }: Failure): Ending {
+export function describeFailure(task: string, { kind, error, source }: Failure): Diagnosis {
   const [frame] = userFrames(source?.callSite ?? error);
   const { name = 'Error', message } = Object(error);
   const description =
@@ -94,11 +94,11 @@ export const abbreviate = (message: string): string =>
   truncateLine(message.replace(/\.\s*$/, ''), 300);
 
 /** The last line of the counterexample for a failure that is a violation. */
-export const violationText = ({ task, text, location }: Ending): string =>
+export const violationText = ({ task, text, location }: Diagnosis): string =>
   `${task} ${text}${location === undefined ? '' : ` (${formatLocation(location)})`}`;
 
 /** The warning about an error that escapes a task. */
-export const taskThrows = ({ task, text, location }: Ending, isAlways: boolean): Finding => ({
+export const taskThrows = ({ task, text, location }: Diagnosis, isAlways: boolean): Finding => ({
   code: 'task-throws',
   subject: task,
   location,
@@ -109,7 +109,7 @@ export const taskThrows = ({ task, text, location }: Ending, isAlways: boolean):
 });
 
 /** The warning about a task that never ends. */
-export const taskWaitsForever = ({ task, text }: Ending): Finding => ({
+export const taskWaitsForever = ({ task, text }: Diagnosis): Finding => ({
   code: 'task-waits-forever',
   subject: task,
   seen: `In some executions, task ${task} ${text}.`,
@@ -118,17 +118,17 @@ export const taskWaitsForever = ({ task, text }: Ending): Finding => ({
     'To get a trace, add a deadlockFree property whose final states have every task done. If a crashed task holds a lock, release it in the [onCrash] method of the fake. If the wait is intended, accept this warning.',
 });
 
-export const noTaskSucceeds = (endings: readonly Ending[]): Finding => ({
+export const noTaskSucceeds = (diagnoses: readonly Diagnosis[]): Finding => ({
   code: 'no-task-succeeds',
   subject: 'tasks',
-  location: endings.find(({ location }) => location !== undefined)?.location,
-  seen: `No task returns in any execution: ${endings.map(({ task, text }) => `${task} ${text}`).join('; ')}.`,
+  location: diagnoses.find(({ location }) => location !== undefined)?.location,
+  seen: `No task returns in any execution: ${diagnoses.map(({ task, text }) => `${task} ${text}`).join('; ')}.`,
   why: 'The properties may hold only because the code never finishes its work.',
   remedy: 'Check the setup, such as environment variables and the initial data of the fakes.',
 });
 
 /** The warning that may explain an unreachable witness. */
-export const constantResult = ({ task, text }: Ending): Finding => ({
+export const constantResult = ({ task, text }: Diagnosis): Finding => ({
   code: 'constant-result',
   subject: task,
   seen: `Whenever task ${task} succeeds, it ${text}.`,

@@ -24,13 +24,13 @@ export const stronger = (first: Reaction, other: Reaction): Reaction =>
 /**
  * Finds out how properties treat a failed task, by evaluating them again as if the task had another status. Reading `at` is not enough:
  * `at !== 'done' || …` says nothing about failures.
- * @param others the statuses from which a property must distinguish the failure to notice it
+ * @param statuses the statuses from which a property must distinguish the failure to notice it
  */
 export function reactionTo(
   tests: readonly PropertyTest[],
   state: object,
   task: TaskPath,
-  others: readonly string[],
+  statuses: readonly string[],
 ): Reaction {
   const before = withStatus(state, task, 'running');
   const reactions = tests.map((test): Reaction => {
@@ -40,18 +40,18 @@ export function reactionTo(
     const evaluateWith = (at: string) => evaluate(test, withStatus(state, task, at), before);
     const isMet = test.kind !== 'safety' && actual.holds;
     if (isMet && !evaluateWith('running').holds && !evaluateWith('done').holds) return 'expects';
-    const differs = others
+    const differs = statuses
       .map(evaluateWith)
       .every(
         ({ holds, reads }) => holds !== actual.holds || String(reads) !== String(actual.reads),
       );
     if (readsError || differs) return 'notices';
-    const states = [state, ...others.map((at) => withStatus(state, task, at))];
-    const isSingledOut =
-      others.length > 1 &&
+    const states = [state, ...statuses.map((at) => withStatus(state, task, at))];
+    const isDistinguished =
+      statuses.length > 1 &&
       test.kind === 'safety' &&
-      singlesOut(test, states, before, task, actual.primitives);
-    return isSingledOut ? 'notices' : 'ignores';
+      distinguishes(test, states, before, task, actual.primitives);
+    return isDistinguished ? 'notices' : 'ignores';
   });
   return reactions.reduce(stronger, 'ignores');
 }
@@ -60,7 +60,7 @@ export function reactionTo(
  * Whether an invariant would distinguish the first state from the others if one of its inputs were different. One that destructures all its fields
  * reads the same ones on every branch, and is true in all these states.
  */
-function singlesOut(
+function distinguishes(
   test: PropertyTest,
   states: readonly object[],
   before: object,
@@ -157,9 +157,10 @@ const overlay = (source: object, read: (key: string, value: unknown) => unknown)
     has: (_, key) => key in source,
     ownKeys: () => Reflect.ownKeys(source),
     getOwnPropertyDescriptor(target, key) {
-      const found = Reflect.getOwnPropertyDescriptor(source, key);
+      const descriptor = Reflect.getOwnPropertyDescriptor(source, key);
       return (
-        Reflect.getOwnPropertyDescriptor(target, key) ?? (found && { ...found, configurable: true })
+        Reflect.getOwnPropertyDescriptor(target, key) ??
+        (descriptor && { ...descriptor, configurable: true })
       );
     },
   });

@@ -18,11 +18,11 @@ export const isServerTask = (value: unknown): value is ServerTask =>
  * Rejects an instance of a class that cannot be meant as a result, because it has no data or the task has done nothing else. Its methods
  * would never be called, so nothing would be tested.
  */
-export function rejectServerInstance(task: string, value: unknown, hasWorked: boolean): void {
+export function rejectServerInstance(task: string, value: unknown, hasTakenSteps: boolean): void {
   if (Object.prototype.toString.call(value) !== '[object Object]') return;
   const prototype: object | null = Object.getPrototypeOf(value);
   if (prototype === null || prototype === Object.prototype || !hasFunctions(prototype)) return;
-  if (hasWorked && Object.keys(Object(value)).length > 0) return;
+  if (hasTakenSteps && Object.keys(Object(value)).length > 0) return;
   abortSearch(
     `${task} returns an instance of ${prototype.constructor.name || 'a class'}, whose methods Holds would never call. To make the task a server, return a plain object with a function for each request, as in { ann: () => server.book('ann') }. Otherwise return plain data.`,
   );

@@ -52,32 +52,32 @@ export const IDLE: TaskStatus = { at: 'idle' };
 
 /**
  * The status of a task that is alive.
- * @param earlier how its calls ended in earlier incarnations
+ * @param previous how its calls ended in earlier incarnations
  */
 export function liveStatus(
-  earlier: CallStatuses,
+  previous: CallStatuses,
   ended: CallStatuses,
   server?: ServerStatus,
 ): TaskStatus {
   const statusOf = (call: string): TaskStatus =>
-    Object.hasOwn(ended, call) ? ended[call]! : { at: 'running', ...resultOf(earlier[call]) };
-  const { '': _, ...calls } = earlier;
+    Object.hasOwn(ended, call) ? ended[call]! : { at: 'running', ...resultOf(previous[call]) };
+  const { '': _, ...calls } = previous;
   if (server === undefined) return { ...calls, ...statusOf('') };
   return {
     at: server.isOver ? 'done' : 'running',
     ...server.exposed,
-    ...fromKeys(server.idle, (call) => earlier[call] ?? IDLE),
+    ...fromKeys(server.idle, (call) => previous[call] ?? IDLE),
     ...fromKeys(server.started, statusOf),
   };
 }
 
 /** The results that stay visible after a crash, because the task's callers have seen them. */
 export const visibleResults = ({
-  '': own,
+  '': taskStatus,
   ...calls
 }: CallStatuses): Pick<TaskStatus, 'result'> => ({
   ...calls,
-  ...resultOf(own),
+  ...resultOf(taskStatus),
 });
 
 const resultOf = (status: TaskStatus | undefined): Pick<TaskStatus, 'result'> =>

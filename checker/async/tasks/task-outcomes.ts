@@ -4,7 +4,7 @@ import type { Finding } from '../../language/findings/finding.ts';
 import {
   abbreviate,
   constantResult,
-  type Ending,
+  type Diagnosis,
   type FailureKind,
   isViolation,
   taskThrows,
@@ -16,8 +16,8 @@ import { formatValue } from './values/format-value.ts';
  * A kind of failure of one task, and the strongest reaction of the properties to it so far: they ignore it, notice it (read it), or expect
  * it.
  */
-interface SeenFailure {
-  readonly ending: Ending;
+interface FailureRecord {
+  readonly diagnosis: Diagnosis;
   readonly kind: FailureKind;
   readonly reaction: Reaction;
 }
@@ -26,7 +26,7 @@ interface SeenFailure {
 export class TaskOutcomes {
   /** The first two distinct results of each task that has succeeded. */
   readonly #results = new Map<string, Set<string>>();
-  readonly #failures = new Map<string, SeenFailure>();
+  readonly #failures = new Map<string, FailureRecord>();
 
   noteResult(task: string, result: unknown): void {
     const results = this.#results.get(task) ?? new Set();
@@ -34,11 +34,16 @@ export class TaskOutcomes {
   }
 
   /** @param describe is called only for the first such failure */
-  noteFailure(task: string, kind: FailureKind, reaction: Reaction, describe: () => Ending): void {
-    const seen = this.#failures.get(`${kind} ${task}`);
-    const strongest = stronger(reaction, seen?.reaction ?? 'ignores');
-    const ending = seen?.ending ?? describe();
-    this.#failures.set(`${kind} ${task}`, { ending, kind, reaction: strongest });
+  noteFailure(
+    task: string,
+    kind: FailureKind,
+    reaction: Reaction,
+    describe: () => Diagnosis,
+  ): void {
+    const previous = this.#failures.get(`${kind} ${task}`);
+    const strongest = stronger(reaction, previous?.reaction ?? 'ignores');
+    const diagnosis = previous?.diagnosis ?? describe();
+    this.#failures.set(`${kind} ${task}`, { diagnosis, kind, reaction: strongest });
   }
 
   /** Whether a failure violates the spec, because no property has reacted to it. */
@@ -47,26 +52,26 @@ export class TaskOutcomes {
     return isViolation(kind) && reaction === 'ignores';
   }
 
-  get failures(): readonly SeenFailure[] {
+  get failures(): readonly FailureRecord[] {
     return [...this.#failures.values()];
   }
 
   /** Whether a task has succeeded, or has failed as a property expects. */
   get hasTested(): boolean {
-    const isExpected = ({ kind, reaction }: SeenFailure) =>
+    const isExpected = ({ kind, reaction }: FailureRecord) =>
       kind !== 'fault' && reaction === 'expects';
     return this.#results.size > 0 || this.failures.some(isExpected);
   }
 
   errorFindings(): readonly Finding[] {
-    return this.failures.flatMap(({ ending, kind, reaction }) => {
+    return this.failures.flatMap(({ diagnosis, kind, reaction }) => {
       // A server that dies has no result of its own, but its requests may have.
-      const isAlways = ![...this.#results.keys()].some((task) =>
-        `${task}.`.startsWith(`${ending.task}.`),
+      const neverSucceeds = ![...this.#results.keys()].some((task) =>
+        `${task}.`.startsWith(`${diagnosis.task}.`),
       );
-      const isDealtWith =
-        reaction === 'expects' || (reaction === 'notices' && !isViolation(kind) && !isAlways);
-      return kind === 'fault' || isDealtWith ? [] : taskThrows(ending, isAlways);
+      const isHandled =
+        reaction === 'expects' || (reaction === 'notices' && !isViolation(kind) && !neverSucceeds);
+      return kind === 'fault' || isHandled ? [] : taskThrows(diagnosis, neverSucceeds);
     });
   }
 

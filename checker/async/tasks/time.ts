@@ -27,7 +27,7 @@ export const exploredByPause = (task: string) =>
  * The findings about the timers of a task that would never fire before a pending request of any task completes.
  * @param requests the pending requests of this task
  */
-export function outrunTimers(
+export function lateTimerFindings(
   task: string,
   timers: ReadonlyMap<number, PendingTimer>,
   time: () => number,

@@ -39,12 +39,12 @@ export function explain(
   );
   const { marks, focus } = chooseMarks(lines, changes, tables);
   const sources = sourcesOf(lines);
-  const read = rowChanges(first, states.at(-1) ?? first, tasks).filter((change) =>
+  const changesRead = rowChanges(first, states.at(-1) ?? first, tasks).filter((change) =>
     tables.includes(tableOf(change)),
   );
-  const isLong = brief !== undefined && reason.length > MAX_REASON_LENGTH && read.length > 0;
+  const isLong = brief !== undefined && reason.length > MAX_REASON_LENGTH && changesRead.length > 0;
   return {
-    reason: isLong ? `${brief} after ${limitChanges(4, read).join(', ')}` : reason,
+    reason: isLong ? `${brief} after ${limitChanges(4, changesRead).join(', ')}` : reason,
     focus: [...new Set([...focus, ...tables])],
     steps: steps.map(({ transition }, index) => {
       const { text = '', statement: { rows, footprint } = {} } = lines[index] ?? {};

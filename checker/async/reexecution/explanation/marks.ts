@@ -22,12 +22,12 @@ const [MIN_MARKS, MAX_MARKS] = [6, 10];
 /**
  * Returns the reason for each marked step by its number, and the tables that the marks are about (`focus`). Without a context switch, a
  * wait or a fault nothing is marked, because any statement could be to blame.
- * @param checked the tables that the property has read. Conflicts in those come before all others
+ * @param propertyTables the tables that the property has read. Conflicts in those come before all others
  */
 export function chooseMarks(
   lines: readonly LoggedStep[],
   changes: readonly (readonly string[])[],
-  checked: readonly string[],
+  propertyTables: readonly string[],
 ) {
   const steps = lines.map((line, index): Step => {
     const actor = line.call ? `${line.lane}.${line.call}` : line.lane;
@@ -35,7 +35,7 @@ export function chooseMarks(
   });
   const switches = steps.filter((step) => isPreempted(step, steps[step.number]));
   const causes = [...steps.filter(({ incident }) => incident), ...switches];
-  const races = switches.map((step) => raceAfter(step, steps, checked));
+  const races = switches.map((step) => raceAfter(step, steps, propertyTables));
   const related = [
     ...causes.flatMap((step) => (step.incident === WAITS ? lockHolder(step, steps) : [])),
     ...races.flatMap(({ conflicts }) => conflicts),
@@ -60,21 +60,23 @@ const writesOf = (step?: Step) => step?.statement?.footprint?.writes ?? [];
 const markIf = (step: Step | undefined, reason: string): Mark[] => (step ? [[step, reason]] : []);
 
 /** The conflicts between the task that a switch interrupts and those that run meanwhile. */
-function raceAfter(last: Step, steps: readonly Step[], checked: readonly string[]) {
+function raceAfter(last: Step, steps: readonly Step[], propertyTables: readonly string[]) {
   const { actor, number, statement } = last;
-  const own = steps.filter((candidate) => candidate.actor === actor);
-  const next = own.find((candidate) => candidate.number > number);
+  const actorSteps = steps.filter((candidate) => candidate.actor === actor);
+  const next = actorSteps.find((candidate) => candidate.number > number);
   const others = steps.slice(number, next && next.number - 1);
   const isWritten = (table: string) =>
     others.some((candidate) => writesOf(candidate).includes(table));
   const writeAfter = (read: Step, table: string) =>
-    own.find((candidate) => candidate.number > read.number && writesOf(candidate).includes(table));
-  const conflicting = own.flatMap((read) =>
+    actorSteps.find(
+      (candidate) => candidate.number > read.number && writesOf(candidate).includes(table),
+    );
+  const conflicting = actorSteps.flatMap((read) =>
     readsOf(read)
       .filter(isWritten)
       .map((table) => ({ read, table })),
   );
-  const relevant = conflicting.filter(({ table }) => checked.includes(table));
+  const relevant = conflicting.filter(({ table }) => propertyTables.includes(table));
   const reads = relevant.length > 0 ? relevant : conflicting;
   // The last read before the switch may be out of date, and so may a later one from a snapshot.
   const stale = [
@@ -82,11 +84,14 @@ function raceAfter(last: Step, steps: readonly Step[], checked: readonly string[
     reads.find(({ read, table }) => read.number > number && writeAfter(read, table)) ?? [],
   ].flat();
   const conflicts = stale.flatMap(({ read, table }) => {
-    const theirs = others.find((candidate) => writesOf(candidate).includes(table));
-    const earlier = others.slice(0, theirs && others.indexOf(theirs));
+    const otherWrite = others.find((candidate) => writesOf(candidate).includes(table));
+    const earlier = others.slice(0, otherWrite && others.indexOf(otherWrite));
     return [
-      ...markIf(read, `reads ${table}, which ${theirs?.actor} writes in step ${theirs?.number}`),
-      ...markIf(theirs, `writes ${table}, which ${actor} reads in step ${read.number}`),
+      ...markIf(
+        read,
+        `reads ${table}, which ${otherWrite?.actor} writes in step ${otherWrite?.number}`,
+      ),
+      ...markIf(otherWrite, `writes ${table}, which ${actor} reads in step ${read.number}`),
       ...markIf(writeAfter(read, table), `writes ${table} after reading it in step ${read.number}`),
       ...markIf(
         earlier.findLast((candidate) => readsOf(candidate).includes(table)),
@@ -94,19 +99,19 @@ function raceAfter(last: Step, steps: readonly Step[], checked: readonly string[
       ),
     ];
   });
-  const halfDone = writesOf(last).find((candidate) =>
+  const exposedTable = writesOf(last).find((candidate) =>
     others.some((other) => readsOf(other).includes(candidate)),
   );
   // Redis has no tables, but equal commands use the same keys.
   const isSame = (candidate: Step) =>
     statement && !statement.footprint && candidate.statement?.text === statement.text;
   const reader = others.find(
-    (candidate) => readsOf(candidate).includes(halfDone ?? '') || isSame(candidate),
+    (candidate) => readsOf(candidate).includes(exposedTable ?? '') || isSame(candidate),
   );
   return {
-    tables: [...stale.map(({ table }) => table), ...(halfDone ? [halfDone] : [])],
+    tables: [...stale.map(({ table }) => table), ...(exposedTable ? [exposedTable] : [])],
     conflicts: [
-      ...markIf(reader, `reads ${halfDone ?? 'the same'} while ${actor} is preempted`),
+      ...markIf(reader, `reads ${exposedTable ?? 'the same'} while ${actor} is preempted`),
       ...conflicts,
     ],
     resumption: markIf(next, `${actor} continues after step ${number}`),
@@ -134,10 +139,13 @@ function sharedWrites(steps: readonly Step[]): readonly Mark[] {
       const other = steps.find(({ actor, rows }) => actor !== commit.actor && rows.includes(row));
       if (other === undefined) return [];
       // A row changes when its transaction commits, so the writes to its table since the task's last commit are responsible.
-      const own = steps.slice(0, commit.number).filter(({ actor }) => actor === commit.actor);
+      const actorSteps = steps
+        .slice(0, commit.number)
+        .filter(({ actor }) => actor === commit.actor);
       const start =
-        own.findLastIndex((candidate) => candidate !== commit && candidate.rows.length > 0) + 1;
-      const writes = own
+        actorSteps.findLastIndex((candidate) => candidate !== commit && candidate.rows.length > 0) +
+        1;
+      const writes = actorSteps
         .slice(start)
         .filter((candidate) => writesOf(candidate).includes(tableOf(row)));
       const reason = `${commit.actor} changes ${row} in step ${commit.number}, and ${other.actor} in step ${other.number}`;

@@ -38,11 +38,11 @@ export class Origins {
 
   /** Is called while a client writes. If that callback was scheduled before the query, as in postgres.js, the code that ran last counts. */
   ofRequest(): RequestOrigin {
-    const [own, recent] = [this.#capture(), this.#recent];
+    const [current, recent] = [this.#capture(), this.#recent];
     this.#recent = [];
     return () => {
       const chain: Capture[] = [];
-      for (let link: Capture | undefined = own; link; link = link.earlier) chain.push(link);
+      for (let link: Capture | undefined = current; link; link = link.earlier) chain.push(link);
       return userFrames([...chain, ...recent.toReversed()].find(isInUserCode)?.error);
     };
   }

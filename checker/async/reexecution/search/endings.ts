@@ -24,7 +24,7 @@ import type { Task } from '../task.ts';
  * Records how tasks end in the executions of one search, and checks the built-in properties. The spec's properties may ignore, notice or
  * expect a failure (their `Reaction`); only an ignored one can be a violation.
  */
-export class Endings {
+export class BuiltInChecks {
   readonly #tests: readonly PropertyTest[];
   readonly #outcomes = new TaskOutcomes();
 
@@ -44,10 +44,10 @@ export class Endings {
       return [...task.failures].flatMap(([call, failure]) => {
         const { kind } = failure;
         const name = callName(original, call);
-        const now = runAs(fakes.observer, () =>
+        const reaction = runAs(fakes.observer, () =>
           this.#reactionTo({ task, call }, kind, view, reads),
         );
-        this.#outcomes.noteFailure(name, kind, now, () => describeFailure(name, failure));
+        this.#outcomes.noteFailure(name, kind, reaction, () => describeFailure(name, failure));
         const isIgnored = this.#outcomes.violates(name, kind);
         return isIgnored ? describeFailure(nameOf({ task, call }), failure) : [];
       });
@@ -63,11 +63,11 @@ export class Endings {
     reads: ReadonlySet<string>,
   ): Reaction {
     const path = pathOf(actor.task.name, actor.call);
-    const [others, fields] = isViolation(kind)
+    const [statuses, fields] = isViolation(kind)
       ? [['running', 'done'], ['error']]
       : [['running'], ['error', 'at']];
     const isRead = fields.some((field) => reads.has(`${nameOf(actor)}.${field}`));
-    return stronger(reactionTo(this.#tests, view, path, others), isRead ? 'notices' : 'ignores');
+    return stronger(reactionTo(this.#tests, view, path, statuses), isRead ? 'notices' : 'ignores');
   }
 
   /** The findings after a complete search. @param witnesses whether each witness was reached */
@@ -76,7 +76,7 @@ export class Endings {
     const failures = outcomes.failures.filter(({ kind }) => kind !== 'fault');
     return outcomes.hasTested || failures.length === 0
       ? [...outcomes.errorFindings(), ...outcomes.constantResults(witnesses)]
-      : [noTaskSucceeds(failures.map(({ ending }) => ending))];
+      : [noTaskSucceeds(failures.map(({ diagnosis: ending }) => ending))];
   }
 }
 
@@ -86,17 +86,20 @@ export function hangIn(execution: Execution): string | undefined {
     .filter(({ isDown }) => !isDown)
     .flatMap((task) =>
       task.unfinishedCalls.map(
-        (call) => `${nameOf({ task, call })} waits forever for ${awaited(execution, task, call)}`,
+        (call) =>
+          `${nameOf({ task, call })} waits forever for ${describeWait(execution, task, call)}`,
       ),
     );
   return waits.length === 0 ? undefined : waits.join('; ');
 }
 
-function awaited({ servers, fakes }: Execution, task: Task, call: string): string {
+function describeWait({ servers, fakes }: Execution, task: Task, call: string): string {
   const blocked = servers.connections.find(({ pending }) => pending?.request.task === task);
   if (blocked?.pending !== undefined) return shortenStatement(blocked.pending.request.text);
-  const ofFake = [...fakes.calls].find((pending) => pending.task === task && pending.call === call);
-  if (ofFake !== undefined) return `${ofFake.text()}, whose promise the fake never settles`;
+  const fakeCall = [...fakes.calls].find(
+    (pending) => pending.task === task && pending.call === call,
+  );
+  if (fakeCall !== undefined) return `${fakeCall.text()}, whose promise the fake never settles`;
   return servers.connections.length === 0
     ? 'a promise that never settles'
     : 'a promise that never settles, such as a connection from an exhausted pool';

@@ -17,7 +17,7 @@ import { runAs } from '../../runtime/live-context.ts';
 import { abbreviate } from '../../tasks/endings.ts';
 import { isStatus, messageOf } from '../../tasks/status.ts';
 import type { Execution } from '../execution.ts';
-import { nextTurn, pollUntil } from '../quiescence.ts';
+import { nextIteration, pollUntil } from '../quiescence.ts';
 import { serialiseLiveValue, serialiseServer } from '../serialise.ts';
 
 /** Why a property is violated, or why a witness is reached. */
@@ -48,11 +48,11 @@ export class ExecutionView {
     return new ExecutionView(execution, await execution.servers.view());
   }
 
-  /** @param earlier supplies the rows of tables that a task has locked */
-  serialise(names: readonly string[] = Object.keys(this.view), earlier?: StateJson): StateJson {
+  /** @param previous supplies the rows of tables that a task has locked */
+  serialise(names: readonly string[] = Object.keys(this.view), previous?: StateJson): StateJson {
     const jsonOf = (name: string) =>
       name in this.#servers
-        ? serialiseServer(this.view[name], earlier?.[name])
+        ? serialiseServer(this.view[name], previous?.[name])
         : serialiseLiveValue(this.view[name]);
     return runAs(this.#execution.fakes.observer, () => fromKeys(names, jsonOf));
   }
@@ -99,7 +99,7 @@ export class ExecutionView {
       if (outcome === undefined) fireTimer();
       return outcome !== undefined || servers.rejection !== undefined;
     };
-    await Promise.race([done, nextTurn().then(() => pollUntil(hasEnded, AT_END_TIMEOUT))]);
+    await Promise.race([done, nextIteration().then(() => pollUntil(hasEnded, AT_END_TIMEOUT))]);
     if (outcome !== undefined) return outcome.evidence();
     if (servers.rejection) throw servers.rejection;
     throw new ModelError(

@@ -15,7 +15,7 @@ export type FinalData = Readonly<Record<string, Json>>;
 const ANY = '*';
 
 /** The tags of canonical JSON are not part of a path such as `db.bookings.id`. */
-const inside = (path: string, key: string): string =>
+const childPath = (path: string, key: string): string =>
   key.startsWith('#') ? path : path === '' ? key : `${path}.${key}`;
 
 /** Rows have no order, and share the path of their table. The items of any other array have their index. */
@@ -34,7 +34,7 @@ function contentsOf(outcome: FinalData) {
     else
       for (const [key, part] of Object.entries<Json>(json)) {
         addTo(keys, path, key);
-        visit(part, inside(path, key));
+        visit(part, childPath(path, key));
       }
   }
   visit(outcome, '');
@@ -57,7 +57,7 @@ export class Mask {
 
   /** The paths that are ignored in whole or in part. */
   get paths(): readonly string[] {
-    const keys = Array.from(this.#withGeneratedKeys, (path) => inside(path, ANY));
+    const keys = Array.from(this.#withGeneratedKeys, (path) => childPath(path, ANY));
     return [...new Set([...this.#ignored, ...this.#generated, ...keys])].sort();
   }
 
@@ -89,27 +89,36 @@ export class Mask {
 
   /**
    * Returns JSON that is equal for outcomes that differ only in ignored parts and in the order of rows.
-   * @param within inside a row of a table, such as in a JSON column, an array has an order
+   * @param container inside a row of a table, such as in a JSON column, an array has an order
    */
-  apply(json: Json, path = '', within?: 'table' | 'row'): Json {
+  apply(json: Json, path = '', container?: 'table' | 'row'): Json {
     if (!isObject(json)) {
       const isGenerated = json !== null && this.#generated.has(path);
       return isGenerated && !this.#stableValues.has(`${path} ${stringifyJson(json)}`) ? ANY : json;
     }
     if (areRows(json)) {
-      const texts = json.map((row) => stringifyJson(this.apply(row, path, within && 'row')));
-      return (within === 'row' ? texts : texts.sort()).map((text) => JSON.parse(text));
+      const serialisedRows = json.map((row) =>
+        stringifyJson(this.apply(row, path, container && 'row')),
+      );
+      return (container === 'row' ? serialisedRows : serialisedRows.sort()).map((text) =>
+        JSON.parse(text),
+      );
     }
-    const all = Object.entries<Json>(json).filter(([key]) => !this.#ignored.has(inside(path, key)));
-    const remaining = all
+    const entries = Object.entries<Json>(json).filter(
+      ([key]) => !this.#ignored.has(childPath(path, key)),
+    );
+    const remaining = entries
       .filter(
         ([key]) => !this.#withGeneratedKeys.has(path) || this.#stableKeys.has(`${path} ${key}`),
       )
       .map(
         ([key, part]) =>
-          [key, this.apply(part, inside(path, key), key === '#set' ? 'table' : within)] as const,
+          [
+            key,
+            this.apply(part, childPath(path, key), key === '#set' ? 'table' : container),
+          ] as const,
       );
-    if (remaining.length < all.length) remaining.push([ANY, all.length - remaining.length]);
+    if (remaining.length < entries.length) remaining.push([ANY, entries.length - remaining.length]);
     return Array.isArray(json) ? remaining.map(([, item]) => item) : Object.fromEntries(remaining);
   }
 }
@@ -129,22 +138,22 @@ export function differences(actual?: Json, serial?: Json, path = ''): readonly D
     return [{ path, actual: without(actual, serial), serial: without(serial, actual) }];
   if (!isRecord(actual) || !isRecord(serial)) return [{ path, actual, serial }];
   return Object.keys({ ...actual, ...serial }).flatMap((key) =>
-    differences(actual[key], serial[key], inside(path, key)),
+    differences(actual[key], serial[key], childPath(path, key)),
   );
 }
 
 const isRecord = (json: Json): json is FinalData => isObject(json) && !Array.isArray(json);
 
 function without(rows: readonly Json[], others: readonly Json[]): Json[] {
-  const left = others.map(stringifyJson);
+  const unmatched = others.map(stringifyJson);
   return rows.filter((row) => {
-    const index = left.indexOf(stringifyJson(row));
-    if (index >= 0) left.splice(index, 1);
+    const index = unmatched.indexOf(stringifyJson(row));
+    if (index >= 0) unmatched.splice(index, 1);
     return index < 0;
   });
 }
 
-const MAX_SHOWN = 3;
+const MAX_LISTED = 3;
 
 /** Of a single wide row, only the columns that differ are shown. */
 function byColumn(difference: DataDifference): readonly DataDifference[] {
@@ -159,11 +168,12 @@ function byColumn(difference: DataDifference): readonly DataDifference[] {
 export function differencesText(all: readonly DataDifference[]): string {
   const format = (json: Json | undefined) =>
     json === undefined || areEqualJson(json, []) ? 'nothing' : formatAbbreviated(json, 120);
-  const texts = all
+  const serialisedRows = all
     .flatMap(byColumn)
     .map(
       ({ path, actual, serial }) => `${path} has ${format(actual)} instead of ${format(serial)}`,
     );
-  const more = texts.length > MAX_SHOWN ? [`and ${texts.length - MAX_SHOWN} more`] : [];
-  return [...texts.slice(0, MAX_SHOWN), ...more].join('; ');
+  const more =
+    serialisedRows.length > MAX_LISTED ? [`and ${serialisedRows.length - MAX_LISTED} more`] : [];
+  return [...serialisedRows.slice(0, MAX_LISTED), ...more].join('; ');
 }

@@ -5,12 +5,12 @@
 
 import { truncateLine } from '../../tasks/step-text.ts';
 import type { Execution } from '../execution.ts';
-import { isEnabling, type NamedMove, ownerOf } from '../move.ts';
+import { isNonFault, type NamedMove, ownerOf } from '../move.ts';
 import type { Task } from '../task.ts';
 import { type Choice, defaultMove, pathTo, type Schedules, signatureOf } from './schedules.ts';
 
 /** Chooses the moves of one execution. */
-export interface Guide {
+export interface Policy {
   /** Whether no earlier execution has been in the present state, so that the properties must be evaluated. */
   isNew(execution: Execution): boolean;
   /** Undefined ends the execution. */
@@ -26,22 +26,22 @@ export class Divergence extends Error {
   readonly isByServer: boolean;
 
   constructor(expected: string, actual: string, { schedule, serverMoves, environment }: Execution) {
-    const only = (own: string, other: string) => {
+    const linesOnlyIn = (signature: string, other: string) => {
       const others = other.split('\n');
-      const lines = own.split('\n').filter((line) => !others.includes(line));
+      const lines = signature.split('\n').filter((line) => !others.includes(line));
       return truncateLine(lines.join('; '), 300) || 'nothing else was possible';
     };
     const where = schedule.length === 0 ? 'At the start' : `After the steps ${schedule.join(', ')}`;
     const hint = environment.hasServers && environment.hasReadDate ? `\n${CLOCK}` : '';
     super(
-      `${where}:\n  at first: ${only(expected, actual)}\n  now: ${only(actual, expected)}${hint}`,
+      `${where}:\n  at first: ${linesOnlyIn(expected, actual)}\n  now: ${linesOnlyIn(actual, expected)}${hint}`,
     );
     this.isByServer = serverMoves.hasServerChosen;
   }
 }
 
 /** Repeats a prefix, and then explores: it takes the moves that cost no preemption and leaves the others to later executions. */
-export class PrefixGuide implements Guide {
+export class PrefixPolicy implements Policy {
   /** The last choice so far. */
   last: Choice | undefined;
   /** Whether the server has led this execution away from the prefix, which is then still to be tried. */
@@ -110,7 +110,7 @@ export class PrefixGuide implements Guide {
  * Follows a saved schedule as closely as the code allows, and then lets the tasks finish. If a move is gone, as after a fix, its task takes
  * another one, or is skipped.
  */
-export class SavedGuide implements Guide {
+export class ReplayPolicy implements Policy {
   readonly #keys: string[];
 
   constructor(keys: readonly string[]) {
@@ -124,7 +124,7 @@ export class SavedGuide implements Guide {
     if (implied && !moves.some(({ key }) => key === this.#keys[0])) return implied;
     for (let key = this.#keys.shift(); key !== undefined; key = this.#keys.shift()) {
       const isOfTask = (move: NamedMove) =>
-        isEnabling(move) && [':', '#'].some((sign) => `${key}:`.startsWith(ownerOf(move) + sign));
+        isNonFault(move) && [':', '#'].some((sign) => `${key}:`.startsWith(ownerOf(move) + sign));
       const move = moves.find((candidate) => candidate.key === key) ?? moves.find(isOfTask);
       if (move !== undefined) return move;
     }

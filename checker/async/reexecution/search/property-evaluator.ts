@@ -12,7 +12,7 @@ import type { Subject } from '../../../language/model/subject.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
 import type { Execution } from '../execution.ts';
-import { Endings, hangIn, openTransactionIn } from './endings.ts';
+import { BuiltInChecks, hangIn, openTransactionIn } from './endings.ts';
 import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
 
 /** A violation, or a witness that is reached. */
@@ -28,27 +28,27 @@ interface Comparison {
 
 /** Evaluates the declared and the built-in properties in the executions of one search. */
 export class PropertyEvaluator {
-  readonly endings: Endings;
+  readonly builtIns: BuiltInChecks;
   /** Whether any execution has come to a regular end, where `atEnd` is evaluated. */
-  hasSeenEnd = false;
+  hasReachedEnd = false;
   readonly #properties: readonly Property<Subject>[];
   readonly #serial: Comparison | undefined;
 
   constructor(properties: readonly Property<Subject>[], serial: Comparison | undefined) {
     this.#serial = serial;
     this.#properties = properties;
-    this.endings = new Endings(properties.flatMap(testsOf));
+    this.builtIns = new BuiltInChecks(properties.flatMap(testsOf));
   }
 
-  /** @param isOpen whether a property is still to be decided */
+  /** @param isUndecided whether a property is still to be decided */
   async afterStep(
     execution: Execution,
-    isOpen: (name: string) => boolean,
+    isUndecided: (name: string) => boolean,
   ): Promise<readonly DecidedProperty[]> {
-    const open = this.#properties.filter(({ name, atEnd }) => !atEnd && isOpen(name));
-    if (open.length === 0) return [];
+    const undecided = this.#properties.filter(({ name, atEnd }) => !atEnd && isUndecided(name));
+    if (undecided.length === 0) return [];
     const view = await ExecutionView.of(execution);
-    return open.flatMap((property): readonly DecidedProperty[] => {
+    return undecided.flatMap((property): readonly DecidedProperty[] => {
       const { name, kind } = property;
       const evidence = view.evaluate(property);
       if (evidence === undefined) return [];
@@ -71,21 +71,21 @@ export class PropertyEvaluator {
     const reads = new Set<string>();
     const declared: DecidedProperty[] = [];
     if (hang === undefined && transaction === undefined) {
-      this.hasSeenEnd = true;
+      this.hasReachedEnd = true;
       // This comes first, because an `atEnd` may change the fakes.
-      const notSerial = this.#serial?.evaluate(execution, view);
+      const serialViolation = this.#serial?.evaluate(execution, view);
       if (execution.environment.hasServers) release();
       for (const property of this.#properties.filter(({ atEnd }) => atEnd)) {
         const evaluate = () => view.evaluateAtEnd(property, reads);
         const evidence = property.serial
-          ? notSerial
+          ? serialViolation
           : await execution.servers.confine(`atEnd "${property.name}"`, evaluate);
         if (evidence) declared.push({ ...evidence, name: property.name, kind: 'invariant' });
       }
     }
     // A failed task is the likely cause of whatever else is wrong.
     return [
-      ...violation(NO_TASK_FAILURE, this.endings.note(execution, view.view, reads)),
+      ...violation(NO_TASK_FAILURE, this.builtIns.note(execution, view.view, reads)),
       ...violation(NO_HANG, hang),
       ...violation(NO_OPEN_TRANSACTION, transaction),
       ...declared,

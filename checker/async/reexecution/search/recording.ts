@@ -67,19 +67,19 @@ export function resultOf(
   const { name, kind, stack } = decision;
   const { lines } = recording;
   const path = dataWithoutPasswords(pathOf(recording));
-  const explained =
+  const annotations =
     primaryKeys && dataWithoutPasswords(explain(path, lines, primaryKeys, decision));
-  const reason = withoutPasswords(explained?.reason ?? decision.reason);
+  const reason = withoutPasswords(annotations?.reason ?? decision.reason);
   const steps = path.steps.map(({ transition, state }, index): TraceStep => {
     const changed = changedSlots(path.steps[index - 1]?.state ?? path.initial, state);
-    return { transition, changed, sent: [], ...explained?.steps[index] };
+    return { transition, changed, sent: [], ...annotations?.steps[index] };
   });
   const { initial } = path;
   const trace = {
     ...traceHeader(configuration, { name, kind, reason, stack }),
     initial,
     schedule,
-    ...(explained && { primaryKeys, focus: explained.focus }),
+    ...(annotations && { primaryKeys, focus: annotations.focus }),
     steps,
   };
   const status = kind === 'reachable' ? 'reached' : 'violated';

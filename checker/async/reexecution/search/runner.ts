@@ -12,19 +12,19 @@ import type { ExecutionMode } from '../execution-environment.ts';
 import { Origins } from '../explanation/origins.ts';
 import type { NamedMove } from '../move.ts';
 import type { CheckSession } from '../session.ts';
-import { Divergence, type Guide, SavedGuide } from './guides.ts';
+import { Divergence, type Policy, ReplayPolicy } from './guides.ts';
 import type { DecidedProperty, PropertyEvaluator } from './property-evaluator.ts';
 import { type Recording, StateRecorder } from './recording.ts';
 
 /** The options of one execution. */
 interface RunOptions {
-  readonly guide: Guide;
+  readonly policy: Policy;
   readonly mode: ExecutionMode;
   /** Whether the state after each step is noted, for a trace. */
   readonly isRecorded: boolean;
   /** Whether the servers and the stacks are examined too, to explain a violation. */
   readonly isExplained?: boolean;
-  isOpen(property: string): boolean;
+  isUndecided(property: string): boolean;
   /** Receives a decision about an open property, and returns whether the execution should end there. */
   onDecision(decision: DecidedProperty, recording: Recording): boolean;
 }
@@ -37,10 +37,10 @@ export class Runner {
   readonly caveats = new Set<string>();
   readonly sharing = new ConnectionSharing();
   /** The tasks that exceeded the bound on their steps, and how often that happened. */
-  readonly cutOff = new Set<string>();
+  readonly prunedTasks = new Set<string>();
   prunedCount = 0;
   /** The findings about timers that never fired before a response, by their keys. */
-  readonly outrun = new Map<string, Finding>();
+  readonly timerFindings = new Map<string, Finding>();
   /** The other findings of single executions, by their keys. */
   readonly findings = new Map<string, Finding>();
   /** Whether a task has made a request, and whether one has started a timer that fired. */
@@ -80,11 +80,11 @@ export class Runner {
 
   /** Runs the tasks to their end without evaluating anything. */
   #repeat(schedule: readonly string[]): Promise<void> {
-    const guide = new SavedGuide(schedule);
+    const policy = new ReplayPolicy(schedule);
     const mode = { isLogged: false, isSilent: true, sharing: this.sharing };
     return this.#session.execute(mode, async (execution) => {
-      for (let left = schedule.length + this.#maxSteps; left > 0; left--) {
-        const move = guide.choose(execution.moves(), execution);
+      for (let remaining = schedule.length + this.#maxSteps; remaining > 0; remaining--) {
+        const move = policy.choose(execution.moves(), execution);
         if (move === undefined) return;
         await takeMove(move, execution);
       }
@@ -92,28 +92,33 @@ export class Runner {
   }
 
   async #drive(execution: Execution, options: RunOptions): Promise<readonly NamedMove[]> {
-    const { guide, isOpen } = options;
+    const { policy, isUndecided } = options;
     const recorder = new StateRecorder();
-    const taken: NamedMove[] = [];
+    const path: NamedMove[] = [];
     const stopsAt = (decisions: readonly DecidedProperty[]) =>
       decisions.some(
-        (item) => isOpen(item.name) && options.onDecision(item, recorder.recordingOf(execution)),
+        (item) =>
+          isUndecided(item.name) && options.onDecision(item, recorder.recordingOf(execution)),
       );
     for (;;) {
       if (options.isRecorded) await recorder.note(execution);
-      if (guide.isNew(execution) && stopsAt(await this.#evaluator.afterStep(execution, isOpen)))
+      if (
+        policy.isNew(execution) &&
+        stopsAt(await this.#evaluator.afterStep(execution, isUndecided))
+      )
         break;
       const moves = execution.moves();
-      for (const item of execution.timerMoves.outrun()) this.outrun.set(findingKey(item), item);
-      const move = guide.choose(moves, execution);
+      for (const item of execution.timerMoves.findings())
+        this.timerFindings.set(findingKey(item), item);
+      const move = policy.choose(moves, execution);
       if (moves.length === 0)
         stopsAt(await this.#evaluator.atEnd(execution, () => this.#session.release()));
-      if (move === undefined || this.#isCutOff(move, execution)) break;
-      taken.push(move);
+      if (move === undefined || this.#exceedsBound(move, execution)) break;
+      path.push(move);
       await this.#take(move, execution);
     }
     if (execution.environment.rejection !== undefined) throw execution.environment.rejection;
-    return taken;
+    return path;
   }
 
   async #take(move: NamedMove, execution: Execution): Promise<void> {
@@ -123,13 +128,13 @@ export class Runner {
   }
 
   /** Steps of the clock count for all tasks that are still active. */
-  #isCutOff({ actor }: NamedMove, { tasks, schedule }: Execution): boolean {
+  #exceedsBound({ actor }: NamedMove, { tasks, schedule }: Execution): boolean {
     const isTooLong = schedule.length >= this.#maxSteps * (tasks.length + 1);
     const exceeding = isTooLong
       ? tasks.filter(({ isActive }) => isActive)
       : tasks.filter((task) => task === actor?.task && task.steps >= this.#maxSteps);
     if (exceeding.length === 0 && !isTooLong) return false;
-    for (const { definition } of exceeding) this.cutOff.add(definition.original);
+    for (const { definition } of exceeding) this.prunedTasks.add(definition.original);
     this.prunedCount++;
     return true;
   }

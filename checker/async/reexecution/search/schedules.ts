@@ -5,7 +5,7 @@
 
 import { sumOf } from '../../../language/collections.ts';
 import type { Execution } from '../execution.ts';
-import { isEnabling, type NamedMove, nameOf, ownerOf } from '../move.ts';
+import { isNonFault, type NamedMove, nameOf, ownerOf } from '../move.ts';
 
 /** A move at one point of an execution. With the choices before it, it is the beginning of a schedule. */
 export interface Choice {
@@ -55,8 +55,8 @@ export class Schedules {
 
   /** The highest cost up to which every schedule has been tried; -1 if there is none. */
   get completedCost(): number {
-    const open = this.#levels.findIndex(({ size }) => size > 0);
-    return (open === -1 ? this.#levels.length : open) - 1;
+    const openCost = this.#levels.findIndex(({ size }) => size > 0);
+    return (openCost === -1 ? this.#levels.length : openCost) - 1;
   }
 
   /** Removes the cheapest prefix. There must be one. */
@@ -79,7 +79,7 @@ export class Schedules {
     let first: Choice | undefined;
     for (const move of candidates) {
       if (move.delays) continue;
-      const isPreemption = isEnabling(move) && !free.includes(move);
+      const isPreemption = isNonFault(move) && !free.includes(move);
       const preemptions = (previous?.preemptions ?? 0) + Number(isPreemption);
       const cost = (previous?.cost ?? 0) + Number(!free.includes(move));
       const dormant = moves.find(({ delays }) => delays === move)?.key;
@@ -110,7 +110,7 @@ export class Schedules {
 
 /** A deferral that ends at once equals the direct move, which is tried anyway. */
 const withoutRedundant = (moves: readonly NamedMove[]): readonly NamedMove[] =>
-  moves.some((move) => isEnabling(move) && !move.endsDeferral)
+  moves.some((move) => isNonFault(move) && !move.endsDeferral)
     ? moves.filter(({ endsDeferral }) => !endsDeferral)
     : moves;
 
@@ -122,8 +122,11 @@ function freeMoves(moves: readonly NamedMove[], { current }: Execution): readonl
   const oldest = new Map<string, NamedMove>();
   for (const move of moves)
     if (move.kind === 'progress' && !oldest.has(ownerOf(move))) oldest.set(ownerOf(move), move);
-  const own = current && oldest.get(nameOf(current));
-  return [...moves.filter(({ kind }) => kind === 'choice'), ...(own ? [own] : oldest.values())];
+  const currentMove = current && oldest.get(nameOf(current));
+  return [
+    ...moves.filter(({ kind }) => kind === 'choice'),
+    ...(currentMove ? [currentMove] : oldest.values()),
+  ];
 }
 
 /** The move that an execution takes unless its schedule says otherwise. */

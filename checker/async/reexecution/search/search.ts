@@ -15,7 +15,7 @@ import type { TaskSettings } from '../../tasks/settings.ts';
 import type { NamedMove } from '../move.ts';
 import type { CheckSession } from '../session.ts';
 import { UserRandomChoices } from '../user-random-choices.ts';
-import { Divergence, PrefixGuide, SavedGuide } from './guides.ts';
+import { Divergence, PrefixPolicy, ReplayPolicy } from './guides.ts';
 import { type DecidedProperty, PropertyEvaluator } from './property-evaluator.ts';
 import { type Recording, resultOf } from './recording.ts';
 import { ATTEMPTS, notRepeatable, Runner } from './runner.ts';
@@ -23,7 +23,7 @@ import { type Choice, Schedules } from './schedules.ts';
 import { SerialOutcomes } from './serial.ts';
 
 /** A decision whose execution has not been repeated yet. */
-interface Found {
+interface Candidate {
   readonly decision: DecidedProperty;
   readonly last: Choice | undefined;
   readonly recording: Recording;
@@ -43,7 +43,7 @@ export class ScheduleSearch {
   schedules: Schedules;
   readonly choices: RandomChoices | UserRandomChoices;
   /** The violations and the reached witnesses, each with its trace. */
-  readonly decided = new Map<string, PropertyResult>();
+  readonly results = new Map<string, PropertyResult>();
   /** How often each budget was spent. */
   readonly faults = new Map<string, number>();
   executions = 0;
@@ -77,15 +77,15 @@ export class ScheduleSearch {
   /** Whether a violation has ended the search. A variant is searched until it violates the property that it names. */
   get isOver(): boolean {
     const { violates } = this.#configuration;
-    return [...this.decided.values()].some(
+    return [...this.results.values()].some(
       ({ name, status }) =>
         status === 'violated' &&
-        (this.#endsAll(name) || (!this.#options.keepGoing && (violates ?? name) === name)),
+        (this.#endsSearch(name) || (!this.#options.keepGoing && (violates ?? name) === name)),
     );
   }
 
   /** Tasks that hang keep the connections that they have borrowed, so nothing can be repeated after them. */
-  #endsAll = (property: string): boolean => this.#hasServers && property === NO_HANG;
+  #endsSearch = (property: string): boolean => this.#hasServers && property === NO_HANG;
 
   async run(): Promise<void> {
     const seconds = startStopwatch();
@@ -110,14 +110,14 @@ export class ScheduleSearch {
     if (this.stopped !== undefined) return;
     for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isOver; attempt++) {
       const moves = await this.runner.run({
-        guide: new SavedGuide(schedule),
+        policy: new ReplayPolicy(schedule),
         isRecorded: true,
-        isOpen: this.#isOpen,
+        isUndecided: this.#isUndecided,
         mode: { isLogged: true, isSilent: attempt > 0 },
         isExplained: true,
         onDecision: (decision, recording) => {
           this.#decide(decision, recording);
-          return this.#endsAll(decision.name);
+          return this.#endsSearch(decision.name);
         },
       });
       if (attempt === 0 && !(moves instanceof Divergence)) this.#count(moves);
@@ -135,9 +135,9 @@ export class ScheduleSearch {
   /** Modules load, pools connect and drivers fill their caches in an execution that does not count. */
   async #warmUp(): Promise<void> {
     await this.runner.run({
-      guide: new SavedGuide([]),
+      policy: new ReplayPolicy([]),
       isRecorded: true,
-      isOpen: this.#endsAll,
+      isUndecided: this.#endsSearch,
       mode: { isLogged: true, isSilent: true },
       onDecision: (decision, recording) => {
         this.executions++;
@@ -149,58 +149,62 @@ export class ScheduleSearch {
 
   async #explore(prefix: Choice | undefined): Promise<void> {
     for (let attempt = 1; !this.isOver; attempt++) {
-      const guide = new PrefixGuide(prefix, this.schedules);
-      const found = new Map<string, Found>();
+      const policy = new PrefixPolicy(prefix, this.schedules);
+      const candidates = new Map<string, Candidate>();
       const moves = await this.runner.run({
-        guide,
+        policy,
         isRecorded: false,
-        isOpen: (name) => this.#isOpen(name) && !found.has(name),
+        isUndecided: (name) => this.#isUndecided(name) && !candidates.has(name),
         mode: { isLogged: this.#hasServers, isSilent: true, choices: this.choices },
         onDecision: (decision, recording) => {
-          found.set(decision.name, { decision, recording, last: guide.last });
+          candidates.set(decision.name, { decision, recording, last: policy.last });
           const isWanted = (this.#configuration.violates ?? decision.name) === decision.name;
           return decision.kind === 'invariant' && isWanted && !this.#options.keepGoing;
         },
       });
-      for (const candidate of found.values()) await this.#confirm(candidate, found);
+      for (const candidate of candidates.values()) await this.#confirm(candidate, candidates);
       if (moves instanceof Divergence) {
         if (attempt < ATTEMPTS) continue;
         if (moves.isByServer) return;
         throw notRepeatable(moves.message);
       }
       this.#count(moves);
-      if (!guide.hasLeftPrefix) return;
+      if (!policy.hasLeftPrefix) return;
     }
   }
 
   /** Repeats the execution that has decided a property, and this time records its states. */
-  async #confirm({ decision, last, recording }: Found, all: ReadonlyMap<string, Found>) {
+  async #confirm(
+    { decision, last, recording }: Candidate,
+    candidates: ReadonlyMap<string, Candidate>,
+  ) {
     const { name } = decision;
-    if ([...all.keys()].some(this.#endsAll)) return this.#decide(decision, recording);
-    for (let attempt = 1; !this.decided.has(name); attempt++) {
+    if ([...candidates.keys()].some(this.#endsSearch)) return this.#decide(decision, recording);
+    for (let attempt = 1; !this.results.has(name); attempt++) {
       const moves = await this.runner.run({
-        guide: new PrefixGuide(last),
+        policy: new PrefixPolicy(last),
         isRecorded: true,
         mode: { isLogged: true, isSilent: true },
         isExplained: decision.kind !== 'reachable',
-        isOpen: (other) => other === name || (decision.hasThrown === true && this.#isOpen(other)),
-        onDecision: (again, recorded) => {
-          if (again.name === name) this.#decide(again, recorded);
-          return again.name === name;
+        isUndecided: (other) =>
+          other === name || (decision.hasThrown === true && this.#isUndecided(other)),
+        onDecision: (repeated, recorded) => {
+          if (repeated.name === name) this.#decide(repeated, recorded);
+          return repeated.name === name;
         },
       });
       const isByServer = moves instanceof Divergence && moves.isByServer;
-      if (this.decided.has(name) || attempt < (isByServer ? ATTEMPTS_WITH_SERVER : ATTEMPTS))
+      if (this.results.has(name) || attempt < (isByServer ? ATTEMPTS_WITH_SERVER : ATTEMPTS))
         continue;
       if (isByServer) return this.#decide(decision, recording);
       throw moves instanceof Divergence ? notRepeatable(moves.message) : notConfirmed(decision);
     }
   }
 
-  readonly #isOpen = (name: string): boolean => !this.decided.has(name);
+  readonly #isUndecided = (name: string): boolean => !this.results.has(name);
 
   #decide(decision: DecidedProperty, recording: Recording): void {
-    this.decided.set(decision.name, resultOf(this.#configuration, decision, recording));
+    this.results.set(decision.name, resultOf(this.#configuration, decision, recording));
   }
 
   #count(moves: readonly NamedMove[]): void {

@@ -9,12 +9,12 @@ import { sleep } from '../../servers/waiting.ts';
 import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import type { Execution } from '../execution.ts';
 import { isBeginning, ownerOf } from '../move.ts';
-import { withKeyTraits } from '../serialise.ts';
+import { withKeyMetadata } from '../serialise.ts';
 import type { CheckSession } from '../session.ts';
 import { hangIn } from './endings.ts';
 import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
 import { differences, differencesText, type FinalData, Mask } from './final-data.ts';
-import { Divergence, type Guide, PrefixGuide, SavedGuide } from './guides.ts';
+import { Divergence, type Policy, PrefixPolicy, ReplayPolicy } from './guides.ts';
 import { ATTEMPTS, notRepeatable, takeMove } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
 
@@ -44,7 +44,10 @@ export class SerialOutcomes {
   readonly #ignore: readonly string[];
   readonly #mask: Mask;
   /** The masked outcomes, by their JSON string. It is empty until `collect` has finished. */
-  readonly #allowed = new Map<string, { readonly order: readonly string[]; readonly json: Json }>();
+  readonly #serialOutcomes = new Map<
+    string,
+    { readonly order: readonly string[]; readonly json: Json }
+  >();
   #fakes: readonly string[] = [];
 
   constructor(session: CheckSession, settings: TaskSettings, ignore: readonly string[]) {
@@ -61,7 +64,7 @@ export class SerialOutcomes {
 
   /** What the verdict must say about the comparison. */
   get caveats(): readonly string[] {
-    if (this.#allowed.size === 0) return [];
+    if (this.#serialOutcomes.size === 0) return [];
     const ignored = this.#mask.paths.join(', ') || 'nothing';
     const fakes = this.#fakes.join(', ');
     return [
@@ -84,23 +87,23 @@ export class SerialOutcomes {
     await sleep(pause);
     for (const { schedule, prefixes } of executions) {
       if (mustStop()) return;
-      const repeated = await this.#run(new SavedGuide(schedule), true);
+      const repeated = await this.#run(new ReplayPolicy(schedule), true);
       for (const [index, { outcome }] of prefixes.entries())
         this.#mask.learn(outcome, repeated.prefixes[index]?.outcome ?? outcome);
     }
     for (const { order, outcome } of executions.flatMap(({ prefixes }) => prefixes)) {
       const json = this.#mask.apply(outcome);
       const text = stringifyJson(json);
-      if (!this.#allowed.has(text)) this.#allowed.set(text, { order, json });
+      if (!this.#serialOutcomes.has(text)) this.#serialOutcomes.set(text, { order, json });
     }
   }
 
   /** Returns why the end of an execution is not serializable. */
   evaluate(execution: Execution, view: ExecutionView): PropertyEvidence | undefined {
     const actual = this.#mask.apply(outcomeOf(execution, view));
-    if (this.#allowed.has(stringifyJson(actual))) return undefined;
+    if (this.#serialOutcomes.has(stringifyJson(actual))) return undefined;
     const names = (json: Json) => Object.keys(Object(json)).sort().join();
-    const [nearest] = Array.from(this.#allowed.values(), ({ order, json }) => ({
+    const [nearest] = Array.from(this.#serialOutcomes.values(), ({ order, json }) => ({
       order,
       all: differences(actual, json),
       hasOtherTasks: Number(names(json) !== names(actual)),
@@ -115,29 +118,29 @@ export class SerialOutcomes {
   async #explore(prefix: Choice | undefined, schedules: Schedules): Promise<SerialExecution> {
     for (let attempt = 1; ; attempt++)
       try {
-        return await this.#run(new PrefixGuide(prefix, schedules), false);
+        return await this.#run(new PrefixPolicy(prefix, schedules), false);
       } catch (error) {
         if (!(error instanceof Divergence)) throw error;
         if (attempt === ATTEMPTS) throw notRepeatable(error.message);
       }
   }
 
-  #run(guide: Guide, isVaried: boolean): Promise<SerialExecution> {
+  #run(policy: Policy, isVaried: boolean): Promise<SerialExecution> {
     const mode = { isLogged: false, isSilent: true, isSerial: true, isVaried };
     return this.#session.execute(mode, async (execution) => {
       if (isVaried) await execution.servers.advanceSequences();
-      return this.#drive(execution, guide);
+      return this.#drive(execution, policy);
     });
   }
 
-  async #drive(execution: Execution, guide: Guide): Promise<SerialExecution> {
+  async #drive(execution: Execution, policy: Policy): Promise<SerialExecution> {
     const { schedule, tasks } = execution;
     this.#fakes = Object.keys(execution.fakes.byName);
     const order: string[] = [];
     const prefixes: SerialPrefix[] = [];
     while (schedule.length < this.#settings.maxSteps * (tasks.length + 1)) {
       const moves = execution.moves();
-      const move = guide.choose(moves, execution);
+      const move = policy.choose(moves, execution);
       if (move === undefined && hangIn(execution) !== undefined) break;
       if (move === undefined || isBeginning(move)) {
         const view = await ExecutionView.of(execution);
@@ -175,7 +178,7 @@ function outcomeOf({ tasks }: Execution, view: ExecutionView): FinalData {
   );
   const data = Object.entries(view.serialise(world)).map(([name, json]) => [
     name,
-    withKeyTraits(json, view.view[name]),
+    withKeyMetadata(json, view.view[name]),
   ]);
   return Object.fromEntries([...data, ...results]);
 }

@@ -42,16 +42,16 @@ export class ExecutionCache {
   /** Looks an execution up, and extends the key until it has every input that the execution has read. */
   get(state: FakeState, event: FakeEvent, inputs: CallInputs): FakeEventResult {
     let key = `${event.method} ${event.age} ${canonicalKey(event.given)} ${canonicalKey(state)}`;
-    const inKey: InputName[] = [];
-    for (let fresh: Cached | undefined; ; ) {
-      let found = this.#cache.get(key);
-      if (found === undefined) {
-        fresh ??= this.#executeTwice(state, event, inputs);
-        found = this.#cache.set(key, fresh);
+    const keyInputs: InputName[] = [];
+    for (let computed: Cached | undefined; ; ) {
+      let cached = this.#cache.get(key);
+      if (cached === undefined) {
+        computed ??= this.#executeTwice(state, event, inputs);
+        cached = this.#cache.set(key, computed);
       }
-      const missing = found.reads.find((name) => !inKey.includes(name));
-      if (missing === undefined) return found;
-      inKey.push(missing);
+      const missing = cached.reads.find((name) => !keyInputs.includes(name));
+      if (missing === undefined) return cached;
+      keyInputs.push(missing);
       key = `${missing} ${JSON.stringify(inputs[missing]())} ${key}`;
     }
   }

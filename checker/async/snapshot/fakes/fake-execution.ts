@@ -29,8 +29,8 @@ const BY_TIMER = 'timer';
 const MAX_SLEEPS = 100;
 
 /** After that, a moving clock grows by this factor with each sleep, so that it reaches any deadline of up to a year. */
-const LEAP = 1.05;
-const MAX_LEAPS = 400;
+const GROWTH = 1.05;
+const MAX_GROWTH_STEPS = 400;
 
 /** The maximum number of items that a generator may yield. */
 const MAX_ITEMS = 10_000;
@@ -53,7 +53,7 @@ export function execute(
   });
 }
 
-type Ending = { readonly value: unknown; readonly isError: boolean };
+type Completion = { readonly value: unknown; readonly isError: boolean };
 
 class FakeExecution {
   readonly runtime: FakeRuntime;
@@ -76,25 +76,25 @@ class FakeExecution {
     for (const { caller, seed, time, ...logged } of state.events ?? [])
       this.#run(logged, { caller: () => caller, seed: () => seed, time: () => time });
     const before = state.events && this.#observe();
-    const textBefore = before?.text ?? state.snapshot;
+    const jsonBefore = before?.text ?? state.snapshot;
     let actsFirst = false;
-    const { ending, sleeps } = this.#run(event, inputs, () => {
-      actsFirst = this.#observe().text !== textBefore;
+    const { ending: completion, sleeps } = this.#run(event, inputs, () => {
+      actsFirst = this.#observe().text !== jsonBefore;
     });
     const label = describeEvent(this.#name, event);
-    this.#rejectFailures(label, ending);
+    this.#rejectFailures(label, completion);
     const now = this.#observe();
-    const isSame = now.text === textBefore && areSame(before, now);
+    const isSame = now.text === jsonBefore && areSame(before, now);
     const { slept, hasReadDate } = this.runtime.host;
     return {
       sleeps,
       slept,
-      actsFirst,
+      writesBeforeSleep: actsFirst,
       hasReadDate,
       isSynchronous: this.#isSynchronous,
       returnsPromise: this.#returnsPromise,
-      outcome: ending && this.#outcomeOf(label, ending, now),
-      next: isSame || !ending ? undefined : this.#next(state, event, inputs, now),
+      outcome: completion && this.#outcomeOf(label, completion, now),
+      next: isSame || !completion ? undefined : this.#next(state, event, inputs, now),
     };
   }
 
@@ -111,26 +111,26 @@ class FakeExecution {
       if (due < runtime.host.sinceOrigin()) runtime.fire(id);
     const label = `call ${this.#count++}`;
     runtime.begin(inputs, label, age);
-    let ending: Ending | undefined;
+    let completion: Completion | undefined;
     const end = (isError: boolean) => (value: unknown) => {
-      ending = { value, isError };
+      completion = { value, isError };
     };
     new Promise((resolve) => resolve(this.#call(method, args))).then(end(false), end(true));
     runtime.settle();
-    const sleeps = this.#sleep(label, () => ending !== undefined, onFirstSleep);
-    return { ending, sleeps };
+    const sleeps = this.#sleep(label, () => completion !== undefined, onFirstSleep);
+    return { ending: completion, sleeps };
   }
 
   /** Fires the timers of the present call until it has ended, and returns their number. */
   #sleep(label: string, hasEnded: () => boolean, onFirstSleep?: () => void): number {
     const { runtime } = this;
-    const maxSleeps = MAX_SLEEPS + (runtime.host.age === undefined ? 0 : MAX_LEAPS);
+    const maxSleeps = MAX_SLEEPS + (runtime.host.age === undefined ? 0 : MAX_GROWTH_STEPS);
     let sleeps = 0;
     for (; !hasEnded() && sleeps < maxSleeps; sleeps++) {
       const [id] = runtime.firstTimer(({ call }) => call === label) ?? [];
       if (id === undefined) break;
       if (sleeps === 0) onFirstSleep?.();
-      if (sleeps >= MAX_SLEEPS) runtime.host.slept = Math.ceil(runtime.host.slept * LEAP);
+      if (sleeps >= MAX_SLEEPS) runtime.host.slept = Math.ceil(runtime.host.slept * GROWTH);
       runtime.fire(id);
     }
     return sleeps;
@@ -164,9 +164,10 @@ class FakeExecution {
     return items;
   }
 
-  #rejectFailures(label: string, ending: Ending | undefined): void {
+  #rejectFailures(label: string, completion: Completion | undefined): void {
     const { uncaughtErrors } = this.runtime;
-    if (ending?.isError && ending.value instanceof ModelError) abortSearch(ending.value.message);
+    if (completion?.isError && completion.value instanceof ModelError)
+      abortSearch(completion.value.message);
     if (uncaughtErrors.length > 0)
       abortSearch(`${label}: the error "${thrownMessage(uncaughtErrors[0])}" was not caught.`);
     this.#data.rejectSharedChanges(label);
@@ -178,9 +179,9 @@ class FakeExecution {
     return { ...captured, text: JSON.stringify(captured.tree), timers };
   }
 
-  #outcomeOf(label: string, { value, isError }: Ending, { objects }: Captured): CallOutcome {
-    const snapshot = (what: string) =>
-      this.#data.snapshotOfResult(value, what, label, this.#fake, objects);
+  #outcomeOf(label: string, { value, isError }: Completion, { objects }: Captured): CallOutcome {
+    const snapshot = (subject: string) =>
+      this.#data.snapshotOfResult(value, subject, label, this.#fake, objects);
     if (isError) return { threw: snapshot('the error thrown by') };
     if (isObject(value) && hasMethodFields(value))
       abortSearch(
@@ -198,12 +199,12 @@ class FakeExecution {
     const events = [...(state.events ?? []), logged];
     const { kind, wait } = first;
     const due = events[0]!.time + first.due;
-    const lasting = this.runtime.firstTimer((item) => item.hasRef && item.kind !== 'interval');
+    const keepAlive = this.runtime.firstTimer((item) => item.hasRef && item.kind !== 'interval');
     const timer = {
       wait,
       due,
       isInterval: kind === 'interval',
-      outlivesTasks: lasting !== undefined,
+      outlivesTasks: keepAlive !== undefined,
     };
     return { state: { snapshot: state.snapshot, events, timer }, data };
   }

@@ -57,10 +57,16 @@ export function bypassFindings(
   const variablesOf = (holder: unknown) =>
     (typeof holder === 'function' && currentInspector()?.hiddenVariablesOf(holder)) || [];
   const direct = [...new Set(Object.values(tasks))].flatMap(variablesOf);
-  const all = [...direct, ...[...new Set(direct.map(({ value }) => value))].flatMap(variablesOf)];
-  const reachable = all.map(({ name, value }) => ({ name, parts: reachableValues(value, true) }));
-  return [...fakes].flatMap(([name, { own }]): readonly Finding[] => {
-    const variable = reachable.find(({ parts }) => parts.includes(own));
+  const variables = [
+    ...direct,
+    ...[...new Set(direct.map(({ value }) => value))].flatMap(variablesOf),
+  ];
+  const reachable = variables.map(({ name, value }) => ({
+    name,
+    parts: reachableValues(value, true),
+  }));
+  return [...fakes].flatMap(([name, { instance }]): readonly Finding[] => {
+    const variable = reachable.find(({ parts }) => parts.includes(instance));
     if (variable === undefined) return [];
     return [
       {

@@ -107,8 +107,8 @@ export class FakeRuntime implements Runtime {
     drainMicrotasks((error) => this.uncaught(error));
   }
 
-  callFake(of: string): never {
-    return abortSearch(`a fake calls ${of}, but only the code under test may do that.`);
+  callFake(fakeName: string): never {
+    return abortSearch(`a fake calls ${fakeName}, but only the code under test may do that.`);
   }
 
   replacementFor(): never {

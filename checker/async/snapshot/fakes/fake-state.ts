@@ -49,7 +49,7 @@ export interface FakeEventResult {
   readonly sleeps: number;
   readonly slept: number;
   /** Whether the call has changed the data before it first slept. */
-  readonly actsFirst: boolean;
+  readonly writesBeforeSleep: boolean;
   readonly hasReadDate: boolean;
   /** Whether the method has returned a value without a promise. */
   readonly isSynchronous: boolean;

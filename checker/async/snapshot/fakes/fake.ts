@@ -32,12 +32,12 @@ interface CallContext {
 
 /** The fakes of a world, by name. */
 export function createFakes(world: Readonly<Record<string, object>>): ReadonlyMap<string, Fake> {
-  const all = Object.entries(world);
-  const owners = all.flatMap(([name, own]) =>
-    objectsOf(name, own).map((object) => [object, name] as const),
+  const entries = Object.entries(world);
+  const owners = entries.flatMap(([name, instance]) =>
+    objectsOf(name, instance).map((object) => [object, name] as const),
   );
   const others = (name: string) => new Map(owners.filter(([, owner]) => owner !== name));
-  return new Map(all.map(([name, own]) => [name, new Fake(name, own, others(name))]));
+  return new Map(entries.map(([name, instance]) => [name, new Fake(name, instance, others(name))]));
 }
 
 /**
@@ -47,7 +47,7 @@ export function createFakes(world: Readonly<Record<string, object>>): ReadonlyMa
 export class Fake {
   readonly name: string;
   /** The user's object. */
-  readonly own: object;
+  readonly instance: object;
   readonly methods: readonly string[];
   /** The methods of each part, such as `order` in `prisma.order.create(…)`. */
   readonly parts: Readonly<Record<string, readonly string[]>>;
@@ -66,22 +66,22 @@ export class Fake {
   #hasReadDate = false;
 
   /** @param others the objects of the other fakes, each with the name of its fake */
-  constructor(name: string, own: object, others: ReadonlyMap<object, string> = new Map()) {
+  constructor(name: string, instance: object, others: ReadonlyMap<object, string> = new Map()) {
     this.name = name;
-    this.own = own;
+    this.instance = instance;
     this.field = `${HIDDEN_FIELD} ${name}`;
-    this.methods = [...methodsOf(own).keys()];
-    const parts = Object.entries(own).flatMap(([field, part]: [string, unknown]) =>
+    this.methods = [...methodsOf(instance).keys()];
+    const parts = Object.entries(instance).flatMap(([field, part]: [string, unknown]) =>
       isObject(part) && isPart(part) ? [[field, methodsOf(part)] as const] : [],
     );
     this.parts = Object.fromEntries(parts.map(([field, methods]) => [field, [...methods.keys()]]));
     this.generators = new Set([
-      ...generatorsAmong(methodsOf(own), ''),
+      ...generatorsAmong(methodsOf(instance), ''),
       ...parts.flatMap(([field, methods]) => generatorsAmong(methods, `${field}.`)),
     ]);
-    this.#data = new FakeData(name, own, others);
+    this.#data = new FakeData(name, instance, others);
     this.#executions = new ExecutionCache(name, this.#data);
-    const tree = atVirtualTime(own, JSON.parse(this.#data.original));
+    const tree = atVirtualTime(instance, JSON.parse(this.#data.original));
     const snapshot = JSON.stringify(tree);
     this.recentDates = snapshot === this.#data.original ? recentDatesIn(tree, name) : [];
     this.initial = {
@@ -102,7 +102,7 @@ export class Fake {
 
   /** Whether the fake wants to learn of crashes. */
   get observesCrashes(): boolean {
-    return onCrash in this.own;
+    return onCrash in this.instance;
   }
 
   get synchronousMethods(): ReadonlySet<string> {
@@ -112,7 +112,10 @@ export class Fake {
   /** Whether a method has returned objects that the fake also holds. The built-in fakes rely on their results being copied. */
   sharesResult(method: string): boolean {
     const [part = ''] = method.split('.');
-    if (driverOf(this.own) ?? (part in this.parts && driverOf(Reflect.get(this.own, part))))
+    if (
+      driverOf(this.instance) ??
+      (part in this.parts && driverOf(Reflect.get(this.instance, part)))
+    )
       return false;
     return this.#data.sharingCalls.has(`${this.name}.${method}`);
   }
@@ -149,9 +152,9 @@ export class Fake {
 
   /** The changes by which the first timer fires. */
   afterTimer(state: Fields, now: () => number): Fields {
-    const own = this.stateIn(state);
-    const context = { caller: '', id: String(own.events?.length), now };
-    return this.#changesOf(this.#execute(own, {}, context));
+    const instance = this.stateIn(state);
+    const context = { caller: '', id: String(instance.events?.length), now };
+    return this.#changesOf(this.#execute(instance, {}, context));
   }
 
   stateIn(state: Fields): FakeState {

@@ -8,15 +8,17 @@ import type { Fake } from './fake.ts';
 const ARE_COMPILED = !isAsyncGenerator(async function* () {});
 
 /** A fake responds to the call of an async generator with all its items. This turns the response back into a generator. */
-export function withGenerators({ generators }: Fake, ask: CallFake): CallFake {
+export function withGenerators({ generators }: Fake, callFake: CallFake): CallFake {
   if (ARE_COMPILED)
     return (...call) => {
-      const response = ask(...call);
+      const response = callFake(...call);
       return Object.assign(response, { [Symbol.asyncIterator]: () => generatorOf(() => response) });
     };
-  if (generators.size === 0) return ask;
-  return (of, method, args) =>
-    generators.has(method) ? generatorOf(() => ask(of, method, args)) : ask(of, method, args);
+  if (generators.size === 0) return callFake;
+  return (fakeName, method, args) =>
+    generators.has(method)
+      ? generatorOf(() => callFake(fakeName, method, args))
+      : callFake(fakeName, method, args);
 }
 
 /** As with any generator, nothing happens until the first item is requested. */

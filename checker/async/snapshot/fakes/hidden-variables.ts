@@ -94,10 +94,10 @@ const areSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
  */
 export function reachableValues(value: unknown, entersInstances: boolean): readonly unknown[] {
   const parts = [value];
-  const seen = new Set<object>();
+  const visited = new Set<object>();
   for (const part of parts) {
-    if (typeof part !== 'object' || part === null || seen.has(part)) continue;
-    if (seen.add(part).size > MAX_OBJECTS) break;
+    if (typeof part !== 'object' || part === null || visited.has(part)) continue;
+    if (visited.add(part).size > MAX_OBJECTS) break;
     for (const inner of childValues(part, entersInstances)) parts.push(inner);
   }
   return parts;

@@ -43,7 +43,7 @@ export function effectOfCall(
   if (waiting?.outcome) return readEffect(waiting.outcome);
   const execution = runner.run();
   if (isPollWithDeadline(execution, runner)) return effectOfPoll(waiting, runner);
-  const { outcome, next, slept, actsFirst, returnsPromise } = execution;
+  const { outcome, next, slept, writesBeforeSleep: actsFirst, returnsPromise } = execution;
   if (outcome === undefined) return undefined;
   const changes = runner.changesOf(execution);
   const effect = { changes, isRead: next === undefined, outcome, returnsPromise };

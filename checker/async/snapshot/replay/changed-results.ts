@@ -11,10 +11,10 @@ import type { EventLog, ProcessSnapshot } from './event-log.ts';
 import { type Connect, type ProcessProgram, replayProcess } from './process-replay.ts';
 
 /** The number of complete logs of each process that are examined. */
-const EXAMINED = 32;
+const MAX_EXAMINED = 32;
 
 /** A copy of a fake's own object, as a task has received it. */
-interface Received {
+interface ResultCopy {
   readonly of: string;
   readonly method: string;
   readonly hasChanged: () => boolean;
@@ -30,11 +30,11 @@ export class ChangedResults {
     const { requests, calls, timers, failures } = snapshot;
     const count = this.#counts.get(program) ?? 0;
     const isFinished = requests.size + calls.length + failures.size === 0 && !keepsAlive(timers);
-    if (!isFinished || count >= EXAMINED) return;
+    if (!isFinished || count >= MAX_EXAMINED) return;
     this.#counts.set(program, count + 1);
-    const received = new Set<Received>();
-    replayProcess({ ...program, connect: watchResults(program.connect, received) }, log);
-    for (const { of, method, hasChanged } of received)
+    const copies = new Set<ResultCopy>();
+    replayProcess({ ...program, connect: watchResults(program.connect, copies) }, log);
+    for (const { of, method, hasChanged } of copies)
       if (hasChanged()) this.#findings.set(`${of}.${method}`, changedInPlace(`${of}.${method}`));
   }
 
@@ -45,15 +45,15 @@ export class ChangedResults {
 
 /** Collects the results that the fakes also hold. A call of a fake is taken to save the changes to its earlier results. */
 const watchResults =
-  (connect: Connect, received: Set<Received>): Connect =>
-  (ask) => {
+  (connect: Connect, copies: Set<ResultCopy>): Connect =>
+  (callFake) => {
     const connection = connect((of, method, args) => {
-      for (const result of received)
-        if (result.of === of && result.hasChanged()) received.delete(result);
-      const response = ask(of, method, args);
+      for (const result of copies)
+        if (result.of === of && result.hasChanged()) copies.delete(result);
+      const response = callFake(of, method, args);
       const note = (value: unknown) => {
         const first = keyOf(value);
-        received.add({ of, method, hasChanged: () => keyOf(value) !== first });
+        copies.add({ of, method, hasChanged: () => keyOf(value) !== first });
       };
       if (connection.sharesResult(of, method)) response.then(note, () => {});
       return response;

@@ -37,7 +37,7 @@ export type TaskCode = (clients: never) => unknown;
 export type CallFake = (of: string, method: string, args: readonly unknown[]) => Promise<unknown>;
 
 /** Creates the clients of the fakes, and maps each imported object that a fake replaces to its client. */
-export type Connect = (ask: CallFake) => {
+export type Connect = (callFake: CallFake) => {
   readonly clients: object;
   readonly instead: ReadonlyMap<object, object>;
   readonly classesOf: (fake: string) => ClassTable | undefined;
@@ -91,7 +91,7 @@ class ProcessReplay implements Runtime {
   readonly #events: EventLog['events'];
   readonly #requests = new Map<number, FakeRequest>();
   /** The callback of each request, which receives its response. */
-  readonly #continuations = new Map<number, (outcome?: CallOutcome | null) => void>();
+  readonly #resolvers = new Map<number, (outcome?: CallOutcome | null) => void>();
   readonly #ended = new Map<string, CallOutcome>();
   readonly #failures = new Map<string, Failure>();
   /** The errors that the code has received as responses. */
@@ -103,7 +103,7 @@ class ProcessReplay implements Runtime {
   #count = 0;
   #current = '';
   #time: number;
-  #died: unknown;
+  #fatalError: unknown;
 
   constructor({ name, onChoice }: ProcessProgram, { events, life = 0, began = 0 }: EventLog) {
     this.#events = events;
@@ -124,33 +124,33 @@ class ProcessReplay implements Runtime {
     this.#begin('', () => code(clients as never));
   }
 
-  deliver([about, outcome, time = this.#time]: TaskEvent): void {
+  deliver([source, outcome, time = this.#time]: TaskEvent): void {
     this.#time = time;
     this.host.hasReadClock = false;
-    if (typeof about === 'string') {
-      const call = this.#server?.[about];
+    if (typeof source === 'string') {
+      const call = this.#server?.[source];
       if (typeof call === 'function')
-        this.#begin(about, () => Reflect.apply(call, this.#server, []));
+        this.#begin(source, () => Reflect.apply(call, this.#server, []));
       return;
     }
-    const continuation = this.#continuations.get(about);
-    const call = this.#requests.get(about)?.call ?? this.host.timers.callOf(about);
+    const resolver = this.#resolvers.get(source);
+    const call = this.#requests.get(source)?.call ?? this.host.timers.callOf(source);
     if (call === undefined)
       throw new ModelError(
-        `${this.#name} has no pending request or timer with the number ${about}.`,
+        `${this.#name} has no pending request or timer with the number ${source}.`,
       );
     this.#current = call;
-    if (continuation === undefined) {
-      this.#run(() => this.host.timers.fire(about));
+    if (resolver === undefined) {
+      this.#run(() => this.host.timers.fire(source));
       return;
     }
     if (outcome && 'waiting' in outcome) {
-      this.#requests.set(about, { ...this.#requests.get(about)!, waiting: outcome.waiting });
+      this.#requests.set(source, { ...this.#requests.get(source)!, waiting: outcome.waiting });
       return;
     }
-    this.#requests.delete(about);
+    this.#requests.delete(source);
     this.host.beginCallback(true);
-    this.#run(() => continuation(outcome));
+    this.#run(() => resolver(outcome));
   }
 
   snapshot(): ProcessSnapshot {
@@ -173,7 +173,7 @@ class ProcessReplay implements Runtime {
               : [[name, dataOf(value, `${this.#name}.${name}`, true)]],
           ),
         ),
-      died: this.#died,
+      died: this.#fatalError,
       failures: this.#failures,
       hasReadClock: this.host.hasReadClock,
       hasReadDate: this.host.hasReadDate,
@@ -192,7 +192,7 @@ class ProcessReplay implements Runtime {
     };
     const threw = (error: unknown) => {
       this.#ended.set(name, { threw: this.#resultOf(name, error) });
-      if (this.#died === undefined)
+      if (this.#fatalError === undefined)
         this.#failures.set(name, classifyFailure(error, this.#sources.get(error)));
     };
     this.#run(() => {
@@ -239,7 +239,7 @@ class ProcessReplay implements Runtime {
         ([id, outcome]) => id === number && outcome && 'threw' in outcome,
       );
       const callSite = willFail ? new Error() : undefined;
-      this.#continuations.set(number, (outcome) => {
+      this.#resolvers.set(number, (outcome) => {
         if (!outcome || 'returned' in outcome) return resolve(restore(outcome?.returned, classes));
         const error = restore(outcome.threw, classes);
         this.#sources.set(error, { isFault: outcome.isFault === true, callSite });
@@ -262,8 +262,8 @@ class ProcessReplay implements Runtime {
   }
 
   uncaught(error: unknown): void {
-    if (this.#died === undefined)
+    if (this.#fatalError === undefined)
       this.#failures.set('', { kind: 'uncaught', error, source: this.#sources.get(error) });
-    this.#died ??= this.#resultOf('', error) ?? null;
+    this.#fatalError ??= this.#resultOf('', error) ?? null;
   }
 }

@@ -21,11 +21,11 @@ import {
 } from './process-replay.ts';
 
 /** The first logs of a process are all replayed twice, and later one in `SAMPLED`. */
-const VERIFIED = 1 << 10;
+const VERIFIED_LOGS = 1 << 10;
 const SAMPLED = 16;
 
 /** In the second replay of the first logs, if they are short, other processes run between the events. */
-const INTERLEAVED = 64;
+const INTERLEAVED_LOGS = 64;
 const SHORT_LOG = 16;
 
 /** The replayers of all processes of one model. */
@@ -72,7 +72,7 @@ export class Replayer {
     } catch (error) {
       throw error instanceof UnlocatedOperation ? withWaitLocation(error, replay) : error;
     }
-    if (this.#count++ < VERIFIED || this.#count % SAMPLED === 0) this.#verify(log, snapshot);
+    if (this.#count++ < VERIFIED_LOGS || this.#count % SAMPLED === 0) this.#verify(log, snapshot);
     if (isStuck(snapshot)) rejectOutsidePromises(this.#program.name, replay);
     this.#rejectMixedResults(snapshot);
     this.#group.changedResults.examine(this.#program, log, snapshot);
@@ -85,7 +85,7 @@ export class Replayer {
   #verify(log: EventLog, snapshot: ProcessSnapshot): void {
     const { name } = this.#program;
     const first = describeProcess(snapshot);
-    const isInterleaved = this.#count <= INTERLEAVED && log.events.length <= SHORT_LOG;
+    const isInterleaved = this.#count <= INTERLEAVED_LOGS && log.events.length <= SHORT_LOG;
     const others = isInterleaved ? this.#group.members.filter((item) => item !== this) : [];
     const runOther = (event: number) => {
       const other = others[(this.#count + event) % others.length]!;
@@ -95,11 +95,11 @@ export class Replayer {
       replayProcess(this.#program, log, others.length ? runOther : undefined),
     );
     if (first === second) return;
-    const again = others.length === 0 ? second : describeProcess(replayProcess(this.#program, log));
+    const third = others.length === 0 ? second : describeProcess(replayProcess(this.#program, log));
     throw new ModelError(
-      again === first
+      third === first
         ? `${name} behaved differently when another task ran in between, so the tasks share mutable state, such as a module-level variable. Each task is a separate process.\n  alone: ${first}\n  then: ${second}\nIf they are requests to one server, make them one task, as in server: (world) => ({ ann: () => …, bob: () => … }). If they are separate processes, load the modules with freshModules.`
-        : `${name} behaved differently when it was replayed with the same responses, so it has hidden mutable state, such as a module-level variable.\n  first: ${first}\n  then: ${again}\nCreate that state inside the task, as in server: (world) => { const cache = new Cache(); return { ann: () => … }; }, or load the modules with freshModules.`,
+        : `${name} behaved differently when it was replayed with the same responses, so it has hidden mutable state, such as a module-level variable.\n  first: ${first}\n  then: ${third}\nCreate that state inside the task, as in server: (world) => { const cache = new Cache(); return { ann: () => … }; }, or load the modules with freshModules.`,
     );
   }
 

@@ -15,9 +15,9 @@ import { effectOf, type LiveProcess } from './ready-events.ts';
  * Whether a process would behave differently if it were a second later. The clock stands still during requests, so the search misses such
  * behaviour. A timestamp that is only stored or returned makes no difference.
  */
-export function dependsOnDelay(actor: Process, live: LiveProcess): boolean {
+export function dependsOnDelay(process: Process, live: LiveProcess): boolean {
   try {
-    return changesEffects(actor, live) || changesControlFlow(actor, live);
+    return changesEffects(process, live) || changesControlFlow(process, live);
   } catch (error) {
     // The later process does something that Holds rejects, or no longer fits its log.
     if (error instanceof ModelError) return true;
@@ -31,23 +31,26 @@ const delayed = (live: LiveProcess): LiveProcess => ({
 });
 
 /** Whether a pending request would have another effect if the whole process had run later, as with a key that contains the time. */
-function changesEffects(actor: Process, live: LiveProcess): boolean {
+function changesEffects(process: Process, live: LiveProcess): boolean {
   const { progress, snapshot, fakes } = live;
   const { requests } = snapshot.hasReadDate
-    ? actor.snapshotAfter({
+    ? process.snapshotAfter({
         ...progress,
         began: (progress.began ?? 0) + ORDINARY_LATENCY,
-        events: progress.events.map(([about, outcome = null, time]) =>
-          time === undefined ? [about, outcome] : [about, outcome, time + ORDINARY_LATENCY],
+        events: progress.events.map(([source, outcome = null, time]) =>
+          time === undefined ? [source, outcome] : [source, outcome, time + ORDINARY_LATENCY],
         ),
       })
     : snapshot;
-  return live.ready.some(({ event: [about], effect }) => {
-    const id = Number(about);
-    const [request, later] = [snapshot.requests.get(id), requests.get(id)];
+  return live.ready.some(({ event: [source], effect }) => {
+    const id = Number(source);
+    const [request, delayedRequest] = [snapshot.requests.get(id), requests.get(id)];
     if (effect === undefined || request === undefined || request.waiting) return false;
     if (!snapshot.hasReadDate && !fakes.get(request.of)?.hasReadDate) return false;
-    const [now, then] = [effectOf(live, id, request), later && effectOf(delayed(live), id, later)];
+    const [now, then] = [
+      effectOf(live, id, request),
+      delayedRequest && effectOf(delayed(live), id, delayedRequest),
+    ];
     return (
       now?.isRead !== then?.isRead ||
       formatWithoutTimestamps(now?.outcome) !== formatWithoutTimestamps(then?.outcome)
@@ -56,15 +59,15 @@ function changesEffects(actor: Process, live: LiveProcess): boolean {
 }
 
 /** Whether the code would take another branch if its next event came later, as after a deadline. */
-function changesControlFlow(actor: Process, live: LiveProcess): boolean {
-  if (!actor.readsClock) return false;
+function changesControlFlow(process: Process, live: LiveProcess): boolean {
+  if (!process.readsClock) return false;
   const ready = live.ready.filter(({ isQueued }) => !isQueued);
   return [...withoutPreemption(ready, live.snapshot.current)].some(({ event }) => {
-    const { snapshot } = actor.after(live, event);
+    const { snapshot } = process.after(live, event);
     if (!snapshot.hasReadDate || !snapshot.hasReadClock) return false;
     return (
       describeControlFlow(snapshot) !==
-      describeControlFlow(actor.after(delayed(live), event).snapshot)
+      describeControlFlow(process.after(delayed(live), event).snapshot)
     );
   });
 }

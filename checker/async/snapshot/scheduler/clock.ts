@@ -9,7 +9,7 @@ import { type Caller, effectOf, type LiveProcess } from './ready-events.ts';
 import type { State } from './state.ts';
 
 /** The part of a process that the clock reads. */
-interface Clocked extends Pick<Caller, 'fakes'> {
+interface ClockClient extends Pick<Caller, 'fakes'> {
   liveIn(state: State): LiveProcess | undefined;
 }
 
@@ -24,21 +24,21 @@ export const nextWakeOf = (live: LiveProcess): number =>
  * The time to which the clock moves if every process is waiting, or Infinity if they wait forever. It is undefined if a process can
  * continue now, because requests take no time.
  */
-export function nextEventTime(all: readonly Clocked[], state: State): number | undefined {
-  const waiting: LiveProcess[] = [];
-  for (const actor of all) {
-    const live = actor.liveIn(state);
+export function nextEventTime(processes: readonly ClockClient[], state: State): number | undefined {
+  const blockedProcesses: LiveProcess[] = [];
+  for (const process of processes) {
+    const live = process.liveIn(state);
     // Returning early keeps the read set small.
     if (live !== undefined && live.ready.length > 0) return undefined;
-    if (live !== undefined) waiting.push(live);
+    if (live !== undefined) blockedProcesses.push(live);
   }
-  const dues = [...(all[0]?.fakes.values() ?? [])].flatMap((fake) => {
+  const deadlines = [...(processes[0]?.fakes.values() ?? [])].flatMap((fake) => {
     const { timer } = fake.stateIn(state);
-    return timer && (waiting.length > 0 || timer.outlivesTasks) ? timer.due : [];
+    return timer && (blockedProcesses.length > 0 || timer.outlivesTasks) ? timer.due : [];
   });
-  const next = Math.min(...waiting.map(nextWakeOf), ...dues);
+  const next = Math.min(...blockedProcesses.map(nextWakeOf), ...deadlines);
   // The timer of a fake may be overdue, as after a pause.
-  return dues.length === 0 ? next : Math.max(next, state[HIDDEN_FIELD].time);
+  return deadlines.length === 0 ? next : Math.max(next, state[HIDDEN_FIELD].time);
 }
 
 /** How far ahead Holds looks for the end of a wait: a little over a year, in milliseconds. */
@@ -55,9 +55,10 @@ function wakeTime(caller: Caller, id: number, request: FakeRequest): number {
     return effectOf({ ...caller, time }, id, request) === undefined;
   };
   if (!isBlockedAfter(0) || !readsClock) return Infinity;
-  let enough = 1;
-  for (; isBlockedAfter(enough); enough *= 2) if (enough >= LONGEST_WAIT) return Infinity;
-  for (let step = enough / 4; step >= 1; step /= 2)
-    if (!isBlockedAfter(enough - step)) enough -= step;
-  return caller.time() + enough;
+  let upperBound = 1;
+  for (; isBlockedAfter(upperBound); upperBound *= 2)
+    if (upperBound >= LONGEST_WAIT) return Infinity;
+  for (let step = upperBound / 4; step >= 1; step /= 2)
+    if (!isBlockedAfter(upperBound - step)) upperBound -= step;
+  return caller.time() + upperBound;
 }

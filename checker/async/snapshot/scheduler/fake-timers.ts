@@ -15,14 +15,14 @@ import { prunedStep, type State, type TaskStep, withShared } from './state.ts';
 export class FakeTimers {
   readonly name: string;
   readonly #fake: Fake;
-  readonly #all: readonly Process[];
+  readonly #processes: readonly Process[];
   readonly #settings: TaskSettings;
-  #wasCutOff = false;
+  #wasPruned = false;
 
-  constructor(fake: Fake, all: readonly Process[], settings: TaskSettings) {
+  constructor(fake: Fake, processes: readonly Process[], settings: TaskSettings) {
     this.name = fake.name;
     this.#fake = fake;
-    this.#all = all;
+    this.#processes = processes;
     this.#settings = settings;
   }
 
@@ -30,23 +30,23 @@ export class FakeTimers {
   steps(state: State): readonly TaskStep[] {
     const { timer, events = [] } = this.#fake.stateIn(state);
     if (timer === undefined) return [];
-    const hasTasks = this.#all.some((actor) => actor.replayedIn(state) !== undefined);
+    const hasTasks = this.#processes.some((process) => process.replayedIn(state) !== undefined);
     if (!hasTasks && !timer.outlivesTasks) return [];
     const { time } = state[HIDDEN_FIELD];
     const isReady = timer.due <= time || (timer.wait <= LATENCY && !timer.isInterval);
-    if (!isReady && nextEventTime(this.#all, state) !== timer.due) return [];
+    if (!isReady && nextEventTime(this.#processes, state) !== timer.due) return [];
     if (events.filter(({ method }) => method === undefined).length >= this.#settings.maxSteps) {
-      this.#wasCutOff ||= hasTasks;
+      this.#wasPruned ||= hasTasks;
       return [prunedStep(state, 'maxSteps')];
     }
-    const then = isReady ? time : timer.due;
-    const changes = this.#fake.afterTimer(state, () => START + then);
+    const fireTime = isReady ? time : timer.due;
+    const changes = this.#fake.afterTimer(state, () => START + fireTime);
     const step = { words: () => `a ${timer.wait} ms timer of ${this.name} fires`, changes };
-    return [withShared(state, step, { time: then })];
+    return [withShared(state, step, { time: fireTime })];
   }
 
   findings(): readonly Finding[] {
-    if (!this.#wasCutOff) return [];
+    if (!this.#wasPruned) return [];
     const { maxSteps, maxStepsName } = this.#settings;
     return [
       {

@@ -15,17 +15,17 @@ import { type State, type TaskStep, withShared } from './state.ts';
 import { requestText } from './step-text.ts';
 import { crashedTask, type TaskState } from './task-state.ts';
 
-type Steps = (actor: Process, state: State, all: readonly Process[]) => readonly TaskStep[];
+type Steps = (process: Process, state: State, processes: readonly Process[]) => readonly TaskStep[];
 
 const STEPS: Readonly<Record<TaskFault, Steps>> = {
   crash: crashSteps,
-  restart: (actor, state, all) =>
-    actor.taskIn(state).at === 'down' ? startSteps('restarts', actor, state, all) : [],
-  duplication: (actor, state, all) =>
-    actor.taskIn(state).at === 'idle' ? startSteps('begins', actor, state, all) : [],
-  loss(actor, state) {
-    const live = actor.liveIn(state);
-    return live?.ready.flatMap((ready) => lossSteps(actor, live, ready)) ?? [];
+  restart: (process, state, processes) =>
+    process.taskIn(state).at === 'down' ? startSteps('restarts', process, state, processes) : [],
+  duplication: (process, state, processes) =>
+    process.taskIn(state).at === 'idle' ? startSteps('begins', process, state, processes) : [],
+  loss(process, state) {
+    const live = process.liveIn(state);
+    return live?.ready.flatMap((ready) => lossSteps(process, live, ready)) ?? [];
   },
   pause: pauseSteps,
 };
@@ -34,30 +34,30 @@ const STEPS: Readonly<Record<TaskFault, Steps>> = {
 export function faultSteps(
   fault: TaskFault,
   budget: number,
-  actor: Process,
+  process: Process,
   state: State,
-  all: readonly Process[],
+  processes: readonly Process[],
 ): readonly TaskStep[] {
   const { [fault]: count = 0 } = state[HIDDEN_FIELD];
-  const steps = count < budget ? STEPS[fault](actor, state, all) : [];
+  const steps = count < budget ? STEPS[fault](process, state, processes) : [];
   return [
     ...steps.map((step) => withShared(state, step, { [fault]: count + 1 })),
-    ...(fault === 'loss' ? lateEffectSteps(actor, state) : []),
+    ...(fault === 'loss' ? lateEffectSteps(process, state) : []),
   ];
 }
 
 /** A process can crash at any time, even between the effect of a request and its response. */
-function crashSteps(actor: Process, state: State): readonly TaskStep[] {
-  const live = actor.liveIn(state);
+function crashSteps(process: Process, state: State): readonly TaskStep[] {
+  const live = process.liveIn(state);
   if (live === undefined) return [];
-  const down = { [actor.name]: crashedTask(live.progress, live.snapshot) };
+  const down = { [process.name]: crashedTask(live.progress, live.snapshot) };
   const afterEffects = live.ready.flatMap(({ effect, words, reads }) =>
     effect === undefined
       ? []
       : [{ words: () => `${words()}, then crashes`, reads, changes: { ...effect, ...down } }],
   );
   return [{ words: () => 'crashes', changes: down }, ...afterEffects].map((step) =>
-    actor.disconnect(live, step),
+    process.disconnect(live, step),
   );
 }
 
@@ -67,21 +67,21 @@ function crashSteps(actor: Process, state: State): readonly TaskStep[] {
  */
 function startSteps(
   verb: string,
-  actor: Process,
+  process: Process,
   state: State,
-  all: readonly Process[],
+  processes: readonly Process[],
 ): readonly TaskStep[] {
-  const later = (text: string, milliseconds: number) => {
+  const startAfter = (text: string, milliseconds: number) => {
     const time = state[HIDDEN_FIELD].time + milliseconds;
-    return withShared(state, { words: () => text, changes: actor.start(state, time) }, { time });
+    return withShared(state, { words: () => text, changes: process.start(state, time) }, { time });
   };
   // The state has the status of each task in the field of its name.
-  const usesClock = [actor.name, actor.original].some(
+  const usesClock = [process.name, process.original].some(
     (name) => (state[name] as TaskState)[HIDDEN_FIELD]?.usesClock,
   );
-  return usesClock && nextEventTime(all, state) === Infinity
-    ? [later(verb, 1), later(`${verb} a second later`, 1000)]
-    : [later(verb, 1)];
+  return usesClock && nextEventTime(processes, state) === Infinity
+    ? [startAfter(verb, 1), startAfter(`${verb} a second later`, 1000)]
+    : [startAfter(verb, 1)];
 }
 
 const NO_RESPONSE: CallOutcome = {
@@ -90,28 +90,28 @@ const NO_RESPONSE: CallOutcome = {
 };
 
 /** A request throws, and its caller cannot know whether it has taken effect, never will, or is still on its way. */
-function lossSteps(actor: Process, live: LiveProcess, ready: ReadyEvent): readonly TaskStep[] {
+function lossSteps(process: Process, live: LiveProcess, ready: ReadyEvent): readonly TaskStep[] {
   const { state, progress, snapshot } = live;
   const [id] = ready.event;
   const request = snapshot.requests.get(Number(id));
   if (request === undefined || !ready.event[1]) return [];
   const deliverError = (text: string, changes: Partial<ReadyEvent> = {}) =>
-    actor.deliver(
+    process.deliver(
       live,
       { ...ready, event: [id, NO_RESPONSE], words: () => ready.words() + text, ...changes },
       progress.preemptions,
     );
   const lostResponse = deliverError(', but the response is lost');
   if (ready.effect === undefined) return [lostResponse];
-  const unsent = { effect: {}, reads: undefined };
-  const timedOut = deliverError(' times out on its way', unsent);
+  const noEffect = { effect: {}, reads: undefined };
+  const timedOut = deliverError(' times out on its way', noEffect);
   const timedOutRequests = [
     ...(state[HIDDEN_FIELD].strays ?? []),
-    { task: actor.name, life: live.incarnation, id: Number(id), request },
+    { task: process.name, life: live.incarnation, id: Number(id), request },
   ];
-  const hasDied = actor.after(live, [id, NO_RESPONSE]).snapshot.died !== undefined;
+  const hasDied = process.after(live, [id, NO_RESPONSE]).snapshot.died !== undefined;
   return [
-    deliverError(' is lost', unsent),
+    deliverError(' is lost', noEffect),
     lostResponse,
     ...(hasDied ? [] : [withShared(state, timedOut, { strays: timedOutRequests })]),
   ];

@@ -14,74 +14,75 @@ import { startedTask } from './task-state.ts';
 
 /** A process stalls before its next event, or between the effect of a request and its response. */
 export function pauseSteps(
-  actor: Process,
+  process: Process,
   state: State,
-  all: readonly Process[],
+  processes: readonly Process[],
 ): readonly TaskStep[] {
-  const live = actor.liveIn(state);
+  const live = process.liveIn(state);
   if (live === undefined || live.ready.length === 0) return [];
   const delays = live.ready
-    .filter((ready) => ready.effect !== undefined && noticesDelay(actor, live, ready))
+    .filter((ready) => ready.effect !== undefined && isDelayVisible(process, live, ready))
     .map((ready) => {
-      const step = actor.delay(live, ready, live.progress.preemptions ?? 0, false);
+      const step = process.delay(live, ready, live.progress.preemptions ?? 0, false);
       return { ...step, words: () => `${ready.words()}, but before the response it ` };
     });
   const { time } = state[HIDDEN_FIELD];
   const pauses = [STALL, ...delays].flatMap((step: TaskStep) =>
-    pauseLengths(all, state, step).map((length) => {
+    pauseLengths(processes, state, step).map((length) => {
       const words = () => `${step.words()}is paused for ${pauseText(length)}`;
       return withShared(state, { ...step, words }, { time: time + length });
     }),
   );
-  return [...pauses, ...lateStarts(actor, live, all)];
+  return [...pauses, ...lateStarts(process, live, processes)];
 }
 
 const STALL: TaskStep = { words: () => '', changes: {} };
 
 /** Code that reads the clock before its first event has done so already in the initial state, so a pause must also move its start. */
 function lateStarts(
-  actor: Process,
+  process: Process,
   live: LiveProcess,
-  all: readonly Process[],
+  processes: readonly Process[],
 ): readonly TaskStep[] {
   const { state, progress, snapshot } = live;
   if (!snapshot.hasReadDate || progress.events.length > 0 || progress.delayed) return [];
-  return pauseLengths(all, state, STALL).map((length) => {
+  return pauseLengths(processes, state, STALL).map((length) => {
     const time = state[HIDDEN_FIELD].time + length;
     const words = () => `starts ${pauseText(length)} late`;
     return withShared(
       state,
-      { words, changes: { [actor.name]: startedTask({ ...progress, began: time }) } },
+      { words, changes: { [process.name]: startedTask({ ...progress, began: time }) } },
       { time },
     );
   });
 }
 
 /** Whether a pause before a response differs from a pause after it. */
-const noticesDelay = (actor: Process, live: LiveProcess, { event }: ReadyEvent): boolean =>
-  live.snapshot.timers.size > 0 || actor.after(live, event).snapshot.hasReadClock;
+const isDelayVisible = (process: Process, live: LiveProcess, { event }: ReadyEvent): boolean =>
+  live.snapshot.timers.size > 0 || process.after(live, event).snapshot.hasReadClock;
 
 /** Times in the years around `START` have 13 digits. A number that only looks like one adds a pause that is possible anyway. */
 const TIMESTAMP = /(?<!\d)\d{13}(?!\d)/g;
 
 /** A pause lasts an hour, or until a pending timer is due, or until just after a time that a fake has stored, such as the end of a lease. */
 function pauseLengths(
-  all: readonly Process[],
+  processes: readonly Process[],
   state: State,
   { changes }: TaskStep,
 ): readonly number[] {
-  const dues = all.flatMap((actor) =>
-    Array.from(actor.replayedIn(state)?.snapshot.timers.values() ?? [], ({ due }) => due),
+  const deadlines = processes.flatMap((process) =>
+    Array.from(process.replayedIn(state)?.snapshot.timers.values() ?? [], ({ due }) => due),
   );
-  for (const fake of all[0]?.fakes.values() ?? []) dues.push(fake.stateIn(state).timer?.due ?? 0);
-  const stored = [...(all[0]?.fakes.keys() ?? [])].flatMap((of) =>
+  for (const fake of processes[0]?.fakes.values() ?? [])
+    deadlines.push(fake.stateIn(state).timer?.due ?? 0);
+  const timestamps = [...(processes[0]?.fakes.keys() ?? [])].flatMap((fakeName) =>
     Array.from(
-      canonicalKey(changes[of] ?? state[of]).matchAll(TIMESTAMP),
+      canonicalKey(changes[fakeName] ?? state[fakeName]).matchAll(TIMESTAMP),
       ([digits]) => Number(digits) - START,
     ),
   );
   const { time } = state[HIDDEN_FIELD];
-  const ends = [...dues, ...stored.flatMap((end) => (end > time ? end + 1 : []))];
+  const ends = [...deadlines, ...timestamps.flatMap((end) => (end > time ? end + 1 : []))];
   const lengths = ends.map((end) => end - time).filter((length) => length > 0 && length < HOUR);
   return [HOUR, ...new Set(lengths.toSorted((a, b) => a - b))];
 }

@@ -20,8 +20,8 @@ export function withoutPreemption<Event extends EventCandidate>(
     const other = oldest.get(event.call);
     if (other === undefined || event.age < other.age) oldest.set(event.call, event);
   }
-  const own = oldest.get(current);
-  return new Set(own === undefined ? oldest.values() : [own]);
+  const currentEvent = oldest.get(current);
+  return new Set(currentEvent === undefined ? oldest.values() : [currentEvent]);
 }
 
 /**

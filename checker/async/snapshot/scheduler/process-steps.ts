@@ -82,19 +82,19 @@ export class Process {
   }
 
   /** The steps of its code. If no process can continue, time passes until one can. */
-  steps(state: State, all: readonly Process[]): readonly TaskStep[] {
+  steps(state: State, processes: readonly Process[]): readonly TaskStep[] {
     const live = this.liveIn(state);
     if (live === undefined) return [];
     if (live.ready.length > 0) return this.#stepsOf(live);
     if (nextWakeOf(live) === Infinity) return [];
-    const time = nextEventTime(all, state);
+    const time = nextEventTime(processes, state);
     if (time === undefined) return [];
-    const later = this.liveIn(state, () => time);
-    if (later === undefined || later.ready.length === 0) return [];
-    const passed = { [HIDDEN_FIELD]: { ...state[HIDDEN_FIELD], time } };
-    return this.#stepsOf(later).map((step) => ({
+    const advanced = this.liveIn(state, () => time);
+    if (advanced === undefined || advanced.ready.length === 0) return [];
+    const timeChange = { [HIDDEN_FIELD]: { ...state[HIDDEN_FIELD], time } };
+    return this.#stepsOf(advanced).map((step) => ({
       ...step,
-      changes: { ...passed, ...step.changes },
+      changes: { ...timeChange, ...step.changes },
     }));
   }
 
@@ -134,10 +134,13 @@ export class Process {
       reads: ready.reads,
       changes: { ...ready.effect, [this.name]: task },
     };
-    const isAhead = snapshot.reached > live.snapshot.reached && snapshot.reached > time();
+    const advancesClock = snapshot.reached > live.snapshot.reached && snapshot.reached > time();
     const hasFailure = [...snapshot.failures.values()].some(({ kind }) => isViolation(kind));
-    if (!isAhead && !hasFailure) return step;
-    const shared = { time: isAhead ? snapshot.reached : time(), ...(hasFailure && { hasFailure }) };
+    if (!advancesClock && !hasFailure) return step;
+    const shared = {
+      time: advancesClock ? snapshot.reached : time(),
+      ...(hasFailure && { hasFailure }),
+    };
     const changed = withShared(state, step, shared);
     return snapshot.died === undefined ? changed : this.disconnect(live, changed);
   }
@@ -214,13 +217,13 @@ export class Process {
     const observers = [...this.fakes].filter(([, fake]) => fake.observesCrashes);
     if (observers.length === 0) return step;
     const context = { caller: this.name, id: 'crash', now: () => START + time() };
-    const released = observers.map(([, fake]) =>
+    const releases = observers.map(([, fake]) =>
       fake.afterCrash(fake.field in step.changes ? step.changes : state, context),
     );
     const strays = (state[HIDDEN_FIELD].strays ?? []).filter(
       ({ task, request }) => task !== this.name || !observers.some(([of]) => of === request.of),
     );
-    const changes = Object.assign({}, step.changes, ...released);
+    const changes = Object.assign({}, step.changes, ...releases);
     return withShared(state, { ...step, changes }, { strays });
   }
 

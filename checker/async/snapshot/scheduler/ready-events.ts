@@ -79,9 +79,9 @@ export function readyEvents(
     const words = () => ['starts', ...progressText(snapshot, undefined)].join(', ');
     return [{ call: '', age: 0, event: [''], words }];
   }
-  const unsent = [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
-  const heldBack = heldBackCalls(caller, unsent);
-  const pending = unsent.filter((entry) => !heldBack.includes(entry));
+  const unprocessed = [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
+  const heldBack = heldBackCalls(caller, unprocessed);
+  const pending = unprocessed.filter((entry) => !heldBack.includes(entry));
   const connections = delayed.map(({ event }) =>
     connectionIn(caller, requests.get(Number(event[0]))!),
   );
@@ -112,7 +112,7 @@ export function readyEvents(
 /** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
 function connectionIn({ fakes }: Pick<Caller, 'fakes'>, { of, method }: FakeRequest) {
   const path = method.split('.').slice(0, -1);
-  return driverOf(memberAt(fakes.get(of)?.own, path))?.keepsOrder
+  return driverOf(memberAt(fakes.get(of)?.instance, path))?.keepsOrder
     ? [of, ...path].join('.')
     : undefined;
 }
@@ -129,22 +129,23 @@ export const parallelismOf = (
 /**
  * The requests that can take effect. On a connection only the oldest can, but a blocked one holds back no others, because real code gives
  * blocking commands a connection of their own.
- * @param busy the connections with delayed responses
+ * @param busyConnections the connections with delayed responses
  */
 function eventsInOrder(
   caller: Caller,
   pending: readonly (readonly [id: number, request: FakeRequest])[],
-  busy: readonly (string | undefined)[],
+  busyConnections: readonly (string | undefined)[],
 ): readonly ReadyEvent[] {
-  const taken = new Set<string | undefined>();
+  const usedConnections = new Set<string | undefined>();
   return pending.flatMap(([id, request]) => {
     const connection = connectionIn(caller, request);
-    if (connection !== undefined && taken.has(connection)) return [];
-    const [events = [], ...others] = variantsOf(caller.fakes.get(request.of)?.own, request).map(
-      (variant) => requestEvents(caller, id, variant),
-    );
-    if (events.length > 0) taken.add(connection);
-    const isQueued = connection !== undefined && busy.includes(connection);
+    if (connection !== undefined && usedConnections.has(connection)) return [];
+    const [events = [], ...others] = variantsOf(
+      caller.fakes.get(request.of)?.instance,
+      request,
+    ).map((variant) => requestEvents(caller, id, variant));
+    if (events.length > 0) usedConnections.add(connection);
+    const isQueued = connection !== undefined && busyConnections.includes(connection);
     if (!isQueued && others.length === 0) return events;
     return events.map((event) => ({ ...event, alternatives: others.flat(), isQueued }));
   });

@@ -7,8 +7,8 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { Monitor, PropertyTest, SearchSummary } from '../../../language/model/monitor.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import {
+  type Diagnosis,
   describeFailure,
-  type Ending,
   isViolation,
   noTaskSucceeds,
   taskWaitsForever,
@@ -33,32 +33,36 @@ import { unexploredIn } from './unexplored.ts';
 export class TaskMonitor implements Monitor {
   readonly probes: readonly ((state: State) => boolean)[];
   readonly refuted: Monitor['refuted'];
-  readonly #all: readonly Process[];
+  readonly #processes: readonly Process[];
   readonly #settings: TaskSettings;
   readonly #tests: readonly PropertyTest[];
   readonly #outcomes = new TaskOutcomes();
-  readonly #waits = new Map<string, Ending & { readonly isNoticed: boolean }>();
+  readonly #waits = new Map<string, Diagnosis & { readonly isNoticed: boolean }>();
   readonly #unexplored = new Map<string, Finding>();
 
-  constructor(all: readonly Process[], settings: TaskSettings, tests: readonly PropertyTest[]) {
-    this.#all = all;
+  constructor(
+    processes: readonly Process[],
+    settings: TaskSettings,
+    tests: readonly PropertyTest[],
+  ) {
+    this.#processes = processes;
     this.#settings = settings;
     this.#tests = tests;
     this.refuted =
-      settings.pause > 0 ? all.flatMap(({ original }) => exploredByPause(original)) : [];
+      settings.pause > 0 ? processes.flatMap(({ original }) => exploredByPause(original)) : [];
     // The shared flag comes first, so that the probes read no task until one has failed.
-    this.probes = all.map(
-      (actor) => (state: State) =>
-        state[HIDDEN_FIELD].hasFailure === true && violationsOf(actor, state).length > 0,
+    this.probes = processes.map(
+      (process) => (state: State) =>
+        state[HIDDEN_FIELD].hasFailure === true && violationsOf(process, state).length > 0,
     );
   }
 
   observe({ name, member }: Parameters<Monitor['observe']>[0], state: State): void {
-    const actor = this.#all.find((item) => item.name === name && name === member);
-    if (actor === undefined) return;
-    this.#noteEndings(actor, state);
-    this.#noteWaits(actor, state);
-    for (const finding of unexploredIn(actor, state, this.#all, this.#settings)) {
+    const process = this.#processes.find((item) => item.name === name && name === member);
+    if (process === undefined) return;
+    this.#noteOutcomes(process, state);
+    this.#noteWaits(process, state);
+    for (const finding of unexploredIn(process, state, this.#processes, this.#settings)) {
       const key = `${finding.code} ${finding.subject}`;
       if (!this.#unexplored.has(key)) this.#unexplored.set(key, finding);
     }
@@ -66,15 +70,15 @@ export class TaskMonitor implements Monitor {
 
   violationIn(state: State): string | undefined {
     // The search may have stopped before it computed the actions of this state.
-    for (const actor of this.#all) this.#noteEndings(actor, state);
-    const [ending] = this.#all.flatMap((actor) =>
-      violationsOf(actor, state).flatMap(([call, kind]) => {
-        const failure = actor.failureOf(actor.taskIn(state), call);
-        const isIgnored = this.#outcomes.violates(callName(actor.original, call), kind);
-        return isIgnored && failure ? describeFailure(callName(actor.name, call), failure) : [];
+    for (const process of this.#processes) this.#noteOutcomes(process, state);
+    const [diagnosis] = this.#processes.flatMap((process) =>
+      violationsOf(process, state).flatMap(([call, kind]) => {
+        const failure = process.failureOf(process.taskIn(state), call);
+        const isIgnored = this.#outcomes.violates(callName(process.original, call), kind);
+        return isIgnored && failure ? describeFailure(callName(process.name, call), failure) : [];
       }),
     );
-    return ending && violationText(ending);
+    return diagnosis && violationText(diagnosis);
   }
 
   findings(search: SearchSummary): readonly Finding[] {
@@ -86,7 +90,7 @@ export class TaskMonitor implements Monitor {
     // Whether a property deals with a failure, or a task never succeeds, is known only after the last state.
     if (!search.isComplete) return [...waits.map(taskWaitsForever), ...unexplored];
     if (this.#hasTestedNothing(search)) {
-      const failures = this.#outcomes.failures.map(({ ending }) => ending);
+      const failures = this.#outcomes.failures.map(({ diagnosis }) => diagnosis);
       return [noTaskSucceeds([...failures, ...this.#waits.values()]), ...unexplored];
     }
     return [
@@ -106,29 +110,29 @@ export class TaskMonitor implements Monitor {
     return !witnesses.includes(true) && waits.some(({ isNoticed }) => !isNoticed);
   }
 
-  #noteEndings(actor: Process, state: State): void {
-    const task = actor.taskIn(state);
+  #noteOutcomes(process: Process, state: State): void {
+    const task = process.taskIn(state);
     for (const [call, { at, result }] of callsOf(task))
-      if (at === 'done') this.#outcomes.noteResult(callName(actor.original, call), result);
+      if (at === 'done') this.#outcomes.noteResult(callName(process.original, call), result);
     for (const [call, kind] of Object.entries(task[HIDDEN_FIELD]?.failures ?? {})) {
-      const name = callName(actor.original, call);
-      const others = isViolation(kind) ? ['running', 'done'] : ['running'];
-      const reaction = reactionTo(this.#tests, state, pathOf(actor.name, call), others);
+      const name = callName(process.original, call);
+      const statuses = isViolation(kind) ? ['running', 'done'] : ['running'];
+      const reaction = reactionTo(this.#tests, state, pathOf(process.name, call), statuses);
       this.#outcomes.noteFailure(name, kind, reaction, () =>
-        describeFailure(name, actor.failureOf(task, call)!),
+        describeFailure(name, process.failureOf(task, call)!),
       );
     }
   }
 
-  #noteWaits(actor: Process, state: State): void {
-    if (actor.liveIn(state)?.ready.length !== 0) return;
-    const unfinished = unfinishedCalls(actor, state);
-    if (unfinished.length === 0 || nextEventTime(this.#all, state) !== Infinity) return;
-    const isDown = this.#all.some((item) => item.taskIn(state).at === 'down');
+  #noteWaits(process: Process, state: State): void {
+    if (process.liveIn(state)?.ready.length !== 0) return;
+    const unfinished = unfinishedCalls(process, state);
+    if (unfinished.length === 0 || nextEventTime(this.#processes, state) !== Infinity) return;
+    const isDown = this.#processes.some((item) => item.taskIn(state).at === 'down');
     if (isDown && (state[HIDDEN_FIELD].restart ?? 0) < this.#settings.restart) return;
     for (const [call, awaited] of unfinished) {
-      const task = callName(actor.original, call);
-      const isNoticed = noticesWaiting(this.#tests, state, pathOf(actor.name, call));
+      const task = callName(process.original, call);
+      const isNoticed = noticesWaiting(this.#tests, state, pathOf(process.name, call));
       if (this.#waits.get(task)?.isNoticed !== false)
         this.#waits.set(task, { task, text: `waits forever for ${awaited}`, isNoticed });
     }
@@ -136,8 +140,8 @@ export class TaskMonitor implements Monitor {
 }
 
 /** The calls that have begun but not ended, each with what it waits for. */
-function unfinishedCalls(actor: Process, state: State): readonly (readonly [string, string])[] {
-  const snapshot = actor.replayedIn(state)?.snapshot;
+function unfinishedCalls(process: Process, state: State): readonly (readonly [string, string])[] {
+  const snapshot = process.replayedIn(state)?.snapshot;
   if (snapshot === undefined) return [];
   const { exposed, started, ended, requests } = snapshot;
   return (exposed === undefined ? [''] : started)
@@ -148,8 +152,8 @@ function unfinishedCalls(actor: Process, state: State): readonly (readonly [stri
     });
 }
 
-const violationsOf = (actor: Process, state: State) =>
-  Object.entries(actor.taskIn(state)[HIDDEN_FIELD]?.failures ?? {}).filter(([, kind]) =>
+const violationsOf = (process: Process, state: State) =>
+  Object.entries(process.taskIn(state)[HIDDEN_FIELD]?.failures ?? {}).filter(([, kind]) =>
     isViolation(kind),
   );
 

@@ -53,14 +53,14 @@ export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskSt
   const { requests, timers, calls, started, ended, exposed, died } = snapshot;
   const { earlier = {}, usesClock } = progress;
   const kinds = Array.from(snapshot.failures, ([call, { kind }]) => [call, kind]);
-  const lasting = {
+  const persistent = {
     ...(kinds.length > 0 && { failures: Object.fromEntries(kinds) }),
     ...(usesClock && { usesClock }),
   };
-  const finished = kinds.length > 0 || usesClock ? { [HIDDEN_FIELD]: lasting } : {};
+  const finalFields = kinds.length > 0 || usesClock ? { [HIDDEN_FIELD]: persistent } : {};
   if (died !== undefined) {
     const results = visibleResults({ ...earlier, ...endedCalls(snapshot) });
-    return { ...results, ...failedWith(died), ...finished };
+    return { ...results, ...failedWith(died), ...finalFields };
   }
   const isOver =
     requests.size === 0 &&
@@ -68,8 +68,8 @@ export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskSt
     !keepsAlive(timers) &&
     (exposed === undefined ? ended.has('') : started.every((call) => ended.has(call)));
   // A server outlives its requests, so even its timers without a ref still fire.
-  const isGone = isOver && (exposed === undefined || timers.size === 0);
-  const hidden = isGone ? finished : { [HIDDEN_FIELD]: { ...progress, ...lasting } };
+  const hasExited = isOver && (exposed === undefined || timers.size === 0);
+  const hidden = hasExited ? finalFields : { [HIDDEN_FIELD]: { ...progress, ...persistent } };
   const server = exposed && { isOver, exposed, idle: calls, started };
   return { ...liveStatus(earlier, endedCalls(snapshot), server), ...hidden };
 }

@@ -34,7 +34,7 @@ export function transitionSystem(
     initial: [initial],
     isAsync: true,
     actions: [
-      ...processes.flatMap((actor) => actionsOf(actor, processes, settings)),
+      ...processes.flatMap((process) => actionsOf(process, processes, settings)),
       ...timers.map(timerAction),
     ],
     monitor: (tests) => new TaskMonitor(processes, settings, tests),
@@ -47,13 +47,15 @@ export function transitionSystem(
 }
 
 const actionsOf = (
-  actor: Process,
-  all: readonly Process[],
+  process: Process,
+  processes: readonly Process[],
   settings: TaskSettings,
 ): readonly SystemAction[] => [
-  actionOf(actor.name, actor.name, (state) => actor.steps(state, all)),
+  actionOf(process.name, process.name, (state) => process.steps(state, processes)),
   ...FAULTS.filter((fault) => settings[fault] > 0).map((fault) =>
-    actionOf(fault, actor.name, (state) => faultSteps(fault, settings[fault], actor, state, all)),
+    actionOf(fault, process.name, (state) =>
+      faultSteps(fault, settings[fault], process, state, processes),
+    ),
   ),
 ];
 

@@ -7,7 +7,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { taskCutOff } from '../../tasks/endings.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
-import { outrunTimers } from '../../tasks/time.ts';
+import { lateTimerFindings } from '../../tasks/time.ts';
 import { dependsOnDelay } from './clock-dependence.ts';
 import { forfeitedBy } from './preemption.ts';
 import type { Process } from './process-steps.ts';
@@ -16,37 +16,41 @@ import type { State } from './state.ts';
 
 /** The findings about executions that the scheduler leaves out, as far as they concern one process in one state. */
 export function unexploredIn(
-  actor: Process,
+  process: Process,
   state: State,
-  all: readonly Process[],
+  processes: readonly Process[],
   settings: TaskSettings,
 ): readonly Finding[] {
   const { maxSteps, preemptions, pause } = settings;
-  const live = actor.liveIn(state);
+  const live = process.liveIn(state);
   if (live === undefined) return [];
   const { requests, timers } = live.snapshot;
-  const task = actor.original;
-  const isCutOff =
+  const task = process.original;
+  const exceedsBound =
     live.progress.events.length >= maxSteps &&
     (timers.size > 0 || live.ready.length > 0) &&
-    all.some((other) => other.taskIn(state).at === 'running');
-  const forfeited = forfeitedBy(live, preemptions);
-  const outrun = outrunTimers(task, timers, () => state[HIDDEN_FIELD].time, [...requests.values()]);
-  const isOutrun =
-    pause === 0 && outrun.length > 0 && all.some((other) => hasRequest(other, state));
+    processes.some((other) => other.taskIn(state).at === 'running');
+  const boundReduction = forfeitedBy(live, preemptions);
+  const timerWarnings = lateTimerFindings(task, timers, () => state[HIDDEN_FIELD].time, [
+    ...requests.values(),
+  ]);
+  const hasLateTimer =
+    pause === 0 && timerWarnings.length > 0 && processes.some((other) => hasRequest(other, state));
   const needsDelay =
-    pause === 0 && live.progress.events.length < maxSteps && dependsOnDelay(actor, live);
+    pause === 0 && live.progress.events.length < maxSteps && dependsOnDelay(process, live);
   return [
     ...(needsDelay ? [clockStandsStill(task)] : []),
-    ...heldBackCalls(live, [...requests]).map(([, { of }]) => synchronousCalls(of)),
-    ...(isCutOff ? [taskCutOff(task, settings)] : []),
-    ...(forfeited > 0 ? [manyRequests(task, requests.size, preemptions - forfeited)] : []),
-    ...(isOutrun ? outrun : []),
+    ...heldBackCalls(live, [...requests]).map(([, { of: fakeName }]) => synchronousCalls(fakeName)),
+    ...(exceedsBound ? [taskCutOff(task, settings)] : []),
+    ...(boundReduction > 0
+      ? [manyRequests(task, requests.size, preemptions - boundReduction)]
+      : []),
+    ...(hasLateTimer ? timerWarnings : []),
   ];
 }
 
-const hasRequest = (actor: Process, state: State): boolean =>
-  actor.liveIn(state)?.ready.some(({ effect }) => effect !== undefined) === true;
+const hasRequest = (process: Process, state: State): boolean =>
+  process.liveIn(state)?.ready.some(({ effect }) => effect !== undefined) === true;
 
 const clockStandsStill = (task: string): Finding => ({
   code: 'clock-stands-still',

@@ -156,7 +156,7 @@ const headers: Kind<Headers> = {
 const timer: Kind = {
   matches: (object) => 'hasRef' in object && Reflect.ownKeys(object).length === 0,
   read: () => [],
-  create: () => Object.create(SPENT_TIMER),
+  create: () => Object.create(EXPIRED_TIMER),
 };
 
 function self(this: object): object {
@@ -164,7 +164,7 @@ function self(this: object): object {
 }
 
 /** A fake with pending timers is replayed, so only the handles of timers that are over are ever restored. */
-const SPENT_TIMER = {
+const EXPIRED_TIMER = {
   ref: self,
   unref: self,
   close: self,
@@ -175,7 +175,7 @@ const SPENT_TIMER = {
     ),
 };
 
-const ALL = {
+const KIND_TABLE = {
   Array: array,
   Map: map,
   Set: set,
@@ -192,9 +192,9 @@ const ALL = {
   Timer: timer,
 };
 
-export type KindName = keyof typeof ALL;
+export type KindName = keyof typeof KIND_TABLE;
 
-export const KINDS: Readonly<Record<KindName, Kind>> = ALL;
+export const KINDS: Readonly<Record<KindName, Kind>> = KIND_TABLE;
 
 // These are the keys of the table.
 const NAMES = Object.keys(KINDS) as readonly KindName[];

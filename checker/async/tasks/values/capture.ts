@@ -52,11 +52,11 @@ export interface Captured {
  * @throws ModelError with the path of a part that cannot be copied
  */
 export function capture(value: unknown, label: string, policy: CapturePolicy): Captured {
-  const walk = new Walk(label, policy);
-  return { tree: walk.treeOf(value), objects: walk.objects };
+  const serialiser = new Serialiser(label, policy);
+  return { tree: serialiser.treeOf(value), objects: serialiser.objects };
 }
 
-class Walk {
+class Serialiser {
   readonly objects = new Map<object, number>();
   readonly #path: (string | symbol | number)[] = [];
   readonly #label: string;

@@ -22,7 +22,7 @@ export class ClassTable {
   /** The keys of identities that are known to outlive a replay. */
   readonly #stable = new Set<string>();
   /** What each replay of a task has passed to the fake, by key. */
-  readonly #ofReplays = new WeakMap<object, Map<string, Identity>>();
+  readonly #byReplay = new WeakMap<object, Map<string, Identity>>();
   /** The replay in which a task first passed each class. */
   readonly #firstReplays = new WeakMap<object, object>();
   /** Long snapshots, by their keys. */
@@ -36,9 +36,9 @@ export class ClassTable {
 
   /** The key of something that the fake holds or returns. */
   keyOf(identity: Identity): string {
-    const known = globalKeyOf(identity) ?? this.#keys.get(identity);
-    const key = known ?? this.#keyLike(identity, (candidate) => !this.#stable.has(candidate));
-    if (known === undefined) this.#assign(key, identity);
+    const existingKey = globalKeyOf(identity) ?? this.#keys.get(identity);
+    const key = existingKey ?? this.#keyLike(identity, (candidate) => !this.#stable.has(candidate));
+    if (existingKey === undefined) this.#assign(key, identity);
     this.#stable.add(key);
     return key;
   }
@@ -52,12 +52,15 @@ export class ClassTable {
     const global = globalKeyOf(identity);
     if (global !== undefined) return global;
     const replay = currentRuntime() ?? this;
-    const passed = this.#ofReplays.get(replay) ?? new Map<string, Identity>();
+    const argumentsByKey = this.#byReplay.get(replay) ?? new Map<string, Identity>();
     const key =
       this.#keys.get(identity) ??
-      this.#keyLike(identity, (candidate) => (passed.get(candidate) ?? identity) === identity);
+      this.#keyLike(
+        identity,
+        (candidate) => (argumentsByKey.get(candidate) ?? identity) === identity,
+      );
     if (!this.#byKey.has(key)) this.#assign(key, identity);
-    this.#ofReplays.set(replay, passed.set(key, identity));
+    this.#byReplay.set(replay, argumentsByKey.set(key, identity));
     if (typeof identity === 'symbol') return key;
     if (!this.#firstReplays.has(identity)) this.#firstReplays.set(identity, replay);
     if (this.#firstReplays.get(identity) === replay) return key;
@@ -74,15 +77,14 @@ export class ClassTable {
   get(key: string): Identity {
     if (key.startsWith(REGISTERED)) return Symbol.for(key.slice(1));
     if (!key.includes('#')) return Reflect.get(globalThis, key).prototype;
-    const identity =
-      this.#ofReplays.get(currentRuntime() ?? this)?.get(key) ?? this.#byKey.get(key);
+    const identity = this.#byReplay.get(currentRuntime() ?? this)?.get(key) ?? this.#byKey.get(key);
     if (identity === undefined) throw new ModelError(`${nameIn(key)} is unknown in this process.`);
     return identity;
   }
 
   #assign(key: string, identity: Identity): void {
-    const earlier = this.#byKey.get(key);
-    if (earlier !== undefined) this.#keys.delete(earlier);
+    const previous = this.#byKey.get(key);
+    if (previous !== undefined) this.#keys.delete(previous);
     this.#byKey.set(key, identity);
     this.#keys.set(identity, key);
   }

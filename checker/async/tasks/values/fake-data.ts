@@ -78,7 +78,7 @@ export class FakeData {
     try {
       return run(Object(rebuild(JSON.parse(snapshot), this.classes, overwrite)));
     } finally {
-      for (const putBack of undo) putBack();
+      for (const restore of undo) restore();
     }
   }
 
@@ -109,33 +109,33 @@ export class FakeData {
 
   /**
    * The snapshot of a result or an error, which the caller gets as a copy.
-   * @param call names the call, and `what` its outcome
-   * @param own the objects of the fake
+   * @param call names the call, and `subject` its outcome
+   * @param fakeObjects the objects of the fake
    */
   snapshotOfResult(
     value: unknown,
-    what: string,
+    subject: string,
     call: string,
     fake: object,
-    own: Captured['objects'],
+    fakeObjects: Captured['objects'],
   ): unknown {
     if (isShortPrimitive(value)) return value;
-    const { tree, objects } = capture(value, `${what} ${call}`, {
+    const { tree, objects } = capture(value, `${subject} ${call}`, {
       keyOf: this.#policy.keyOf,
       allows: () => false,
       flawOf: (instance, kind) =>
-        kind === undefined && !own.has(instance) && isHandle(instance, fake, own)
+        kind === undefined && !fakeObjects.has(instance) && isHandle(instance, fake, fakeObjects)
           ? "whose methods would change a copy of the fake's data. Return plain data, or create the object in a getter of the fake, from where it can call the fake's methods"
           : lossInCopy(instance, kind, this.classes),
     });
-    const isShared = (item: object) => own.has(item) && kindOf(item) !== 'Date';
+    const isShared = (item: object) => fakeObjects.has(item) && kindOf(item) !== 'Date';
     if ([...objects.keys()].some(isShared)) this.sharingCalls.add(call);
     return snapshotFrom(tree, this.classes);
   }
 
   /** @throws ModelError if a call has changed an object that another fake also has */
   rejectSharedChanges(label: string): void {
-    const changed = this.#shared.find(([object, , text]) => this.#serialise(object) !== text);
+    const changed = this.#shared.find(([object, , json]) => this.#serialise(object) !== json);
     if (changed !== undefined)
       throw new ModelError(
         `${label} changes an object that the fake ${changed[1]} also holds, but each fake has its own copy in a state. Make both fakes fields of one fake, as in world: { db: { ${this.#name}, ${changed[1]} } }.`,
@@ -176,9 +176,9 @@ function canOverwrite(object: object): boolean {
 }
 
 /** Whether a new object is a way back into the fake, like a record with `save()`: it has async methods and refers to the fake's data, or it refers to the fake itself. */
-function isHandle(instance: object, fake: object, own: Captured['objects']): boolean {
+function isHandle(instance: object, fake: object, fakeObjects: Captured['objects']): boolean {
   const shared = valuesOf(instance).filter(
-    (part) => isObject(part) && own.has(part) && kindOf(part) !== 'Date',
+    (part) => isObject(part) && fakeObjects.has(part) && kindOf(part) !== 'Date',
   );
   if (shared.length === 0) return false;
   const methods = [...methodsOf(instance).values()];

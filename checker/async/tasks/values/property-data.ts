@@ -53,7 +53,7 @@ const MAX_REPEATS = 200_000;
  */
 export function dataFrom(root: Tree, label: string): unknown {
   const objects = objectsIn(root, []);
-  const open = new Set<ObjectTree>();
+  const ancestors = new Set<ObjectTree>();
   let budget = objects.length + MAX_REPEATS;
 
   function dataOf(tree: Tree): unknown {
@@ -63,10 +63,10 @@ export function dataFrom(root: Tree, label: string): unknown {
       throw new ModelError(
         `${label} has so many objects that refer to each other that properties cannot see it as a tree. Refer to rows by their ids instead.`,
       );
-    if (open.has(tree)) return objectData(withoutParts(tree), dataOf);
-    open.add(tree);
+    if (ancestors.has(tree)) return objectData(withoutParts(tree), dataOf);
+    ancestors.add(tree);
     const data = objectData(tree, dataOf);
-    open.delete(tree);
+    ancestors.delete(tree);
     return data;
   }
 

@@ -36,11 +36,11 @@ function lossBetween(original: object, copy: object): string | undefined {
   // The built-in kinds are complete, and the inspector is slow for those with many elements.
   if (isComplete(original, prototype)) return undefined;
   const inspector = currentInspector();
-  const preserved = inspector?.hiddenSlotsOf(copy) ?? [];
-  const lost = inspector?.hiddenSlotsOf(original).find((slot) => !preserved.includes(slot));
-  if (lost !== undefined)
-    return lost.startsWith('#')
-      ? `whose private field ${lost} cannot be copied`
+  const copiedSlots = inspector?.hiddenSlotsOf(copy) ?? [];
+  const lostSlot = inspector?.hiddenSlotsOf(original).find((slot) => !copiedSlots.includes(slot));
+  if (lostSlot !== undefined)
+    return lostSlot.startsWith('#')
+      ? `whose private field ${lostSlot} cannot be copied`
       : 'whose internal state cannot be copied';
   const getter = [...gettersOf(original)].find(
     ([, get]) => typeOfResult(original, get) !== typeOfResult(copy, get),

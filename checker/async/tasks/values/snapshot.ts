@@ -15,24 +15,24 @@ import { flaws, isLeaf, type Tree } from './tree.ts';
 
 export type { Fields, PropertyData } from './property-data.ts';
 
-const TEXT = `${HIDDEN_FIELD} snapshot`;
-const FULL_TEXT = `${HIDDEN_FIELD} key`;
+const JSON_FIELD = `${HIDDEN_FIELD} snapshot`;
+const KEY_FIELD = `${HIDDEN_FIELD} key`;
 
 /** The snapshot of a value that is not a primitive. */
 interface Snapshot {
   /** The tree as JSON. It is abridged if the snapshot has the key of the full JSON. */
-  readonly [TEXT]: string;
-  readonly [FULL_TEXT]?: string;
+  readonly [JSON_FIELD]: string;
+  readonly [KEY_FIELD]?: string;
 }
 
 /** States refer to a longer snapshot by a key, which keeps them and their traces small. */
-const MAX_TEXT = 1 << 16;
+const MAX_LENGTH = 1 << 16;
 
 /** Serves values that contain only global classes. */
 const GLOBAL_CLASSES = new ClassTable();
 
 export const isSnapshot = (value: unknown): value is Snapshot =>
-  typeof value === 'object' && value !== null && TEXT in value;
+  typeof value === 'object' && value !== null && JSON_FIELD in value;
 
 /**
  * The snapshot of an argument that a task passes to a fake. A short primitive is its own snapshot.
@@ -42,7 +42,7 @@ export const isSnapshot = (value: unknown): value is Snapshot =>
 export function snapshotOf(value: unknown, label: string, classes = GLOBAL_CLASSES): unknown {
   if (isShortPrimitive(value)) return value;
   const policy: CapturePolicy = {
-    keyOf: (thing) => classes.keyOfArgument(thing),
+    keyOf: (identity) => classes.keyOfArgument(identity),
     allows: () => false,
     flawOf: (instance, kind) => lossInCopy(instance, kind, classes),
   };
@@ -51,16 +51,16 @@ export function snapshotOf(value: unknown, label: string, classes = GLOBAL_CLASS
 
 export const isShortPrimitive = (value: unknown): boolean =>
   typeof value === 'string'
-    ? value.length < MAX_TEXT
+    ? value.length < MAX_LENGTH
     : Object(value) !== value && typeof value !== 'symbol' && !Object.is(value, -0);
 
-export function snapshotFrom(tree: Tree, { texts }: ClassTable): Snapshot {
+export function snapshotFrom(tree: Tree, { texts: longSnapshots }: ClassTable): Snapshot {
   const text = JSON.stringify(tree);
-  if (text.length < MAX_TEXT) return { [TEXT]: text };
+  if (text.length < MAX_LENGTH) return { [JSON_FIELD]: text };
   let key = `${text.length} ${hashOf(text)}`;
-  while ((texts.get(key) ?? text) !== text) key += '+';
-  texts.set(key, text);
-  return { [TEXT]: JSON.stringify(abridge(tree)), [FULL_TEXT]: key };
+  while ((longSnapshots.get(key) ?? text) !== text) key += '+';
+  longSnapshots.set(key, text);
+  return { [JSON_FIELD]: JSON.stringify(abridge(tree)), [KEY_FIELD]: key };
 }
 
 /** FNV-1a. */
@@ -89,15 +89,15 @@ function abridge(tree: Tree, depth = 0): Tree {
 /** A new value, which code may mutate. */
 export function restore(snapshot: unknown, classes = GLOBAL_CLASSES): unknown {
   if (!isSnapshot(snapshot)) return snapshot;
-  const key = snapshot[FULL_TEXT];
-  const text = key === undefined ? snapshot[TEXT] : classes.texts.get(key);
+  const key = snapshot[KEY_FIELD];
+  const text = key === undefined ? snapshot[JSON_FIELD] : classes.texts.get(key);
   if (text === undefined) throw new ModelError('a long value is unknown in this process.');
   return rebuild(JSON.parse(text), classes);
 }
 
 /** The data in a snapshot; of a very long one, only the beginning. */
 export const dataIn = (snapshot: unknown): unknown =>
-  isSnapshot(snapshot) ? dataFrom(JSON.parse(snapshot[TEXT]), 'a value') : snapshot;
+  isSnapshot(snapshot) ? dataFrom(JSON.parse(snapshot[JSON_FIELD]), 'a value') : snapshot;
 
 /**
  * The data of a value that is never restored, such as the result of a task. It omits functions and whatever else properties cannot see.

@@ -35,12 +35,12 @@ const ISOLATION_LEVELS = new Map<string, Isolation>([
 
 /** Sends the statements of all tables to the database, and runs interactive transactions. */
 export const PRISMA_DRIVER: FakeDriver = {
-  connect(link) {
+  connect(context) {
     let lastId = 0;
     return (method, args) => {
-      if (method === '$transaction') return runTransaction(link, ++lastId, args);
-      if (!method.includes('.')) return link.send(method, args);
-      return openSession(link.send, ++lastId, null)(method, args);
+      if (method === '$transaction') return runTransaction(context, ++lastId, args);
+      if (!method.includes('.')) return context.send(method, args);
+      return openSession(context.send, ++lastId, null)(method, args);
     };
   },
   takesCallback: (method) => method === '$transaction',
@@ -61,7 +61,7 @@ const openSession =
   };
 
 async function runTransaction(
-  link: DriverContext,
+  context: DriverContext,
   id: number,
   [work, options = {}]: readonly unknown[],
 ) {
@@ -74,13 +74,13 @@ async function runTransaction(
     abortSearch(`fakePrisma does not support the option ${name} of $transaction. Remove it.`);
   const isolation = ISOLATION_LEVELS.get(isolationLevel);
   if (isolation === undefined) throw transactionError(`Invalid isolation level: ${isolationLevel}`);
-  const connection = new TxConnection(openSession(link.send, id, isolation), isolation);
+  const connection = new TxConnection(openSession(context.send, id, isolation), isolation);
   // A driver runs only in a task.
   const { timers } = currentRuntime()!.host;
   const timer = timers.start('transaction', () => connection.expire(), timeout);
   let result: unknown;
   try {
-    result = await work(link.clientWith((call, args) => connection.query(call, args)));
+    result = await work(context.clientWith((call, args) => connection.query(call, args)));
   } catch (error) {
     timers.stop(timer);
     await connection.rollBack();

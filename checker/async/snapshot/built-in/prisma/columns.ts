@@ -47,8 +47,8 @@ export function compileUpdate(
 ): <Row extends object>(row: Row) => Row {
   if (!isLiteral(data)) throw invalidArgs('Argument `data` is missing.');
   const changes = definedEntries(data).map(([column, change]) => {
-    const holder = rows.find((row) => columnOf(row, column) !== null);
-    const sample = holder && columnOf(holder, column);
+    const sampleRow = rows.find((row) => columnOf(row, column) !== null);
+    const sample = sampleRow && columnOf(sampleRow, column);
     return [column, compileColumnUpdate(column, change, sample, isInsert)] as const;
   });
   return (row) => ({

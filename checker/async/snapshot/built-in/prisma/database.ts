@@ -121,36 +121,38 @@ export class FakeDatabase {
 
   /** A transaction begins with its first statement, when PostgreSQL takes the snapshot. */
   #transactionOf(session: TransactionSession): Transaction {
-    const known = this.#open.find((other) => transactionName(other) === transactionName(session));
-    if (known !== undefined) return known;
+    const existing = this.#open.find(
+      (other) => transactionName(other) === transactionName(session),
+    );
+    if (existing !== undefined) return existing;
     const hasSnapshot = session.isolation !== null && session.isolation !== 'ReadCommitted';
     const tables = Object.entries(this.#tables).map(([name, table]) => {
       const snapshot = hasSnapshot ? committedVersions(table) : null;
       return [name, { locks: [], writes: [], snapshot, reads: [], candidates: null }];
     });
-    const created = {
+    const transaction = {
       ...session,
       isAborted: false,
       waitsFor: null,
       tables: Object.fromEntries(tables),
       overlapping: [],
     };
-    this.#open = [...this.#open, created];
-    return created;
+    this.#open = [...this.#open, transaction];
+    return transaction;
   }
 
   async #run(tx: Transaction, name: string, method: string, args: readonly unknown[]) {
     const [table, access] = [this.#tables[name]!, tx.tables[name]!];
     // A method of a subclass may read any row, and use other tables.
-    const isKnown = isBuiltIn(table, method);
-    const related = isKnown ? [] : Object.keys(tx.tables).filter((other) => other !== name);
-    const where = isKnown ? Reflect.get(Object(args[0]), 'where') : undefined;
+    const isStandard = isBuiltIn(table, method);
+    const otherTables = isStandard ? [] : Object.keys(tx.tables).filter((other) => other !== name);
+    const where = isStandard ? Reflect.get(Object(args[0]), 'where') : undefined;
     const noteRead = () => {
-      if (tx.isolation === 'Serializable' && !(isKnown && method === 'create'))
+      if (tx.isolation === 'Serializable' && !(isStandard && method === 'create'))
         access.reads = [...access.reads, copyOf(where ?? {})];
     };
     const statement = this.#statementOn(name, tx);
-    const run = related.reduce(
+    const run = otherTables.reduce(
       (inner, other) => () => this.#statementOn(other, tx).run(inner),
       () => statement.run(() => Reflect.apply(Reflect.get(table, method), table, args), method),
     );

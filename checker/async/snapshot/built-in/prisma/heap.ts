@@ -54,7 +54,7 @@ export const collide = (key: readonly string[], a: object, b: object): boolean =
 /** Observes a statement while transactions are open, when a table holds only the rows that this statement may see. */
 export interface Observer {
   /** Locks the rows that the statement has found, and returns those that it may write. */
-  lock<Row extends object>(found: readonly Row[]): readonly Row[];
+  lock<Row extends object>(matches: readonly Row[]): readonly Row[];
   /** Learns that a row replaces another, or is new. */
   replace(before: object | undefined, after: object): void;
   /** Checks a unique constraint for a new row, against `others` and the rows that the statement cannot see. */

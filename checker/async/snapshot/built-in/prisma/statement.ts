@@ -98,8 +98,8 @@ export class Statement implements Observer {
   }
 
   /** After a wait, read committed checks the rows that it found before again, but does not look for others. */
-  lock<Row extends object>(found: readonly Row[]): readonly Row[] {
-    const versions = found.map((row) => this.#origins.get(row));
+  lock<Row extends object>(matches: readonly Row[]): readonly Row[] {
+    const versions = matches.map((row) => this.#origins.get(row));
     const slots = versions.flatMap((version) => version?.slot ?? []);
     const candidates = this.#keepsCandidates ? (this.#access.candidates ?? slots) : slots;
     if (this.#keepsCandidates) this.#access.candidates = candidates;
@@ -113,7 +113,7 @@ export class Statement implements Observer {
     for (const slot of first) this.#lockSlot(slot);
     if (stale >= 0) throw writeConflict();
     const locked = new Set<Slot | null>([null, ...candidates]);
-    return found.filter((_, index) => locked.has(versions[index]?.slot ?? null));
+    return matches.filter((_, index) => locked.has(versions[index]?.slot ?? null));
   }
 
   replace(before: object | undefined, after: object): void {
@@ -124,16 +124,16 @@ export class Statement implements Observer {
   /** A unique index holds the latest rows, whatever the snapshot, and also those that are not committed yet. */
   checkUnique(key: readonly string[], row: object, others: Iterable<object>): void {
     const collides = (other: object | null) => other !== null && collide(key, row, other);
-    const rival = overlay(this.#committed, this.#writesIn(others)).find((candidate) =>
+    const conflict = overlay(this.#committed, this.#writesIn(others)).find((candidate) =>
       collides(candidate.row),
     );
-    const contested = rival && !rival.isOwn ? rival.slot : undefined;
+    const conflictSlot = conflict && !conflict.isOwn ? conflict.slot : undefined;
     const [writer] =
       this.#others.find(([, { writes }]) =>
-        writes.some((write) => collides(write.row) || write.slot === contested),
+        writes.some((write) => collides(write.row) || write.slot === conflictSlot),
       ) ?? [];
     if (writer !== undefined) this.#waitFor(writer);
-    if (rival === undefined) return;
+    if (conflict === undefined) return;
     this.duplicate = row;
     throw uniqueViolation(key);
   }

@@ -46,11 +46,11 @@ class LazyQuery implements Promise<unknown> {
   }
 
   // biome-ignore lint/suspicious/noThenProperty: it imitates a thenable
-  then: Promise<unknown>['then'] = (...handlers) => this.#sent().then(...handlers);
-  catch: Promise<unknown>['catch'] = (handler) => this.#sent().catch(handler);
-  finally: Promise<unknown>['finally'] = (handler) => this.#sent().finally(handler);
+  then: Promise<unknown>['then'] = (...handlers) => this.#execute().then(...handlers);
+  catch: Promise<unknown>['catch'] = (handler) => this.#execute().catch(handler);
+  finally: Promise<unknown>['finally'] = (handler) => this.#execute().finally(handler);
 
-  #sent(): Promise<unknown> {
+  #execute(): Promise<unknown> {
     this.#result ??= this.#send();
     return this.#result;
   }
@@ -75,10 +75,10 @@ function readsFirst(table: Heap, { where, create, update, select, ...others }: C
   const key = findUniqueKey(where, uniqueKeysOf(table));
   // Only the subclass can handle other options, or a key that the table does not know.
   if (key === undefined || definedEntries(others).length > 0) return false;
-  const sought = { ...where, ...Object(where[key.join('_')]) };
+  const keyValues = { ...where, ...Object(where[key.join('_')]) };
   return (
     definedEntries(update).length === 0 ||
-    key.some((column) => sqlValue(sought[column]) !== sqlValue(create[column]))
+    key.some((column) => sqlValue(keyValues[column]) !== sqlValue(create[column]))
   );
 }
 

@@ -87,9 +87,9 @@ export class FakeTable<Row extends object> {
     rejectSelect(args, 'updateMany');
     const { data, ...query } = args;
     const change = compileUpdate(data, this.rows);
-    const found = await this.findMany(query);
-    if (isEmpty(data)) return { count: found.length };
-    const rows = lockRows(this, found);
+    const matches = await this.findMany(query);
+    if (isEmpty(data)) return { count: matches.length };
+    const rows = lockRows(this, matches);
     write(this, new Map(rows.map((row) => [row, change(row)])));
     return { count: rows.length };
   }
@@ -102,8 +102,8 @@ export class FakeTable<Row extends object> {
     const { data, select, ...query } = args;
     const project = compileSelect<Row>(select);
     const change = compileUpdate(data, this.rows);
-    const found = await findOne(this, query);
-    const [before] = isEmpty(data) ? found : lockRows(this, found);
+    const matches = await findOne(this, query);
+    const [before] = isEmpty(data) ? matches : lockRows(this, matches);
     if (before === undefined) throw notFound();
     const after = change(before);
     if (!isEmpty(data)) write(this, new Map([[before, after]]));
@@ -166,14 +166,14 @@ async function findOne<Row extends object>(
 /** Locks the rows that a statement has found, and returns those that it may write. */
 function lockRows<Row extends object>(
   table: FakeTable<Row>,
-  found: readonly Row[],
+  matches: readonly Row[],
 ): readonly Row[] {
   const stored = new Set(table.rows);
-  if (!found.every((row) => stored.has(row)))
+  if (!matches.every((row) => stored.has(row)))
     throw new ModelError(
       `${table.constructor.name} cannot update or delete a row, because its findMany or findFirst returns a copy. Return the object that is in this.rows.`,
     );
-  return observers.get(table)?.lock(found) ?? found;
+  return observers.get(table)?.lock(matches) ?? matches;
 }
 
 function allowOnly(args: object, ...names: readonly string[]): void {
