@@ -15,7 +15,7 @@ import type { PropertyResult, SearchOptions } from '../../search/engine/result.t
 import type { Executor, ExecutorResult } from '../../search/executor.ts';
 import { rethrowWithoutPasswords, withoutPasswords } from '../servers/passwords.ts';
 import { WaitLimit } from '../servers/waiting.ts';
-import { taskCutOff } from '../tasks/endings.ts';
+import { taskCutOff } from '../tasks/failures.ts';
 import { LIVE_FAULTS } from '../tasks/settings.ts';
 import { exploredByPause } from '../tasks/time.ts';
 import type { LiveProgram } from './program.ts';

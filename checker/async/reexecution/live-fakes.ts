@@ -18,7 +18,7 @@ import {
   classifyFailure,
   describeFailure,
   violationText,
-} from '../tasks/endings.ts';
+} from '../tasks/failures.ts';
 import { truncateLine } from '../tasks/step-text.ts';
 import { memberAt } from '../tasks/values/members.ts';
 import type { ExecutionEnvironment, Owner } from './execution-environment.ts';

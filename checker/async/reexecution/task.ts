@@ -10,7 +10,7 @@ import { raise } from '../runtime/process-events.ts';
 import type { LiveHooks } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { keepsAlive } from '../runtime/virtual-timers.ts';
-import { classifyFailure, type ErrorSource, type Failure } from '../tasks/endings.ts';
+import { classifyFailure, type ErrorSource, type Failure } from '../tasks/failures.ts';
 import { isServerTask, rejectServerInstance, type ServerTask } from '../tasks/server-task.ts';
 import {
   type CallStatuses,

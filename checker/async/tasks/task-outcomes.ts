@@ -8,7 +8,7 @@ import {
   type FailureKind,
   isViolation,
   taskThrows,
-} from './endings.ts';
+} from './failures.ts';
 import { type Reaction, stronger } from './property-reactions.ts';
 import { formatValue } from './values/format-value.ts';
 

@@ -14,7 +14,7 @@ import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import { runAs } from '../../runtime/live-context.ts';
-import { abbreviate } from '../../tasks/endings.ts';
+import { abbreviate } from '../../tasks/failures.ts';
 import { isStatus, messageOf } from '../../tasks/status.ts';
 import type { Execution } from '../execution.ts';
 import { nextIteration, pollUntil } from '../quiescence.ts';

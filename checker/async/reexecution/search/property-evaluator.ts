@@ -12,7 +12,7 @@ import type { Subject } from '../../../language/model/subject.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
 import type { Execution } from '../execution.ts';
-import { BuiltInChecks, hangIn, openTransactionIn } from './endings.ts';
+import { BuiltInChecks, hangIn, openTransactionIn } from './built-in-checks.ts';
 import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
 
 /** A violation, or a witness that is reached. */

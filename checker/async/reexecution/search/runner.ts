@@ -12,7 +12,7 @@ import type { ExecutionMode } from '../execution-environment.ts';
 import { Origins } from '../explanation/origins.ts';
 import type { NamedMove } from '../move.ts';
 import type { CheckSession } from '../session.ts';
-import { Divergence, type Policy, ReplayPolicy } from './guides.ts';
+import { Divergence, type Policy, ReplayPolicy } from './policies.ts';
 import type { DecidedProperty, PropertyEvaluator } from './property-evaluator.ts';
 import { type Recording, StateRecorder } from './recording.ts';
 

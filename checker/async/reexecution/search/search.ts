@@ -15,7 +15,7 @@ import type { TaskSettings } from '../../tasks/settings.ts';
 import type { NamedMove } from '../move.ts';
 import type { CheckSession } from '../session.ts';
 import { UserRandomChoices } from '../user-random-choices.ts';
-import { Divergence, PrefixPolicy, ReplayPolicy } from './guides.ts';
+import { Divergence, PrefixPolicy, ReplayPolicy } from './policies.ts';
 import { type DecidedProperty, PropertyEvaluator } from './property-evaluator.ts';
 import { type Recording, resultOf } from './recording.ts';
 import { ATTEMPTS, notRepeatable, Runner } from './runner.ts';

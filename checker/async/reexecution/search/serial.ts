@@ -11,10 +11,10 @@ import type { Execution } from '../execution.ts';
 import { isBeginning, ownerOf } from '../move.ts';
 import { withKeyMetadata } from '../serialise.ts';
 import type { CheckSession } from '../session.ts';
-import { hangIn } from './endings.ts';
+import { hangIn } from './built-in-checks.ts';
 import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
 import { differences, differencesText, type FinalData, Mask } from './final-data.ts';
-import { Divergence, type Policy, PrefixPolicy, ReplayPolicy } from './guides.ts';
+import { Divergence, type Policy, PrefixPolicy, ReplayPolicy } from './policies.ts';
 import { ATTEMPTS, notRepeatable, takeMove } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
 

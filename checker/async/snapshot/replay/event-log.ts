@@ -4,7 +4,7 @@
  */
 
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';
-import type { Failure } from '../../tasks/endings.ts';
+import type { Failure } from '../../tasks/failures.ts';
 
 export { START } from '../../runtime/virtual-host.ts';
 

@@ -17,7 +17,7 @@ import {
 } from '../../runtime/runtime.ts';
 import { VirtualHost } from '../../runtime/virtual-host.ts';
 import { originalCall } from '../../tasks/driver.ts';
-import { classifyFailure, type ErrorSource, type Failure } from '../../tasks/endings.ts';
+import { classifyFailure, type ErrorSource, type Failure } from '../../tasks/failures.ts';
 import { isServerTask, rejectServerInstance, type ServerTask } from '../../tasks/server-task.ts';
 import type { ClassTable } from '../../tasks/values/class-table.ts';
 import { dataOf, restore, snapshotOf } from '../../tasks/values/snapshot.ts';

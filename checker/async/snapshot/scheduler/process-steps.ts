@@ -7,7 +7,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
-import { type Failure, isViolation } from '../../tasks/endings.ts';
+import { type Failure, isViolation } from '../../tasks/failures.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import type { Fields } from '../../tasks/values/snapshot.ts';
 import type { Fake } from '../fakes/fake.ts';

@@ -13,7 +13,7 @@ import {
   noTaskSucceeds,
   taskWaitsForever,
   violationText,
-} from '../../tasks/endings.ts';
+} from '../../tasks/failures.ts';
 import { noticesWaiting, reactionTo } from '../../tasks/property-reactions.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import { callName, isStatus, pathOf, type TaskStatus } from '../../tasks/status.ts';

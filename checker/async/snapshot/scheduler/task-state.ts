@@ -5,7 +5,7 @@
 
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
-import type { FailureKind } from '../../tasks/endings.ts';
+import type { FailureKind } from '../../tasks/failures.ts';
 import {
   type CallStatuses,
   doneWith,

@@ -5,7 +5,7 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
-import { taskCutOff } from '../../tasks/endings.ts';
+import { taskCutOff } from '../../tasks/failures.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import { lateTimerFindings } from '../../tasks/time.ts';
 import { dependsOnDelay } from './clock-dependence.ts';

@@ -11,7 +11,7 @@ import {
   isViolation,
   noTaskSucceeds,
   violationText,
-} from '../../tasks/endings.ts';
+} from '../../tasks/failures.ts';
 import { type Reaction, reactionTo, stronger } from '../../tasks/property-reactions.ts';
 import { callName, pathOf } from '../../tasks/status.ts';
 import { shortenStatement } from '../../tasks/step-text.ts';
