@@ -34,7 +34,7 @@ export const slotComponents = (keyCounter: KeyCounter): Components => ({
 /** Reads the components of a state and records the read set. */
 export interface Reader {
   /** Returns the id of a component and records the read. */
-  whole(component: number): number;
+  read(component: number): number;
   /** Records a read of a single field. Field 0 stands for the whole component. */
   field(component: number, field: number): void;
   /** Returns the id of a component without recording the read. The caller must record how the value is used. */
@@ -58,8 +58,8 @@ export class RenumberedReader implements Reader {
     this.#offset = offset;
   }
 
-  whole(component: number): number {
-    return this.#reader.whole(this.#stride * component + this.#offset);
+  read(component: number): number {
+    return this.#reader.read(this.#stride * component + this.#offset);
   }
 
   field(component: number, field: number): void {

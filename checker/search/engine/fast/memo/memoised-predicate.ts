@@ -66,7 +66,7 @@ export class PredicateReaders {
 
   /** Returns the index of the process at an argument position, and records the read. */
   processAt(index: number): number {
-    return this.local.whole(this.#processes + index);
+    return this.local.read(this.#processes + index);
   }
 }
 

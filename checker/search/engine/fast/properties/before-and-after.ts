@@ -64,9 +64,7 @@ export class BeforeAndAfter implements Components {
       const counterpart = objects[1 - side]!.get(key);
       // The objects of one name and span have the same type.
       const value =
-        counterpart !== undefined && reader.whole(unchanged) === 1
-          ? (counterpart as Value)
-          : make();
+        counterpart !== undefined && reader.read(unchanged) === 1 ? (counterpart as Value) : make();
       if (typeof value === 'object') objects[side]!.set(key, value);
       return value;
     };

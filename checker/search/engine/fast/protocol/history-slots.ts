@@ -94,7 +94,7 @@ export class HistorySlots {
         checksItself: history.checksItself,
       };
       this.#record = new Memo(this.#events, (reader) => {
-        const event = reader.whole(0);
+        const event = reader.read(0);
         const writes = calls.call(
           modelFunction,
           () =>

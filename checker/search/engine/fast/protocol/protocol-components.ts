@@ -83,7 +83,7 @@ export class ProtocolComponents implements Components {
   local(reader: Reader, component: number): unknown {
     return trackFields(this.#values.localInput(reader.peek(component)), (name) => {
       const field = name === undefined ? undefined : this.#fields.numberOf(name);
-      if (field === undefined) reader.whole(component);
+      if (field === undefined) reader.read(component);
       else reader.field(component, field);
     });
   }
@@ -112,7 +112,7 @@ export class ProtocolComponents implements Components {
   }
 
   faultsSoFar(reader: Reader): World<unknown>['faults'] {
-    return this.#faultStates.countsOf(reader.whole(this.#processes));
+    return this.#faultStates.countsOf(reader.read(this.#processes));
   }
 
   /** The messages in flight, read lazily: a property that destructures them may never use them, or may only test for emptiness. */
@@ -131,7 +131,7 @@ export class ProtocolComponents implements Components {
 
   runtimeOf(reader: Reader, id: ProcessId): RuntimeState | undefined {
     const process = this.#numberOf(id);
-    return process < 0 ? undefined : this.#values.runtimeOf(reader.whole(process));
+    return process < 0 ? undefined : this.#values.runtimeOf(reader.read(process));
   }
 
   ticks(runtime: RuntimeState | undefined, timer: string): number | undefined {
@@ -139,7 +139,7 @@ export class ProtocolComponents implements Components {
   }
 
   isCut(reader: Reader, from: ProcessId, to: ProcessId): boolean {
-    const faultState = reader.whole(this.#processes);
+    const faultState = reader.read(this.#processes);
     const [sender, receiver] = [this.#numberOf(from), this.#numberOf(to)];
     if (sender < 0 || receiver < 0) return false;
     return (this.#faultStates.blockedSenders(faultState, receiver) & (1 << sender)) !== 0;
@@ -165,7 +165,7 @@ export class ProtocolComponents implements Components {
 
   #inbox(reader: Reader, to: number): readonly Envelope[] {
     const values = this.#values;
-    return values.inboxes.envelopesOf(reader.whole(this.inboxOf(to))).map((envelope) => ({
+    return values.inboxes.envelopesOf(reader.read(this.inboxOf(to))).map((envelope) => ({
       from: values.process(values.senderOf(envelope)).id,
       to: values.process(to).id,
       message: values.messageInput(envelope),

@@ -79,9 +79,9 @@ const holds = (
 ): boolean =>
   predicate(components.local(reader, BEFORE), components.local(reader, AFTER), {
     get self() {
-      return values.process(reader.whole(SELF)).id;
+      return values.process(reader.read(SELF)).id;
     },
     get kind() {
-      return KINDS[reader.whole(KIND)]!;
+      return KINDS[reader.read(KIND)]!;
     },
   }) === true;

@@ -255,7 +255,7 @@ class TrackedCollection implements ProxyHandler<object> {
   #readSlot(index: number): unknown {
     const { items } = this.#cache;
     if (index in items) return items[index];
-    const id = this.#reader.whole(this.#source.slot + index);
+    const id = this.#reader.read(this.#source.slot + index);
     items[index] = id === 0 ? ABSENT : this.#source.values.inputOf(id);
     return items[index];
   }

@@ -135,7 +135,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
     const changes = this.#changes;
     if (index < changes.length && changes[index] !== UNCHANGED) return changes[index];
     const { field, reader, copies } = this.#source;
-    const id = reader.whole(field.slot + index);
+    const id = reader.read(field.slot + index);
     if (currentCloner() === undefined) return field.values.valueOf(id);
     copies[index] ??= field.values.inputOf(id);
     return copies[index];

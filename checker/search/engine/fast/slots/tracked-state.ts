@@ -49,7 +49,7 @@ class TrackedState extends TrackedObject {
       });
     const cloner = currentCloner();
     if (keys === undefined) {
-      const id = reader.whole(slot);
+      const id = reader.read(slot);
       return cloner ? this.cached(name, () => values.inputOf(id)) : values.valueOf(id);
     }
     return this.cached(name, () => {

@@ -53,7 +53,7 @@ function writesOfSplit(
       ? handler.changes.map(([key, item]) => writeOf(location, field, [key, item]))
       : pairsOf(slots.writes(location, field.name, value)).slice(0, field.split!.keys.length);
   return pairs
-    .filter(([slot, id]) => reader.whole(slot) !== id)
+    .filter(([slot, id]) => reader.read(slot) !== id)
     .sort(([a], [b]) => a - b)
     .flat();
 }

@@ -45,7 +45,7 @@ test('a memoised function returns the same results as the original, and runs onc
           const answer = run(step, (fact, bit) => {
             const id = reader.peek(fact);
             if (bit) reader.field(fact, 1);
-            else reader.whole(fact);
+            else reader.read(fact);
             read.push(`${fact} ${bit} ${bit ? id % 2 : id}`);
             return bit ? id % 2 : id;
           });

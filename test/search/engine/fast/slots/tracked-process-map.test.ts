@@ -23,7 +23,7 @@ function tracked(): Votes {
     field: { name: 'votes', slot: 0, keys: [p, q, r], split: undefined, values },
     keys: [p, q, r],
     reader: {
-      whole: read,
+      read,
       peek: read,
       field: () => undefined,
       noteSplit: () => undefined,
