@@ -93,17 +93,17 @@ interface Context {
 
 function collectResult(search: ScheduleSearch, context: Context): ExecutorResult {
   const { program, configuration, isComplete, session, isReplay } = context;
-  const { runner, schedules, results: decided } = search;
+  const { runner, schedules, results } = search;
   const { settings } = program;
   const declared = configuration.properties.filter(
-    ({ name, kind }) => !isReplay || kind !== 'reachable' || decided.has(name),
+    ({ name, kind }) => !isReplay || kind !== 'reachable' || results.has(name),
   );
-  const builtIn = [...decided.values()].filter(
+  const builtIn = [...results.values()].filter(
     ({ name }) => !declared.some((property) => property.name === name),
   );
   const isExhaustive = isComplete && !isReplay;
   const witnesses = declared.flatMap(({ name, kind }) =>
-    kind === 'reachable' ? decided.has(name) : [],
+    kind === 'reachable' ? results.has(name) : [],
   );
   const paused = settings.pause > 0 ? [...program.tasks.keys()] : [];
   const faults = isReplay ? [] : LIVE_FAULTS.filter((fault) => settings[fault] > 0);
@@ -121,7 +121,7 @@ function collectResult(search: ScheduleSearch, context: Context): ExecutorResult
     properties: [
       ...builtIn,
       ...declared.map(
-        (property) => decided.get(property.name) ?? undecided(property, isComplete, search),
+        (property) => results.get(property.name) ?? undecided(property, isComplete, search),
       ),
     ],
     findings: [
@@ -159,12 +159,9 @@ function undecided(
 }
 
 /** Whether a task hangs or an `atEnd` fails, which also happens if no client can connect. */
-const isViolatedAtEnd = (
-  { results: decided }: ScheduleSearch,
-  { properties }: Configuration,
-): boolean =>
-  !decided.has(NO_TASK_FAILURE) &&
-  (decided.has(NO_HANG) || properties.some(({ name, atEnd }) => atEnd && decided.has(name)));
+const isViolatedAtEnd = ({ results }: ScheduleSearch, { properties }: Configuration): boolean =>
+  !results.has(NO_TASK_FAILURE) &&
+  (results.has(NO_HANG) || properties.some(({ name, atEnd }) => atEnd && results.has(name)));
 
 /** Code that bypasses its clients has only one interleaving, whose verdict says nothing about races. */
 function rejectIdle({ runner, evaluator: judge }: ScheduleSearch, hasServers: boolean): void {

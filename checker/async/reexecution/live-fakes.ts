@@ -91,7 +91,7 @@ export class LiveFakes {
 
     return {
       byName,
-      instead: (object) => this.#replacementIn(byName, object),
+      replacementFor: (object) => this.#replacementIn(byName, object),
       fetch: (request, send) =>
         send && isForOwnServer(request.url, this.byName)
           ? Promise.resolve(Object(send(request)))

@@ -30,7 +30,7 @@ import { BEGINS } from './step-log.ts';
 /** How a task reaches the live fakes. */
 export interface Clients {
   readonly byName: object;
-  instead(object: object): object | undefined;
+  replacementFor(object: object): object | undefined;
   readonly fetch: LiveHooks['fetch'];
 }
 
@@ -203,7 +203,7 @@ export class Task implements Owner {
     );
   }
 
-  replacementFor = (object: object): object | undefined => this.#clients.instead(object);
+  replacementFor = (object: object): object | undefined => this.#clients.replacementFor(object);
 
   callFake(of: string, method: string, args: readonly unknown[]): unknown {
     const client = Reflect.get(this.#clients.byName, of);

@@ -29,7 +29,9 @@ export const connectTo =
       classesOf: (fakeName) => fakes.get(fakeName)?.classes,
       fakeOf: (fakeName) => fakes.get(fakeName)?.instance,
       sharesResult: (fakeName, method) => fakes.get(fakeName)?.sharesResult(method) === true,
-      instead: new Map(Array.from(replaced, ([object, path]) => [object, memberAt(clients, path)])),
+      replacements: new Map(
+        Array.from(replaced, ([object, path]) => [object, memberAt(clients, path)]),
+      ),
     };
   };
 

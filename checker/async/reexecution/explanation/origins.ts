@@ -17,7 +17,7 @@ const STACK_DEPTH = 50;
 /** A stack, and the one that has created the promise or callback in which it runs. */
 interface Capture {
   readonly error: Error;
-  readonly earlier: Capture | undefined;
+  readonly parent: Capture | undefined;
 }
 
 /** Finds the user's code behind a request. A driver mostly writes in a later callback, so each callback records its stack. That is slow. */
@@ -42,7 +42,7 @@ export class Origins {
     this.#recent = [];
     return () => {
       const chain: Capture[] = [];
-      for (let link: Capture | undefined = current; link; link = link.earlier) chain.push(link);
+      for (let link: Capture | undefined = current; link; link = link.parent) chain.push(link);
       return userFrames([...chain, ...recent.toReversed()].find(isInUserCode)?.error);
     };
   }

@@ -76,7 +76,7 @@ export class BuiltInChecks {
     const failures = outcomes.failures.filter(({ kind }) => kind !== 'fault');
     return outcomes.hasTested || failures.length === 0
       ? [...outcomes.errorFindings(), ...outcomes.constantResults(witnesses)]
-      : [noTaskSucceeds(failures.map(({ diagnosis: ending }) => ending))];
+      : [noTaskSucceeds(failures.map(({ diagnosis }) => diagnosis))];
   }
 }
 

@@ -76,15 +76,15 @@ class FakeExecution {
     for (const { caller, seed, time, ...logged } of state.events ?? [])
       this.#run(logged, { caller: () => caller, seed: () => seed, time: () => time });
     const before = state.events && this.#observe();
-    const jsonBefore = before?.text ?? state.snapshot;
+    const jsonBefore = before?.json ?? state.snapshot;
     let actsFirst = false;
     const { ending: completion, sleeps } = this.#run(event, inputs, () => {
-      actsFirst = this.#observe().text !== jsonBefore;
+      actsFirst = this.#observe().json !== jsonBefore;
     });
     const label = describeEvent(this.#name, event);
     this.#rejectFailures(label, completion);
     const now = this.#observe();
-    const isSame = now.text === jsonBefore && areSame(before, now);
+    const isSame = now.json === jsonBefore && areSame(before, now);
     const { slept, hasReadDate } = this.runtime.host;
     return {
       sleeps,
@@ -154,10 +154,10 @@ class FakeExecution {
 
   /** A generator is read to its end in one step, which is faithful only if reading it has no effects. */
   async #itemsOf(generator: AsyncIterable<unknown>, method: string): Promise<readonly unknown[]> {
-    const before = this.#observe().text;
+    const before = this.#observe().json;
     const items: unknown[] = [];
     for await (const item of generator) if (items.push(item) > MAX_ITEMS) break;
-    if (items.length > MAX_ITEMS || this.#observe().text !== before)
+    if (items.length > MAX_ITEMS || this.#observe().json !== before)
       abortSearch(
         `${this.#name}.${method} is a generator that changes the fake or does not end, but Holds reads all its items in one step. Return the generator function from a getter, and let it call another method for each item.`,
       );
@@ -176,7 +176,7 @@ class FakeExecution {
   #observe(): Observation {
     const captured = this.#data.capture(this.#fake);
     const timers = JSON.stringify([...this.runtime.host.timers.pending()]);
-    return { ...captured, text: JSON.stringify(captured.tree), timers };
+    return { ...captured, json: JSON.stringify(captured.tree), timers };
   }
 
   #outcomeOf(label: string, { value, isError }: Completion, { objects }: Captured): CallOutcome {
@@ -193,7 +193,7 @@ class FakeExecution {
   #next(state: FakeState, event: FakeEvent, inputs: CallInputs, now: Observation) {
     const data = this.#data.dataFrom(now.tree);
     const [, first] = this.runtime.firstTimer() ?? [];
-    if (first === undefined) return { state: { snapshot: now.text }, data };
+    if (first === undefined) return { state: { snapshot: now.json }, data };
     const { caller, seed, time } = inputs;
     const logged = { ...event, caller: caller(), seed: seed(), time: time() };
     const events = [...(state.events ?? []), logged];
@@ -211,7 +211,7 @@ class FakeExecution {
 }
 
 interface Observation extends Captured {
-  readonly text: string;
+  readonly json: string;
   readonly timers: string;
 }
 

@@ -39,7 +39,7 @@ export type CallFake = (of: string, method: string, args: readonly unknown[]) =>
 /** Creates the clients of the fakes, and maps each imported object that a fake replaces to its client. */
 export type Connect = (callFake: CallFake) => {
   readonly clients: object;
-  readonly instead: ReadonlyMap<object, object>;
+  readonly replacements: ReadonlyMap<object, object>;
   readonly classesOf: (fake: string) => ClassTable | undefined;
   readonly fakeOf: (name: string) => object | undefined;
   /** Whether a method has returned objects that its fake also holds. */
@@ -254,7 +254,7 @@ class ProcessReplay implements Runtime {
   }
 
   replacementFor(object: object): object | undefined {
-    return this.#connection?.instead.get(object);
+    return this.#connection?.replacements.get(object);
   }
 
   caller(): string {

@@ -26,7 +26,7 @@ export class ClassTable {
   /** The replay in which a task first passed each class. */
   readonly #firstReplays = new WeakMap<object, object>();
   /** Long snapshots, by their keys. */
-  readonly texts = new Map<string, string>();
+  readonly longSnapshots = new Map<string, string>();
   /** The prototypes whose instances have survived a snapshot. */
   readonly verified = new WeakSet<object>();
 

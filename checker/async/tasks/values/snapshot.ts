@@ -54,7 +54,7 @@ export const isShortPrimitive = (value: unknown): boolean =>
     ? value.length < MAX_LENGTH
     : Object(value) !== value && typeof value !== 'symbol' && !Object.is(value, -0);
 
-export function snapshotFrom(tree: Tree, { texts: longSnapshots }: ClassTable): Snapshot {
+export function snapshotFrom(tree: Tree, { longSnapshots }: ClassTable): Snapshot {
   const text = JSON.stringify(tree);
   if (text.length < MAX_LENGTH) return { [JSON_FIELD]: text };
   let key = `${text.length} ${hashOf(text)}`;
@@ -90,7 +90,7 @@ function abridge(tree: Tree, depth = 0): Tree {
 export function restore(snapshot: unknown, classes = GLOBAL_CLASSES): unknown {
   if (!isSnapshot(snapshot)) return snapshot;
   const key = snapshot[KEY_FIELD];
-  const text = key === undefined ? snapshot[JSON_FIELD] : classes.texts.get(key);
+  const text = key === undefined ? snapshot[JSON_FIELD] : classes.longSnapshots.get(key);
   if (text === undefined) throw new ModelError('a long value is unknown in this process.');
   return rebuild(JSON.parse(text), classes);
 }
