@@ -129,13 +129,13 @@ function collectFindings(
   const isConstant = properties.map(
     (_, index) => states > 1 && compiled.propertyChecker.readsConstants(index),
   );
-  const failureTrace = failure && { error: failure, walk: traceToFailure(search, failure) };
+  const failureTrace = failure && { error: failure, trace: traceToFailure(search, failure) };
   const traces = new Map(
     search.found.map((finding) => [finding.property, traceToFinding(search, finding)]),
   );
   return {
     ...(failureTrace && {
-      failure: { error: failureTrace.error, path: paths.toFailure(failureTrace.walk) },
+      failure: { error: failureTrace.error, path: paths.toFailure(failureTrace.trace) },
     }),
     decisions: properties.map(({ kind }, property): EngineDecision => {
       const trace = traces.get(property);

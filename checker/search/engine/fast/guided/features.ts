@@ -1,7 +1,7 @@
 /**
  * Extracts the features of a state: hashes of single processes, of pairs of processes, and of one field across all processes (a column). A
  * guided search prefers states with features that it has rarely seen. Each process comes as an abstraction with two hashes: `content`, and
- * the coarser `shape`, which omits numbers.
+ * `coarseHash`, which omits numbers.
  */
 
 import type { FeatureKind } from '../../strategies.ts';

@@ -107,8 +107,8 @@ export class StateRecords {
   }
 
   /**
-   * Features are counted separately in each context (the history's `shape`, a hash that omits numbers), so that progress such as a first
-   * commit makes everything worth trying again.
+   * Features are counted separately in each context (a coarse hash of the history variable), so that progress such as a first commit makes
+   * everything worth trying again.
    */
   contextOf(number: number): number {
     const { data } = this.#ints;
