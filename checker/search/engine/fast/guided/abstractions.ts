@@ -22,7 +22,7 @@ interface FieldValue {
 export interface Abstraction {
   readonly content: number;
   /** Also omits numbers, except for whether they are positive. Strings, flags and the sizes of collections remain. */
-  readonly shape: number;
+  readonly coarseHash: number;
   readonly fields: readonly FieldValue[];
 }
 
@@ -52,14 +52,14 @@ export class Abstractions {
   }
 
   #abstractionOf(part: GuidedPart, state: Int32Array): Abstraction {
-    let [content, shape] = [0, 0];
+    let [content, coarseHash] = [0, 0];
     const fields = part.fieldsIn(state).map(([name, json]) => {
       const column = this.#columnOf(`${part.role}.${name}`);
       content += mix(hashOf(json, hashNumber, part.id), column);
-      shape += mix(hashOf(json, isPositive, part.id), column);
+      coarseHash += mix(hashOf(json, isPositive, part.id), column);
       return this.#fieldValue(column, json);
     });
-    return { content: mix(content, 0), shape: mix(shape, 0), fields };
+    return { content: mix(content, 0), coarseHash: mix(coarseHash, 0), fields };
   }
 
   #columnOf(name: string): number {

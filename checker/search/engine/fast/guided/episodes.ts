@@ -48,7 +48,7 @@ export class Episodes implements OpenStates {
     this.#initialCount ??= search.size;
     const next = search.size >= this.#end ? this.#remainingEpisodes.shift() : undefined;
     if (next !== undefined) {
-      search.forgetVisited();
+      search.clearVisited();
       this.#end += next.states;
       this.#current = new RarestFirst(this.#context, next.heuristic);
       for (let state = 0; state < this.#initialCount; state++) this.#current.push(state);

@@ -15,13 +15,13 @@ export type Extractors = Readonly<Record<FeatureKind, Features>>;
 
 /** Creates the extractor for each kind of feature. They cache their results, so they serve one model only. */
 export const featureExtractors = (): Extractors => ({
-  processes: processShapes,
+  processes: processHashes,
   pairs: pairContents,
   columns: columnPatterns(),
 });
 
-const processShapes: Features = (parts, into) => {
-  for (let index = 0; index < parts.length; index++) into[index] = parts[index]!.shape;
+const processHashes: Features = (parts, into) => {
+  for (let index = 0; index < parts.length; index++) into[index] = parts[index]!.coarseHash;
   return parts.length;
 };
 

@@ -65,7 +65,7 @@ export class StateRecords {
     for (let part = 0; HISTORY + part < this.#width; part++) {
       const index = this.#abstractions.indexOf(state, part);
       data[offset + HISTORY + part] = index;
-      hash = (hash + (part === 0 ? mix(all[index]!.shape, 0) : all[index]!.content)) | 0;
+      hash = (hash + (part === 0 ? mix(all[index]!.coarseHash, 0) : all[index]!.content)) | 0;
     }
     data[offset + IS_OPEN] = 1;
     data[offset + FEATURE_HASH] = hash;
@@ -113,7 +113,10 @@ export class StateRecords {
   contextOf(number: number): number {
     const { data } = this.#ints;
     const index = number * this.#width;
-    return mix(this.#abstractions.all[data[index + HISTORY]!]!.shape, data[index + HAS_CRASHED]!);
+    return mix(
+      this.#abstractions.all[data[index + HISTORY]!]!.coarseHash,
+      data[index + HAS_CRASHED]!,
+    );
   }
 
   /** The next call overwrites the result. */

@@ -40,7 +40,7 @@ export interface Reader {
   /** Returns the id of a component without recording the read. The caller must record how the value is used. */
   peek(component: number): number;
   /** Records the use of a split collection (one with a slot per key), on which a result can depend without reading any of its slots. */
-  noteSplit(): void;
+  recordSplit(): void;
   /** The read-tracking object that has this name and stands for `count` components. The two states of a step share it if they agree in these. */
   objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value;
 }
@@ -70,8 +70,8 @@ export class RenumberedReader implements Reader {
     return this.#reader.peek(this.#stride * component + this.#offset);
   }
 
-  noteSplit(): void {
-    this.#reader.noteSplit();
+  recordSplit(): void {
+    this.#reader.recordSplit();
   }
 
   objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value {

@@ -162,7 +162,7 @@ export function addEntry(
   const newReads = knownReads.every((read, index) => reads[index] === read)
     ? reads.slice(knownReads.length)
     : reads.filter((read) => !knownReads.includes(read));
-  noteReads(tree, newReads);
+  recordReads(tree, newReads);
   for (const read of newReads) {
     node = addChild(tree, node, id, read);
     id = idOf(read);
@@ -171,7 +171,7 @@ export function addEntry(
 }
 
 /** Records the components that a call has read, without adding an entry. */
-export function noteReads(tree: DecisionTree, reads: readonly number[]): void {
+export function recordReads(tree: DecisionTree, reads: readonly number[]): void {
   for (const read of reads) addRead(tree.reads, componentIn(read));
 }
 

@@ -7,7 +7,7 @@ import { crc32 } from 'node:zlib';
 export const internCounter = { count: 0, sum: 0 };
 
 /** Records that a value with this key has been interned. */
-export function noteInterned(key: string): void {
+export function recordInterned(key: string): void {
   internCounter.count++;
   internCounter.sum = crc32(key, internCounter.sum);
 }

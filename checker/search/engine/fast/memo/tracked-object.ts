@@ -15,11 +15,11 @@ export abstract class TrackedObject implements ProxyHandler<object> {
   protected abstract valueOf(name: string): unknown;
 
   /** Caches a computed field, so that reading it twice gives the same object. */
-  protected cached(name: string, make: () => unknown): unknown {
+  protected cached(name: string, compute: () => unknown): unknown {
     this.#values ??= new Map();
     const cachedValue = this.#values.get(name);
     if (cachedValue !== undefined) return cachedValue;
-    const value = make();
+    const value = compute();
     this.#values.set(name, value);
     return value;
   }

@@ -20,13 +20,13 @@ const MAX_STEPS_WITHOUT_NEW_STATE = 2 ** 18;
 /** The numbers of transitions after which no further walk begins: in total, and since the last new state . */
 interface WalkLimits {
   readonly steps: number;
-  readonly fruitless: number;
+  readonly stepsSinceNewState: number;
 }
 
 /** A round of a guided search takes no more steps than it may find states. */
 export const walkLimitsOf = ({ limits, isPartial }: SearchOptions): WalkLimits => ({
   steps: (isPartial && limits.states) || Infinity,
-  fruitless:
+  stepsSinceNewState:
     limits.states !== undefined && limits.seconds === undefined
       ? MAX_STEPS_WITHOUT_NEW_STATE
       : Infinity,
@@ -61,7 +61,8 @@ export function* randomWalk(
   let steps = 0;
   let stepsSinceNewState = 0;
   let sinceYield = 0;
-  const isWithinLimits = () => steps < limits.steps && stepsSinceNewState < limits.fruitless;
+  const isWithinLimits = () =>
+    steps < limits.steps && stepsSinceNewState < limits.stepsSinceNewState;
   while (!search.isOver && terminalStarts.size < starts && isWithinLimits()) {
     const start = random(starts);
     const previousSize = search.size;

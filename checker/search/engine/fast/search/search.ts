@@ -196,9 +196,9 @@ export class Search implements Stoppable {
   }
 
   /** Empties the visited set. A state that is found again gets another number, and counts again. */
-  forgetVisited(): void {
+  clearVisited(): void {
     this.#visited.clear();
-    this.expander.forgetRecent();
+    this.expander.clearRecent();
   }
 
   /** Computes the fingerprint of a state, and leaves its row at `expander.rows`. */

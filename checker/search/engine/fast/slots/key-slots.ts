@@ -9,7 +9,7 @@ import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import { arrayProblem, collectionProblem } from '../../../../language/values/malformed-values.ts';
 import { toStateValue } from '../../../../language/values/state-value.ts';
 import type { KeyCounter } from '../memo/components.ts';
-import { noteInterned } from '../memo/intern-counter.ts';
+import { recordInterned } from '../memo/intern-counter.ts';
 
 export type CollectionEntry = readonly [key: unknown, item: unknown];
 
@@ -83,7 +83,7 @@ export class KeySlots {
         ? existing
         : UNSUITABLE;
     if (this.keys.length === this.capacity) return FULL;
-    noteInterned(canonicalKey(key));
+    recordInterned(canonicalKey(key));
     if (isComparedByIdentity(key)) return UNSUITABLE;
     const frozen = toStateValue(key);
     const index = this.keys.push(frozen) - 1;

@@ -42,7 +42,7 @@ class TrackedState extends TrackedObject {
     const { keys, slot, values, split } = field;
     if (split)
       return this.cached(name, () => {
-        reader.noteSplit();
+        reader.recordSplit();
         return reader.objectOf(name, slot, split.capacity, () =>
           trackedCollection({ slot, split, values }, reader),
         );

@@ -20,7 +20,7 @@ function abstractionsOf(values: readonly Json[]) {
   const { all } = abstractions;
   return {
     contents: classesOf(all.map(({ content }) => content)),
-    shapes: classesOf(all.map(({ shape }) => shape)),
+    shapes: classesOf(all.map(({ coarseHash: shape }) => shape)),
   };
 }
 

@@ -26,7 +26,7 @@ function tracked(): Votes {
       read,
       peek: read,
       field: () => undefined,
-      noteSplit: () => undefined,
+      recordSplit: () => undefined,
       objectOf: <Value>(_name: string, _first: number, _count: number, make: () => Value) => make(),
     },
     copies: [],
