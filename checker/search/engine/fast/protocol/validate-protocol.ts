@@ -26,21 +26,21 @@ function validateRoles(
   const references = [
     ...properties.flatMap(({ name, predicate, trigger = predicate }) =>
       [predicate, trigger].map((part) => ({
-        subject: `property "${name}"`,
+        what: `property "${name}"`,
         role: 'role' in part ? part.role : undefined,
       })),
     ),
     ...bounds.map((bound) => ({
-      subject: `bound "${bound.name}"`,
+      what: `bound "${bound.name}"`,
       role: bound.measure.over === 'each' ? bound.measure.role : undefined,
     })),
-    ...Object.keys(history?.note ?? {}).map((role) => ({ subject: 'the history', role })),
+    ...Object.keys(history?.note ?? {}).map((role) => ({ what: 'the history', role })),
     ...rolesNamed(environment),
   ];
   const unknown = references.find(({ role }) => role !== undefined && !Object.hasOwn(roles, role));
   if (unknown !== undefined) {
     throw new ModelError(
-      `${name}: ${unknown.subject} names role ${unknown.role}, which does not exist. The roles are: ${Object.keys(roles).join(', ')}.`,
+      `${name}: ${unknown.what} names role ${unknown.role}, which does not exist. The roles are: ${Object.keys(roles).join(', ')}.`,
     );
   }
 }
