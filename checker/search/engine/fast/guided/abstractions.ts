@@ -21,7 +21,9 @@ interface FieldValue {
  */
 export interface Abstraction {
   readonly content: number;
-  /** Also omits numbers, except for whether they are positive. Strings, flags and the sizes of collections remain. */
+  /**
+   * Unlike `content`, this also omits numbers, except for whether they are positive. Strings, flags and the sizes of collections remain.
+   */
   readonly coarseHash: number;
   readonly fields: readonly FieldValue[];
 }

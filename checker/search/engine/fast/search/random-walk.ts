@@ -17,7 +17,7 @@ const DEFAULT_LENGTH = 1000;
 /** Walks with only a state limit end after this many transitions without a new state, because the model may have fewer states than that. */
 const MAX_STEPS_WITHOUT_NEW_STATE = 2 ** 18;
 
-/** The numbers of transitions after which no further walk begins: in total, and since the last new state . */
+/** The numbers of transitions after which no further walk begins: in total, and since the last new state. */
 interface WalkLimits {
   readonly steps: number;
   readonly stepsSinceNewState: number;

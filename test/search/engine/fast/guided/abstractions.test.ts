@@ -24,7 +24,7 @@ function abstractionsOf(values: readonly Json[]) {
   };
 }
 
-test('a shape keeps sizes, strings and whether a number is positive', () => {
+test('a coarse hash keeps sizes, strings and whether a number is positive', () => {
   expect(abstractionsOf([[1, 2], [2, 1], [3, 4], [0, 4], [1], 'leader', 'follower'])).toEqual({
     contents: [0, 0, 2, 3, 4, 5, 6],
     shapes: [0, 0, 0, 3, 4, 5, 6],
