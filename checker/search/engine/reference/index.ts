@@ -63,7 +63,7 @@ export const referenceEngine: Engine = {
     const failure = await awaitFailure(runWithin(options, search, slices()), search);
     const complete =
       failure === undefined && search.stopped === undefined && !isEnough([...search.found.keys()]);
-    const { states, transitions, depth, stopped, prunedCounts, taken: actionCounts } = search;
+    const { states, transitions, depth, stopped, prunedCounts, taken } = search;
     const decisionOn = (number: number): EngineDecision => {
       const execution = search.found.get(number);
       if (execution !== undefined) return { kind: 'found', path: pathOf(execution) };
@@ -88,12 +88,10 @@ export const referenceEngine: Engine = {
       sent: search.sent,
       // The canonical keys, which are strings, take most of the memory.
       bytesPerState: search.keyLengths / Math.max(1, states + search.frontier),
-      actions: [...new Set([...actionNames(configuration), ...actionCounts.keys()])].map(
-        (name) => ({
-          name,
-          taken: actionCounts.get(name) ?? 0,
-        }),
-      ),
+      actions: [...new Set([...actionNames(configuration), ...taken.keys()])].map((name) => ({
+        name,
+        taken: taken.get(name) ?? 0,
+      })),
       decisions: properties.map((_, number) => decisionOn(number)),
     };
   },
