@@ -164,9 +164,9 @@ const isViolatedAtEnd = ({ results }: ScheduleSearch, { properties }: Configurat
   (results.has(NO_HANG) || properties.some(({ name, atEnd }) => atEnd && results.has(name)));
 
 /** Code that bypasses its clients has only one interleaving, whose verdict says nothing about races. */
-function rejectIdle({ runner, evaluator: judge }: ScheduleSearch, hasServers: boolean): void {
+function rejectIdle({ runner, evaluator }: ScheduleSearch, hasServers: boolean): void {
   if (runner.hasRequests || runner.hasTimers) return;
-  const errors = evaluator.endings.findings().map(({ seen }) => ` ${seen}`);
+  const errors = evaluator.builtIns.findings().map(({ seen }) => ` ${seen}`);
   throw new ModelError(
     hasServers
       ? `no task made a request that Holds could see, so nothing was tested.${errors.join('')} Check the URL and the password of the code's client, that the tasks await their queries, and that the driver is neither mocked nor native.`

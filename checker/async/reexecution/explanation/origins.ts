@@ -52,7 +52,7 @@ export class Origins {
     Error.stackTraceLimit = STACK_DEPTH;
     const capture = {
       error: new Error(),
-      earlier: hooks && this.#byResource.get(hooks.executionAsyncResource()),
+      parent: hooks && this.#byResource.get(hooks.executionAsyncResource()),
     };
     Error.stackTraceLimit = stackTraceLimit;
     this.#recent.push(capture);
