@@ -77,9 +77,9 @@ class FakeExecution {
       this.#run(logged, { caller: () => caller, seed: () => seed, time: () => time });
     const before = state.events && this.#observe();
     const jsonBefore = before?.json ?? state.snapshot;
-    let actsFirst = false;
+    let writesBeforeSleep = false;
     const { ending: completion, sleeps } = this.#run(event, inputs, () => {
-      actsFirst = this.#observe().json !== jsonBefore;
+      writesBeforeSleep = this.#observe().json !== jsonBefore;
     });
     const label = describeEvent(this.#name, event);
     this.#rejectFailures(label, completion);
@@ -89,7 +89,7 @@ class FakeExecution {
     return {
       sleeps,
       slept,
-      writesBeforeSleep: actsFirst,
+      writesBeforeSleep,
       hasReadDate,
       isSynchronous: this.#isSynchronous,
       returnsPromise: this.#returnsPromise,

@@ -43,13 +43,15 @@ export function effectOfCall(
   if (waiting?.outcome) return readEffect(waiting.outcome);
   const execution = runner.run();
   if (isPollWithDeadline(execution, runner)) return effectOfPoll(waiting, runner);
-  const { outcome, next, slept, writesBeforeSleep: actsFirst, returnsPromise } = execution;
+  const { outcome, next, slept, writesBeforeSleep, returnsPromise } = execution;
   if (outcome === undefined) return undefined;
   const changes = runner.changesOf(execution);
   const effect = { changes, isRead: next === undefined, outcome, returnsPromise };
   if (waiting || slept <= LATENCY) return effect;
   const span = { since: runner.time(), until: runner.time() + slept };
-  const slow = actsFirst ? waitingEffect({ ...span, outcome }, changes) : waitingEffect(span);
+  const slow = writesBeforeSleep
+    ? waitingEffect({ ...span, outcome }, changes)
+    : waitingEffect(span);
   return { ...effect, slow };
 }
 
