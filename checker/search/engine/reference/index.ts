@@ -51,8 +51,8 @@ export const referenceEngine: Engine = {
     };
     const { prefix } = options;
     function* slices() {
-      const execution = search.run(prefix && replayPath(configuration, prefix).map(lastStateOf));
-      while (!runAttributed(location, () => execution.next()).done) {
+      const iterator = search.run(prefix && replayPath(configuration, prefix).map(lastStateOf));
+      while (!runAttributed(location, () => iterator.next()).done) {
         if (search.states >= maxStates) search.stop('states');
         if (search.depth >= maxDepth) search.stop('depth');
         if (search.stopped !== undefined || isEnough([...search.found.keys()])) return;
