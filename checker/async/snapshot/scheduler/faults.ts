@@ -57,7 +57,7 @@ function crashSteps(process: Process, state: State): readonly TaskStep[] {
       : [{ words: () => `${words()}, then crashes`, reads, changes: { ...effect, ...down } }],
   );
   return [{ words: () => 'crashes', changes: down }, ...afterEffects].map((step) =>
-    process.disconnect(live, step),
+    process.dropConnections(live, step),
   );
 }
 

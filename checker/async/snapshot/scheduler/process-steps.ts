@@ -142,7 +142,7 @@ export class Process {
       ...(hasFailure && { hasFailure }),
     };
     const changed = withShared(state, step, shared);
-    return snapshot.died === undefined ? changed : this.disconnect(live, changed);
+    return snapshot.died === undefined ? changed : this.dropConnections(live, changed);
   }
 
   /**
@@ -213,7 +213,7 @@ export class Process {
    * Completes a step in which the process crashes or dies. The fakes that observe crashes learn of it, and take no more of its timed-out
    * requests (`strays`).
    */
-  disconnect({ state, time }: LiveProcess, step: TaskStep): TaskStep {
+  dropConnections({ state, time }: LiveProcess, step: TaskStep): TaskStep {
     const observers = [...this.fakes].filter(([, fake]) => fake.observesCrashes);
     if (observers.length === 0) return step;
     const context = { caller: this.name, id: 'crash', now: () => START + time() };
