@@ -1,7 +1,7 @@
 import { availableParallelism, cpus } from 'node:os';
 import { Command } from 'commander';
 import { UsageError } from '../../checker/language/errors.ts';
-import { counted } from '../../checker/output/report/numbers.ts';
+import { pluralise } from '../../checker/output/report/numbers.ts';
 import { checkOut, compare, HEADER, rowOf, together } from './against.ts';
 import { CASES } from './cases.ts';
 import { DEEP_BUG_NAMES, measureDeepBugs } from './deep-bugs.ts';
@@ -108,7 +108,7 @@ async function measureWorkers(cases: Cases, workers: readonly number[]): Promise
   say(
     row(
       'seconds',
-      workers.map((one) => counted(one, 'worker')),
+      workers.map((one) => pluralise(one, 'worker')),
     ),
   );
   await each(cases, secondsOf, row);

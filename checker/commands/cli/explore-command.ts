@@ -11,8 +11,8 @@ import { explorerPage } from '../../output/explorer/html.ts';
 import type { FindResponse } from '../../output/explorer/page-data.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
 import { locateHandlers } from '../../output/explorer/sources.ts';
-import { emptyWalk, type Walk, walkFromText } from '../../output/explorer/walk.ts';
-import { walkOfTrace } from '../../output/explorer/walk-of-trace.ts';
+import { type ExplorerPath, emptyPath, pathFromText } from '../../output/explorer/walk.ts';
+import { pathOfTrace } from '../../output/explorer/walk-of-trace.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
@@ -42,7 +42,7 @@ export async function runExplore(
       const error =
         loadErrors.map(({ message }) => message).join('\n') || toCheckError(thrown).message;
       if (loadErrors.length === 0) io.err.write(`${escapeInvisibleInLines(error)}\n`);
-      const data = { start: emptyWalk(request), found: [], sources: { handlers: {}, files: {} } };
+      const data = { start: emptyPath(request), found: [], sources: { handlers: {}, files: {} } };
       return { specs: [], bundle: await io.bundle([]), data, error };
     },
   );
@@ -54,7 +54,7 @@ export async function runExplore(
     if (path === '/') return page;
     if (path === '/status') return JSON.stringify(status);
     if (path !== '/find') return undefined;
-    const search = searches.then(() => findTrace(walkFromText(query), specs, request, context));
+    const search = searches.then(() => findTrace(pathFromText(query), specs, request, context));
     searches = search.catch(() => {});
     return JSON.stringify(await search);
   }, request.port);
@@ -77,11 +77,11 @@ async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io:
 }
 
 /** An empty walk in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
-function initialWalk(request: ExploreRequest, loaded: LoadedSpecs): Walk {
+function initialWalk(request: ExploreRequest, loaded: LoadedSpecs): ExplorerPath {
   const [spec] = selectSpecs(loaded, request.spec).specs;
   if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);
   const { scope = scopesOf(spec, false)[0] } = request;
-  return emptyWalk(configure(spec, { ...request, scope }));
+  return emptyPath(configure(spec, { ...request, scope }));
 }
 
 /** The walk of a counterexample file. @throws UsageError if the model no longer allows this execution */
@@ -89,7 +89,7 @@ function savedWalk(
   { spec: file, restarted }: ExploreRequest,
   { specs }: LoadedSpecs,
   io: Io,
-): Walk {
+): ExplorerPath {
   const trace = readTrace(file, io.files);
   const spec = specNamed(specs, trace.spec);
   const variant = trace.variant ?? undefined;
@@ -98,10 +98,10 @@ function savedWalk(
   const configuration = configure(spec, { variant, set });
   // A replay migrates a trace of an earlier format.
   const replayed = isLegacyAsyncTrace(trace, configuration) && replayTrace(trace, configuration);
-  const walk = walkOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);
+  const walk = pathOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);
   if (walk !== undefined) return walk;
   // The open page replays what is left of the trace.
-  if (restarted) return emptyWalk(configuration);
+  if (restarted) return emptyPath(configuration);
   throw new UsageError(
     `The trace in ${file} no longer matches the model. To see the differences, run npm run replay ${file}`,
   );
@@ -109,7 +109,7 @@ function savedWalk(
 
 /** Searches for the property that a walk shows: first in the scope of the walk, then in the others. */
 async function findTrace(
-  walk: Walk,
+  walk: ExplorerPath,
   specs: readonly Spec[],
   request: ExploreRequest,
   context: CommandContext,
@@ -132,7 +132,7 @@ async function findTrace(
       ),
     );
     const trace = result.properties.map(traceOf).find((found) => found !== undefined);
-    const found = trace && (await runInMacrotask(() => walkOfTrace(configuration, trace)));
+    const found = trace && (await runInMacrotask(() => pathOfTrace(configuration, trace)));
     if (found !== undefined) return { found };
     if (!result.complete)
       return {

@@ -2,7 +2,7 @@
 
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { clip } from '../../output/report/layout.ts';
-import { count, counted, duration, perSecond } from '../../output/report/numbers.ts';
+import { count, duration, perSecond, pluralise } from '../../output/report/numbers.ts';
 import type { DiskProgress, SearchProgress } from '../../search/engine/result.ts';
 import type { Output } from '../io/io.ts';
 import type { QueueCounts } from '../queue/submit.ts';
@@ -66,7 +66,7 @@ export class ProgressDisplay {
 
 /** The progress of the searches in a queue. */
 export function formatQueueProgress({ submitted, finished, hasStarted }: QueueCounts): string {
-  const line = `${count(finished)} of ${counted(submitted, 'search', 'searches')}`;
+  const line = `${count(finished)} of ${pluralise(submitted, 'search', 'searches')}`;
   return hasStarted
     ? line
     : `${line}. No worker has started yet. Start one with npm run worker -- --queue URL`;
@@ -82,7 +82,7 @@ function formatDiskProgress({ megabytes, share, secondsLeft, isRestoring }: Disk
 /** The progress in one line, with the rate since `first`; with the rate from the start if `first` is `now`. */
 function formatProgress(now: SearchProgress, first: SearchProgress | undefined): string {
   if (now.isCheckingLiveness)
-    return `Checking liveness on the ${counted(now.states, 'state')} found so far. Press Ctrl-C to skip this.`;
+    return `Checking liveness on the ${pluralise(now.states, 'state')} found so far. Press Ctrl-C to skip this.`;
   const last = first === now ? undefined : first;
   // In a search on disk the number of states can fall, when duplicates are removed.
   const states = Math.max(0, now.states - (last?.states ?? 0));
@@ -91,9 +91,9 @@ function formatProgress(now: SearchProgress, first: SearchProgress | undefined):
   if (now.completedCost !== undefined)
     return [
       duration(now.seconds),
-      counted(now.states, 'execution'),
+      pluralise(now.states, 'execution'),
       `+${count(perSecond(states, seconds))}/s`,
-      `now with ${counted(now.completedCost + 1, 'preemption or fault', 'preemptions or faults')}`,
+      `now with ${pluralise(now.completedCost + 1, 'preemption or fault', 'preemptions or faults')}`,
       `${count(now.frontier)} queued`,
     ].join('  ');
   return [

@@ -26,8 +26,8 @@ import {
   type CheckReport,
   type Continuation,
   continuationOf,
+  exceedsDeclaredLimit,
   failureToShow,
-  missesDeclaredLimit,
   missingWitnesses,
 } from '../../output/report/outcome.ts';
 import {
@@ -233,7 +233,7 @@ function toChecked(report: CheckReport, showsAllSteps: boolean): Checked {
   return {
     outcome: result.outcome,
     states: result.states,
-    ...(declaredLimit && missesDeclaredLimit(report) && { missedLimit: declaredLimit }),
+    ...(declaredLimit && exceedsDeclaredLimit(report) && { missedLimit: declaredLimit }),
     ...(continuation && { from: continuation }),
     ...(result.reexecution && { reexecution: result.reexecution }),
     ...(result.isCovering && { isCovering: true }),

@@ -10,7 +10,7 @@ import { traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { diagnosticText } from '../../output/report/diagnostics.ts';
 import { wrapLines } from '../../output/report/layout.ts';
-import { counted } from '../../output/report/numbers.ts';
+import { pluralise } from '../../output/report/numbers.ts';
 import {
   declaredLimitText,
   isUntested,
@@ -188,7 +188,7 @@ function formatResult(result: Checked, spec: Spec): string {
     return `no property is violated, but these witnesses were never reached: ${unreached.join(', ')}.`;
   if (isUntested(result)) return 'no property is violated, but nothing was tested.';
   const { length } = warningsOf(result);
-  return `holds in all ${size}${length === 0 ? '' : `, with ${counted(length, 'warning')}`}.`;
+  return `holds in all ${size}${length === 0 ? '' : `, with ${pluralise(length, 'warning')}`}.`;
 }
 
 /** A step on a real server may change many wide rows. They have an indented line of their own, whereas a statement is best read unbroken. */

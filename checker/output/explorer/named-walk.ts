@@ -5,20 +5,20 @@
 
 import { stringifyJson } from '../../language/values/canonical.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
-import type { Position } from './position.ts';
-import type { WalkReplayer } from './replayed-walk.ts';
-import { emptyWalk, stepTo, type Walk } from './walk.ts';
+import type { StateNode } from './position.ts';
+import type { PathReplayer } from './replayed-walk.ts';
+import { type ExplorerPath, emptyPath, stepTo } from './walk.ts';
 
-export interface NamedWalk {
-  readonly walk: Walk;
+export interface NamedPath {
+  readonly walk: ExplorerPath;
   /** The first entry is the initial state. Several transitions may share a name: the step was the one at index `rank`, out of `total`. */
   readonly steps: readonly { name: string; state: string; rank: number; total: number }[];
 }
 
-export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undefined {
+export function withNames(replayer: PathReplayer, walk: ExplorerPath): NamedPath | undefined {
   const replayed = replayer.replay(walk);
   if (typeof replayed === 'string') return undefined;
-  const steps = replayed.path.map((position) => {
+  const steps = replayed.nodes.map((position) => {
     const step = position.execution.steps.at(-1);
     const name = step === undefined ? 'the initial state' : descriptionOf(step.transition);
     const { previous, json } = position;
@@ -36,11 +36,11 @@ export function withNames(replayer: WalkReplayer, walk: Walk): NamedWalk | undef
 }
 
 /** Replays a walk in a changed model, up to the first step that no longer applies. Returns undefined if the model cannot be built. */
-export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk) {
-  const model = replayer.replay(emptyWalk(walk));
+export function renumberPath(replayer: PathReplayer, { walk, steps }: NamedPath) {
+  const model = replayer.replay(emptyPath(walk));
   if (typeof model === 'string') return undefined;
   const indices: number[] = [];
-  let position: Position | undefined;
+  let position: StateNode | undefined;
   for (const { name, state, rank, total } of steps) {
     const candidates = position ? successorsNamed(position, name) : [...model.starts.entries()];
     const sameState = candidates.find(([, { json }]) => stringifyJson(json) === state);
@@ -50,7 +50,7 @@ export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk)
     position = match[1];
   }
   const [[start = 0, ...choices], lostStep] = [indices, steps[indices.length]];
-  const prefix = stepTo({ ...(lostStep ? emptyWalk(walk) : walk), start, choices }, walk.taken);
+  const prefix = stepTo({ ...(lostStep ? emptyPath(walk) : walk), start, choices }, walk.taken);
   const step = `step ${indices.length} of ${steps.length - 1} (${lostStep?.name})`;
   return {
     walk: prefix,
@@ -59,7 +59,7 @@ export function renumberWalk(replayer: WalkReplayer, { walk, steps }: NamedWalk)
 }
 
 /** The positions (states, with their executions) after the transitions with this name, each with the index of its transition. */
-const successorsNamed = (from: Position, name: string) =>
+const successorsNamed = (from: StateNode, name: string) =>
   from.enabled
     .filter(({ successor }) => descriptionOf(successor.transition) === name)
     .map(({ number }) => [number, from.after(number)!] as const);

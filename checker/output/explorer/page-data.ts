@@ -1,14 +1,14 @@
 /** The data that the command line sends to the explorer's browser page, embedded in the HTML or as responses of its server. */
 
 import type { SourceLocation } from '../../language/findings/source-location.ts';
-import type { Walk } from './walk.ts';
+import type { ExplorerPath } from './walk.ts';
 
 /** The JSON that is embedded in the page, beside the bundled models and specs. */
 export interface PageData {
   /** The walk (a path through the state space, as transition indices) to show first, unless the URL contains one. */
-  readonly start: Walk;
+  readonly start: ExplorerPath;
   /** The counterexamples and witnesses that a search has already found. */
-  readonly found: readonly Walk[];
+  readonly found: readonly ExplorerPath[];
   /** The report of the check, if the page is one. */
   readonly report?: { readonly headline: string; readonly text: string };
   readonly sources: HandlerSources;
@@ -30,4 +30,4 @@ export interface Status {
 }
 
 /** The server's response to a search for a property: a counterexample or witness (`found`), or why there is none (`none`). */
-export type FindResponse = { readonly found: Walk } | { readonly none: string };
+export type FindResponse = { readonly found: ExplorerPath } | { readonly none: string };

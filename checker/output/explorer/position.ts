@@ -41,17 +41,17 @@ export interface PropertyStatus {
 }
 
 /** A state, with the execution that led to it. Its successors are computed on first use. */
-export class Position {
+export class StateNode {
   readonly configuration: Configuration;
   readonly execution: ModelExecution;
   /** The position one step before; undefined at the start. */
-  readonly previous: Position | undefined;
-  readonly #next = new Map<number, Position>();
+  readonly previous: StateNode | undefined;
+  readonly #next = new Map<number, StateNode>();
   #json: StateJson | undefined;
   #choices: readonly NextStep[] | string | undefined;
   #evaluations: readonly PropertyStatus[] | undefined;
 
-  constructor(configuration: Configuration, execution: ModelExecution, previous?: Position) {
+  constructor(configuration: Configuration, execution: ModelExecution, previous?: StateNode) {
     this.configuration = configuration;
     this.execution = execution;
     this.previous = previous;
@@ -77,12 +77,12 @@ export class Position {
   }
 
   /** The position after the choice with this index; undefined if there is none, or a bound prunes it. */
-  after(choice: number): Position | undefined {
+  after(choice: number): StateNode | undefined {
     const cached = this.#next.get(choice);
     if (cached !== undefined || typeof this.choices === 'string') return cached;
     const nextStep = this.choices[choice];
     if (nextStep === undefined || nextStep.prunedBy !== undefined) return undefined;
-    const next = new Position(
+    const next = new StateNode(
       this.configuration,
       withStep(this.execution, nextStep.successor),
       this,

@@ -7,31 +7,31 @@ import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { initialExecutions } from '../../search/trace/execution.ts';
-import { Position } from './position.ts';
-import type { Walk } from './walk.ts';
+import { StateNode } from './position.ts';
+import type { ExplorerPath } from './walk.ts';
 
 /** A walk, replayed in its model. */
-export interface ReplayedWalk {
+export interface ReplayedPath {
   readonly spec: Spec;
   /** The initial states. */
-  readonly starts: readonly Position[];
+  readonly starts: readonly StateNode[];
   /** The positions (states, with their executions) of the walk, one more than it has steps. */
-  readonly path: readonly Position[];
+  readonly nodes: readonly StateNode[];
   /** Why the replay ended before the walk did, if it did. */
   readonly problem: string | undefined;
 }
 
 /** Replays walks through the models of some specs. Caches positions from one walk to the next. */
-export class WalkReplayer {
+export class PathReplayer {
   readonly #specs: readonly Spec[];
-  readonly #starts = new Map<string, readonly Position[]>();
+  readonly #starts = new Map<string, readonly StateNode[]>();
 
   constructor(specs: readonly Spec[]) {
     this.#specs = specs;
   }
 
   /** Returns an error message if the model cannot be built, or has no initial state. */
-  replay(walk: Walk): ReplayedWalk | string {
+  replay(walk: ExplorerPath): ReplayedPath | string {
     try {
       const spec = this.#specs.find(({ name }) => name === walk.spec);
       const names = this.#specs.map(({ name }) => name);
@@ -47,30 +47,30 @@ export class WalkReplayer {
     }
   }
 
-  #startsOf(spec: Spec, walk: Walk): readonly Position[] {
+  #startsOf(spec: Spec, walk: ExplorerPath): readonly StateNode[] {
     const key = JSON.stringify(selectionOf(walk));
     return getOrCreate(this.#starts, key, () => {
       const configuration = configure(spec, walk);
       return initialExecutions(configuration).map(
-        (execution) => new Position(configuration, execution),
+        (execution) => new StateNode(configuration, execution),
       );
     });
   }
 }
 
 function applyChoices(
-  start: Position,
+  start: StateNode,
   choices: readonly number[],
-): Pick<ReplayedWalk, 'path' | 'problem'> {
+): Pick<ReplayedPath, 'path' | 'problem'> {
   const path = [start];
   for (const choice of choices) {
     const next = path.at(-1)?.after(choice);
     if (next === undefined)
       return {
-        path,
+        nodes: path,
         problem: `Step ${path.length} of this link is not possible. The model may have changed since the link was made.`,
       };
     path.push(next);
   }
-  return { path, problem: undefined };
+  return { nodes: path, problem: undefined };
 }

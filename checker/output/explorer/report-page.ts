@@ -9,8 +9,8 @@ import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
 import { type Bundle, explorerPage, textPage } from './html.ts';
 import { locateHandlers } from './sources.ts';
-import { emptyWalk, type Walk } from './walk.ts';
-import { walkOfTrace } from './walk-of-trace.ts';
+import { type ExplorerPath, emptyPath } from './walk.ts';
+import { pathOfTrace } from './walk-of-trace.ts';
 
 /** A finished check. */
 interface CheckedSpec {
@@ -37,7 +37,7 @@ export async function reportPage(
   const walks = await runInMacrotask(() => checks.flatMap(walksOf));
   const walkTo = (property: string | undefined) => walks.find(({ shows }) => shows === property);
   const unchecked = errors.length === 0 ? [] : [`${errors.length} not checked`];
-  const initial = emptyWalk({ ...result, scope: undefined });
+  const initial = emptyPath({ ...result, scope: undefined });
   const specs = checks.map((check) => check.spec);
   return explorerPage(await bundle(modulesOf(specs)), {
     start: walkTo(failureToShow(report)?.name) ?? walkTo(spec.normalRun) ?? initial,
@@ -61,11 +61,11 @@ export const modulesOf = (specs: readonly Spec[]): readonly string[] => [
 ];
 
 /** All violations and witnesses of a check as walks, the explorer's encoding of a path. `shows` names a walk's property. */
-const walksOf = ({ spec, report }: CheckedSpec): readonly Walk[] =>
+const walksOf = ({ spec, report }: CheckedSpec): readonly ExplorerPath[] =>
   report.result.properties.flatMap((property) => {
     const trace = report.traceOf(property);
     if (trace === undefined) return [];
     const { result } = report;
     const configuration = configure(spec, { ...result, scope: property.scope ?? result.scope });
-    return walkOfTrace(configuration, trace) ?? [];
+    return pathOfTrace(configuration, trace) ?? [];
   });

@@ -33,9 +33,9 @@ export async function serve(respond: Respond, port?: number): Promise<string> {
   const listen = (candidate: number) => once(server.listen(candidate, '127.0.0.1'), 'listening');
   await listen(port ?? DEFAULT_PORT).catch(({ code }) => {
     if (port === undefined) return listen(0);
-    const why = code === 'EADDRINUSE' ? 'is already in use' : `cannot be opened (${code})`;
+    const problem = code === 'EADDRINUSE' ? 'is already in use' : `cannot be opened (${code})`;
     throw new UsageError(
-      `Port ${port} ${why}. Choose another --port, or omit it to get a free one.`,
+      `Port ${port} ${problem}. Choose another --port, or omit it to get a free one.`,
     );
   });
   const address = server.address();

@@ -7,15 +7,18 @@ import {
 } from '../../search/trace/build-trace.ts';
 import { confirmLasso } from '../../search/trace/lasso.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { Position } from './position.ts';
-import type { ReplayedWalk } from './replayed-walk.ts';
-import type { Walk } from './walk.ts';
+import type { StateNode } from './position.ts';
+import type { ReplayedPath } from './replayed-walk.ts';
+import type { ExplorerPath } from './walk.ts';
 
 /**
  * The trace of the execution that leads to a position (an explorer state). If it violates a property or reaches a witness, the trace names
  * it, preferring the one in `shows`.
  */
-export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' | 'loop'>): Trace {
+export function traceOfPath(
+  end: StateNode,
+  { shows, loop }: Pick<ExplorerPath, 'shows' | 'loop'>,
+): Trace {
   const { configuration, execution } = end;
   return traceOfExecution(
     configuration,
@@ -25,9 +28,12 @@ export function traceOfWalk(end: Position, { shows, loop }: Pick<Walk, 'shows' |
 }
 
 /** The trace up to the walk's current step (`taken`), for a file. It names a property only if it violates or witnesses one. */
-export function traceToSave({ spec: { file }, path }: ReplayedWalk, walk: Walk): Trace {
+export function traceToSave(
+  { spec: { file }, nodes: path }: ReplayedPath,
+  walk: ExplorerPath,
+): Trace {
   const position = path[walk.taken] ?? path.at(-1)!;
-  const trace = traceOfWalk(position, position === path.at(-1) ? walk : {});
+  const trace = traceOfPath(position, position === path.at(-1) ? walk : {});
   const { configuration, execution } = position;
   return {
     ...(trace.property.reason === ''
@@ -39,7 +45,7 @@ export function traceToSave({ spec: { file }, path }: ReplayedWalk, walk: Walk):
 
 /** The liveness property that the execution violates if its last steps repeat forever; undefined if there is none. */
 function livenessConclusion(
-  { configuration, execution }: Position,
+  { configuration, execution }: StateNode,
   propertyName: string | undefined,
   loop: number | undefined,
 ): TraceConclusion | undefined {
@@ -55,15 +61,15 @@ function livenessConclusion(
  * draws.
  */
 function conclusionAt(
-  { configuration, evaluations }: Position,
+  { configuration, evaluations }: StateNode,
   propertyName: string | undefined,
 ): TraceConclusion {
-  const finding =
+  const status =
     evaluations.find(
       ({ result, name }) =>
         name === propertyName && (result === 'violated' || result === 'reached'),
     ) ?? evaluations.find(({ result }) => result === 'violated');
-  if (finding !== undefined) return { ...finding, reason: finding.reason ?? '' };
+  if (status !== undefined) return { ...status, reason: status.reason ?? '' };
   const drawable = configuration.properties.find(
     ({ predicate }) =>
       predicate.over === 'refinement' ||

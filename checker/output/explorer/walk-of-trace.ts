@@ -10,13 +10,13 @@ import {
   statesOf,
 } from '../../search/trace/execution.ts';
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
-import type { Walk } from './walk.ts';
+import type { ExplorerPath } from './walk.ts';
 
 /**
  * Converts a saved trace to a walk, the list of transition indices by which the explorer opens it, with its current step (`taken`) and its
  * property (`shows`). Returns undefined if the model cannot take its steps.
  */
-export function walkOfTrace(configuration: Configuration, trace: Trace): Walk | undefined {
+export function pathOfTrace(configuration: Configuration, trace: Trace): ExplorerPath | undefined {
   const initials = initialExecutions(configuration);
   const start = initials.findIndex(({ system, start }) =>
     isSame(system.jsonOf(start), trace.initial),

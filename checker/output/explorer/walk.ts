@@ -6,7 +6,7 @@
 import { type Selection, selectionOf } from '../../language/spec/selection.ts';
 
 /** A path through a configured model, from an initial state. */
-export interface Walk extends Selection {
+export interface ExplorerPath extends Selection {
   /** The index of the initial state. */
   readonly start: number;
   /** For each step, the index of its transition among the enabled ones. */
@@ -20,7 +20,7 @@ export interface Walk extends Selection {
 }
 
 /** A walk without steps. */
-export const emptyWalk = (selection: Selection): Walk => ({
+export const emptyPath = (selection: Selection): ExplorerPath => ({
   ...selectionOf(selection),
   start: 0,
   choices: [],
@@ -28,13 +28,13 @@ export const emptyWalk = (selection: Selection): Walk => ({
 });
 
 /** Moves backward or forward along a walk, so that `taken` steps are taken. */
-export const stepTo = (walk: Walk, taken: number): Walk => ({
+export const stepTo = (walk: ExplorerPath, taken: number): ExplorerPath => ({
   ...walk,
   taken: Math.max(0, Math.min(taken, walk.choices.length)),
 });
 
 /** Takes one more step. Drops the undone steps, unless the choice is the same as before. */
-export function withChoice(walk: Walk, choice: number): Walk {
+export function withChoice(walk: ExplorerPath, choice: number): ExplorerPath {
   const { choices, taken } = walk;
   if (choices[taken] === choice) return stepTo(walk, taken + 1);
   return {
@@ -50,9 +50,9 @@ export function withChoice(walk: Walk, choice: number): Walk {
 const SETTING = /^([^:]+):(.*)$/s;
 
 /** Encodes a walk as a URL fragment: `spec=raft&variant=vote-not-durable&walk=0.3.11`. */
-export function walkToText(walk: Walk): string {
+export function pathToText(walk: ExplorerPath): string {
   const { spec, variant, scope, set = {}, start, choices, taken, shows, loop } = walk;
-  const parts: readonly (readonly [string, string | number | undefined])[] = [
+  const fields: readonly (readonly [string, string | number | undefined])[] = [
     ['spec', spec],
     ['variant', variant],
     ['scope', scope],
@@ -63,14 +63,14 @@ export function walkToText(walk: Walk): string {
     ['shows', shows],
     ['loop', loop],
   ];
-  const entries = parts.flatMap(([name, value]) =>
+  const entries = fields.flatMap(([name, value]) =>
     value === undefined ? [] : [[name, String(value)] satisfies [string, string]],
   );
   return new URLSearchParams(entries).toString();
 }
 
 /** Parses a URL fragment. Missing or malformed parts get the values of an empty walk. */
-export function walkFromText(text: string): Walk {
+export function pathFromText(text: string): ExplorerPath {
   const query = new URLSearchParams(text);
   const parameter = (name: string) => query.get(name) ?? undefined;
   const number = (name: string) =>

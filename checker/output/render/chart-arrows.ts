@@ -12,13 +12,13 @@ import { type Arrow, isToSelf } from './message-arrows.ts';
 import { heightOf, paragraph } from './text.ts';
 
 /** Half the height of the mark of a loss or a duplication. */
-const HALF_MARK = 9;
+const HALF_MARKER = 9;
 
 /** How far the arrow of a self-addressed message extends from its lane. */
 const SELF_LOOP_WIDTH = 10;
 
 /** The distance between a mark and its text. */
-const MARK_OFFSET = 15;
+const MARKER_OFFSET = 15;
 
 /** The range of heights above the first row where initial messages start; each lane has its own height. */
 const INITIAL_OFFSETS = [8, 1] as const;
@@ -28,8 +28,10 @@ export function drawArrows(
   colourOf: (kind: string) => string,
 ): { readonly lines: readonly Polyline[]; readonly boxes: readonly Box[] } {
   const { rows } = layout;
-  const arrivals = rows.flatMap(({ arrival }) => (arrival === undefined ? [] : [arrival]));
-  const carryOvers = rows.flatMap(({ departures }) =>
+  const arrivals = rows.flatMap(({ incoming: arrival }) =>
+    arrival === undefined ? [] : [arrival],
+  );
+  const nextIteration = rows.flatMap(({ departures }) =>
     departures.flatMap(({ arrow }) => (arrow.into === 'next round' ? [arrow] : [])),
   );
   const lineOf = (arrow: Arrow, points: readonly Point[], to: number | string): Polyline => ({
@@ -43,8 +45,8 @@ export function drawArrows(
   return {
     lines: [
       ...arrivals.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, layout), arrow.toStep)),
-      ...carryOvers.map((arrow, index) => {
-        const fraction = (index + 1) / (carryOvers.length + 1);
+      ...nextIteration.map((arrow, index) => {
+        const fraction = (index + 1) / (nextIteration.length + 1);
         return lineOf(arrow, routeToCycleEnd(arrow, layout, fraction), `on_${index + 1}`);
       }),
     ],
@@ -54,15 +56,15 @@ export function drawArrows(
 
 /** The route of an arrow: horizontally to the gutter before the receiver's lane, diagonally through it, and horizontally into the lane. */
 function routeArrow(arrow: Arrow, layout: ChartLayout): readonly Point[] {
-  const { fromStep, toStep, fromMark, into } = arrow;
-  const target = targetOf(arrow, layout);
+  const { fromStep, toStep, fromMarker: fromMark, into } = arrow;
+  const tip = endOf(arrow, layout);
   const end =
     into === 'box'
-      ? [{ x: slantOf(arrow, layout).to, y: target.y }, target]
-      : [markAt(arrow, toStep, layout)];
+      ? [{ x: slantOf(arrow, layout).to, y: tip.y }, tip]
+      : [markerAt(arrow, toStep, layout)];
   if (fromMark) {
-    const mark = markAt(arrow, fromStep, layout);
-    return [{ x: mark.x, y: mark.y + HALF_MARK }, ...end];
+    const marker = markerAt(arrow, fromStep, layout);
+    return [{ x: marker.x, y: marker.y + HALF_MARKER }, ...end];
   }
   const start = startOf(arrow, layout);
   return [start, { x: slantOf(arrow, layout).from, y: start.y }, ...end];
@@ -95,10 +97,13 @@ function startOf(arrow: Arrow, { rows, lanes, tops }: ChartLayout): Point {
 }
 
 /** The point where an arrow reaches the receiver's lane. */
-function targetOf(arrow: Arrow, { rows, lanes, tops }: ChartLayout): Point {
+function endOf(arrow: Arrow, { rows, lanes, tops }: ChartLayout): Point {
   const { fromLane, toLane, toStep } = arrow;
   const { left, right } = lanes[toLane]!;
-  return { x: fromLane < toLane ? left : right, y: tops[toStep - 1]! + rows[toStep - 1]!.port };
+  return {
+    x: fromLane < toLane ? left : right,
+    y: tops[toStep - 1]! + rows[toStep - 1]!.incomingY,
+  };
 }
 
 /** The x coordinates between which an arrow slants, in the gutter before the receiver's lane. */
@@ -118,16 +123,16 @@ function slantOf(
 }
 
 /** The centre of the mark of a loss or a duplication. */
-function markAt(arrow: Arrow, step: number, layout: ChartLayout): Point {
+function markerAt(arrow: Arrow, step: number, layout: ChartLayout): Point {
   const { from, to } = slantOf(arrow, layout);
-  const y = layout.tops[step - 1]! + layout.rows[step - 1]!.port;
-  return { x: to + MARK_OFFSET * Math.sign(from - to), y };
+  const y = layout.tops[step - 1]! + layout.rows[step - 1]!.incomingY;
+  return { x: to + MARKER_OFFSET * Math.sign(from - to), y };
 }
 
 /** The labels above and below the end of an arrow, and its mark if it has one. */
 function drawLabels(arrival: IncomingArrow, layout: ChartLayout): readonly Box[] {
   const { arrow, text, width, side } = arrival;
-  const { x, y } = targetOf(arrow, layout);
+  const { x, y } = endOf(arrow, layout);
   const space = isToSelf(arrow) && arrow.into !== 'box' ? SELF_ARROW_WIDTH : ARROW_HEAD;
   const left = (side === 'left' ? x - space - width : x + space) - PADDING;
   const boxes = (['above', 'below'] as const).map((name) => {
@@ -136,17 +141,17 @@ function drawLabels(arrival: IncomingArrow, layout: ChartLayout): readonly Box[]
     const rect = { left, top, width: width + 2 * PADDING, height };
     return boxAt(`${name}_${arrow.toStep}`, rect, text[name]);
   });
-  return arrow.into === 'box' ? boxes : [...boxes, drawMark(arrow, layout)];
+  return arrow.into === 'box' ? boxes : [...boxes, drawMarker(arrow, layout)];
 }
 
 /** A cross for a loss, `×2` for a duplication. */
-function drawMark(arrow: Arrow, layout: ChartLayout): Box {
+function drawMarker(arrow: Arrow, layout: ChartLayout): Box {
   const isLoss = arrow.into === 'loss';
   return {
     name: `mark_${arrow.toStep}`,
-    centre: markAt(arrow, arrow.toStep, layout),
-    width: 2 * HALF_MARK + 2,
-    height: 2 * HALF_MARK,
+    centre: markerAt(arrow, arrow.toStep, layout),
+    width: 2 * HALF_MARKER + 2,
+    height: 2 * HALF_MARKER,
     align: 'centre',
     text: [paragraph(isLoss ? '×' : '×2', isLoss ? CROSS : TITLE, 40)],
     style: isLoss ? undefined : { fill: '#FFFFFF', border: CROSS.colour },

@@ -10,7 +10,7 @@ import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
 import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
-import { memberFields, membersOf, sharedFields } from '../../search/trace/members.ts';
+import { actorFields, actorsOf, sharedFields } from '../../search/trace/members.ts';
 import { reasonTokens } from '../../search/trace/phrases.ts';
 import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -35,7 +35,7 @@ export function lanesToDraw(
   const { starts = [] } = trace;
   const [globalLane, all] = [globalLaneName(trace), lanesOf(trace)];
   if (all.length === 0) return [globalLane];
-  const visibleSteps = steps.filter(({ isIdle }) => !isIdle);
+  const visibleSteps = steps.filter(({ isNoOp: isIdle }) => !isIdle);
   const active = new Set(
     visibleSteps.flatMap(({ lane = globalLane, received }) => [lane, received?.from]),
   );
@@ -91,9 +91,9 @@ function initialStateText(
   const { initial, starts } = trace;
   // A task of async code begins with nothing but Holds's own bookkeeping.
   if (lane !== globalLane && Object.hasOwn(initial, HIDDEN_FIELD)) return [];
-  const members = membersOf(trace);
+  const actors = actorsOf(trace);
   const fields =
-    lane === globalLane ? sharedFields(initial, members) : memberFields(initial, lane, members);
+    lane === globalLane ? sharedFields(initial, actors) : actorFields(initial, lane, actors);
   return [
     ...fieldLines(fields, width),
     ...(lane === globalLane && starts !== undefined
@@ -108,16 +108,16 @@ const SEVERAL_INITIAL = 'one of several initial states';
 function processStateText(json: Json | undefined, width: number): readonly Paragraph[] {
   const { local, timers } = decodeProcess(json);
   const shape = shapeOf(local);
-  const parts =
+  const entries =
     shape.is === 'record'
       ? Object.entries(shape.fields).map(
           ([name, value]) => `${name} = ${formatAbbreviated(value, 60)}`,
         )
       : [formatAbbreviated(local, 90)];
   const lines: string[] = [];
-  for (const part of [...parts, ...describeTimers(timers)]) {
-    const fits = lines.length > 0 && widthOf(`${lines.at(-1)}, ${part}`, CHANGE) <= width;
-    lines.push(fits ? `${lines.pop()}, ${part}` : part);
+  for (const entry of [...entries, ...describeTimers(timers)]) {
+    const fits = lines.length > 0 && widthOf(`${lines.at(-1)}, ${entry}`, CHANGE) <= width;
+    lines.push(fits ? `${lines.pop()}, ${entry}` : entry);
   }
   return lines.map((line) => paragraph(line, CHANGE, width));
 }
@@ -127,10 +127,10 @@ const fieldLines = (fields: StateJson, width: number): readonly Paragraph[] =>
   Object.entries(fields)
     .flatMap(([name, json]) => {
       const shape = shapeOf(json);
-      const parts = shape.is === 'record' ? Object.entries(shape.fields) : [];
-      return parts.length === 0
+      const entries = shape.is === 'record' ? Object.entries(shape.fields) : [];
+      return entries.length === 0
         ? [[name, json] as const]
-        : parts.map(([part, value]) => [`${name}.${part}`, value] as const);
+        : entries.map(([entry, value]) => [`${name}.${entry}`, value] as const);
     })
     .map(([name, json]) =>
       paragraph(`${name} = ${formatAbbreviated(json, Math.max(90, width / 2))}`, CHANGE, width),

@@ -13,9 +13,9 @@ export interface ChartRow {
   readonly lane: number;
   /** Empty for a step without an effect (idle), and for a loss or a duplication, which is drawn as a small mark. */
   readonly cells: readonly Cell[];
-  readonly arrival: IncomingArrow | undefined;
+  readonly incoming: IncomingArrow | undefined;
   /** The distance from the top to the arrow of the arrival. */
-  readonly port: number;
+  readonly incomingY: number;
   /** The arrows that leave its box, with their distance from the top. */
   readonly departures: readonly { readonly arrow: Arrow; readonly offset: number }[];
   readonly height: number;
@@ -38,7 +38,7 @@ export interface IncomingArrow {
 }
 
 /** The minimum distance from the top of a row to an arrow, which puts it beside the first line of the box. */
-const MIN_PORT = 16;
+const MIN_ARROW_Y = 16;
 
 /** Space between two arrows that leave a box. */
 const ARROW_SPACING = 9;
@@ -64,11 +64,11 @@ export function buildRow(
   { lanes, arrows, widths, colourOf }: Chart,
 ): ChartRow {
   const { number } = step;
-  const incoming = arrows.find(({ toStep }) => toStep === number);
-  const arrival = incoming && buildArrival(incoming, step, widths.arrow, colourOf);
-  const port = Math.max(MIN_PORT, 4 + heightOf(arrival?.text.above ?? []));
-  const departures = placeDepartures(
-    arrows.filter(({ fromStep, fromMark }) => fromStep === number && !fromMark),
+  const received = arrows.find(({ toStep }) => toStep === number);
+  const arrival = received && buildIncoming(received, step, widths.arrow, colourOf);
+  const port = Math.max(MIN_ARROW_Y, 4 + heightOf(arrival?.text.above ?? []));
+  const departures = placeOutgoing(
+    arrows.filter(({ fromStep, fromMarker: fromMark }) => fromStep === number && !fromMark),
     port,
     arrival,
   );
@@ -76,18 +76,18 @@ export function buildRow(
   const height = Math.max(
     0,
     ...cells.map(({ text }) => outerHeight(text)),
-    arrival === undefined ? 0 : belowArrival(port, arrival),
+    arrival === undefined ? 0 : belowIncoming(port, arrival),
     ...departures.map(({ offset }) => offset + ARROW_SPACING),
   );
-  return { step, lane, cells, arrival, port, departures, height };
+  return { step, lane, cells, incoming: arrival, incomingY: port, departures, height };
 }
 
 function buildCells(step: DisplayStep, lane: number, last: number, width: number): readonly Cell[] {
-  const { transition, isIdle, shared, reads, abstract } = step;
-  const isMark = transition.kind === 'loss' || transition.kind === 'duplication';
+  const { transition, isNoOp: isIdle, shared, reads, abstract } = step;
+  const isMarker = transition.kind === 'loss' || transition.kind === 'duplication';
   const changes = (lines: readonly string[]) => lines.map((line) => paragraph(line, CHANGE, width));
   const cells: Cell[] = [];
-  if (!isMark && !isIdle)
+  if (!isMarker && !isIdle)
     cells.push({ name: 'step', lane, text: stepText(step, width), style: stepStyle(transition) });
   if (shared.length > 0)
     cells.push({ name: 'shared', lane: 0, text: changes(shared), style: SHARED });
@@ -100,7 +100,7 @@ function buildCells(step: DisplayStep, lane: number, last: number, width: number
   return cells;
 }
 
-function buildArrival(
+function buildIncoming(
   arrow: Arrow,
   step: DisplayStep,
   width: number,
@@ -111,18 +111,18 @@ function buildArrival(
 }
 
 /** The distance from the top of the row to the end of an arrival's text. */
-const belowArrival = (port: number, { text }: IncomingArrow): number =>
+const belowIncoming = (port: number, { text }: IncomingArrow): number =>
   port + heightOf(text.below) + INSET;
 
 /** Arrows to far lanes leave above those to near ones, and all leave below an arrival on their side. */
-function placeDepartures(
+function placeOutgoing(
   arrows: readonly Arrow[],
   port: number,
   arrival: IncomingArrow | undefined,
 ): ChartRow['departures'] {
   const distance = ({ fromLane, toLane }: Arrow) => Math.abs(toLane - fromLane);
   return (['left', 'right'] as const).flatMap((side) => {
-    const first = arrival?.side === side ? belowArrival(port, arrival) + 2 : MIN_PORT;
+    const first = arrival?.side === side ? belowIncoming(port, arrival) + 2 : MIN_ARROW_Y;
     return arrows
       .filter((arrow) => sideOut(arrow) === side)
       .toSorted((a, b) => distance(b) - distance(a) || b.toStep - a.toStep)

@@ -161,7 +161,7 @@ export const FRAME_WRONG: TextStyle = { size: 11.5, colour: VERMILION, bold: tru
 export const PROCESS_NAME: TextStyle = { size: 11.5, colour: BLACK, bold: true };
 /** The row of a process that has changed since the frame before. */
 export const CHANGED_ROW: BoxStyle = { fill: SHARED.fill, border: SHARED.fill };
-export const PART: TextStyle = { size: 11.5, colour: BLACK };
+export const FRAME_TEXT: TextStyle = { size: 11.5, colour: BLACK };
 export const BADGE_NAME: TextStyle = { size: 11, colour: '#FFFFFF', bold: true };
 export const BADGE: BoxStyle = { fill: '#0060A0', border: '#0060A0' };
 /** The badge of a process that is down or paused. */

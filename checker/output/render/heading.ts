@@ -81,7 +81,7 @@ export const describeVariant = (trace: Trace): readonly string[] => [
 
 /** The text about omitted steps, which have no effect; undefined if all steps are shown. */
 export function omittedText(steps: readonly DisplayStep[]): string | undefined {
-  const idle = steps.filter(({ isIdle }) => isIdle).map(({ number }) => String(number));
+  const idle = steps.filter(({ isNoOp: isIdle }) => isIdle).map(({ number }) => String(number));
   if (idle.length === 0) return undefined;
   return idle.length === 1
     ? `Step ${idle[0]} has no effect and is omitted.`

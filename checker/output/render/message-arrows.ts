@@ -13,7 +13,7 @@ export interface Arrow {
   readonly fromStep: number;
   readonly toStep: number;
   /** Whether it starts at the mark of a duplication, not at the box of its sender. */
-  readonly fromMark: boolean;
+  readonly fromMarker: boolean;
   /**
    * Where it ends: at its receiver's box, at the symbol (mark) of a loss or a duplication, or at the end of a cycle if it arrives in the
    * next iteration (`'next round'`).
@@ -32,17 +32,17 @@ export const collectArrows = (
   steps: readonly DisplayStep[],
   processes: readonly string[],
 ): readonly Arrow[] => {
-  const arrowTo = (toStep: number, lifetime: MessageLifetime, into: Arrow['into']): Arrow => {
+  const arrowTo = (toStep: number, lifetime: MessageLifetime, endsAt: Arrow['into']): Arrow => {
     const { from, to, start, duplicatedAt, isCopy } = lifetime;
     const lastDuplication = duplicatedAt.findLast((step) => step < toStep);
     return {
       lifetime,
       toStep,
-      into,
+      into: endsAt,
       fromStep: lastDuplication ?? start,
       fromLane: processes.indexOf(from),
       toLane: processes.indexOf(to),
-      fromMark: isCopy || lastDuplication !== undefined,
+      fromMarker: isCopy || lastDuplication !== undefined,
     };
   };
   return steps.flatMap(({ number, transition: { kind }, received, sends }) => [

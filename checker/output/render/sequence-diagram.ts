@@ -43,10 +43,10 @@ export function drawSequenceDiagram(
 ): Drawing {
   const isInteractive = explorerWidths !== undefined;
   const steps = displayStepsOf(trace).map((step) =>
-    isInteractive ? { ...step, isIdle: false } : step,
+    isInteractive ? { ...step, isNoOp: false } : step,
   );
   const lanes = lanesToDraw(trace, steps, isInteractive);
-  const isDrawn = ({ toStep }: Arrow) => !steps[toStep - 1]?.isIdle;
+  const isDrawn = ({ toStep }: Arrow) => !steps[toStep - 1]?.isNoOp;
   const messages = collectArrows(steps, lanes).filter(isDrawn);
   const widths =
     lanesOf(trace).length === 0 ? SINGLE_LANE : (explorerWidths ?? widthsFor(lanes.length));

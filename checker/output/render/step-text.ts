@@ -19,7 +19,7 @@ export function stepText(step: DisplayStep, width: number): readonly Paragraph[]
   return [
     paragraph(`${step.number}. ${stepTitle(step)}`, TITLE, width),
     ...step.changes.map((line) => paragraph(line, CHANGE, width)),
-    ...step.overruled.map((line) => paragraph(line, WRONG_RESULT, width)),
+    ...step.wrongResults.map((line) => paragraph(line, WRONG_RESULT, width)),
     ...notesOf(step).map((line) => paragraph(line, NOTE, width)),
   ];
 }
@@ -52,14 +52,14 @@ export function arrowText(
   const { message, isCopy } = lifetime;
   const fields = briefFields(message);
   const name = isCopy ? `${message.kind} (copy)` : message.kind;
-  const mark = {
+  const caption = {
     box: '',
     loss: `${toStep}. lost`,
     duplication: `${toStep}. duplicated`,
     'next round': '', // It arrives in the next iteration of a cycle.
   }[end];
   return {
-    above: [...paragraphs(mark, TITLE, width), paragraph(name, messageName(colour), width)],
+    above: [...paragraphs(caption, TITLE, width), paragraph(name, messageName(colour), width)],
     below: [
       ...paragraphs(fields, SMALL, width),
       ...paragraphs(end === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '', NOTE, width),

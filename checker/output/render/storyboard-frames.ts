@@ -16,11 +16,11 @@ import {
   CHANGED_ROW,
   DOWN_BADGE,
   FRAME,
+  FRAME_TEXT,
   FRAME_TITLE,
   FRAME_WRONG,
   FRAMED_CELL,
   lastStepStyle,
-  PART,
   PROCESS_NAME,
   TICK,
 } from './chart-style.ts';
@@ -33,7 +33,7 @@ import { heightOf, type Paragraph, paragraph, scaleFont, widthOf } from './text.
 const GAP = 14;
 
 /** Space between the parts of a process. */
-const PART_GAP = 9;
+const ITEM_GAP = 9;
 
 const ROW_HEIGHT = 22;
 
@@ -54,8 +54,8 @@ export function drawStoryboard(
 ): Drawing {
   const frames = dropEmptyRows(trace.frames ?? []);
   const names = Math.max(0, ...frames.flatMap(({ shows }) => Object.keys(shows)).map(nameWidth));
-  const parts = Math.max(0, ...frames.flatMap(({ shows }) => Object.values(shows)).map(partsWidth));
-  const minWidth = Math.max(MIN_FRAME_WIDTH, names + parts + 2 * PADDING);
+  const items = Math.max(0, ...frames.flatMap(({ shows }) => Object.values(shows)).map(itemsWidth));
+  const minWidth = Math.max(MIN_FRAME_WIDTH, names + items + 2 * PADDING);
   const columnsAt = (size: number) => Math.floor((width + GAP) / (size * minWidth + GAP));
   // Two columns of smaller frames are better than one.
   const columns = Math.max(
@@ -117,7 +117,9 @@ function frameTitle(
 ): readonly Paragraph[] {
   return [
     paragraph(frameHeading(frame, displayStep), scaleFont(FRAME_TITLE, scale), width),
-    ...displayStep.overruled.map((line) => paragraph(line, scaleFont(FRAME_WRONG, scale), width)),
+    ...displayStep.wrongResults.map((line) =>
+      paragraph(line, scaleFont(FRAME_WRONG, scale), width),
+    ),
   ];
 }
 
@@ -136,74 +138,74 @@ const drawRows = (
   previous: StoryboardFrame | undefined,
   { left, top, width, names, scale }: FrameLayout,
 ): readonly Box[] =>
-  Object.entries(shows).flatMap(([process, parts], index) => {
+  Object.entries(shows).flatMap(([process, items], index) => {
     const height = scale * ROW_HEIGHT;
     const rect = { left: left + 3, top: top + index * height, width: width - 6, height };
     const name = `frame_${step}_${index + 1}`;
-    const isChanged = JSON.stringify(parts) !== JSON.stringify(previous?.shows[process] ?? parts);
+    const isChanged = JSON.stringify(items) !== JSON.stringify(previous?.shows[process] ?? items);
     const title = [paragraph(process, scaleFont(PROCESS_NAME, scale), Infinity)];
     let x = PADDING / scale + names;
     return [
       boxAt(name, rect, title, isChanged ? CHANGED_ROW : undefined),
-      ...parts.flatMap((part, partIndex) => {
+      ...items.flatMap((item, itemIndex) => {
         const start = left + scale * x;
-        x += partWidth(part) + PART_GAP;
-        return drawPart(part, `${name}_${partIndex + 1}`, { left: start, top: rect.top, scale });
+        x += itemWidth(item) + ITEM_GAP;
+        return drawItem(item, `${name}_${itemIndex + 1}`, { left: start, top: rect.top, scale });
       }),
     ];
   });
 
-const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + PART_GAP;
+const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + ITEM_GAP;
 
-const partsWidth = (parts: readonly StoryboardPart[]): number =>
-  sumOf(parts, (part) => partWidth(part) + PART_GAP);
+const itemsWidth = (items: readonly StoryboardPart[]): number =>
+  sumOf(items, (item) => itemWidth(item) + ITEM_GAP);
 
 /** How a part is drawn: a label, followed by a row of cells. */
-interface PartView {
+interface ItemContent {
   readonly label: string;
   readonly cells: readonly { readonly text: string; readonly style: BoxStyle }[];
 }
 
-function viewOf(part: StoryboardPart): PartView {
-  if ('badge' in part) {
-    const isDown = part.badge === 'down' || part.badge === 'paused';
-    return { label: '', cells: [{ text: part.badge, style: isDown ? DOWN_BADGE : BADGE }] };
+function contentOf(item: StoryboardPart): ItemContent {
+  if ('badge' in item) {
+    const isDown = item.badge === 'down' || item.badge === 'paused';
+    return { label: '', cells: [{ text: item.badge, style: isDown ? DOWN_BADGE : BADGE }] };
   }
-  if ('value' in part) return { label: `${part.name} ${part.value}`, cells: [] };
-  if ('cells' in part)
+  if ('value' in item) return { label: `${item.name} ${item.value}`, cells: [] };
+  if ('cells' in item)
     return {
-      label: part.cells.length === 0 ? `${part.name} is empty` : part.name,
-      cells: part.cells.map((text, index) => ({
+      label: item.cells.length === 0 ? `${item.name} is empty` : item.name,
+      cells: item.cells.map((text, index) => ({
         text,
-        style: index < part.framed ? FRAMED_CELL : CELL,
+        style: index < item.framed ? FRAMED_CELL : CELL,
       })),
     };
-  return part.left === 0
-    ? { label: `${part.name} has expired`, cells: [] }
+  return item.left === 0
+    ? { label: `${item.name} has expired`, cells: [] }
     : {
-        label: part.name,
-        cells: Array.from({ length: part.left }, () => ({ text: '', style: TICK })),
+        label: item.name,
+        cells: Array.from({ length: item.left }, () => ({ text: '', style: TICK })),
       };
 }
 
-const labelWidth = (label: string): number => (label === '' ? 0 : widthOf(label, PART) + 5);
+const labelWidth = (label: string): number => (label === '' ? 0 : widthOf(label, FRAME_TEXT) + 5);
 
 const cellWidth = (text: string): number => Math.max(6, widthOf(text, BADGE_NAME)) + 8;
 
-const partWidth = (part: StoryboardPart): number => {
-  const { label, cells } = viewOf(part);
+const itemWidth = (item: StoryboardPart): number => {
+  const { label, cells } = contentOf(item);
   return cells.reduce((sum, { text }) => sum + cellWidth(text), labelWidth(label));
 };
 
-function drawPart(
-  part: StoryboardPart,
+function drawItem(
+  item: StoryboardPart,
   name: string,
   { left, top, scale }: Pick<FrameLayout, 'left' | 'top' | 'scale'>,
 ): readonly Box[] {
-  const { label, cells } = viewOf(part);
+  const { label, cells } = contentOf(item);
   const height = scale * ROW_HEIGHT;
   const width = scale * labelWidth(label) + 2 * PADDING;
-  const text = [paragraph(label, scaleFont(PART, scale), Infinity)];
+  const text = [paragraph(label, scaleFont(FRAME_TEXT, scale), Infinity)];
   let x = left + scale * labelWidth(label);
   return [
     ...(label === '' ? [] : [boxAt(name, { left: left - PADDING, top, width, height }, text)]),
@@ -211,7 +213,7 @@ function drawPart(
       const outerWidth = scale * cellWidth(text);
       const rect = { left: x, top: top + 3, width: outerWidth - 3, height: height - 6 };
       x += outerWidth;
-      const font = scaleFont('badge' in part ? BADGE_NAME : CELL_TEXT, scale);
+      const font = scaleFont('badge' in item ? BADGE_NAME : CELL_TEXT, scale);
       const content = text === '' ? [] : [paragraph(text, font, Infinity)];
       return boxAt(`${name}_${index + 1}`, rect, content, boxStyle, 'centre');
     }),

@@ -7,9 +7,9 @@ import { differences } from '../../language/values/differences.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { isFault } from '../../search/semantics/configured-system.ts';
 import {
-  type Column,
   changesIn,
-  columnsOf,
+  type FieldHistory,
+  fieldHistories,
   stepsByImportance,
 } from '../../search/trace/default-storyboard.ts';
 import {
@@ -65,7 +65,7 @@ export function drawStoryboardTable(
   height: number,
 ): Drawing {
   const steps = displayStepsOf(trace);
-  const all = columnsOf(trace);
+  const all = fieldHistories(trace);
   const keySteps = stepsByImportance(trace, steps, all).slice(
     0,
     Math.max(MIN_STEPS, height / rowHeight([])),
@@ -138,7 +138,7 @@ const stepName = ({ number, lane = '' }: DisplayStep) =>
 function describeStep(
   { frames }: Trace,
   entry: DisplayStep,
-  omitted: readonly Column[],
+  omitted: readonly FieldHistory[],
   width: number,
 ) {
   const caption = frames?.find(({ step }) => step === entry.number)?.text ?? [];
@@ -147,7 +147,7 @@ function describeStep(
     .join(', ');
   return [
     paragraph(`${transitionText(entry)}${effects && `: ${effects}`}`, CHANGE, width),
-    ...entry.overruled.map((line) => paragraph(line, WRONG_RESULT, width)),
+    ...entry.wrongResults.map((line) => paragraph(line, WRONG_RESULT, width)),
   ];
 }
 
@@ -162,11 +162,11 @@ const rowHeight = (cells: Row['cells']): number => Math.max(11, ...cells.map(hei
 
 /** The columns that fit in a width, with their widths, ordered by owner. A field gets a column for all its owners or for none. */
 function fitColumns(
-  all: readonly Column[],
+  all: readonly FieldHistory[],
   steps: readonly number[],
   width: number,
-): ReadonlyMap<Column, number> {
-  const widths = new Map<Column, number>();
+): ReadonlyMap<FieldHistory, number> {
+  const widths = new Map<FieldHistory, number>();
   for (const name of new Set(all.map(({ field }) => field))) {
     const group = all.filter(({ field }) => field === name);
     const groupWidths = group.map((column) => {
@@ -182,19 +182,19 @@ function fitColumns(
   return new Map([...widths].sort(([a], [b]) => a.ownerIndex - b.ownerIndex));
 }
 
-const headerOf = ({ field, isRead }: Column): readonly Paragraph[] =>
+const headerOf = ({ field, isRead }: FieldHistory): readonly Paragraph[] =>
   (field || 'state')
     .split(' ')
     .map((word) => paragraph(word, isRead ? WRONG_RESULT : CHANGE, CELL_WIDTH));
 
-function cellOf({ values, changes, isRead }: Column, step: number): readonly Paragraph[] {
+function cellOf({ values, changes, isRead }: FieldHistory, step: number): readonly Paragraph[] {
   const [before = null, value] = [values[step - 1], values[step]];
   const text = value === undefined ? '–' : formatJson(value);
   const isFinalRead = isRead && step === values.length - 1;
   if (!changes.has(step) && !isFinalRead)
     return [paragraph(clip(text, MAX_VALUE_LENGTH), UNCHANGED, Infinity)];
-  const showsAll = text.length <= (isFinalRead ? 3 : 1) * MAX_VALUE_LENGTH || !changes.has(step);
-  const label = showsAll ? text : differences(before, value ?? null).join(', ');
+  const fitsInFull = text.length <= (isFinalRead ? 3 : 1) * MAX_VALUE_LENGTH || !changes.has(step);
+  const label = fitsInFull ? text : differences(before, value ?? null).join(', ');
   return [
     paragraph(clip(label, 3 * MAX_VALUE_LENGTH), isFinalRead ? TABLE_NAME : CHANGE, CELL_WIDTH),
   ];
@@ -204,7 +204,7 @@ function cellOf({ values, changes, isRead }: Column, step: number): readonly Par
 function drawRows(
   rows: readonly Row[],
   widths: readonly number[],
-  columns: readonly Column[],
+  columns: readonly FieldHistory[],
   top: number,
 ): Drawing {
   const right = sum(widths) + 3;

@@ -81,14 +81,14 @@ function emsOf(character: string): number {
 /** Splits a word into parts that fit a width. */
 function splitWord(word: string, style: TextStyle, width: number): readonly string[] {
   if (widthOf(word, style) <= width) return [word];
-  const parts: string[] = [];
-  let part = '';
+  const chunks: string[] = [];
+  let chunk = '';
   for (const character of word) {
-    if (part !== '' && widthOf(`${INDENT}${part}${character}`, style) > width) {
-      parts.push(part);
-      part = '';
+    if (chunk !== '' && widthOf(`${INDENT}${chunk}${character}`, style) > width) {
+      chunks.push(chunk);
+      chunk = '';
     }
-    part += character;
+    chunk += character;
   }
-  return [...parts, part];
+  return [...chunks, chunk];
 }

@@ -8,9 +8,9 @@ import { describeFairness, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
   FAIRNESS,
+  FRAME_TEXT,
   FRAME_WRONG,
   HEADING,
-  PART,
   REASON,
   SMALL,
   SUBHEADING,
@@ -108,7 +108,7 @@ function titleText(trace: Trace, width: number, scale: number): readonly Paragra
     paragraph(diagramTitle(trace), scaleFont(HEADING, scale), width),
     paragraph(headline(trace), scaleFont(SUBHEADING, scale), width),
     ...variantChanges(trace).map((text) => paragraph(text, scaleFont(FRAME_WRONG, scale), width)),
-    ...correctRules(trace).map((text) => paragraph(text, scaleFont(PART, scale), width)),
+    ...correctRules(trace).map((text) => paragraph(text, scaleFont(FRAME_TEXT, scale), width)),
     paragraph(describeSettings(trace).join(',  '), scaleFont(SMALL, scale), width),
     ...(omissionNote === undefined
       ? []

@@ -157,7 +157,7 @@ const STEP: Readonly<Record<keyof TraceStep, Validator>> = {
 };
 
 /** A part of a process in a storyboard frame. `framed` counts the highlighted cells, and `left` a timer's remaining ticks. */
-const aPart = either(
+const aStoryboardItem = either(
   'a badge, a value, cells or ticks',
   havingFields({ badge: aString }),
   havingFields({ name: aString, value: aString }),
@@ -208,7 +208,11 @@ const TRACE: Readonly<Record<keyof Trace, Validator>> = {
   abstract: optional(havingFields({ system: aString, initial: anObject })),
   frames: optional(
     listOf(
-      havingFields({ step: aWholeNumber, text: optional(aString), shows: recordOf(listOf(aPart)) }),
+      havingFields({
+        step: aWholeNumber,
+        text: optional(aString),
+        shows: recordOf(listOf(aStoryboardItem)),
+      }),
     ),
   ),
   schedule: optional(strings),

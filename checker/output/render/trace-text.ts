@@ -4,7 +4,11 @@ import { formatFrame } from '../../language/findings/source-location.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { formatRecordFields } from '../../language/values/format.ts';
 import { describeEvent } from '../../search/semantics/transition-text.ts';
-import { changesIn, columnsOf, stepsByImportance } from '../../search/trace/default-storyboard.ts';
+import {
+  changesIn,
+  fieldHistories,
+  stepsByImportance,
+} from '../../search/trace/default-storyboard.ts';
 import {
   type DisplayStep,
   describeUndelivered,
@@ -15,7 +19,7 @@ import {
 import { describeInitialState } from '../../search/trace/initial-state.ts';
 import { briefMessage, describeEnding, describeFairness } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { hanging } from '../report/layout.ts';
+import { wrapAfter } from '../report/layout.ts';
 import { describeVariant, headline, omittedText, verdictLine } from './heading.ts';
 import { statementLines } from './statements/text.ts';
 
@@ -40,7 +44,7 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
   const omissionNote = omittedText(steps);
   return [
     headline(trace),
-    ...hanging('  ', describeVariant(trace).join(' ')).filter((line) => line.trim() !== ''),
+    ...wrapAfter('  ', describeVariant(trace).join(' ')).filter((line) => line.trim() !== ''),
     '',
     ...(trace.abstract === undefined
       ? []
@@ -50,7 +54,7 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
     ),
     ...(trace.primaryKeys
       ? statementLines(trace, isWhole)
-      : steps.flatMap((step) => (step.isIdle ? [] : stepLines(trace, step, lane)))),
+      : steps.flatMap((step) => (step.isNoOp ? [] : stepLines(trace, step, lane)))),
     ...(omissionNote === undefined ? [] : [`      ${omissionNote}`]),
     ...(end === undefined ? [] : [`   ⟲  ${end}`]),
     '',
@@ -80,17 +84,17 @@ const KEY_STEPS = 5;
  */
 export function causeToText(trace: Trace, lines: number): string {
   const isLong = lines > VISIBLE_LINES && !trace.primaryKeys && !trace.outline;
-  const columns = isLong ? columnsOf(trace).filter(({ isRead }) => isRead) : [];
+  const fields = isLong ? fieldHistories(trace).filter(({ isRead }) => isRead) : [];
   const keySteps = isLong
-    ? stepsByImportance(trace, displayStepsOf(trace), columns).slice(0, KEY_STEPS)
+    ? stepsByImportance(trace, displayStepsOf(trace), fields).slice(0, KEY_STEPS)
     : [];
   const lane = laneWidth(trace);
   const steps = keySteps
     .toSorted((a, b) => a.number - b.number)
     .flatMap((step) =>
-      joinParts(
+      joinEffects(
         stepLine(step, lane),
-        [...changesIn(columns, step), ...formatWrongResults(step)],
+        [...changesIn(fields, step), ...formatWrongResults(step)],
         ' '.repeat(6 + lane),
       ),
     );
@@ -117,25 +121,25 @@ const laneWidth = (trace: Trace): number =>
 
 function stepLines(trace: Trace, step: DisplayStep, lane: number): readonly string[] {
   const opening = step.number - 1 === trace.loop ? [CYCLE_START] : [];
-  const parts = [...describeEffects(step), ...abstractStep(trace, step)];
-  return [...opening, ...joinParts(stepLine(step, lane), parts, ' '.repeat(6 + lane))];
+  const effects = [...describeEffects(step), ...abstractStep(trace, step)];
+  return [...opening, ...joinEffects(stepLine(step, lane), effects, ' '.repeat(6 + lane))];
 }
 
 const stepLine = (step: DisplayStep, lane: number): string =>
   `${String(step.number).padStart(4)}  ${(step.lane ?? '').padEnd(lane)}${transitionText(step)}`;
 
 /** The rule results in which a variant differs from the original model (`overruled`). */
-const formatWrongResults = ({ overruled }: DisplayStep): readonly string[] =>
+const formatWrongResults = ({ wrongResults: overruled }: DisplayStep): readonly string[] =>
   overruled.map((line) => `✗ ${line}`);
 
 /** A step and its effects, on as few lines as possible. */
-function joinParts(head: string, parts: readonly string[], indent: string): readonly string[] {
+function joinEffects(head: string, effects: readonly string[], indent: string): readonly string[] {
   const lines = [head];
-  for (const part of parts) {
+  for (const effect of effects) {
     const last = lines.at(-1)!;
-    const candidate = `${last}${lines.length === 1 && last === head ? ': ' : '; '}${part}`;
+    const candidate = `${last}${lines.length === 1 && last === head ? ': ' : '; '}${effect}`;
     if (candidate.length <= WIDTH) lines[lines.length - 1] = candidate;
-    else lines.push(`${indent}${part}`);
+    else lines.push(`${indent}${effect}`);
   }
   return lines;
 }

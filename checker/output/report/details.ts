@@ -4,8 +4,8 @@ import { uniqueJson } from '../../language/model/rules.ts';
 import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import type { Colours } from './colours.ts';
-import { clip, hanging, maxLength, table, WIDTH, wrap, wrapItems } from './layout.ts';
-import { count, counted, perSecond } from './numbers.ts';
+import { clip, maxLength, table, WIDTH, wrap, wrapAfter, wrapItems } from './layout.ts';
+import { count, perSecond, pluralise } from './numbers.ts';
 import { boundsToShow, type CheckReport, titleOf, unitOf } from './outcome.ts';
 
 /** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
@@ -15,22 +15,22 @@ export function checklistLines(report: CheckReport, ansi: Colours): readonly str
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
   const reachedCount = witnesses.filter(({ status }) => status === 'reached').length;
   const branches = coverageSummary(report.result);
-  const line = ([mark, colour]: Mark, text: string) =>
-    hanging('    ', text).map((part, index) =>
-      index === 0 ? `  ${colour(mark)}${part.slice(3)}` : part,
+  const line = ([mark, colour]: StatusSymbol, text: string) =>
+    wrapAfter('    ', text).map((wrapped, index) =>
+      index === 0 ? `  ${colour(mark)}${wrapped.slice(3)}` : wrapped,
     );
   return [
     ...all
       .filter((property) => !witnesses.includes(property))
       .flatMap((property) => {
         const status = statusText(property) === 'holds' ? '' : ` (${statusText(property)})`;
-        return line(markOf(property, ansi), `${titleOf(property, report)}${status}`);
+        return line(symbolOf(property, ansi), `${titleOf(property, report)}${status}`);
       }),
     ...(witnesses.length === 0
       ? []
       : line(
           reachedCount === witnesses.length ? ['✓', ansi.green] : ['!', ansi.yellow],
-          `${reachedCount} of ${counted(witnesses.length, 'witness', 'witnesses')} reached (situations that must be possible)`,
+          `${reachedCount} of ${pluralise(witnesses.length, 'witness', 'witnesses')} reached (situations that must be possible)`,
         )),
     ...(branches
       ? line(branches.isComplete ? ['✓', ansi.green] : ['·', String], branches.text)
@@ -44,7 +44,7 @@ export function propertyLines(report: CheckReport, ansi: Colours): readonly stri
   const statusWidth = maxLength(result.properties.map(statusText));
   return result.properties.flatMap((property) => {
     const { scope, status, by: process } = property;
-    const [mark, colour] = markOf(property, ansi);
+    const [mark, colour] = symbolOf(property, ansi);
     const scopeNote = status === 'reached' && scope !== undefined ? [`(in '${scope}')`] : [];
     const processNote = process === undefined ? [] : [`(by ${process})`];
     const [first, ...others] = wrapItems(
@@ -58,10 +58,10 @@ export function propertyLines(report: CheckReport, ansi: Colours): readonly stri
   });
 }
 
-type Mark = readonly [symbol: string, colour: Colours['green']];
+type StatusSymbol = readonly [symbol: string, colour: Colours['green']];
 
 /** The symbol for a property's status. `untested` is set if it holds vacuously. */
-function markOf({ status, untested }: PropertyResult, ansi: Colours): Mark {
+function symbolOf({ status, untested }: PropertyResult, ansi: Colours): StatusSymbol {
   if (untested !== undefined) return ['!', ansi.yellow];
   switch (status) {
     case 'holds':
@@ -77,7 +77,7 @@ function markOf({ status, untested }: PropertyResult, ansi: Colours): Mark {
 
 function statusText({ status, kind, path, reason, untested, isSkipped }: PropertyResult): string {
   if (path?.loop !== undefined) return `violated: ${lassoText(path.steps.length, path.loop)}`;
-  const steps = path === undefined ? '' : counted(path.steps.length, 'step');
+  const steps = path === undefined ? '' : pluralise(path.steps.length, 'step');
   switch (status) {
     case 'reached':
       return steps === '' ? 'reached' : `reached in ${steps}`;
@@ -97,8 +97,8 @@ function statusText({ status, kind, path, reason, untested, isSkipped }: Propert
 /** Describes the length of an infinite execution: its prefix, and its cycle if it has one. */
 const lassoText = (steps: number, loop: number): string =>
   loop === steps
-    ? `stops after ${counted(steps, 'step')}`
-    : `${counted(loop, 'step')}, then a cycle of ${count(steps - loop)}`;
+    ? `stops after ${pluralise(steps, 'step')}`
+    : `${pluralise(loop, 'step')}, then a cycle of ${count(steps - loop)}`;
 
 /** A line that says how many of the model's rules returned more than one value. */
 export function ruleLines(result: CheckResult): readonly string[] {
@@ -107,7 +107,7 @@ export function ruleLines(result: CheckResult): readonly string[] {
   return all.length === 0 || !result.complete
     ? []
     : [
-        `  ${count(varyingRules.length)} of ${counted(all.length, 'rule')} returned more than one value`,
+        `  ${count(varyingRules.length)} of ${pluralise(all.length, 'rule')} returned more than one value`,
       ];
 }
 
@@ -165,7 +165,7 @@ export function performanceLines(result: CheckResult): readonly string[] {
     `${count(perSecond(states, seconds))} states/s, ${count(perSecond(transitions, seconds))} transitions/s, ${formatBytes(result.bytesPerState)} per state`,
     ...(modelRuns === undefined ? [] : [modelCallsText(modelRuns, transitions)]),
     ...(hashBits === undefined ? [] : [collisionText(states, hashBits)]),
-  ].flatMap((line) => wrap(line, WIDTH - 2).map((part) => `  ${part}`));
+  ].flatMap((line) => wrap(line, WIDTH - 2).map((wrapped) => `  ${wrapped}`));
 }
 
 /** Two of n states have the same hash of b bits with a chance of less than n² / 2ᵇ⁺¹. */
@@ -174,9 +174,9 @@ export const collisionText = (states: number, bits: number): string =>
 
 function modelCallsText(modelRuns: number, transitions: number): string {
   const perCall = modelRuns > 0 ? Math.floor(transitions / modelRuns) : 0;
-  const share = perCall > 1 ? `, one per ${counted(perCall, 'transition')}` : '';
-  return `${counted(modelRuns, 'call')} of model functions${share}`;
+  const share = perCall > 1 ? `, one per ${pluralise(perCall, 'transition')}` : '';
+  return `${pluralise(modelRuns, 'call')} of model functions${share}`;
 }
 
 const formatBytes = (value: number): string =>
-  value < 1000 ? `${value.toFixed(1)} bytes` : counted(Math.round(value), 'byte');
+  value < 1000 ? `${value.toFixed(1)} bytes` : pluralise(Math.round(value), 'byte');

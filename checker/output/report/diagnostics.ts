@@ -10,8 +10,8 @@ import { escapeInvisible } from '../../language/values/escape.ts';
 import { type Diagnostic, warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import type { Colours } from './colours.ts';
-import { hanging } from './layout.ts';
-import { counted } from './numbers.ts';
+import { wrapAfter } from './layout.ts';
+import { pluralise } from './numbers.ts';
 
 /** Without `--details`, a report shows at most this many warnings. */
 const MAX_WARNINGS = 8;
@@ -33,15 +33,17 @@ export function diagnosticLines(
       // Not wrapped, so that the key can be copied.
       ansi.bold(ansi.yellow(`  ! ${escapeInvisible(headingOf(warning))}`)),
       // Consecutive warnings with the same explanation need it only once.
-      ...hanging(
+      ...wrapAfter(
         '    ',
         visible[index - 1]?.why === warning.why && visible[index - 1]?.remedy === warning.remedy
           ? warning.seen
           : warning.message,
       ),
     ]),
-    ...(hiddenCount > 0 ? [`  ${counted(hiddenCount, 'more warning')}; --details shows all.`] : []),
-    ...formatNotes(notes, isDetailed).flatMap((text) => hanging('  ', text)),
+    ...(hiddenCount > 0
+      ? [`  ${pluralise(hiddenCount, 'more warning')}; --details shows all.`]
+      : []),
+    ...formatNotes(notes, isDetailed).flatMap((text) => wrapAfter('  ', text)),
   ];
 }
 

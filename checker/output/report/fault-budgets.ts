@@ -1,6 +1,6 @@
 import { type ParameterValue, UNLIMITED } from '../../language/model/parameters.ts';
 import { FAULTS, type ProtocolFault } from '../../language/spec/faults.ts';
-import { counted } from './numbers.ts';
+import { pluralise } from './numbers.ts';
 
 const FAULT_NOUNS: Readonly<Record<ProtocolFault, readonly [singular: string, plural: string]>> = {
   loss: ['lost message', 'lost messages'],
@@ -25,10 +25,10 @@ export function faultBudgets(
   const unlimited = FAULTS.filter((fault) => valuesOf(fault).includes(UNLIMITED));
   const limited = FAULTS.flatMap((fault) => {
     const max = Math.max(0, ...valuesOf(fault).map(Number));
-    return max === 0 || unlimited.includes(fault) ? [] : counted(max, ...FAULT_NOUNS[fault]);
+    return max === 0 || unlimited.includes(fault) ? [] : pluralise(max, ...FAULT_NOUNS[fault]);
   });
   const delays = hasDelay ? Math.max(0, ...valuesOf('delay').map(Number)) : 0;
-  if (delays > 0) limited.push(counted(delays, 'late response'));
+  if (delays > 0) limited.push(pluralise(delays, 'late response'));
   return [
     ...limited.map((text, index) => (index === 0 ? `up to ${text}` : text)),
     ...unlimited.map((fault) => `any number of ${FAULT_NOUNS[fault][1]}`),

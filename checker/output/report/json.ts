@@ -12,7 +12,7 @@ import { type CheckReport, continuationOf, shorteningOf } from './outcome.ts';
  * fields; `levels`: new states per depth; `by`: the process that reached a witness; `untested`: why a pass is vacuous.
  */
 export function jsonReport(report: CheckReport): object {
-  const { result, violates, failsAnyway, seed } = report;
+  const { result, violates, originalFails: failsAnyway, seed } = report;
   return {
     spec: result.spec,
     variant: result.variant ?? null,

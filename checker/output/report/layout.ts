@@ -19,8 +19,8 @@ export function wrap(text: string, width: number): readonly string[] {
 }
 
 /** Wraps a string after a heading, with a hanging indent. Control characters in both are escaped. */
-export function hanging(heading: string, text: string, width: number = WIDTH): readonly string[] {
-  const start = escapeInvisible(heading);
+export function wrapAfter(prefix: string, text: string, width: number = WIDTH): readonly string[] {
+  const start = escapeInvisible(prefix);
   return wrap(text, width - start.length).map((line, index) =>
     index === 0 ? `${start}${line}` : `${' '.repeat(start.length)}${line}`,
   );

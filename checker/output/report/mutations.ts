@@ -6,8 +6,8 @@ import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
 import type { WideningResult } from '../../search/widening/widen.ts';
 import type { Colours } from './colours.ts';
-import { hanging, table } from './layout.ts';
-import { count, counted } from './numbers.ts';
+import { table, wrapAfter } from './layout.ts';
+import { count, pluralise } from './numbers.ts';
 import { scopeLine } from './widening.ts';
 
 /**
@@ -56,7 +56,7 @@ export const mutationHeading = (
   mutations: readonly Mutant[],
   ansi: Colours,
 ): string =>
-  `\n${ansi.bold(escapeInvisible(spec))}  ${counted(mutations.length, 'mutation')} of rules and durable fields\n`;
+  `\n${ansi.bold(escapeInvisible(spec))}  ${pluralise(mutations.length, 'mutation')} of rules and durable fields\n`;
 
 const mutationName = ({ subject, within }: Mutant): string =>
   within === undefined ? subject : `  only in ${within}`;
@@ -70,9 +70,9 @@ export function mutationLine(row: MutationRow, all: readonly Mutant[], ansi: Col
   const prefixes = table(all.map((mutation) => [mutationName(mutation), mutation.by]));
   const text =
     reason === undefined || effect.kind === 'breaks'
-      ? effectText(effect)
-      : `${effectText(effect)}: ${reason}`;
-  const [first = '', ...others] = hanging(`  ${prefixes[all.indexOf(mutant)]}  `, text);
+      ? resultText(effect)
+      : `${resultText(effect)}: ${reason}`;
+  const [first = '', ...others] = wrapAfter(`  ${prefixes[all.indexOf(mutant)]}  `, text);
   return [`${markOf(row, ansi)}${first.slice(1)}`, ...others, ''].join('\n');
 }
 
@@ -82,7 +82,7 @@ function markOf(row: MutationRow, ansi: Colours): string {
   return UNTESTED.includes(row.effect.kind) ? '-' : ansi.green('✓');
 }
 
-function effectText(effect: MutationResult): string {
+function resultText(effect: MutationResult): string {
   switch (effect.kind) {
     case 'breaks':
       return effect.property.status === 'unreachable'
@@ -103,7 +103,7 @@ function effectText(effect: MutationResult): string {
 }
 
 const violationText = ({ name, path }: PropertyResult): string =>
-  `"${name}", ${counted(path?.steps.length ?? 0, 'step')}`;
+  `"${name}", ${pluralise(path?.steps.length ?? 0, 'step')}`;
 
 function survivorText({ searched }: WideningResult['exhaustive']): string {
   // A search ends as `refused` if the model rejects its settings.
@@ -111,7 +111,7 @@ function survivorText({ searched }: WideningResult['exhaustive']): string {
   const complete = searches.filter(({ end }) => end === 'complete').length;
   return searches.length === 0
     ? 'not searched: no time was left, or no setting can be raised'
-    : `nothing breaks in ${counted(searches.length, 'larger search', 'larger searches')}, ${count(complete)} complete`;
+    : `nothing breaks in ${pluralise(searches.length, 'larger search', 'larger searches')}, ${count(complete)} complete`;
 }
 
 /** The heading above the lines of `largerScopeLine`. */
@@ -131,7 +131,7 @@ export function largerScopeLine(
   const text = property === undefined ? survivorText(exhaustive) : violationText(property);
   const advice = failsAnyway ? 'the original model also fails in the scope' : 'add the scope';
   const start = `${spec.name}  ${subject}${caller}  ${by}  `;
-  const [first = '', ...others] = hanging(`  ${start}`, text);
+  const [first = '', ...others] = wrapAfter(`  ${start}`, text);
   return [
     `${isKilled ? ansi.green('✓') : ansi.red('✗')}${first.slice(1)}`,
     ...others,
@@ -147,14 +147,14 @@ export function mutationSummary(rows: readonly MutationRow[], ansi: Colours): st
   );
   const killCount = rows.filter(({ effect }) => effect.kind === 'breaks').length;
   const line = [
-    `${count(killCount)} of ${counted(rows.length, 'mutation')} break a property`,
+    `${count(killCount)} of ${pluralise(rows.length, 'mutation')} break a property`,
     ...(unexplained
-      ? [`${counted(unexplained, 'survives', 'survive')} without an explanation`]
+      ? [`${pluralise(unexplained, 'survives', 'survive')} without an explanation`]
       : []),
-    ...(undecided ? [`${counted(undecided, 'is', 'are')} undecided`] : []),
+    ...(undecided ? [`${pluralise(undecided, 'is', 'are')} undecided`] : []),
   ].join('; ');
   const colour = unexplained ? ansi.red : undecided ? ansi.yellow : ansi.green;
   const advice =
     'If a mutation breaks nothing, either the model does not need the rule or the spec does not test it. Remove the rule, add a scope or property that depends on it, or give the reason under spare in the spec.';
-  return `\n${ansi.bold(colour(line))}\n${unexplained ? `${hanging('', advice).join('\n')}\n` : ''}`;
+  return `\n${ansi.bold(colour(line))}\n${unexplained ? `${wrapAfter('', advice).join('\n')}\n` : ''}`;
 }

@@ -5,7 +5,7 @@ export const count = (value: number): string =>
   String(Math.round(value)).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** A number and its noun: "1 state", "2 states". */
-export const counted = (value: number, singular: string, plural = `${singular}s`): string =>
+export const pluralise = (value: number, singular: string, plural = `${singular}s`): string =>
   `${count(value)} ${value === 1 ? singular : plural}`;
 
 /** A duration: `0.42 s`, `12.3 s`, `5 min 7 s`, `2 h 3 min`. */

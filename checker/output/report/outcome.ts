@@ -9,7 +9,7 @@ import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from '../../search/engine/result.ts';
 import type { PrunedExecution } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { counted } from './numbers.ts';
+import { pluralise } from './numbers.ts';
 
 /** The result of a check, with those of its inputs that reports need. */
 export interface CheckReport {
@@ -30,15 +30,15 @@ export interface CheckReport {
   /** The options to suggest for adding guided search to an unfinished check, if there are any. */
   readonly guidedOptions?: string | undefined;
   /** Whether the time limit is that of `--for`. */
-  readonly isBudgeted?: boolean;
+  readonly hasTimeBudget?: boolean;
   /** The spec's environment options, other than its settings. */
   readonly choices?: EnvironmentChoices;
   /** Whether a warning fails the check. */
   readonly isStrict?: boolean | undefined;
   /** Whether the original model violates the variant's property too. */
-  readonly failsAnyway?: boolean;
+  readonly originalFails?: boolean;
   /** Whether the variant replaces rules, yet they return the original values in every step of the counterexample. */
-  readonly isUnchanged?: boolean;
+  readonly isChangeUnused?: boolean;
   /** An execution that shows why the bounds leave a liveness property undecided. */
   readonly pruned?: PrunedExecution | undefined;
   readonly limits: SearchLimits;
@@ -117,12 +117,12 @@ export function expectationOf(report: CheckReport): Expectation {
     return missingWitnesses(report).length === 0 ? 'passed' : 'not reached';
   }
   if (failures.some(({ name }) => name === violates))
-    return report.failsAnyway ? 'fails anyway' : 'as expected';
+    return report.originalFails ? 'fails anyway' : 'as expected';
   return result.outcome === 'violated' ? 'another violated' : 'not violated';
 }
 
 /** Whether the state limit that a variant declares ended its search before the violation, which fails the variant. */
-export const missesDeclaredLimit = ({
+export const exceedsDeclaredLimit = ({
   result: { stopped, properties },
   violates,
   declaredLimit,
@@ -133,7 +133,7 @@ export const missesDeclaredLimit = ({
 
 /** The message for a variant that misses its declared limit. */
 export const declaredLimitText = (limit: number, unit: string): string =>
-  `The variant declares that its violation is found within ${counted(limit, unit)}, but it was not. Check that the variant still has its bug, then raise search.maxStates or try another search.seed.`;
+  `The variant declares that its violation is found within ${pluralise(limit, unit)}, but it was not. Check that the variant still has its bug, then raise search.maxStates or try another search.seed.`;
 
 type Size = Pick<CheckResult, 'states' | 'reexecution' | 'isCovering'>;
 
@@ -142,7 +142,7 @@ export const unitOf = ({ reexecution, isCovering }: Omit<Size, 'states'>): strin
   isCovering ? 'covering state' : reexecution === undefined ? 'state' : 'execution';
 
 /** The size of a search: `12 states`, or `12 executions`. */
-export const sizeText = (result: Size): string => counted(result.states, unitOf(result));
+export const sizeText = (result: Size): string => pluralise(result.states, unitOf(result));
 
 /** Sentences on the interleavings that an unfinished search of async code did complete; none for a search of states. */
 export function progressNotes({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] {
@@ -156,7 +156,7 @@ export function progressNotes({ reexecution }: Pick<Size, 'reexecution'>): reado
 function completedText(cost: number): string {
   if (cost < 0) return 'Not even the interleavings without preemptions were completed.';
   if (cost === 0) return 'Every interleaving without preemptions or faults was run.';
-  return `Every interleaving with up to ${counted(cost, 'preemption or fault', 'preemptions or faults')} was run.`;
+  return `Every interleaving with up to ${pluralise(cost, 'preemption or fault', 'preemptions or faults')} was run.`;
 }
 
 /** Sentences on the behaviour that a pass does not cover. */

@@ -8,15 +8,15 @@ import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
 import type { Colours } from './colours.ts';
 import { diagnosticText } from './diagnostics.ts';
-import { hanging } from './layout.ts';
-import { counted, duration, rounded } from './numbers.ts';
+import { wrapAfter } from './layout.ts';
+import { duration, pluralise, rounded } from './numbers.ts';
 import {
   type CheckReport,
+  exceedsDeclaredLimit,
   expectationOf,
   failsStrictly,
   failureToShow,
   isAsDeclared,
-  missesDeclaredLimit,
   sizeText,
 } from './outcome.ts';
 import { explainVerdict, verdictOf } from './verdict.ts';
@@ -47,7 +47,7 @@ export type RegressionRow = Regression | CheckError;
 export function rowStatus(row: RegressionRow): 'passed' | 'failed' | 'undecided' {
   if (isCheckError(row)) return row.kind === 'limit' ? 'undecided' : 'failed';
   const { report, files } = row;
-  if (expectationOf(report) === 'undecided' && !missesDeclaredLimit(report)) return 'undecided';
+  if (expectationOf(report) === 'undecided' && !exceedsDeclaredLimit(report)) return 'undecided';
   const isPassed = isAsDeclared(report) && !failsStrictly(report) && files.every(isCurrent);
   return isPassed ? 'passed' : 'failed';
 }
@@ -85,7 +85,7 @@ export function regressionLines(row: RegressionRow, width: number, ansi: Colours
   const problems = [
     ...problemsOf(row),
     ...warningsOf(result).map((warning) => `Warning: ${diagnosticText(warning)}`),
-  ].flatMap((problem) => hanging('    ', problem.replaceAll('\n', ' ')));
+  ].flatMap((problem) => wrapAfter('    ', problem.replaceAll('\n', ' ')));
   // Not wrapped, so that it can be copied.
   const command = isAsDeclared(row.report) ? [] : [`    To reproduce: ${row.command}`];
   return [cells.join('  '), ...problems, ...command, ''].join('\n');
@@ -96,7 +96,7 @@ function counterexampleCells({ report, files }: Regression): readonly string[] {
   const path = failureToShow(report)?.path;
   if (path === undefined) return [];
   const writtenCell = files.some(({ state }) => state === 'written') ? ['written'] : [];
-  return [counted(path.steps.length, 'step').padStart(8), ...writtenCell];
+  return [pluralise(path.steps.length, 'step').padStart(8), ...writtenCell];
 }
 
 const STRICT = 'With --strict, a warning fails the check.';
@@ -134,7 +134,7 @@ export function regressionSummary(
   const passed = rows.filter((row) => rowStatus(row) === 'passed').length;
   const files = [...sharedFiles, ...rows.flatMap((row) => (isCheckError(row) ? [] : row.files))];
   const equivalent = files.filter(({ state }) => state === 'equivalent').length;
-  const line = `${passed} of ${counted(planned, 'check')} as expected`;
+  const line = `${passed} of ${pluralise(planned, 'check')} as expected`;
   return [
     '',
     ansi.bold(passed === planned ? ansi.green(line) : ansi.red(line)),
@@ -145,7 +145,7 @@ export function regressionSummary(
     ...(equivalent === 0
       ? []
       : [
-          `${counted(equivalent, 'file')} from another version of Holds ${equivalent === 1 ? 'is' : 'are'} still valid. To regenerate: npm run check -- --all --update`,
+          `${pluralise(equivalent, 'file')} from another version of Holds ${equivalent === 1 ? 'is' : 'are'} still valid. To regenerate: npm run check -- --all --update`,
         ]),
     ...(files.some(({ isPartial }) => isPartial)
       ? ['For async code in those files, only verdicts and visible steps were compared.']

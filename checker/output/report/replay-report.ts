@@ -1,6 +1,6 @@
 import type { ReplayResult } from '../../search/trace/replay.ts';
 import type { Colours } from './colours.ts';
-import { hanging, wrapLines } from './layout.ts';
+import { wrapAfter, wrapLines } from './layout.ts';
 
 /** Formats the output of the `replay` command: a saved trace, and then whether the current model still reproduces it. */
 export const replayReport = (trace: string, result: ReplayResult, ansi: Colours): string =>
@@ -18,6 +18,6 @@ function verdictLines(result: ReplayResult, ansi: Colours): readonly string[] {
   const location = typeof at === 'number' ? `in step ${at}` : `in the ${at}`;
   return [
     `${ansi.bold(ansi.red('differs'))}  ${location}`,
-    ...differences.flatMap((line) => hanging('  ', line)),
+    ...differences.flatMap((line) => wrapAfter('  ', line)),
   ];
 }

@@ -8,8 +8,8 @@ import { formatSetting, headingSettings } from '../../language/spec/heading-sett
 import { joinNames } from '../../language/values/format.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
-import { hanging, table } from './layout.ts';
-import { count, counted, duration } from './numbers.ts';
+import { table, wrapAfter } from './layout.ts';
+import { count, duration, pluralise } from './numbers.ts';
 import { boundsToShow, isAsync, sizeText } from './outcome.ts';
 
 /** Whether a result combines several scopes. */
@@ -49,8 +49,8 @@ export function scopeLines(result: CheckResult, isDetailed: boolean): readonly s
       .map(({ name, cut: prunedCount }) => `${count(prunedCount)} by ${name}`);
     return [
       lines[index]!,
-      ...hanging('      ', settings.map(formatSetting).join(', ')),
-      ...(pruned.length === 0 ? [] : hanging('      transitions pruned: ', pruned.join(', '))),
+      ...wrapAfter('      ', settings.map(formatSetting).join(', ')),
+      ...(pruned.length === 0 ? [] : wrapAfter('      transitions pruned: ', pruned.join(', '))),
     ];
   });
 }
@@ -116,6 +116,6 @@ function provedRemarks(
   const prefix = hasOtherScopes
     ? `In ${searches.length === 1 ? 'scope' : 'the scopes'} ${joinNames(searches.map(({ scope }) => `'${scope}'`))}, `
     : '';
-  const subject = `${counted(proved.length, 'safety property', 'safety properties')} ${proved.length === 1 ? 'holds' : 'hold'}`;
+  const subject = `${pluralise(proved.length, 'safety property', 'safety properties')} ${proved.length === 1 ? 'holds' : 'hold'}`;
   return [`${prefix}${subject} for any number of lost, duplicated and delayed messages${crashes}.`];
 }

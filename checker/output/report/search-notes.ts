@@ -1,7 +1,7 @@
 import type { CheckResult } from '../../search/engine/result.ts';
 import { collisionText } from './details.ts';
-import { hanging } from './layout.ts';
-import { counted, duration } from './numbers.ts';
+import { wrapAfter } from './layout.ts';
+import { duration, pluralise } from './numbers.ts';
 
 /**
  * The notes of a text report on the search itself: actions that have not occurred (`taken` is 0), the chance of a fingerprint collision,
@@ -21,7 +21,7 @@ export const searchNotes = (result: CheckResult): readonly string[] =>
       : [
           `${result.busiest} ran for most states. The search is faster if it reads less of the state.`,
         ]),
-  ].flatMap((note) => hanging('  ', note));
+  ].flatMap((note) => wrapAfter('  ', note));
 
 function unusedActionsNote({
   actions,
@@ -45,7 +45,7 @@ function restoredNote({ restored, isOutdated }: CheckResult): readonly string[] 
   if (restored === undefined) return [];
   const { states, seconds } = restored;
   return [
-    `${counted(states, 'state')} restored from the folder in ${duration(seconds)} (not counted towards the time limit)`,
+    `${pluralise(states, 'state')} restored from the folder in ${duration(seconds)} (not counted towards the time limit)`,
   ];
 }
 
@@ -54,4 +54,4 @@ const COLLISION_NOTE_STATES = 10_000_000;
 
 /** The evidence that a declared symmetry is wrong. */
 export const asymmetryLines = ({ asymmetry }: CheckResult): readonly string[] =>
-  asymmetry === undefined ? [] : asymmetry.split('\n').flatMap((line) => hanging('  ', line));
+  asymmetry === undefined ? [] : asymmetry.split('\n').flatMap((line) => wrapAfter('  ', line));

@@ -10,7 +10,7 @@ import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
 import { WIDTH, wrapItems } from './layout.ts';
-import { count, counted, duration } from './numbers.ts';
+import { count, duration, pluralise } from './numbers.ts';
 import {
   boundsToShow,
   type CheckReport,
@@ -68,7 +68,7 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
       : []),
     ...(result.prefix === undefined
       ? []
-      : listLines('from', [`the end of a trace of ${counted(result.prefix, 'step')}`])),
+      : listLines('from', [`the end of a trace of ${pluralise(result.prefix, 'step')}`])),
     ...listLines('search', describeSearch(report)),
     ...listLines('explored', describeSize(result)),
     ...all
@@ -95,7 +95,7 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
   if (audit === undefined) return [];
   const subject = properties.some(({ kind }) => isLiveness(kind)) ? 'safety, not liveness, ' : '';
   const extent = audit.isWhole ? 'confirmed in full' : 'spot-checked';
-  const size = counted(audit.states, 'state');
+  const size = pluralise(audit.states, 'state');
   return listLines('audit', [`${subject}${extent} by the reference semantics in ${size}`]);
 }
 
@@ -105,7 +105,7 @@ function describeSearch({ result, seed }: CheckReport): readonly string[] {
   return [
     STRATEGIES[result.strategy].title,
     ...(STRATEGIES[result.strategy].isSeeded ? [`seed ${seed}`] : []),
-    ...(result.rounds === undefined ? [] : [counted(result.rounds, 'round')]),
+    ...(result.rounds === undefined ? [] : [pluralise(result.rounds, 'round')]),
     symmetryText(result),
     ...(result.rising ? ['counters compared by distance'] : []),
   ];
@@ -149,7 +149,7 @@ function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): str
 function describeSize(result: CheckResult): readonly string[] {
   const { states, transitions, depth, symmetry, seconds } = result;
   if (unitOf(result) === 'execution')
-    return [sizeText(result), counted(transitions, 'step'), duration(seconds)];
+    return [sizeText(result), pluralise(transitions, 'step'), duration(seconds)];
   if (result.isCovering)
     return [`${sizeText(result)} (each stands for many states)`, duration(seconds)];
   // The rounds of a guided search do not share their visited states, so the total may count a state twice.
@@ -157,12 +157,16 @@ function describeSize(result: CheckResult): readonly string[] {
     result.rounds !== undefined && !result.complete && !continuationOf(result)?.exhausted;
   return [
     ...(symmetry === false
-      ? [isSum ? `${counted(states, 'state')} in all rounds` : counted(states, 'distinct state')]
+      ? [
+          isSum
+            ? `${pluralise(states, 'state')} in all rounds`
+            : pluralise(states, 'distinct state'),
+        ]
       : [
-          `${counted(states, 'state')} after symmetry reduction`,
+          `${pluralise(states, 'state')} after symmetry reduction`,
           `${count(symmetry.unreduced)} without it`,
         ]),
-    counted(transitions, 'transition'),
+    pluralise(transitions, 'transition'),
     `depth ${count(depth)}`,
     duration(seconds),
   ];

@@ -2,7 +2,7 @@
 
 import type { Spec } from '../../language/spec/spec.ts';
 import { clip, table, WIDTH } from './layout.ts';
-import { counted } from './numbers.ts';
+import { pluralise } from './numbers.ts';
 
 /** One line for each spec: its name, its number of variants and its description. */
 export function specList(specs: readonly Spec[]): string {
@@ -10,7 +10,7 @@ export function specList(specs: readonly Spec[]): string {
     return 'There are no specs in specs/. To add an example: npx holds init\n';
   const rows = specs.map(({ name, variants, about }) => [
     name,
-    counted(Object.keys(variants).length, 'variant'),
+    pluralise(Object.keys(variants).length, 'variant'),
     about,
   ]);
   return table(rows, [1])

@@ -4,7 +4,7 @@ import { sumOf } from '../../language/collections.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import { ordinarySearches } from '../../search/engine/combined-result.ts';
 import { escapeMarkdown, markdownTable, replaceBetween } from './markdown.ts';
-import { count, counted } from './numbers.ts';
+import { count, pluralise } from './numbers.ts';
 import type { SpecResults } from './spec-results.ts';
 import { savedUnitOf } from './spec-results.ts';
 
@@ -61,8 +61,8 @@ const totalStates = (scopes: SpecResults['scopes']): number =>
 function formatSize(results: SpecResults): string {
   const { scopes } = results;
   const size = totalStates(scopes);
-  if (savedUnitOf(results) === 'execution') return counted(size, 'execution');
-  return ordinarySearches(scopes)[0]?.isCovering ? counted(size, 'covering state') : count(size);
+  if (savedUnitOf(results) === 'execution') return pluralise(size, 'execution');
+  return ordinarySearches(scopes)[0]?.isCovering ? pluralise(size, 'covering state') : count(size);
 }
 
 /** By name, with numbers in numeric order; specs without a section come last. */

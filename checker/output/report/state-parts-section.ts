@@ -6,8 +6,8 @@
 import { FAULTS } from '../../language/spec/faults.ts';
 import type { StatePart } from '../../search/diagnostics/state-parts.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import { clip, hanging, table, WIDTH } from './layout.ts';
-import { count, counted } from './numbers.ts';
+import { clip, table, WIDTH, wrapAfter } from './layout.ts';
+import { count, pluralise } from './numbers.ts';
 
 /** The number of parts to list, of growing parts to name in a sentence, and of depths whose sizes are shown. */
 const MAX_ROWS = 6;
@@ -18,12 +18,12 @@ const MAX_DEPTHS = 5;
  * Names the parts that were still growing when a search stopped. Whether they would grow forever is unknown.
  * @param isMerging whether equal messages are merged already
  */
-export function growingPartsText({ parts = [] }: CheckResult, isMerging = false): string {
-  const growingParts = parts.filter((part) => growthOf(part) > 1).sort(byGrowth);
-  const labels = growingParts
+export function growingFieldsText({ parts = [] }: CheckResult, isMerging = false): string {
+  const growingFields = parts.filter((field) => growthOf(field) > 1).sort(byGrowth);
+  const labels = growingFields
     .slice(0, MAX_NAMED)
-    .map((part) => `${nameOf(part)} (up to ${count(part.most[1])} so far)`);
-  const canMerge = !isMerging && growingParts.some(({ name }) => name === 'network');
+    .map((field) => `${nameOf(field)} (up to ${count(field.most[1])} so far)`);
+  const canMerge = !isMerging && growingFields.some(({ name }) => name === 'network');
   return [
     ...(labels.length === 0 ? [] : [`Still growing: ${labels.join(', ')}.`]),
     ...(canMerge ? ["To merge equal messages, add equalMessages: 'merged' to the spec."] : []),
@@ -41,28 +41,28 @@ export function frontierLines(result: CheckResult): readonly string[] {
   return table([
     ...(strategy === 'random'
       ? []
-      : [['frontier', `${counted(frontier, 'state')} found but not yet expanded`]]),
+      : [['frontier', `${pluralise(frontier, 'state')} found but not yet expanded`]]),
     ...(last.length < 2
       ? []
       : [['new states', `${last.map(count).join(' → ')} at depths ${depths}`]]),
     [
       'memory',
-      `${counted(Math.round(bytesPerState), 'byte')} per state, including the model's values and the memo tables`,
+      `${pluralise(Math.round(bytesPerState), 'byte')} per state, including the model's values and the memo tables`,
     ],
-  ]).flatMap((line) => hanging('  ', line.trimEnd()));
+  ]).flatMap((line) => wrapAfter('  ', line.trimEnd()));
 }
 
 /**
  * Lists the parts of the states of an unfinished search: first those that are still growing, then those with the most values. The last lines
  * suggest a sweep that shows how much each fault multiplies the states.
  */
-export function statePartLines({ parts = [], parameters }: CheckResult): readonly string[] {
+export function stateFieldLines({ parts = [], parameters }: CheckResult): readonly string[] {
   const rows = parts
     .filter(({ values }) => values > 1)
     .sort(byGrowth)
     .slice(0, MAX_ROWS);
   if (rows.length === 0) return [];
-  const sample = rows.find((part) => part.sample !== undefined)?.sample;
+  const sample = rows.find((field) => field.sample !== undefined)?.sample;
   // Without crashes there are no restarts.
   const faults = FAULTS.filter((fault) => fault !== 'restart' && (parameters[fault] ?? 0) !== 0);
   const sweeps = faults.map((fault) => `--sweep ${fault}=0,${parameters[fault]}`).join(' ');
@@ -70,18 +70,18 @@ export function statePartLines({ parts = [], parameters }: CheckResult): readonl
     ...table(rows.map(cellsOf)).map((line) => clip(`  ${line}`.trimEnd(), WIDTH)),
     ...(sample === undefined
       ? []
-      : [`  "At least" marks a count in a sample of ${counted(sample, 'state')}.`]),
+      : [`  "At least" marks a count in a sample of ${pluralise(sample, 'state')}.`]),
     ...(sweeps === ''
       ? []
-      : hanging('  ', `Faults multiply the state space. To measure by how much, add ${sweeps}`)),
+      : wrapAfter('  ', `Faults multiply the state space. To measure by how much, add ${sweeps}`)),
   ];
 }
 
-function cellsOf(part: StatePart): readonly string[] {
-  const [early, late] = part.most;
-  const values = `${part.sample === undefined ? '' : 'at least '}${counted(part.values, 'value')}`;
+function cellsOf(field: StatePart): readonly string[] {
+  const [early, late] = field.most;
+  const values = `${field.sample === undefined ? '' : 'at least '}${pluralise(field.values, 'value')}`;
   const growth = `; up to ${count(early)} in the first half of the search, then ${count(late)}`;
-  return [nameOf(part), early < late ? values + growth : values];
+  return [nameOf(field), early < late ? values + growth : values];
 }
 
 const nameOf = ({ name }: StatePart): string => (name === 'network' ? 'messages in flight' : name);

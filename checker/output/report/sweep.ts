@@ -5,7 +5,7 @@ import type { SpecSettings } from '../../language/spec/variant.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { type CheckError, isCheckError } from './check-error.ts';
 import type { Colours } from './colours.ts';
-import { hanging, table } from './layout.ts';
+import { table, wrapAfter } from './layout.ts';
 import { count } from './numbers.ts';
 import { type CheckReport, failureToShow, unitOf } from './outcome.ts';
 import { colourOf, verdictOf } from './verdict.ts';
@@ -33,7 +33,7 @@ export function sweepTable(subject: string, rows: readonly SweepRow[], ansi: Col
   ]);
   const [top, ...others] = table([heading, ...cells], [...heading.keys()]);
   const lines = rows.map(({ report }, index) => {
-    const text = hanging(`  ${others[index]}  `, noteText(report)).join('\n').trimEnd();
+    const text = wrapAfter(`  ${others[index]}  `, noteText(report)).join('\n').trimEnd();
     const [outcome] = resultCells(report);
     const colour = isCheckError(report) ? ansi.red : colourOf(verdictOf(report), ansi);
     return text.replace(outcome, colour);

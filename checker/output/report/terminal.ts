@@ -11,12 +11,12 @@ import {
   transitionLines,
 } from './details.ts';
 import { diagnosticLines } from './diagnostics.ts';
-import { hanging, section, WIDTH, wrap, wrapLines } from './layout.ts';
+import { section, WIDTH, wrap, wrapAfter, wrapLines } from './layout.ts';
 import { type CheckReport, expectationOf } from './outcome.ts';
 import { scopeLines } from './scopes-section.ts';
 import { asymmetryLines, searchNotes } from './search-notes.ts';
 import { searchSummary } from './search-summary.ts';
-import { frontierLines, statePartLines } from './state-parts-section.ts';
+import { frontierLines, stateFieldLines } from './state-parts-section.ts';
 import {
   colourOf,
   explainVerdict,
@@ -64,7 +64,7 @@ export function terminalReport(
     ),
     ...(isDetailed ? detailSections(report, ansi) : afterBlankLine(checklistLines(report, ansi))),
     ...section('Where the search stopped', frontierLines(result), ansi),
-    ...section('Largest parts of the state', statePartLines(result), ansi),
+    ...section('Largest parts of the state', stateFieldLines(result), ansi),
     ...section('Asymmetry', asymmetryLines(result), ansi),
     ...afterBlankLine([...diagnosticLines(result, ansi, isDetailed), ...searchNotes(result)]),
     ...traces.flatMap((trace) => ['', ...wrapLines(trace)]),
@@ -72,7 +72,7 @@ export function terminalReport(
     headline(report, ansi),
     '',
     ...explainVerdict(report, traces.length > 0).flatMap((text, index) => [
-      ...hanging('  ', text.replaceAll('\n', ' ')),
+      ...wrapAfter('  ', text.replaceAll('\n', ' ')),
       ...(index === 0 && cause ? wrapLines(cause.replaceAll(/^(?=.)/gm, '  ')) : []),
     ]),
     '',

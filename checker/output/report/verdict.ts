@@ -12,18 +12,18 @@ import type { CheckResult, PropertyResult, Stop } from '../../search/engine/resu
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
 import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Colours } from './colours.ts';
-import { count, counted } from './numbers.ts';
+import { count, pluralise } from './numbers.ts';
 import {
   type CheckReport,
   caveatsOf,
   declaredLimitText,
+  exceedsDeclaredLimit,
   expectationOf,
   failureToShow,
   faultSettings,
   isFailed,
   isUntested,
   MISSED_BY_ENGINE,
-  missesDeclaredLimit,
   missingWitnesses,
   progressNotes,
   shorteningOf,
@@ -31,7 +31,7 @@ import {
   unitOf,
 } from './outcome.ts';
 import { anyNetworkRemarks } from './scopes-section.ts';
-import { growingPartsText } from './state-parts-section.ts';
+import { growingFieldsText } from './state-parts-section.ts';
 
 export const VERDICT_LABELS = {
   holds: 'HOLDS',
@@ -74,7 +74,7 @@ export function explainVerdict(report: CheckReport, isTraceShown = false): reado
     case 'violated':
       return [
         ...explainFailures(report, isTraceShown),
-        ...unchangedRemark(report),
+        ...unusedChangeRemark(report),
         ...unexpectedResult(report),
         ...unfinishedRemark(report),
         ...growthRemarks(report),
@@ -108,12 +108,14 @@ export function explainVerdict(report: CheckReport, isTraceShown = false): reado
 
 /** The parts of the state that were still growing when the search stopped. */
 const growthRemarks = ({ result, choices }: CheckReport): readonly string[] =>
-  result.parts === undefined ? [] : [growingPartsText(result, choices?.equalMessages === 'merged')];
+  result.parts === undefined
+    ? []
+    : [growingFieldsText(result, choices?.equalMessages === 'merged')];
 
 /** The end of the headline if there are warnings: `with 2 warnings`. */
 export function warningCountText({ result }: CheckReport): readonly string[] {
   const { length } = warningsOf(result);
-  return length === 0 ? [] : [`with ${counted(length, 'warning')}`];
+  return length === 0 ? [] : [`with ${pluralise(length, 'warning')}`];
 }
 
 /** Remarks for the headline: how many witnesses are missing, and whether a variant violates what it must. */
@@ -123,12 +125,12 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
   const isUnexpected =
     expectation === 'another violated' ||
     expectation === 'not violated' ||
-    missesDeclaredLimit(report);
+    exceedsDeclaredLimit(report);
   return [
     ...(missing === 0
       ? []
       : [
-          `${counted(missing, 'witness', 'witnesses')} not reached${isSingleScope(report) ? ' in this scope' : ''}`,
+          `${pluralise(missing, 'witness', 'witnesses')} not reached${isSingleScope(report) ? ' in this scope' : ''}`,
         ]),
     ...(report.result.prefix !== undefined && expectation === 'undecided'
       ? ['searched only from the end of the trace']
@@ -150,7 +152,7 @@ function explainPass(report: CheckReport): readonly string[] {
     ...caveatsOf(report.result),
     ...anyNetworkRemarks(report.result),
     ...warningAdvice(report),
-    report.isBudgeted
+    report.hasTimeBudget
       ? 'This verdict does not cover larger configurations.'
       : `Larger configurations were not checked.${report.wideningOption === undefined ? '' : ` To try some, add ${report.wideningOption}.`}`,
     ...faultAdvice(report.result),
@@ -199,7 +201,7 @@ function explainFailures(report: CheckReport, isTraceShown: boolean): readonly s
       .sort((a, b) => Number(b === mainFailure) - Number(a === mainFailure))
       .flatMap((property) =>
         isTraceShown && property === mainFailure && property.path && !property.unconfirmed
-          ? announceFailure(property, report)
+          ? failureSummary(property, report)
           : failureText(property, report),
       ),
     ...(outOfScope.length > 0 ? [notInScopeText(outOfScope, report)] : []),
@@ -218,7 +220,7 @@ const NOT_TYPE_CHECKED =
   'Holds does not type-check models. The compiler may find the bug: npx --yes -p typescript tsc --noEmit';
 
 /** Announces a counterexample whose reason is printed separately, and adds the facts that the reason omits. */
-function announceFailure(property: PropertyResult, report: CheckReport): readonly string[] {
+function failureSummary(property: PropertyResult, report: CheckReport): readonly string[] {
   const { name, state, path } = property;
   const label = titleOf(property, report) === name ? '' : ` (${report.labels?.[name]})`;
   return [
@@ -237,7 +239,7 @@ const endsInStuttering = ({ path }: PropertyResult): boolean =>
 function traceLengthText(property: PropertyResult, { result }: CheckReport): string {
   const { steps = [], loop } = property.path ?? {};
   return loop === undefined
-    ? `after ${counted(steps.length, 'step')}${lengthRemark(property, result)}`
+    ? `after ${pluralise(steps.length, 'step')}${lengthRemark(property, result)}`
     : `an infinite fair execution (${describeLength(steps.length, loop)}${shorteningRemark(property, result, (text) => `; ${text}`)})`;
 }
 
@@ -249,7 +251,7 @@ export function failureText(property: PropertyResult, report: CheckReport): stri
     return `"${property.name}" is unreachable within these bounds, so the other properties may hold only vacuously.`;
   const length = property.path?.steps.length ?? 0;
   if (property.unconfirmed)
-    return `The search found a violation of "${property.name}" after ${counted(length, 'step')}, but was stopped before a replay confirmed it.`;
+    return `The search found a violation of "${property.name}" after ${pluralise(length, 'step')}, but was stopped before a replay confirmed it.`;
   if (property.path?.loop !== undefined)
     return `"${property.name}" is violated by ${traceLengthText(property, report)}: ${property.reason}.${endsInStuttering(property) ? explainStuttering(property, report) : ''}`;
   // The author's reason may leave out the state.
@@ -332,7 +334,7 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
 }
 
 /** A remark on the counterexample of a variant whose change plays no part in it (`isUnchanged`). */
-const unchangedRemark = ({ isUnchanged }: CheckReport): readonly string[] =>
+const unusedChangeRemark = ({ isChangeUnused: isUnchanged }: CheckReport): readonly string[] =>
   isUnchanged
     ? [
         'In every step of this trace, the replaced rules returned the same values as the original ones.',
@@ -379,15 +381,15 @@ function outOfMemoryText(
 ): string {
   const stopped = scope ?? scopes.find(({ lacking }) => lacking !== undefined)?.scope;
   const where = stopped === undefined ? '' : ` of scope '${stopped}'`;
-  return `The search${where} ran out of memory, because the model's values stay in memory even with --disk. It needs about ${count(megabytes)} MB. Repeat the command with --memory ${megabytes} to resume from the ${counted(states, 'state')} on disk.`;
+  return `The search${where} ran out of memory, because the model's values stay in memory even with --disk. It needs about ${count(megabytes)} MB. Repeat the command with --memory ${megabytes} to resume from the ${pluralise(states, 'state')} on disk.`;
 }
 
 /**
  * Why a search ended early, and which option extends it. `isUnchecked` means that it ended during the checks that follow the exploration.
  */
 function explainStop(report: CheckReport): string {
-  const { result, limits, seed, isBudgeted, declaredLimit } = report;
-  if (declaredLimit !== undefined && missesDeclaredLimit(report))
+  const { result, limits, seed, hasTimeBudget: isBudgeted, declaredLimit } = report;
+  if (declaredLimit !== undefined && exceedsDeclaredLimit(report))
     return declaredLimitText(declaredLimit, unitOf(result));
   if (result.lacking !== undefined) return outOfMemoryText(result, result.lacking);
   if (result.isUnchecked)
@@ -395,9 +397,9 @@ function explainStop(report: CheckReport): string {
   if (isBudgeted && result.stopped === 'time')
     return 'The search was stopped because it was not going to finish within the time budget (--for).';
   const reasons: Record<Stop, string> = {
-    states: `The search stopped at the limit of ${counted(limits.states ?? result.states, unitOf(result))} (--max-states).`,
-    depth: `The search stopped at the depth limit of ${counted(limits.depth ?? result.depth, 'step')} (--max-depth).`,
-    time: `The search stopped at the time limit of ${counted(limits.seconds ?? result.seconds, 'second')} (--max-seconds).`,
+    states: `The search stopped at the limit of ${pluralise(limits.states ?? result.states, unitOf(result))} (--max-states).`,
+    depth: `The search stopped at the depth limit of ${pluralise(limits.depth ?? result.depth, 'step')} (--max-depth).`,
+    time: `The search stopped at the time limit of ${pluralise(limits.seconds ?? result.seconds, 'second')} (--max-seconds).`,
     memory: `The search ran out of memory${limits.megabytes === undefined ? '' : ` (limit: ${count(limits.megabytes)} MB)`}. Raise the limit with --memory, or the JavaScript heap's with NODE_OPTIONS=--max-old-space-size.`,
     disk: 'The disk is full. Free some space and repeat the command to resume the search.',
     interrupted: 'The search was interrupted.',

@@ -17,15 +17,15 @@ import type { ExhaustiveSummary } from '../../search/widening/summaries.ts';
 import type { WideningResult } from '../../search/widening/widen.ts';
 import { checkCommand } from './check-command.ts';
 import type { Colours } from './colours.ts';
-import { clip, hanging, table, WIDTH } from './layout.ts';
-import { count, counted, duration, rounded } from './numbers.ts';
+import { clip, table, WIDTH, wrapAfter } from './layout.ts';
+import { count, duration, pluralise, rounded } from './numbers.ts';
 import type { CheckReport } from './outcome.ts';
 
 /** The maximum width of a scope's name in a table. */
 const MAX_NAME_WIDTH = 36;
 
 /** The maximum number of lines that list the configurations of guided search. */
-const MAX_TARGETS = 4;
+const MAX_GUIDED_LINES = 4;
 
 /** Lists the searches that used the remaining time: first the exhaustive ones, then the partial ones. */
 export function wideningReport(spec: Spec, widening: WideningResult, ansi: Colours): string {
@@ -34,7 +34,7 @@ export function wideningReport(spec: Spec, widening: WideningResult, ansi: Colou
   if (!isWithinScopes && exhaustive.raisable.length === 0)
     return '  There are no larger configurations to try: the spec has no bounds, and no parameter sets a\n  number of processes.\n\n';
   const heading = [
-    ...(isWithinScopes ? hanging('', scopesText(widening)) : [largerTitle(widening)]).map(
+    ...(isWithinScopes ? wrapAfter('', scopesText(widening)) : [largerTitle(widening)]).map(
       ansi.bold,
     ),
     ...(isOutdated ? [OUTDATED_NOTE] : []),
@@ -47,7 +47,7 @@ export function wideningReport(spec: Spec, widening: WideningResult, ansi: Colou
     ...guided.flatMap((title) => ['', title, ...guidedTable(spec, widening)]),
     ...errors.flatMap((error) => [
       '',
-      ...hanging('  not checked  ', error.replaceAll(/\s+/g, ' ')),
+      ...wrapAfter('  not checked  ', error.replaceAll(/\s+/g, ' ')),
     ]),
     '',
     '',
@@ -60,7 +60,7 @@ export function wideningNotes(spec: Spec, widening: WideningResult): readonly st
   return [
     scopes.unfinished.length > 0 ? scopesText(widening) : largerTitle(widening),
     ...guided.map(
-      (target) => `Guided search of ${targetText(spec, target)}: ${effortText(target)}`,
+      (search) => `Guided search of ${settingsText(spec, search)}: ${progressText(search)}`,
     ),
     ...(guided.some(({ isComplete }) => !isComplete) ? [PARTIAL] : []),
   ].map((text) => text.replace(/\.?$/, '.'));
@@ -74,24 +74,24 @@ function largerTitle(widening: WideningResult): string {
   // A search ends as `refused` if the model rejects its settings.
   const searches = searched.length - countOf('refused') - resumed.searches;
   const outcome = violated === undefined ? noViolationText(widening) : 'one violation';
-  return `Beyond the scopes: ${counted(searches, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(countOf('complete'))} complete, ${outcome}`;
+  return `Beyond the scopes: ${pluralise(searches, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(countOf('complete'))} complete, ${outcome}`;
 }
 
 /** A sentence on the scopes that the exhaustive search did not finish. */
 function scopesText({ scopes: { complete, unfinished } }: WideningResult): string {
   const [first, ...others] = unfinished;
   if (first?.scope === undefined) return 'The exhaustive search did not finish.';
-  const before = complete.length === 0 ? [] : [`finished ${counted(complete.length, 'scope')}`];
-  const after = others.length === 0 ? [] : [`left ${counted(others.length, 'other')} unfinished`];
+  const before = complete.length === 0 ? [] : [`finished ${pluralise(complete.length, 'scope')}`];
+  const after = others.length === 0 ? [] : [`left ${pluralise(others.length, 'other')} unfinished`];
   return `The exhaustive search ${joinNames([...before, `stopped in scope '${first.scope}'`, ...after])}.`;
 }
 
 function guidedTitle(widening: WideningResult): string {
   const { guided, resumed, violated } = widening;
-  const rounds = sumOf(guided, (target) => target.rounds);
+  const rounds = sumOf(guided, (search) => search.rounds);
   const resumedRounds = Math.min(rounds, resumed.rounds);
   const outcome = violated?.strategy === 'guided' ? ', one violation' : '';
-  return `Guided search: ${counted(rounds - resumedRounds, 'round')}${resumedText(resumedRounds)} in ${counted(guided.length, 'configuration')}${violated ? outcome : `, ${noViolationText(widening)}`}`;
+  return `Guided search: ${pluralise(rounds - resumedRounds, 'round')}${resumedText(resumedRounds)} in ${pluralise(guided.length, 'configuration')}${violated ? outcome : `, ${noViolationText(widening)}`}`;
 }
 
 const noViolationText = ({ scopes }: WideningResult): string =>
@@ -116,24 +116,24 @@ const extentTable = (spec: Spec, { exhaustive }: WideningResult): readonly strin
   '  * the bound prunes nothing, so raising it has no effect',
 ];
 
-type GuidedTarget = WideningResult['guided'][number];
+type GuidedSearch = WideningResult['guided'][number];
 
 function guidedTable(spec: Spec, { guided }: WideningResult): readonly string[] {
-  const visible = guided.length > MAX_TARGETS ? guided.slice(0, MAX_TARGETS - 1) : guided;
+  const visible = guided.length > MAX_GUIDED_LINES ? guided.slice(0, MAX_GUIDED_LINES - 1) : guided;
   const rest = guided.length - visible.length;
   return [
-    ...table(visible.map((target) => [effortText(target), targetText(spec, target)])).map((line) =>
-      clip(`  ${line}`.trimEnd(), WIDTH),
+    ...table(visible.map((search) => [progressText(search), settingsText(spec, search)])).map(
+      (line) => clip(`  ${line}`.trimEnd(), WIDTH),
     ),
     ...(rest === 0 ? [] : [`  and ${count(rest)} more, which --format json lists`]),
-    ...(guided.every(({ isComplete }) => isComplete) ? [] : hanging('  ', PARTIAL)),
+    ...(guided.every(({ isComplete }) => isComplete) ? [] : wrapAfter('  ', PARTIAL)),
   ];
 }
 
-const effortText = ({ isComplete, states }: GuidedTarget): string =>
-  isComplete ? 'complete' : `partial, ${counted(states, 'state')}`;
+const progressText = ({ isComplete, states }: GuidedSearch): string =>
+  isComplete ? 'complete' : `partial, ${pluralise(states, 'state')}`;
 
-const targetText = (spec: Spec, { scope, set = {} }: GuidedTarget): string =>
+const settingsText = (spec: Spec, { scope, set = {} }: GuidedSearch): string =>
   [
     clip(scope ?? DEFAULT_SCOPE, MAX_NAME_WIDTH),
     ...Object.entries(set).map(([name, value]) => `${settingName(spec, name)}=${value}`),
@@ -164,7 +164,7 @@ function nextSearchLines(spec: Spec, { exhaustive, scopes }: WideningResult): re
   if (search === undefined) return [];
   return [
     '',
-    `  The smallest unfinished search stopped after ${counted(search.states, 'state')}. To run it on its own:`,
+    `  The smallest unfinished search stopped after ${pluralise(search.states, 'state')}. To run it on its own:`,
     `    ${checkCommand(spec, fromNearestScope(scopes.complete, search.parameters))}`,
   ];
 }

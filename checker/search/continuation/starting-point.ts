@@ -15,9 +15,9 @@ import { type ModelExecution, pathOf } from '../trace/execution.ts';
 import { findMatches, isLegacyAsyncTrace } from '../trace/legacy-async-trace.ts';
 import {
   executionsOfTrace,
-  type ReplayDifference,
+  type ReplayMismatch,
   replayTrace,
-  visibleDifference,
+  visibleMismatch,
 } from '../trace/replay.ts';
 import type { SearchPath, Trace } from '../trace/trace.ts';
 
@@ -103,7 +103,7 @@ function replayLegacyPrefix(configuration: Configuration, trace: Trace): SearchP
     if (matched === trace.steps.length) return pathWithLoop(execution, loop);
     longest = Math.max(longest, matched);
   }
-  throw differenceError(visibleDifference(trace, longest));
+  throw differenceError(visibleMismatch(trace, longest));
 }
 
 const pathWithLoop = (execution: ModelExecution, loop: number | undefined): SearchPath => ({
@@ -111,7 +111,7 @@ const pathWithLoop = (execution: ModelExecution, loop: number | undefined): Sear
   ...(loop !== undefined && { loop }),
 });
 
-function differenceError({ at, differences: [first] }: ReplayDifference): UsageError {
+function differenceError({ at, differences: [first] }: ReplayMismatch): UsageError {
   const where = typeof at === 'number' ? `Step ${at}` : 'Its initial state';
   return new UsageError(
     `${where} does not fit the model${first === undefined ? '' : `: ${first}`}. Use the settings of the trace, or save a new trace if the model has changed.`,

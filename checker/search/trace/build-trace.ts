@@ -35,10 +35,10 @@ import {
   type ModelExecution,
   processTraceOf,
 } from './execution.ts';
-import { varyingInitialSlots } from './initial-state.ts';
+import { varyingInitialFields } from './initial-state.ts';
 import { readableOrder } from './step-order.ts';
 import { framesOf } from './storyboard-frames.ts';
-import type { OverruledJson, SearchPath, Trace, TraceStep } from './trace.ts';
+import type { OverrideJson, SearchPath, Trace, TraceStep } from './trace.ts';
 
 /** The property that a path violates, or is a witness of. */
 export interface TraceConclusion {
@@ -150,7 +150,7 @@ export function traceOfExecution(
   const refinement = refinementOf(configuration, name);
   const calls = isWitness(kind) ? undefined : callsOf(configuration, name, execution);
   const frames = framesOf(configuration, execution);
-  const starts = varyingInitialSlots(system);
+  const starts = varyingInitialFields(system);
   const property = configuration.properties.find((candidate) => candidate.name === name);
   const viewAt = (index: number) => system.view(steps.at(index)?.target ?? start);
   const reads =
@@ -270,7 +270,7 @@ export function traceStep(
         sentAt: findSendingStep(envelope, execution, index),
       })),
     }),
-    ...(overruled && { overruled: overruledJsons(overruled) }),
+    ...(overruled && { overruled: overrideJsons(overruled) }),
     ...(refinement && {
       abstract: findAbstractStep(refinement, system.view(before), system.view(target)),
     }),
@@ -319,7 +319,7 @@ function findSendingStep(
  * The distinct calls of rules that a variant overrides (`overruled`), with the original result (`answer`) and the variant's (`instead`).
  * Short arguments of a rule are added to its name.
  */
-function overruledJsons(all: NonNullable<Successor['overruled']>): readonly OverruledJson[] {
+function overrideJsons(all: NonNullable<Successor['overruled']>): readonly OverrideJson[] {
   const jsons = all.map(({ rule, input, result: original, replacement }) => {
     const argumentJsons = input.map((argument) => jsonOfAnything(argument));
     const isShort =
@@ -337,7 +337,7 @@ function overruledJsons(all: NonNullable<Successor['overruled']>): readonly Over
 
 function replayError(
   { spec }: Configuration,
-  { number, choices, obstacle }: DeadEnd,
+  { number, alternatives: choices, obstacle }: DeadEnd,
   found: SearchPath['steps'][number] | undefined,
 ): ModelError {
   const step = found === undefined ? '' : ` (${descriptionOf(found.transition)})`;

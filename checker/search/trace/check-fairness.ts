@@ -68,10 +68,10 @@ export function checkFairness(
       const temporaryKeys = new Set(
         enabledSteps.flat().flatMap(({ transition, taken: envelope }) => {
           const found = fairTerms.classOf(term, transition);
-          const hasRisen = [...risingSpans(envelope?.message).keys()].some((family) =>
+          const hasRisingNumber = [...risingSpans(envelope?.message).keys()].some((family) =>
             risingFamilies.has(family),
           );
-          return found?.isSingleMessage && hasRisen ? [found.key] : [];
+          return found?.isSingleMessage && hasRisingNumber ? [found.key] : [];
         }),
       );
       const names = new Map(enabledKeys.flatMap((classes) => [...classes]));

@@ -10,12 +10,12 @@ import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import type { DisplayStep } from './display-steps.ts';
-import { memberFields, membersOf, sharedFields } from './members.ts';
+import { actorFields, actorsOf, sharedFields } from './members.ts';
 import { decodeProcess } from './process-json.ts';
 import type { Trace } from './trace.ts';
 
 /** One field throughout a trace. */
-export interface Column {
+export interface FieldHistory {
   /** The process, record, or actor (member) of a state-machine model that has the field. */
   readonly owner: string;
   /** Empty for a local state that is not a record. */
@@ -31,11 +31,11 @@ export interface Column {
 }
 
 /** The fields that the property reads, followed by the others that change. `meanwhile` has the changes of omitted steps. */
-export function columnsOf(trace: Trace): readonly Column[] {
+export function fieldHistories(trace: Trace): readonly FieldHistory[] {
   const states = [trace.initial];
   for (const { meanwhile, changed } of trace.steps)
     states.push({ ...states.at(-1), ...meanwhile, ...changed });
-  const columns = sourcesOf(trace).flatMap(({ owner, fieldsIn, isRead }, ownerIndex) => {
+  const histories = ownersOf(trace).flatMap(({ owner, fieldsIn, isRead }, ownerIndex) => {
     const records = states.map(fieldsIn);
     return [...new Set(records.flatMap(Object.keys))].map((field) => {
       const values = records.map((fields) => fields[field]);
@@ -53,8 +53,8 @@ export function columnsOf(trace: Trace): readonly Column[] {
     });
   });
   return [
-    ...columns.filter(({ isRead }) => isRead),
-    ...columns.filter(({ isRead, changes }) => !isRead && changes.size > 0),
+    ...histories.filter(({ isRead }) => isRead),
+    ...histories.filter(({ isRead, changes }) => !isRead && changes.size > 0),
   ];
 }
 
@@ -62,10 +62,10 @@ const isSame = (a: Json = null, b: Json = null): boolean => areEqualJson(a, b);
 
 /** How a step changes some columns: `term 1 → 2`. The owner is named unless it takes the step. */
 export const changesIn = (
-  columns: readonly Column[],
+  histories: readonly FieldHistory[],
   { number, lane }: DisplayStep,
 ): readonly string[] =>
-  columns
+  histories
     .filter(({ changes }) => changes.has(number))
     .flatMap(({ owner, field, values }) =>
       differences(
@@ -78,18 +78,18 @@ export const changesIn = (
 const SHARED = 'state';
 
 /** A part of the state that has fields. */
-interface Source {
+interface FieldOwner {
   readonly owner: string;
   readonly fieldsIn: (state: StateJson) => JsonObject;
   readonly isRead: (field: string) => boolean;
 }
 
-function sourcesOf(trace: Trace): readonly Source[] {
+function ownersOf(trace: Trace): readonly FieldOwner[] {
   const { processes, initial, property } = trace;
   const reads = new Set(property.reads);
   const isRead = (owner: string, field: string) =>
     [owner, `${owner}.${field}`, `${field}.${owner}`, field].some((path) => reads.has(path));
-  const source = (owner: string, fieldsIn: Source['fieldsIn']): Source => ({
+  const createOwner = (owner: string, fieldsIn: FieldOwner['fieldsIn']): FieldOwner => ({
     owner,
     fieldsIn,
     isRead: (field) => isRead(owner, field),
@@ -98,21 +98,21 @@ function sourcesOf(trace: Trace): readonly Source[] {
     return [
       ...processes.flatMap((owner) => [
         { owner, fieldsIn: (state: StateJson) => runtimeFields(state[owner]), isRead: () => false },
-        source(owner, (state) => fieldsOf(decodeProcess(state[owner]).local)),
+        createOwner(owner, (state) => fieldsOf(decodeProcess(state[owner]).local)),
       ]),
       // The history variable repeats what the processes did, so only the part that the property reads matters.
-      source('history', (state) =>
+      createOwner('history', (state) =>
         filterEntries(fieldsOf(state['history'] ?? null), ([field]) => isRead('history', field)),
       ),
     ];
-  const members = membersOf(trace);
-  const shared = Object.keys(sharedFields(initial, members));
+  const actors = actorsOf(trace);
+  const shared = Object.keys(sharedFields(initial, actors));
   const records = shared.filter((name) => shapeOf(initial[name] ?? null).is === 'record');
   const others = shared.filter((name) => !records.includes(name));
   return [
-    source(SHARED, (state) => fromKeys(others, (name) => state[name] ?? null)),
-    ...records.map((name) => source(name, (state) => fieldsOf(state[name] ?? null))),
-    ...members.names.map((name) => source(name, (state) => memberFields(state, name, members))),
+    createOwner(SHARED, (state) => fromKeys(others, (name) => state[name] ?? null)),
+    ...records.map((name) => createOwner(name, (state) => fieldsOf(state[name] ?? null))),
+    ...actors.names.map((name) => createOwner(name, (state) => actorFields(state, name, actors))),
   ];
 }
 
@@ -124,7 +124,7 @@ function fieldsOf(json: Json): JsonObject {
 
 /** The fields that the environment maintains for a process: its status, timers and clock. */
 function runtimeFields(json: Json | undefined): JsonObject {
-  const { status = 'up', timers, ahead: skew, clock } = decodeProcess(json);
+  const { status = 'up', timers, skew, clock } = decodeProcess(json);
   const running = Object.entries(timers).map(([name, left]) => [`timer ${name}`, left || 'due']);
   return {
     '(status)': status,
@@ -142,11 +142,11 @@ function runtimeFields(json: Json | undefined): JsonObject {
 export function stepsByImportance(
   { loop = Infinity, frames = [] }: Trace,
   steps: readonly DisplayStep[],
-  columns: readonly Column[],
+  histories: readonly FieldHistory[],
 ): readonly DisplayStep[] {
-  const readChanges = columns.filter(({ isRead }) => isRead).map(({ changes }) => changes);
+  const readChanges = histories.filter(({ isRead }) => isRead).map(({ changes }) => changes);
   const faultySteps = steps
-    .filter(({ overruled }) => overruled.length > 0)
+    .filter(({ wrongResults: overruled }) => overruled.length > 0)
     .map(({ number }) => number);
   const decisive = new Set([
     faultySteps.at(-1),
@@ -171,6 +171,6 @@ export function stepsByImportance(
       ranks[sender] = Math.min(ranks[sender]!, Math.max(rank, 1) + 1);
   }
   return steps
-    .filter(({ isIdle }) => !isIdle)
+    .filter(({ isNoOp: isIdle }) => !isIdle)
     .sort((a, b) => ranks[a.number - 1]! - ranks[b.number - 1]! || b.number - a.number);
 }

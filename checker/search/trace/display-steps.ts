@@ -11,7 +11,7 @@ import { HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/sha
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { localChanges } from './local-changes.ts';
-import { membersOf } from './members.ts';
+import { actorsOf } from './members.ts';
 import { type MessageLifetime, messageLifetimes } from './message-lifetimes.ts';
 import { describeOverride } from './phrases.ts';
 import { decodeProcess, timerChanges } from './process-json.ts';
@@ -37,9 +37,9 @@ export interface DisplayStep {
   /** The changes of the history variable, if nothing else changed. Empty for calls of a shared object, which have their own column. */
   readonly historyChanges: readonly string[];
   /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out. */
-  readonly isIdle: boolean;
+  readonly isNoOp: boolean;
   /** The rules for which the variant differs from the original model, with both results. */
-  readonly overruled: readonly string[];
+  readonly wrongResults: readonly string[];
   /** The messages that the step sent or duplicated. */
   readonly sends: readonly MessageLifetime[];
   /** The message that the step removed from the network or duplicated. */
@@ -61,17 +61,17 @@ export const effectsOf = ({
   changes,
   shared,
   historyChanges,
-  overruled,
+  wrongResults: overruled,
 }: DisplayStep): readonly string[] => [...changes, ...shared, ...historyChanges, ...overruled];
 
 /** The lanes of a trace: its processes, or the members of a state-machine model that act. */
 export const lanesOf = (trace: Trace): readonly string[] =>
-  trace.processes.length > 0 ? trace.processes : membersOf(trace).names;
+  trace.processes.length > 0 ? trace.processes : actorsOf(trace).names;
 
 /** The steps of a trace, each with its changes and its messages. `meanwhile` has the changes of steps that the trace omits. */
 export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const { reads = [] } = trace.property;
-  const members = membersOf(trace);
+  const actors = actorsOf(trace);
   const lifetimes = messageLifetimes(trace);
   const abstractSteps = abstractDisplaySteps(trace);
   const sentIn = groupBy(lifetimes, ({ start }) => start);
@@ -90,7 +90,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
     const received = receivedIn.get(number);
     const effects =
       transition.kind === 'action'
-        ? describeSystemStep(step, before, members, reads)
+        ? describeSystemStep(step, before, actors, reads)
         : {
             transition: withChoice(step),
             lane: laneOf(transition),
@@ -113,10 +113,10 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
       abstract: abstractSteps[index],
     };
   });
-  const idle = idleSteps(displaySteps, trace);
+  const noOps = noOpSteps(displaySteps, trace);
   return displaySteps.map((displayStep) => ({
     ...displayStep,
-    isIdle: idle.has(displayStep.number),
+    isIdle: noOps.has(displayStep.number),
   }));
 }
 
@@ -131,30 +131,32 @@ const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
   transition.kind === 'act' || choice === undefined ? [] : [`chooses ${formatJson(choice)}`];
 
 /** The numbers of the steps that have no effect. In a cycle, and at the end, every step counts. */
-function idleSteps(
+function noOpSteps(
   displaySteps: readonly Omit<DisplayStep, 'isIdle'>[],
   { loop, calls }: Trace,
 ): ReadonlySet<number> {
-  const idle = new Set<number>();
-  if (loop !== undefined) return idle;
+  const noOps = new Set<number>();
+  if (loop !== undefined) return noOps;
   const callSteps = new Set(calls?.calls.flatMap(({ from, to }) => [from, to]));
   for (const {
     number,
     transition,
     changes,
     historyChanges,
-    overruled,
+    wrongResults: overruled,
     sends,
     abstract,
   } of displaySteps.slice(0, -1).toReversed()) {
     const changesNothing =
       [...changes, ...historyChanges, ...overruled].length === 0 && !callSteps.has(number);
-    const sendsNothingEffective = sends.every(({ end }) => end === undefined || idle.has(end.step));
+    const sendsNothingEffective = sends.every(
+      ({ end }) => end === undefined || noOps.has(end.step),
+    );
     const isStuttering = abstract === undefined || abstract.kind === 'stutters';
     if (transition.kind === 'deliver' && changesNothing && sendsNothingEffective && isStuttering)
-      idle.add(number);
+      noOps.add(number);
   }
-  return idle;
+  return noOps;
 }
 
 /** Whether a step receives a message without any effect. This may explain an infinite execution. */
@@ -162,7 +164,7 @@ export const isIgnored = ({
   transition,
   changes,
   historyChanges,
-  overruled,
+  wrongResults: overruled,
   sends,
 }: DisplayStep): boolean =>
   transition.kind === 'deliver' &&
@@ -203,8 +205,8 @@ function abstractDisplaySteps({
       ...(transition === undefined
         ? { kind: 'unmatched', title: 'no action allows this' }
         : { kind: 'acts', title: briefDescriptionOf(transition) }),
-      changes: Object.entries(step.changed).flatMap(([slot, after]) =>
-        differences(before[slot] ?? null, after, slot),
+      changes: Object.entries(step.changed).flatMap(([field, after]) =>
+        differences(before[field] ?? null, after, field),
       ),
     };
   });
@@ -219,10 +221,10 @@ function changesOf(
 ): readonly string[] {
   const lane = laneOf(transition);
   const processes = new Map<string, string[]>();
-  for (const [slot, after] of Object.entries(changed)) {
-    if (NOT_LOCAL.has(slot)) continue;
-    for (const line of changesOfProcess(before[slot], after, transition, reads))
-      addTo(processes, line, slot);
+  for (const [field, after] of Object.entries(changed)) {
+    if (NOT_LOCAL.has(field)) continue;
+    for (const line of changesOfProcess(before[field], after, transition, reads))
+      addTo(processes, line, field);
   }
   return [...processes].map(([line, names]) =>
     names.every((name) => name === lane) ? line : `${names.join(', ')}: ${line}`,

@@ -23,7 +23,7 @@ export interface DeadEnd {
   /** The number of the step, from 1. */
   readonly number: number;
   /** The executions that end with the expected transition, but in an unexpected state. */
-  readonly choices: readonly ModelExecution[];
+  readonly alternatives: readonly ModelExecution[];
   /** If there are no such executions: why the transition is not possible. */
   readonly obstacle: string;
 }
@@ -116,7 +116,7 @@ export function followTransitions(
       const obstacle = explainObstacle(configuration, executions[0]!, transition, candidates[0]);
       return {
         number: index + 1,
-        choices: allowed.map(({ execution, step }) => withStep(execution, step)),
+        alternatives: allowed.map(({ execution, step }) => withStep(execution, step)),
         obstacle,
       };
     }

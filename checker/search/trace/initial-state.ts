@@ -12,13 +12,13 @@ import type { Trace } from './trace.ts';
 /** The maximum length of a displayed value. */
 const MAX_VALUE_LENGTH = 90;
 
-/** Caches `varyingInitialSlots`, because the explorer builds many traces of one system. */
-const VARYING_SLOTS = new WeakMap<TransitionSystem, readonly string[]>();
+/** Caches `varyingInitialFields`, because the explorer builds many traces of one system. */
+const VARYING_FIELDS = new WeakMap<TransitionSystem, readonly string[]>();
 
 /** The top-level entries (slots) in which the initial states of a system differ. The history follows from the others, so it is left out. */
-export function varyingInitialSlots(system: TransitionSystem): readonly string[] {
-  return getOrCreate(VARYING_SLOTS, system, () =>
-    varyingFields(system.initial.map(system.jsonOf)).filter((slot) => slot !== 'history'),
+export function varyingInitialFields(system: TransitionSystem): readonly string[] {
+  return getOrCreate(VARYING_FIELDS, system, () =>
+    varyingFields(system.initial.map(system.jsonOf)).filter((field) => field !== 'history'),
   );
 }
 
@@ -34,11 +34,11 @@ interface InitialStateNote {
  */
 export function describeInitialState(trace: Trace): readonly InitialStateNote[] {
   const { starts = [], initial, processes } = trace;
-  const common = starts.filter((slot) => !processes.includes(slot));
-  const descriptions = common.map((slot) =>
-    slot === 'network' && processes.length > 0
+  const common = starts.filter((field) => !processes.includes(field));
+  const descriptions = common.map((field) =>
+    field === 'network' && processes.length > 0
       ? describeInFlight(trace)
-      : `${slot} ${formatAbbreviated(initial[slot] ?? null, MAX_VALUE_LENGTH)}`,
+      : `${field} ${formatAbbreviated(initial[field] ?? null, MAX_VALUE_LENGTH)}`,
   );
   return [
     ...(descriptions.length === 0 ? [] : [{ process: undefined, text: descriptions.join(', ') }]),

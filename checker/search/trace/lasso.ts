@@ -44,14 +44,14 @@ export function confirmLasso(
   const loopState = states[loop];
   if (loopState === undefined) return `the loop starts after step ${loop}, which does not exist`;
   const isStuttering = loop === execution.steps.length;
-  const rises = risesBetween(configuration, loopState, lastStateOf(execution));
-  const inverseShift = new Map([...rises].map(([family, by]) => [family, -by]));
+  const shifts = shiftsBetween(configuration, loopState, lastStateOf(execution));
+  const inverseShift = new Map([...shifts].map(([family, by]) => [family, -by]));
   if (system.key(loopState) !== system.key(shiftRising(lastStateOf(execution), inverseShift)))
     return `the last step does not lead back to the state after step ${loop}`;
   const bound = isStuttering ? pruningBound(configuration, execution, loopState) : undefined;
   if (bound !== undefined)
     return `the execution does not stop in its last state: the bound ${bound} only prunes the steps that follow`;
-  const risingFamilies = new Set(rises.keys());
+  const risingFamilies = new Set(shifts.keys());
   const checks = checkFairness(
     configuration,
     property.fairness ?? [],
@@ -81,7 +81,7 @@ export function confirmLasso(
     reason,
     fairness: [...checks.map(({ text }) => text), stalledTime].filter((text) => text !== ''),
     ...(isStuttering && isDeadlock(changingSuccessors(execution, loopState)) && { isStuck: true }),
-    ...(rises.size === 0 ? {} : { rises: Object.fromEntries(rises) }),
+    ...(shifts.size === 0 ? {} : { rises: Object.fromEntries(shifts) }),
   };
 }
 
@@ -89,7 +89,7 @@ export function confirmLasso(
  * The families whose smallest rising number is higher in `after` than in `before`, and by how much. Each has a bound on its range
  * (`spread`).
  */
-function risesBetween(
+function shiftsBetween(
   { rising, bounds }: Configuration,
   before: ModelState,
   after: ModelState,

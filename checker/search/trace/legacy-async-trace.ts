@@ -55,7 +55,7 @@ function isMatch(
   const { system } = execution;
   const state = lastStateOf(execution);
   return (
-    resembles(saved, system.jsonOf(state)) &&
+    matchesLoosely(saved, system.jsonOf(state)) &&
     exceededBound(configuration, state, system.view(state)) === undefined
   );
 }
@@ -90,13 +90,13 @@ const isTaskStep = (transition: Transition | undefined): boolean =>
   transition?.kind === 'action' && transition.action === transition.member;
 
 /** Whether a saved value looks like the current one. The current one may have more fields, and other times, ids and error messages. */
-function resembles(saved: Json, current: Json | undefined): boolean {
+function matchesLoosely(saved: Json, current: Json | undefined): boolean {
   if (current === undefined) return false;
   if (isList(saved))
     return (
       isList(current) &&
       saved.length === current.length &&
-      saved.every((item, index) => resembles(item, current[index]))
+      saved.every((item, index) => matchesLoosely(item, current[index]))
     );
   if (!isObject(saved)) return maskVolatile(saved) === maskVolatile(current);
   // A restart used to erase the results of a server's requests.
@@ -108,7 +108,7 @@ function resembles(saved: Json, current: Json | undefined): boolean {
       (name === 'error' && saved['at'] === 'failed') ||
       Object.entries(current).some(
         ([currentName, currentValue]) =>
-          maskVolatile(currentName) === maskVolatile(name) && resembles(value, currentValue),
+          maskVolatile(currentName) === maskVolatile(name) && matchesLoosely(value, currentValue),
       ),
   );
 }

@@ -21,15 +21,15 @@ export function explainLivenessViolation(
   const triggers = states.map((state) =>
     property.trigger === undefined ? [] : casesIn(property.trigger, state),
   );
-  const subjects = Math.max(goals[0]?.length ?? 0, triggers[0]?.length ?? 0);
-  for (let subject = 0; subject < subjects; subject++) {
-    const caseOfSubject = (cases: readonly PredicateCase[]) => cases[subject] ?? cases[0];
-    const satisfied = goals.map((cases) => caseOfSubject(cases)?.verdict === true);
-    const triggered = triggers.map((cases) => caseOfSubject(cases)?.verdict === true);
+  const caseCount = Math.max(goals[0]?.length ?? 0, triggers[0]?.length ?? 0);
+  for (let caseIndex = 0; caseIndex < caseCount; caseIndex++) {
+    const selectCase = (cases: readonly PredicateCase[]) => cases[caseIndex] ?? cases[0];
+    const satisfied = goals.map((cases) => selectCase(cases)?.verdict === true);
+    const triggered = triggers.map((cases) => selectCase(cases)?.verdict === true);
     const violation = describeViolation(property.kind, satisfied, triggered, loop);
     if (violation === undefined) continue;
     const index = satisfied.indexOf(false, loop);
-    const failing = caseOfSubject(goals[index] ?? []);
+    const failing = selectCase(goals[index] ?? []);
     const when = index === states.length - 1 ? 'at the end' : describePosition(index);
     if (failing !== undefined)
       return `${violation}${describeCase(failing, violation.endsWith(when) ? '' : `${when}: `)}`;

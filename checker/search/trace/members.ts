@@ -15,7 +15,7 @@ const MAX_LANES = 8;
  * The members (elements) of the collections that `forEach` declares actions for, as far as they act in a trace. A member counts as an actor
  * if it is an id, or if the state has a part for it: an entry of a Map, an object or a list, or a field of its name.
  */
-export interface ActingMembers {
+export interface Actors {
   /** Includes members that take no step in this trace, but have a part of the state like the others. */
   readonly names: readonly string[];
   /** The fields that have a part for each member; the others are shared. */
@@ -23,7 +23,7 @@ export interface ActingMembers {
 }
 
 /** The members of a state-machine model that act; none of a protocol. */
-export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
+export function actorsOf({ processes, initial, steps }: Trace): Actors {
   if (processes.length > 0) return { names: [], fields: new Set() };
   const keys = Object.keys(initial).map((field) => {
     const states = [initial, ...steps.map(({ changed }) => changed)];
@@ -33,17 +33,17 @@ export function membersOf({ processes, initial, steps }: Trace): ActingMembers {
     isId(json) ||
     keys.some(({ owners }) => owners.has(nameOf(json))) ||
     Object.hasOwn(initial, nameOf(json));
-  const actors = steps.flatMap(({ transition }) => {
+  const activeNames = steps.flatMap(({ transition }) => {
     const member = candidatesOf(transition).find(isActor);
     return member === undefined ? [] : [nameOf(member)];
   });
-  const perMember = keys.filter(({ owners }) => actors.some((name) => owners.has(name)));
-  const names = new Set([...actors, ...perMember.flatMap(({ owners }) => [...owners])]);
+  const perActor = keys.filter(({ owners }) => activeNames.some((name) => owners.has(name)));
+  const names = new Set([...activeNames, ...perActor.flatMap(({ owners }) => [...owners])]);
   return names.size > MAX_LANES
     ? { names: [], fields: new Set() }
     : {
         names: [...names].sort(compareNaturally),
-        fields: new Set(perMember.map(({ field }) => field)),
+        fields: new Set(perActor.map(({ field }) => field)),
       };
 }
 
@@ -60,30 +60,26 @@ function keysOf(jsons: readonly Json[]): ReadonlySet<string> {
 }
 
 /** The member that takes a step; undefined if none does. */
-export const memberIn = (transition: Transition, { names }: ActingMembers): string | undefined =>
+export const actorIn = (transition: Transition, { names }: Actors): string | undefined =>
   candidatesOf(transition)
     .map(nameOf)
     .find((name) => names.includes(name));
 
 /** The part of the state that belongs to a member. If that is a single object, returns the object's fields. */
-export function memberFields(
-  state: StateJson,
-  member: string,
-  { fields }: ActingMembers,
-): JsonObject {
-  const parts = [...fields].flatMap((field) => {
-    const part = entriesByName(state[field] ?? null).get(member);
-    return part === undefined ? [] : [[field, part] as const];
+export function actorFields(state: StateJson, member: string, { fields }: Actors): JsonObject {
+  const entries = [...fields].flatMap((field) => {
+    const value = entriesByName(state[field] ?? null).get(member);
+    return value === undefined ? [] : [[field, value] as const];
   });
   const whole = state[member];
-  if (whole !== undefined) parts.push([member, whole]);
+  if (whole !== undefined) entries.push([member, whole]);
   const isSingle = fields.size + (whole === undefined ? 0 : 1) === 1;
-  const shape = isSingle && parts[0] !== undefined ? shapeOf(parts[0][1]) : undefined;
-  return shape?.is === 'record' ? shape.fields : Object.fromEntries(parts);
+  const shape = isSingle && entries[0] !== undefined ? shapeOf(entries[0][1]) : undefined;
+  return shape?.is === 'record' ? shape.fields : Object.fromEntries(entries);
 }
 
 /** The fields of a state that belong to no member. */
-export const sharedFields = (state: StateJson, { names, fields }: ActingMembers): StateJson =>
+export const sharedFields = (state: StateJson, { names, fields }: Actors): StateJson =>
   filterEntries(
     state,
     ([field]) => !fields.has(field) && !names.includes(field) && !isHiddenField(field),
@@ -102,11 +98,11 @@ function entriesByName(json: Json): ReadonlyMap<string, Json> {
   const shape = shapeOf(json);
   switch (shape.is) {
     case 'map':
-      return new Map(shape.entries.map(([key, part]) => [nameOf(key), part]));
+      return new Map(shape.entries.map(([key, value]) => [nameOf(key), value]));
     case 'record':
       return new Map(Object.entries(shape.fields));
     case 'list':
-      return new Map(shape.items.map((part, index) => [String(index), part]));
+      return new Map(shape.items.map((value, index) => [String(index), value]));
     default:
       return new Map();
   }

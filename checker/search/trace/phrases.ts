@@ -6,7 +6,7 @@ import { isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { MessageJson, Transition } from '../semantics/transition.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
 import { decodeProcess } from './process-json.ts';
-import type { OverruledJson, Trace, TraceStep } from './trace.ts';
+import type { OverrideJson, Trace, TraceStep } from './trace.ts';
 
 /** A reason without the chart that may follow it after an empty line. */
 export const reasonSummary = (reason: string): string => reason.split('\n\n', 1)[0] ?? '';
@@ -34,12 +34,12 @@ export function describeEnding({
   if (loop === undefined) return undefined;
   if (loop === length) return 'may stay in this state forever';
   const loopNote = `back to ${loop === 0 ? 'the initial state' : `the state after step ${loop}`}`;
-  return `${loopNote}${describeRises(rises)}, forever`;
+  return `${loopNote}${describeShifts(rises)}, forever`;
 }
 
 /** The families of rising numbers that are higher after each cycle (`rises`): `, with every term 1 higher`. */
-const describeRises = (rises: Trace['rises'] = {}): string =>
-  Object.entries(rises)
+const describeShifts = (shifts: Trace['rises'] = {}): string =>
+  Object.entries(shifts)
     .map(([family, by], index) => `${index === 0 ? ', with' : ' and'} every ${family} ${by} higher`)
     .join('');
 
@@ -69,7 +69,7 @@ export const brokenRules = ({ transition, overruled = [] }: TraceStep): readonly
  * `votedFor server-1 is lost, but should be durable`.
  */
 export function describeOverride(
-  { rule, answer: original, instead: replacement }: OverruledJson,
+  { rule, answer: original, instead: replacement }: OverrideJson,
   { kind }: Pick<Transition, 'kind'>,
 ): string {
   const [old, now] = [original, replacement].map(formatJson);

@@ -15,7 +15,7 @@ interface ProcessJson {
   /** The running timers, with the ticks until they are due. */
   readonly timers: JsonObject;
   /** The skew of its clock: by how many ticks it is ahead of true time. */
-  readonly ahead: Json;
+  readonly skew: Json;
   /** The value of its clock; null if its role cannot read the clock. */
   readonly clock: Json;
 }
@@ -25,9 +25,9 @@ export function decodeProcess(json: Json = null): ProcessJson {
   const status = STATUSES.find((name) => isObject(json) && `#${name}` in json);
   const inner = (isObject(json) ? json[`#${status}`] : undefined) ?? json;
   if (!isObject(inner) || inner['#timed'] === undefined)
-    return { status, local: inner, timers: {}, ahead: 0, clock: null };
+    return { status, local: inner, timers: {}, skew: 0, clock: null };
   const { '#timed': local, timers = {}, ahead = 0, clock = null } = inner;
-  return { status, local, timers: isObject(timers) ? timers : {}, ahead, clock };
+  return { status, local, timers: isObject(timers) ? timers : {}, skew: ahead, clock };
 }
 
 /**
@@ -52,7 +52,7 @@ export function timerChanges(
     return [isStarted ? `timer ${name}: ${formatTicks(now)}` : `timer ${name} ${old} → ${now}`];
   });
   const clock = [
-    ...(before.ahead === after.ahead ? [] : [`clock ahead ${before.ahead} → ${after.ahead}`]),
+    ...(before.skew === after.skew ? [] : [`clock ahead ${before.skew} → ${after.skew}`]),
     ...(before.clock === after.clock ? [] : [`clock ${before.clock} → ${after.clock}`]),
   ];
   return [...lines, ...clock];
@@ -60,6 +60,6 @@ export function timerChanges(
 
 /** The running timers: `timer lease: 3 ticks`. */
 export const describeTimers = (timers: JsonObject): readonly string[] =>
-  Object.entries(timers).map(([name, left]) => `timer ${name}: ${formatTicks(left)}`);
+  Object.entries(timers).map(([name, ticks]) => `timer ${name}: ${formatTicks(ticks)}`);
 
 const formatTicks = (count: Json): string => `${count} ${count === 1 ? 'tick' : 'ticks'}`;

@@ -36,7 +36,7 @@ import { fewestMismatches, findMismatches, type TraceMismatch } from './mismatch
 import type { Trace, TraceStep } from './trace.ts';
 
 /** The result of a replay. A confirmed result carries the trace as rebuilt from the model, with up-to-date explanations. */
-export type ReplayResult = Confirmation | ReplayDifference;
+export type ReplayResult = Confirmation | ReplayMismatch;
 
 interface Confirmation {
   readonly verdict: 'confirmed';
@@ -45,7 +45,7 @@ interface Confirmation {
   readonly isPartial?: true;
 }
 
-export interface ReplayDifference {
+export interface ReplayMismatch {
   readonly verdict: 'differs';
   /** The part of the trace that differs: a step by its number, from 1, or `heading` for the metadata. */
   readonly at: number | 'start' | 'property' | 'heading';
@@ -81,24 +81,24 @@ function replay(trace: Trace, configuration: Configuration): ReplayResult {
 
 function replayVisibleSteps(trace: Trace, configuration: Configuration): ReplayResult {
   let longest = -1;
-  let difference: ReplayDifference | undefined;
+  let mismatch: ReplayMismatch | undefined;
   for (const { execution, matched, loop } of findMatches(trace, configuration)) {
     longest = Math.max(longest, matched);
     if (matched < trace.steps.length) continue;
     const aligned = loop === undefined ? trace : { ...trace, loop };
     const result = replayProperty(aligned, configuration, execution);
     if (result.verdict === 'confirmed') return { ...result, isPartial: true };
-    difference ??= result;
+    mismatch ??= result;
   }
-  return difference ?? visibleDifference(trace, longest);
+  return mismatch ?? visibleMismatch(trace, longest);
 }
 
 /** Why a legacy trace of async code does not match. @param longest the number of matching steps, or -1 if even the initial state differs */
-export function visibleDifference(trace: Trace, longest: number): ReplayDifference {
+export function visibleMismatch(trace: Trace, longest: number): ReplayMismatch {
   const step = trace.steps[longest];
   return step === undefined
-    ? differenceAt('start', 'the fakes or tasks start with other data')
-    : differenceAt(
+    ? mismatchAt('start', 'the fakes or tasks start with other data')
+    : mismatchAt(
         longest + 1,
         `${descriptionOf(step.transition)}: the model has no step with the same visible changes`,
       );
@@ -112,22 +112,22 @@ export function executionsOfTrace(
   trace: Trace,
   configuration: Configuration,
   ignored: readonly string[] = [],
-): readonly ModelExecution[] | ReplayDifference {
+): readonly ModelExecution[] | ReplayMismatch {
   const all = initialExecutions(configuration);
   const initial = without(ignored, trace.initial);
   const jsons = all.map(({ system, start }) => without(ignored, system.jsonOf(start)));
   const starts = all.filter((_, index) => areEqualJson(jsons[index], initial));
   if (starts.length === 0)
-    return differenceFrom(
+    return describeMismatches(
       'start',
       fewestMismatches(jsons.map((json) => findMismatches(initial, json, 'initial'))),
     );
   const refinement = refinementOf(configuration, trace.property.name);
-  const comparedPart = (step: TraceStep): Json => {
+  const comparedJson = (step: TraceStep): Json => {
     const changed = without(ignored, step.changed);
     return trace.outline ? changed : effectOf({ ...step, changed });
   };
-  const keyOfStep = (step: TraceStep) => stringifyJson(comparedPart(step));
+  const keyOfStep = (step: TraceStep) => stringifyJson(comparedJson(step));
   const stepKeys = trace.steps.map(keyOfStep);
   const executions = followTransitions(
     configuration,
@@ -136,31 +136,31 @@ export function executionsOfTrace(
     (execution, index) => keyOfStep(traceStep(execution, index, refinement)) === stepKeys[index],
   );
   return 'obstacle' in executions
-    ? stepDifference(trace, executions, refinement, comparedPart)
+    ? stepMismatch(trace, executions, refinement, comparedJson)
     : executions;
 }
 
-const without = (slots: readonly string[], state: StateJson): StateJson =>
-  filterEntries(state, ([slot]) => !slots.includes(slot));
+const without = (fields: readonly string[], state: StateJson): StateJson =>
+  filterEntries(state, ([field]) => !fields.includes(field));
 
-function stepDifference(
+function stepMismatch(
   trace: Trace,
-  { number, choices, obstacle }: DeadEnd,
+  { number, alternatives: choices, obstacle }: DeadEnd,
   refinement: Refinement | undefined,
-  comparedPart: (step: TraceStep) => Json,
-): ReplayDifference {
+  comparedJson: (step: TraceStep) => Json,
+): ReplayMismatch {
   const step = trace.steps[number - 1]!;
   const text = descriptionOf(step.transition);
   if (choices.length === 0)
-    return differenceAt(number, `${text}: this step is not possible, because ${obstacle}`);
+    return mismatchAt(number, `${text}: this step is not possible, because ${obstacle}`);
   const all = choices.map((execution) =>
     findMismatches(
-      comparedPart(step),
-      comparedPart(traceStep(execution, number - 1, refinement)),
+      comparedJson(step),
+      comparedJson(traceStep(execution, number - 1, refinement)),
       '',
     ),
   );
-  return differenceFrom(number, fewestMismatches(all), `${text}: `);
+  return describeMismatches(number, fewestMismatches(all), `${text}: `);
 }
 
 /** Evaluates the property at the end of the execution, and compares the rest of the trace. */
@@ -171,7 +171,7 @@ function replayProperty(
 ): ReplayResult {
   const conclusion = conclude(trace, configuration, execution);
   return typeof conclusion === 'string'
-    ? differenceAt('property', conclusion)
+    ? mismatchAt('property', conclusion)
     : compare(trace, traceOfExecution(configuration, execution, conclusion));
 }
 
@@ -237,7 +237,7 @@ function compare(trace: Trace, model: Trace): ReplayResult {
   const found = trace.outline ? [] : findMismatches(verdictOf(trace), verdictOf(model), '');
   if (found.length === 0) return { verdict: 'confirmed', trace: model };
   const isInProperty = found.every(({ path }) => path.startsWith('property'));
-  return differenceFrom(isInProperty ? 'property' : 'heading', found);
+  return describeMismatches(isInProperty ? 'property' : 'heading', found);
 }
 
 /** The part of a step that must match the model. The description in `words` is left out, because it varies between versions of Holds. */
@@ -271,21 +271,21 @@ export function finalInput(execution: ModelExecution): PredicateInput {
   };
 }
 
-const differenceAt = (
-  at: ReplayDifference['at'],
+const mismatchAt = (
+  at: ReplayMismatch['at'],
   ...differences: readonly string[]
-): ReplayDifference => ({
+): ReplayMismatch => ({
   verdict: 'differs',
   at,
   differences,
 });
 
-const differenceFrom = (
-  at: ReplayDifference['at'],
+const describeMismatches = (
+  at: ReplayMismatch['at'],
   found: readonly TraceMismatch[] = [],
   prefix = '',
-): ReplayDifference =>
-  differenceAt(
+): ReplayMismatch =>
+  mismatchAt(
     at,
     ...found.map(
       ({ path, trace, model }) =>

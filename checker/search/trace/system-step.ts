@@ -2,7 +2,7 @@ import { differences } from '../../language/values/differences.ts';
 import { formatJson } from '../../language/values/format.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { localChanges } from './local-changes.ts';
-import { type ActingMembers, memberFields, memberIn, nameOf, sharedFields } from './members.ts';
+import { type Actors, actorFields, actorIn, nameOf, sharedFields } from './members.ts';
 import type { TraceStep } from './trace.ts';
 
 /** A step of a state-machine model, prepared for display. A member is an actor of the model, such as a thread. */
@@ -23,14 +23,14 @@ interface SystemStep {
 export function describeSystemStep(
   { transition, changed, rewritten = [] }: TraceStep,
   before: StateJson,
-  members: ActingMembers,
+  actors: Actors,
   reads: readonly string[],
 ): SystemStep {
   const after = { ...before, ...changed };
   const unchangedWrites = rewritten.map(
     (field) => `${field} stays ${formatJson(before[field] ?? null)}`,
   );
-  const lane = memberIn(transition, members);
+  const lane = actorIn(transition, actors);
   if (lane === undefined)
     return {
       lane,
@@ -39,25 +39,25 @@ export function describeSystemStep(
       shared: [],
     };
   const changesOf = (name: string) =>
-    localChanges(memberFields(before, name, members), memberFields(after, name, members), reads);
-  const others = members.names.filter((name) => name !== lane);
+    localChanges(actorFields(before, name, actors), actorFields(after, name, actors), reads);
+  const others = actors.names.filter((name) => name !== lane);
   const hasDescription = transition.kind === 'action' && transition.words !== undefined;
   return {
     lane,
-    transition: withoutMember(transition, lane),
+    transition: withoutActor(transition, lane),
     changes: [
       ...(hasDescription ? [] : changesOf(lane)),
       ...others.flatMap((name) => changesOf(name).map((line) => `${name}: ${line}`)),
     ],
     shared: [
-      ...differences(sharedFields(before, members), sharedFields(after, members)),
+      ...differences(sharedFields(before, actors), sharedFields(after, actors)),
       ...unchangedWrites,
     ],
   };
 }
 
 /** A transition without its member, if the lane already names the member in full. */
-function withoutMember(transition: Transition, lane: string): Transition {
+function withoutActor(transition: Transition, lane: string): Transition {
   if (transition.kind !== 'action') return transition;
   const { member, choice = member, ...rest } = transition;
   return choice !== undefined && nameOf(choice) === lane ? rest : transition;

@@ -25,7 +25,7 @@ export interface LostMessage extends OutgoingMessage {
  * A point at which a variant differs from the original model: a call of a rule, such as `mayBeCounted(1, 3)`, with the original result in
  * `answer`. For a crash, it is a field that should have survived, with its values before and after.
  */
-export interface OverruledJson {
+export interface OverrideJson {
   readonly rule: string;
   readonly answer: Json;
   /** The variant's result. */
@@ -51,7 +51,7 @@ export interface TraceStep {
   /** The messages that a crash or restart takes from the network, since their connections end. */
   readonly lost?: readonly LostMessage[];
   /** The calls of rules whose results the variant overrides. */
-  readonly overruled?: readonly OverruledJson[];
+  readonly overruled?: readonly OverrideJson[];
   /** In the trace of a refinement: the step of the abstract system. */
   readonly abstract?: AbstractStep;
   /** With real servers: why the step matters, if it does, and the line of the user's code that has issued its statement. */
@@ -78,7 +78,7 @@ export interface Trace {
   readonly module?: string;
   readonly variant: string | null;
   readonly parameters: ParameterValues;
-  /** The spec's original values of the parameters that the variant changes, if any. (In `OverruledJson`, `instead` is the new value.) */
+  /** The spec's original values of the parameters that the variant changes, if any. (In `OverrideJson`, `instead` is the new value.) */
   readonly instead?: ParameterValues;
   /** The source comments of the rules that the variant overrides: `mayBeCounted(entry, own): Only entries of …`. */
   readonly rules?: readonly string[];

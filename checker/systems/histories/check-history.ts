@@ -16,7 +16,7 @@ import {
 import { guardBuiltIns } from '../../language/values/forbidden-calls.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { clip, table } from '../../output/report/layout.ts';
-import { count, counted } from '../../output/report/numbers.ts';
+import { count, pluralise } from '../../output/report/numbers.ts';
 import { formatResult } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
 import type {
@@ -107,12 +107,12 @@ function checkCalls(
     return { outcome: 'inconclusive', text, contradiction: [] };
   }
   if (contradiction.length === 0) {
-    const text = `linearizable, with ${counted(completedCount, 'completed operation')}.`;
+    const text = `linearizable, with ${pluralise(completedCount, 'completed operation')}.`;
     return { outcome: 'holds', text, contradiction };
   }
   const responses =
     contradiction.length === 1 ? 'this response' : `these ${contradiction.length} responses`;
-  const title = `not linearizable, because no ordering of the ${counted(calls.length, 'operation')} produces ${responses}`;
+  const title = `not linearizable, because no ordering of the ${pluralise(calls.length, 'operation')} produces ${responses}`;
   const rows = contradiction.map(({ from, to, client, call, answer }) => {
     const text = clip(formatResult(call, answer), 200);
     return [`${from}–${to}`, client, text];

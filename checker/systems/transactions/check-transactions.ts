@@ -6,7 +6,7 @@
 import { a, isObject, listOf, validateArguments } from '../../language/validators.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { clip } from '../../output/report/layout.ts';
-import { counted } from '../../output/report/numbers.ts';
+import { pluralise } from '../../output/report/numbers.ts';
 import { ANOMALIES, type Anomaly, LEVELS, type Level } from './levels.ts';
 import { strongestLevel } from './strongest-level.ts';
 import { isAborted, type RecordedTransaction } from './transaction.ts';
@@ -61,7 +61,7 @@ export function checkTransactions(
       ...noAnomaly,
     };
   const { strongest, anomaly } = strongestLevel(history);
-  const total = counted(history.length, 'transaction');
+  const total = pluralise(history.length, 'transaction');
   const requirement = level.endsWith('serializable') ? level : `valid under ${level}`;
   const summary = strongest
     ? `The strongest level that the history satisfies is ${strongest}.`

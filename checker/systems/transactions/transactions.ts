@@ -12,7 +12,7 @@ import {
   optional,
   validateArguments,
 } from '../../language/validators.ts';
-import { counted } from '../../output/report/numbers.ts';
+import { pluralise } from '../../output/report/numbers.ts';
 import { randomTransactions } from './random-transactions.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
 
@@ -153,7 +153,7 @@ async function retryUntil<Result>(run: () => Promise<Result>, deadline: number):
 function parseResponses(results: unknown, operations: readonly Operation[]): readonly Answer[] {
   if (!Array.isArray(results) || results.length !== operations.length) {
     const description = Array.isArray(results)
-      ? counted(results.length, 'result')
+      ? pluralise(results.length, 'result')
       : describeValue(results);
     throw new ModelError(
       `transactions: run returned ${description}; it must return an array with one result for each of the ${operations.length} operations. The result of an append is ignored.`,

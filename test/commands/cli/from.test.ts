@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import '../../../checker/commands/library/vitest.ts';
-import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
+import { PathReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
 import { traceToSave } from '../../../checker/output/explorer/trace-of-walk.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
@@ -15,7 +15,7 @@ const specs = [...smallSpecs, lockServerSpec];
 /** The trace that the explorer saves after one guest has entered the room. */
 function oneInside(variant?: string): Trace {
   const walk = { spec: 'room', variant, start: 0, choices: [0, 0], taken: 1 };
-  const replayed = new WalkReplayer(specs).replay(walk);
+  const replayed = new PathReplayer(specs).replay(walk);
   if (typeof replayed === 'string') throw new Error(replayed);
   return traceToSave(replayed, walk);
 }

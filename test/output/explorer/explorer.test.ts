@@ -2,8 +2,8 @@ import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { emptyWalk, walkToText } from '../../../checker/output/explorer/walk.ts';
+import { PathReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
+import { emptyPath, pathToText } from '../../../checker/output/explorer/walk.ts';
 import { allSpecs } from '../../all-specs.ts';
 import { folder, folderWithSpecs, started } from '../../commands/cli/started.ts';
 import {
@@ -157,14 +157,14 @@ async function readOnPhone(browser: Browser, address: string): Promise<void> {
 
 /** The address of a walk of Raft that takes the last possible transition in each step. */
 function longWalk(steps: number): string {
-  const walk = { ...emptyWalk({ spec: 'raft' }), set: { maxTerm: '900', maxLog: '900' } };
-  const replayed = new WalkReplayer(allSpecs).replay(walk);
+  const walk = { ...emptyPath({ spec: 'raft' }), set: { maxTerm: '900', maxLog: '900' } };
+  const replayed = new PathReplayer(allSpecs).replay(walk);
   if (typeof replayed === 'string') throw new Error(replayed);
   const choices: number[] = [];
-  for (let at = replayed.path[0]; at !== undefined && choices.length < steps; ) {
+  for (let at = replayed.nodes[0]; at !== undefined && choices.length < steps; ) {
     const choice = at.enabled.at(-1)?.number ?? 0;
     choices.push(choice);
     at = at.after(choice);
   }
-  return walkToText({ ...walk, choices, taken: steps });
+  return pathToText({ ...walk, choices, taken: steps });
 }

@@ -7,9 +7,9 @@ import {
   spec,
   vocabulary,
 } from '../../../checker/index.ts';
-import type { Position } from '../../../checker/output/explorer/position.ts';
-import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { emptyWalk, type Walk } from '../../../checker/output/explorer/walk.ts';
+import type { StateNode } from '../../../checker/output/explorer/position.ts';
+import { PathReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
+import { type ExplorerPath, emptyPath } from '../../../checker/output/explorer/walk.ts';
 
 const { role, protocol, step, sendAll } = vocabulary<{ readonly kind: 'ball' }, 'player'>();
 
@@ -47,16 +47,16 @@ const gameSpec: Spec = spec(game, {
   bounds: { balls: messagesInFlight(1) },
 });
 
-const replayer = new WalkReplayer([gameSpec]);
+const replayer = new PathReplayer([gameSpec]);
 
-function at(choices: readonly number[], walk: Partial<Walk> = {}): Position {
-  const replayed = replayer.replay({ ...emptyWalk({ spec: 'game' }), ...walk, choices });
+function at(choices: readonly number[], walk: Partial<ExplorerPath> = {}): StateNode {
+  const replayed = replayer.replay({ ...emptyPath({ spec: 'game' }), ...walk, choices });
   if (typeof replayed === 'string' || replayed.problem !== undefined)
     throw new Error(String(replayed));
-  return replayed.path.at(-1)!;
+  return replayed.nodes.at(-1)!;
 }
 
-const results = ({ evaluations }: Position) => evaluations.map(({ result }) => result);
+const results = ({ evaluations }: StateNode) => evaluations.map(({ result }) => result);
 
 test('a state has its choices, with the bounds that prune them, and with their effects if names are equal', () => {
   const { choices } = at([0]);

@@ -1,39 +1,39 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { WalkReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { traceOfWalk } from '../../../checker/output/explorer/trace-of-walk.ts';
+import { PathReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
+import { traceOfPath } from '../../../checker/output/explorer/trace-of-walk.ts';
 import {
-  emptyWalk,
+  emptyPath,
+  pathFromText,
+  pathToText,
   stepTo,
-  walkFromText,
-  walkToText,
   withChoice,
 } from '../../../checker/output/explorer/walk.ts';
-import { walkOfTrace } from '../../../checker/output/explorer/walk-of-trace.ts';
+import { pathOfTrace } from '../../../checker/output/explorer/walk-of-trace.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { runInMacrotask } from '../../../checker/search/engine/limits/macrotask.ts';
 import { allSpecs } from '../../all-specs.ts';
 
 test('a URL preserves the whole walk', () => {
   const walk = {
-    ...emptyWalk({ spec: 'raft' }),
+    ...emptyPath({ spec: 'raft' }),
     ...{ variant: 'vote-not-durable', scope: 'each fault once', set: { maxTerm: '3' } },
     ...{ start: 2, choices: [0, 12, 3], taken: 1, shows: 'a & b = c', loop: 1 },
   };
-  expect(walkFromText(walkToText(walk))).toEqual(walk);
-  expect(walkToText(withChoice(withChoice(emptyWalk({ spec: 'raft' }), 0), 11))).toBe(
+  expect(pathFromText(pathToText(walk))).toEqual(walk);
+  expect(pathToText(withChoice(withChoice(emptyPath({ spec: 'raft' }), 0), 11))).toBe(
     'spec=raft&walk=0.11',
   );
 });
 
 test.each(['', 'walk=1.x', 'taken=-1', 'taken=9&walk=', 'loop=one&set=nothing'])(
   'a URL with %j is parsed as an empty walk',
-  (text) => expect(walkFromText(text)).toEqual(emptyWalk({ spec: '', set: {} })),
+  (text) => expect(pathFromText(text)).toEqual(emptyPath({ spec: '', set: {} })),
 );
 
 test('steps can be undone and redone; another choice replaces the later steps', () => {
-  const walk = { ...emptyWalk({ spec: 'raft' }), choices: [4, 5, 6], taken: 3, shows: 'this' };
+  const walk = { ...emptyPath({ spec: 'raft' }), choices: [4, 5, 6], taken: 3, shows: 'this' };
   const back = stepTo(walk, 1);
   expect(withChoice(back, 5)).toEqual({ ...walk, taken: 2 });
   expect(withChoice(back, 7)).toEqual({ ...walk, choices: [4, 7], taken: 2, shows: undefined });
@@ -46,7 +46,7 @@ const traces = readdirSync('counterexamples', { recursive: true, encoding: 'utf8
   .map((name) => traceFromJson(readFileSync(`counterexamples/${name}`, 'utf8')))
   .filter(({ spec }, at, all) => all.findIndex((one) => one.spec === spec) === at);
 
-const replayer = new WalkReplayer(allSpecs);
+const replayer = new PathReplayer(allSpecs);
 
 test.each(traces.map((trace) => [trace.spec, trace] as const))(
   'the walk of a trace of %s leads to the same violation',
@@ -57,21 +57,21 @@ test.each(traces.map((trace) => [trace.spec, trace] as const))(
         variant: trace.variant ?? undefined,
         set: trace.parameters,
       });
-      const walk = walkOfTrace(configuration, trace)!;
-      const replayed = replayer.replay(walkFromText(walkToText(walk)));
+      const walk = pathOfTrace(configuration, trace)!;
+      const replayed = replayer.replay(pathFromText(pathToText(walk)));
       if (typeof replayed === 'string') throw new Error(replayed);
-      const end = replayed.path.at(-1)!;
+      const end = replayed.nodes.at(-1)!;
       const { property, initial, loop } = trace;
-      expect(traceOfWalk(end, walk)).toMatchObject({ property, initial, ...(loop && { loop }) });
-      expect(replayed.path).toHaveLength(trace.steps.length + 1);
+      expect(traceOfPath(end, walk)).toMatchObject({ property, initial, ...(loop && { loop }) });
+      expect(replayed.nodes).toHaveLength(trace.steps.length + 1);
     }),
 );
 
 test('a walk that the model does not allow ends before the first impossible step', () => {
-  const replayed = replayer.replay({ ...emptyWalk({ spec: 'raft' }), choices: [0, 99, 0] });
+  const replayed = replayer.replay({ ...emptyPath({ spec: 'raft' }), choices: [0, 99, 0] });
   expect(replayed).toMatchObject({ problem: expect.stringContaining('Step 2') });
-  expect(replayer.replay(emptyWalk({ spec: 'rft' }))).toContain('Did you mean raft?');
-  expect(replayer.replay({ ...emptyWalk({ spec: 'raft' }), scope: 'nosuch' })).toContain(
+  expect(replayer.replay(emptyPath({ spec: 'rft' }))).toContain('Did you mean raft?');
+  expect(replayer.replay({ ...emptyPath({ spec: 'raft' }), scope: 'nosuch' })).toContain(
     'no scope',
   );
 });

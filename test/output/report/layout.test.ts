@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { clip, hanging, WIDTH, wrap, wrapLines } from '../../../checker/output/report/layout.ts';
+import { clip, WIDTH, wrap, wrapAfter, wrapLines } from '../../../checker/output/report/layout.ts';
 
 const words = fc.array(fc.stringMatching(/^[a-z,]{1,12}$/), { minLength: 1, maxLength: 60 });
 
@@ -33,7 +33,7 @@ test('a long step is broken after commas, and indented past its number', () => {
 });
 
 test('a heading appears before the first line only', () => {
-  expect(hanging('a: ', 'one two three', 10)).toEqual(['a: one two', '   three']);
+  expect(wrapAfter('a: ', 'one two three', 10)).toEqual(['a: one two', '   three']);
 });
 
 test('a string that is too long is truncated, with an ellipsis', () => {

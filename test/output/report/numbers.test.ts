@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { count, counted, duration, perSecond } from '../../../checker/output/report/numbers.ts';
+import { count, duration, perSecond, pluralise } from '../../../checker/output/report/numbers.ts';
 
 test.each([
   [0, '0'],
@@ -8,7 +8,7 @@ test.each([
 ])('%d is formatted as %s', (value, text) => expect(count(value)).toBe(text));
 
 test('one is singular', () => {
-  expect([counted(1, 'state'), counted(2, 'state'), counted(0, 'state')]).toEqual([
+  expect([pluralise(1, 'state'), pluralise(2, 'state'), pluralise(0, 'state')]).toEqual([
     '1 state',
     '2 states',
     '0 states',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { ParameterValues } from '../../../checker/language/model/parameters.ts';
 import { createColours } from '../../../checker/output/report/colours.ts';
-import { statePartLines } from '../../../checker/output/report/state-parts-section.ts';
+import { stateFieldLines } from '../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../checker/output/report/terminal.ts';
 import { reductionFindings } from '../../../checker/search/diagnostics/reductions.ts';
 import { combineResults } from '../../../checker/search/engine/combined-result.ts';
@@ -232,7 +232,7 @@ test('with symmetry the report has the number of states without reduction', () =
 
 test('an unfinished search shows the parts of its states, and a sweep to find the fault that multiplies them', () => {
   const parts = [{ name: 'server.log', values: 3, most: [1, 2] as const }];
-  expect(statePartLines({ ...violated.result, parts })).toMatchInlineSnapshot(`
+  expect(stateFieldLines({ ...violated.result, parts })).toMatchInlineSnapshot(`
     [
       "  server.log  3 values; up to 1 in the first half of the search, then 2",
       "  Faults multiply the state space. To measure by how much, add --sweep loss=0,1 --sweep crash=0,2",

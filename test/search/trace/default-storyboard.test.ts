@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import { behaviour, forEach, reachable, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { columnsOf, stepsByImportance } from '../../../checker/search/trace/default-storyboard.ts';
+import {
+  fieldHistories,
+  stepsByImportance,
+} from '../../../checker/search/trace/default-storyboard.ts';
 import { displayStepsOf } from '../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { everyFault } from '../../output/render/traces.ts';
@@ -36,13 +39,15 @@ const properties = [
 ];
 
 const ranked = (trace: Trace) =>
-  stepsByImportance(trace, displayStepsOf(trace), columnsOf(trace)).map(({ number }) => number);
+  stepsByImportance(trace, displayStepsOf(trace), fieldHistories(trace)).map(
+    ({ number }) => number,
+  );
 
 test('the columns of a state machine are what the property reads, then what changes', () => {
   const trace = findTrace(configure(spec(ferry, { about, properties })), 'bob has made five trips');
   expect(trace.property.reads).toEqual(['trips.bob']);
   expect(
-    columnsOf(trace).map(({ owner, field, isRead, values }) => [
+    fieldHistories(trace).map(({ owner, field, isRead, values }) => [
       owner,
       field,
       isRead,

@@ -1,11 +1,13 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type Walk, walkFromText, walkToText } from '../walk.ts';
+import { type ExplorerPath, pathFromText, pathToText } from '../walk.ts';
 
 /**
  * A hook that stores the explorer's current path (its walk) in the URL fragment, so that links and reloads preserve it, and the browser's
  * back button undoes a choice. Returns the walk and its setter.
  */
-export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
+export function useAddress(
+  start: ExplorerPath,
+): readonly [ExplorerPath, (walk: ExplorerPath) => void] {
   const [address, setAddress] = useState(location.hash);
   useEffect(() => {
     const onChange = () => setAddress(location.hash);
@@ -13,8 +15,8 @@ export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
     return () => removeEventListener('hashchange', onChange);
   }, []);
   const walk = walkFromHash(address, start);
-  const go = (next: Walk) => {
-    const hash = `#${walkToText(next)}`;
+  const go = (next: ExplorerPath) => {
+    const hash = `#${pathToText(next)}`;
     // Moving along the same walk changes only its current step (`taken`), and adds no entry to the browser's history.
     if (isSameWalk(next, walk)) location.replace(hash);
     else location.hash = hash;
@@ -23,10 +25,10 @@ export function useAddress(start: Walk): readonly [Walk, (walk: Walk) => void] {
   return [walk, go];
 }
 
-export function walkFromHash(address: string, start: Walk): Walk {
-  const parsed = walkFromText(address.slice(1));
+export function walkFromHash(address: string, start: ExplorerPath): ExplorerPath {
+  const parsed = pathFromText(address.slice(1));
   return parsed.spec === '' ? start : parsed;
 }
 
-export const isSameWalk = (a: Walk, b: Walk): boolean =>
-  walkToText({ ...a, taken: 0 }) === walkToText({ ...b, taken: 0 });
+export const isSameWalk = (a: ExplorerPath, b: ExplorerPath): boolean =>
+  pathToText({ ...a, taken: 0 }) === pathToText({ ...b, taken: 0 });

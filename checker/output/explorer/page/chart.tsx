@@ -30,7 +30,7 @@ interface Row {
 
 /** Steps that were undone are drawn pale. */
 export function Chart(props: PaneProps): JSX.Element {
-  const { trace, walk, go } = props;
+  const { trace, walk, navigate: go } = props;
   const { taken: currentStep } = walk;
   const { drawing, names, rest, rows } = useMemo(() => {
     const drawing = drawSequenceDiagram(trace, 0, WIDTHS);

@@ -15,7 +15,7 @@ import type { PaneProps } from './pane-props.ts';
  * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that comes next
  * on the user's path (`walk`), whose current step is `taken`.
  */
-export function Choices({ position, walk, go }: PaneProps): JSX.Element {
+export function Choices({ node: position, walk, navigate: go }: PaneProps): JSX.Element {
   const { choices, enabled } = position;
   const faults = enabled.filter(({ successor }) => isFault(successor.transition));
   const keyOf = (choice: NextStep) => {

@@ -13,9 +13,9 @@ import { describeEnding, describeFairness, reasonSummary } from '../../../search
 import { describeVariant, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
 import type { FindResponse, PageData } from '../page-data.ts';
-import type { ReplayedWalk, WalkReplayer } from '../replayed-walk.ts';
-import { traceOfWalk } from '../trace-of-walk.ts';
-import { stepTo, type Walk, walkToText } from '../walk.ts';
+import type { PathReplayer, ReplayedPath } from '../replayed-walk.ts';
+import { traceOfPath } from '../trace-of-walk.ts';
+import { type ExplorerPath, pathToText, stepTo } from '../walk.ts';
 import { useAddress } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';
@@ -31,7 +31,7 @@ import { Steps } from './steps.tsx';
 import { Watches } from './watches.tsx';
 
 interface Props {
-  readonly replayer: WalkReplayer;
+  readonly replayer: PathReplayer;
   readonly specs: readonly Spec[];
   readonly data: PageData;
   readonly notice: string | undefined;
@@ -42,7 +42,7 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
   const [message, notify] = useState(notice);
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [error, retry] = useErrorBoundary();
-  const go = (next: Walk) => {
+  const go = (next: ExplorerPath) => {
     notify(undefined);
     retry();
     setWalk(next);
@@ -55,13 +55,13 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
     <>
       <header>
         <h1>{walk.spec}</h1>
-        <ModelChoice walk={walk} go={go} specs={specs} replayed={replayed} />
+        <ModelChoice walk={walk} navigate={go} specs={specs} replayed={replayed} />
         {data.report && (
           <button type="button" onClick={() => openReport(!isReportOpen)}>
             Report: {data.report.headline}
           </button>
         )}
-        <Steps walk={walk} go={go} />
+        <Steps walk={walk} navigate={go} />
         {replayed && <SaveTrace replayed={replayed} walk={walk} />}
       </header>
       {isReportOpen && <pre class="report">{data.report?.text}</pre>}
@@ -71,21 +71,21 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
       {message && <p class="message changed">{message}</p>}
       {typeof result === 'string' && !reloadStatus && <p class="message violated">{result}</p>}
       {replayed && !isReportOpen && (
-        <Panes {...replayed} walk={walk} go={go} data={data} notify={notify} />
+        <Panes {...replayed} walk={walk} navigate={go} data={data} notify={notify} />
       )}
     </>
   );
 }
 
-type PanesProps = Navigation & ReplayedWalk & { data: PageData; notify: (text: string) => void };
+type PanesProps = Navigation & ReplayedPath & { data: PageData; notify: (text: string) => void };
 
 /** The panes for the current step: the enabled transitions, the diagram, the state and the properties. */
 function Panes(props: PanesProps): JSX.Element {
-  const { path, problem, walk, go, data, notify } = props;
+  const { nodes: path, problem, walk, navigate: go, data, notify } = props;
   const end = path[path.length - 1]!;
   const position = path[walk.taken] ?? end;
   const { shows, loop } = walk;
-  const trace = useMemo(() => traceOfWalk(end, { shows, loop }), [end, shows, loop]);
+  const trace = useMemo(() => traceOfPath(end, { shows, loop }), [end, shows, loop]);
   useKeys(walk, position, go);
   useEffect(() => {
     for (const element of document.querySelectorAll('[aria-current=true]'))
@@ -106,7 +106,7 @@ function Panes(props: PanesProps): JSX.Element {
   };
   const canFind = (property: string) =>
     data.served !== undefined || cachedWalk(property) !== undefined;
-  const view: PaneProps = { ...props, position, trace, canFind, find };
+  const view: PaneProps = { ...props, node: position, trace, canFind, find };
   return (
     <div class="panes">
       <div class="run">
@@ -165,7 +165,7 @@ function Verdict({ trace }: PaneProps): JSX.Element | null {
 }
 
 /** Buttons that jump to the key steps of a long trace, which the spec's storyboard names. */
-function Milestones({ trace, walk, go }: PaneProps): JSX.Element {
+function Milestones({ trace, walk, navigate: go }: PaneProps): JSX.Element {
   const steps = displayStepsOf(trace);
   return (
     <nav class="milestones" aria-label="Milestones">
@@ -179,7 +179,7 @@ function Milestones({ trace, walk, go }: PaneProps): JSX.Element {
 }
 
 /** The hint in the initial state: choose a step, or jump to a counterexample or a witness. */
-function StartHint({ position, canFind, find }: PaneProps): JSX.Element {
+function StartHint({ node: position, canFind, find }: PaneProps): JSX.Element {
   const properties = position.evaluations
     .filter(({ kind, name }) => name === position.configuration.violates || isWitness(kind))
     .map(({ name }) => name)
@@ -200,9 +200,9 @@ function StartHint({ position, canFind, find }: PaneProps): JSX.Element {
 }
 
 /** Asks the server to search for a counterexample or witness of the property `walk.shows`. */
-async function requestTrace(walk: Walk): Promise<FindResponse> {
+async function requestTrace(walk: ExplorerPath): Promise<FindResponse> {
   try {
-    const response = await fetch(`find?${walkToText(walk)}`);
+    const response = await fetch(`find?${pathToText(walk)}`);
     return await response.json();
   } catch {
     return { none: 'The search has ended without a result, because the explorer has stopped.' };

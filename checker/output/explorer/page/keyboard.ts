@@ -3,11 +3,11 @@
  */
 
 import { useLayoutEffect } from 'preact/hooks';
-import type { Position } from '../position.ts';
-import { stepTo, type Walk, withChoice } from '../walk.ts';
+import type { StateNode } from '../position.ts';
+import { type ExplorerPath, stepTo, withChoice } from '../walk.ts';
 
 /** The keys that move along the trace, each with a function that returns the step to move to. */
-const STEPS: Readonly<Record<string, (walk: Walk) => number>> = {
+const STEPS: Readonly<Record<string, (walk: ExplorerPath) => number>> = {
   ArrowLeft: ({ taken }) => taken - 1,
   ArrowRight: ({ taken }) => taken + 1,
   Home: () => 0,
@@ -15,10 +15,14 @@ const STEPS: Readonly<Record<string, (walk: Walk) => number>> = {
 };
 
 /** The keys that move the focus along the list of choices. */
-const MOVES: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 };
+const FOCUS_OFFSETS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown: 1 };
 
 /** Handles the arrows, Home, End, and the digits that select a choice. */
-export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void): void {
+export function useKeys(
+  walk: ExplorerPath,
+  position: StateNode,
+  go: (walk: ExplorerPath) => void,
+): void {
   // A layout effect runs before the next key event. With `useEffect`, two quick keys would start from the same position.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -26,7 +30,7 @@ export function useKeys(walk: Walk, position: Position, go: (walk: Walk) => void
       const isField = target instanceof Element && target.matches('select, input:not([type])');
       if (ctrlKey || metaKey || altKey || isField) return;
       const choice = position.enabled[Number(key) - 1];
-      const [step, offset] = [STEPS[key]?.(walk), MOVES[key]];
+      const [step, offset] = [STEPS[key]?.(walk), FOCUS_OFFSETS[key]];
       if (step !== undefined) go(stepTo(walk, step));
       else if (offset !== undefined) moveFocus(offset);
       else if (choice !== undefined) go(withChoice(walk, choice.number));

@@ -5,10 +5,10 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import { ignoringErrors } from '../../../language/errors.ts';
-import { renumberWalk, withNames } from '../named-walk.ts';
+import { renumberPath, withNames } from '../named-walk.ts';
 import type { Status } from '../page-data.ts';
-import type { WalkReplayer } from '../replayed-walk.ts';
-import { type Walk, walkToText } from '../walk.ts';
+import type { PathReplayer } from '../replayed-walk.ts';
+import { type ExplorerPath, pathToText } from '../walk.ts';
 import { isSameWalk, walkFromHash } from './address.ts';
 import { persistSession, session } from './session.ts';
 
@@ -16,8 +16,8 @@ export const WAITING = 'Waiting for the explorer, which is reloading the model o
 
 /** Restores the trace from before a reload into the URL. Returns why it was truncated, if it was. */
 export function restoreTrace(
-  replayer: WalkReplayer,
-  start: Walk,
+  replayer: PathReplayer,
+  start: ExplorerPath,
   server: Status,
 ): string | undefined {
   // A browser may forbid storage, and an invalid model may throw. The page must still open, and then shows the error itself.
@@ -31,8 +31,8 @@ export function restoreTrace(
   };
   ignoringErrors(() => persistSession(server.subject, currentTrace));
   const saved = session.trace?.address === location.hash ? session.trace : undefined;
-  const restored = saved && ignoringErrors(() => renumberWalk(replayer, saved));
-  if (restored !== undefined) history.replaceState(null, '', `#${walkToText(restored.walk)}`);
+  const restored = saved && ignoringErrors(() => renumberPath(replayer, saved));
+  if (restored !== undefined) history.replaceState(null, '', `#${pathToText(restored.walk)}`);
   return restored?.problem;
 }
 

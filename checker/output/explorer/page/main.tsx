@@ -4,7 +4,7 @@ import { type ComponentChildren, options, render } from 'preact';
 import { exportedSpecs } from '../../../language/spec/exported-specs.ts';
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import type { PageData } from '../page-data.ts';
-import { WalkReplayer } from '../replayed-walk.ts';
+import { PathReplayer } from '../replayed-walk.ts';
 import { Explorer } from './explorer.tsx';
 import { restoreTrace } from './live-reload.ts';
 
@@ -28,7 +28,7 @@ export function open(modules: Readonly<Record<string, object>>): void {
   const main = document.querySelector('main');
   if (main === null) return;
   main.replaceChildren();
-  const replayer = new WalkReplayer(specs);
+  const replayer = new PathReplayer(specs);
   const notice = data.served && restoreTrace(replayer, data.start, data.served);
   render(<Explorer replayer={replayer} specs={specs} data={data} notice={notice} />, main);
 }

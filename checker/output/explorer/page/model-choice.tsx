@@ -4,23 +4,23 @@ import type { JSX } from 'preact';
 import { settingName, withCurrentNames } from '../../../language/former-names.ts';
 import { choicesOf, type Parameter } from '../../../language/model/parameters.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
-import type { ReplayedWalk } from '../replayed-walk.ts';
-import { emptyWalk, type Walk } from '../walk.ts';
+import type { ReplayedPath } from '../replayed-walk.ts';
+import { type ExplorerPath, emptyPath } from '../walk.ts';
 import type { Navigation } from './pane-props.ts';
 
 interface Props extends Navigation {
   readonly specs: readonly Spec[];
   /** Undefined if the model cannot be built with the current settings. */
-  readonly replayed: ReplayedWalk | undefined;
+  readonly replayed: ReplayedPath | undefined;
 }
 
 /** Each selection resets the user's path (`walk`) to an initial state. `set` holds the overridden settings, as `--set` does. */
-export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
+export function ModelChoice({ walk, navigate: go, specs, replayed }: Props): JSX.Element {
   const spec = specs.find(({ name }) => name === walk.spec);
   const { variant, scope, set } = walk;
-  const restart = (selection: Partial<Walk>) => go({ ...emptyWalk(walk), ...selection });
+  const restart = (selection: Partial<ExplorerPath>) => go({ ...emptyPath(walk), ...selection });
   const initialStates = replayed?.starts ?? [];
-  const values = { ...replayed?.path[0]?.configuration.parameters, ...set };
+  const values = { ...replayed?.nodes[0]?.configuration.parameters, ...set };
   const setting = (name: string, parameter: Parameter) => {
     const [value, options] = [String(values[name] ?? parameter.default), choicesOf(parameter)];
     const label = spec ? settingName(spec, name) : name;
@@ -41,7 +41,7 @@ export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
           label="spec"
           value={walk.spec}
           options={specs.map(({ name }) => name)}
-          onChoice={(name = '') => go(emptyWalk({ spec: name }))}
+          onChoice={(name = '') => go(emptyPath({ spec: name }))}
         />
       )}
       <Menu
@@ -80,7 +80,7 @@ export function ModelChoice({ walk, go, specs, replayed }: Props): JSX.Element {
   );
 }
 
-const formatSettings = (set: Walk['set'] = {}): readonly string[] =>
+const formatSettings = (set: ExplorerPath['set'] = {}): readonly string[] =>
   Object.entries(set).map(([name, value]) => `${name}=${value}`);
 
 /** A drop-down menu. @param none the label of the option that selects nothing, if there is one */

@@ -1,13 +1,19 @@
 import type { JSX } from 'preact';
 import { traceToJson } from '../../render/trace-json.ts';
-import type { ReplayedWalk } from '../replayed-walk.ts';
+import type { ReplayedPath } from '../replayed-walk.ts';
 import { traceToSave } from '../trace-of-walk.ts';
-import type { Walk } from '../walk.ts';
+import type { ExplorerPath } from '../walk.ts';
 
 /**
  * The explorer's button that downloads the user's path (`walk`), up to the current step, as a trace file for `replay` and `check --from`.
  */
-export function SaveTrace({ replayed, walk }: { replayed: ReplayedWalk; walk: Walk }): JSX.Element {
+export function SaveTrace({
+  replayed,
+  walk,
+}: {
+  replayed: ReplayedPath;
+  walk: ExplorerPath;
+}): JSX.Element {
   const save = () => {
     const trace = traceToSave(replayed, walk);
     const link = document.createElement('a');

@@ -4,7 +4,7 @@
  */
 
 import { useState } from 'preact/hooks';
-import type { NamedWalk } from '../named-walk.ts';
+import type { NamedPath } from '../named-walk.ts';
 
 /** None of this is ever in a link or a file, so a watch expression runs only if it was typed in this tab. */
 interface Session {
@@ -13,7 +13,7 @@ interface Session {
   /** The scale of the chart; `legible` fits it as far as its labels can still be read. */
   zoom: number | 'fit' | 'legible';
   /** The user's path (walk) with the names of its transitions, and the URL fragment that it belongs to. */
-  trace?: (NamedWalk & { address: string }) | undefined;
+  trace?: (NamedPath & { address: string }) | undefined;
 }
 
 export const session: Session = { watches: [], folded: {}, zoom: 'legible' };

@@ -6,7 +6,7 @@ import type { PaneProps } from './pane-props.ts';
 
 /** The explorer's caption for the current step, with a link that shows the source code of its handler. */
 export function LastStep({
-  position: { configuration, execution },
+  node: { configuration, execution },
   data: { sources },
 }: PaneProps): JSX.Element {
   const step = execution.steps.at(-1)?.transition;

@@ -9,13 +9,13 @@ import type { StateJson } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
 import { decodeProcess } from '../../../search/trace/process-json.ts';
-import type { Position } from '../position.ts';
+import type { StateNode } from '../position.ts';
 
 /** Formatted values, by field name. */
 type Fields = ReadonlyMap<string, string>;
 
 /** The changes of the last step are highlighted. */
-export function States({ position }: { readonly position: Position }): JSX.Element {
+export function States({ position }: { readonly position: StateNode }): JSX.Element {
   const { model } = position.configuration;
   const { json } = position;
   const before = position.previous?.json ?? json;
@@ -140,7 +140,7 @@ function fieldsOf(json: Json): Fields {
 }
 
 function fieldsOfProcess(json: Json | undefined): Fields {
-  const { status, local, timers, ahead: skew, clock } = decodeProcess(json);
+  const { status, local, timers, skew, clock } = decodeProcess(json);
   return new Map([
     ...(status === undefined ? [] : [['is', status] as const]),
     ...fieldsOf(local),

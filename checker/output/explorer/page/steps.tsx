@@ -3,9 +3,9 @@ import { stepTo } from '../walk.ts';
 import type { Navigation } from './pane-props.ts';
 
 /** The explorer's step counter, with buttons that move the current step (`taken`) along the path that the user has chosen (`walk`). */
-export function Steps({ walk, go }: Navigation): JSX.Element {
+export function Steps({ walk, navigate: go }: Navigation): JSX.Element {
   const { taken, choices } = walk;
-  const jump = (symbol: string, title: string, to: number) => (
+  const stepButton = (symbol: string, title: string, to: number) => (
     <button
       type="button"
       title={title}
@@ -18,13 +18,13 @@ export function Steps({ walk, go }: Navigation): JSX.Element {
   );
   return (
     <nav aria-label="Steps">
-      {jump('«', 'To the start (Home)', 0)}
-      {jump('‹', 'Back (←)', taken - 1)}
+      {stepButton('«', 'To the start (Home)', 0)}
+      {stepButton('‹', 'Back (←)', taken - 1)}
       <output>
         step {taken} of {choices.length}
       </output>
-      {jump('›', 'Forward (→)', taken + 1)}
-      {jump('»', 'To the end (End)', choices.length)}
+      {stepButton('›', 'Forward (→)', taken + 1)}
+      {stepButton('»', 'To the end (End)', choices.length)}
     </nav>
   );
 }

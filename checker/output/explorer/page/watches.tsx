@@ -10,13 +10,13 @@ import { formatJson } from '../../../language/values/format.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { lastStateOf } from '../../../search/trace/execution.ts';
-import type { Position } from '../position.ts';
+import type { StateNode } from '../position.ts';
 import { stepTo } from '../walk.ts';
 import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 
 /** Shows a row for each step of the user's path (`walk`), and marks the current one (`taken`). Changed values are highlighted. */
-export function Watches({ path, walk, go }: PaneProps): JSX.Element {
+export function Watches({ nodes: path, walk, navigate: go }: PaneProps): JSX.Element {
   const [watches, setWatches] = useSession('watches');
   const valuesOf = (expression: string) => path.map((position) => valueAt(position, expression));
   const columns = useMemo(() => watches.map(valuesOf), [watches, path.at(-1)]);
@@ -26,7 +26,7 @@ export function Watches({ path, walk, go }: PaneProps): JSX.Element {
   };
   const remove = (expression: string) => () =>
     setWatches(watches.filter((watch) => watch !== expression));
-  const names = Object.keys(scopeAt(path[0]!)).filter((name) => !name.startsWith(HIDDEN_FIELD));
+  const names = Object.keys(variablesAt(path[0]!)).filter((name) => !name.startsWith(HIDDEN_FIELD));
   return (
     <section class="watches">
       <input
@@ -69,7 +69,7 @@ export function Watches({ path, walk, go }: PaneProps): JSX.Element {
 }
 
 /** The variables in scope: the state as a property sees it, but copied, so that the expression cannot change the trace. */
-function scopeAt({ execution }: Position): object {
+function variablesAt({ execution }: StateNode): object {
   const { view, world } = execution.system.view(
     execution.system.copy(lastStateOf(execution), new Cloner()),
   );
@@ -80,11 +80,11 @@ function scopeAt({ execution }: Position): object {
 for (const empty of [ImmutableMap(), ImmutableSet()])
   Object.defineProperty(empty, 'size', { writable: false });
 
-function valueAt(position: Position, expression: string): string {
+function valueAt(position: StateNode, expression: string): string {
   try {
     const strict = `(function () { 'use strict'; return (${expression}\n); })()`;
     const evaluate = new Function(`with (arguments[0]) return ${strict};`);
-    const value: unknown = evaluate(Object.freeze(scopeAt(position)));
+    const value: unknown = evaluate(Object.freeze(variablesAt(position)));
     return formatJson(jsonOfAnything(isSeq(value) ? value.toArray() : value));
   } catch (error) {
     return thrownMessage(error);

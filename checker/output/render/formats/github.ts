@@ -2,7 +2,7 @@
 
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
-import { counted, duration } from '../../report/numbers.ts';
+import { duration, pluralise } from '../../report/numbers.ts';
 import { traceToText } from '../trace-text.ts';
 import { traceToMermaid } from './mermaid.ts';
 import { hasFailed, type Suite, type TestCase, warningLocation } from './suite.ts';
@@ -91,7 +91,7 @@ export function toSummary(suites: readonly Suite[], maxBytes = MAX_SUMMARY_BYTES
     remaining -= bytesOf(text ?? '');
     return text ?? [];
   });
-  const passNote = passCount === 0 ? [] : [`${counted(passCount, 'check')} passed.\n`];
+  const passNote = passCount === 0 ? [] : [`${pluralise(passCount, 'check')} passed.\n`];
   return [...sections, ...passNote, ...(isComplete ? [] : [OVERFLOW_NOTE])].join('\n');
 }
 
@@ -108,7 +108,7 @@ const formatSuite = (
   [
     `### ${verdict} ${escapeMarkdown(name)}`,
     '',
-    `${counted(states, unit)}, ${duration(seconds)}`,
+    `${pluralise(states, unit)}, ${duration(seconds)}`,
     '',
     ...cases.map(({ name, state, message }) => {
       const lines = escapeMarkdown(message === '' ? name : `${name}\n${message}`);

@@ -50,7 +50,7 @@ export function createLocator(file: string, read: ReadFile): SourceLocator {
 /** The start of a function in an object: `ask: (client) =>`, `ask(client) {` or `ask: forEach(`. */
 const DEFINITION = /^\s+['"]?([\w-]+)['"]?(?:: .*[(>]|\(.*\{$)/;
 
-const PART = /^\s+(actions|on|timers)\b.*[{(]$/;
+const SECTION = /^\s+(actions|on|timers)\b.*[{(]$/;
 
 const RELATIVE_IMPORT = /from '(\.[^']+)'/g;
 
@@ -72,7 +72,7 @@ const linesOf = (file: string, read: ReadFile): readonly SourceLine[] =>
   readSources(file, read).flatMap((source) => {
     let part: string | undefined;
     return source.text.split('\n').map((text, index) => {
-      part = PART.exec(text)?.[1] ?? part;
+      part = SECTION.exec(text)?.[1] ?? part;
       return { file: source.file, line: index + 1, text, part };
     });
   });

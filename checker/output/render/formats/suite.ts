@@ -181,8 +181,9 @@ function caseStatus(
   if (status === 'unreachable' && !report.hasDeclaredSettings)
     return ['undecided', 'This witness is not reached with these settings.'];
   if (isFailed(property)) return ['failed', failureText(property, report)];
-  const [why] = result.outcome === 'inconclusive' ? explainVerdict(report) : [OTHER_VIOLATION];
-  if (status === 'undecided') return ['undecided', reason ?? why];
+  const [explanation] =
+    result.outcome === 'inconclusive' ? explainVerdict(report) : [OTHER_VIOLATION];
+  if (status === 'undecided') return ['undecided', reason ?? explanation];
   return name === violates && result.outcome !== 'inconclusive'
     ? [
         'failed',

@@ -9,12 +9,12 @@ export function statementLines(trace: Trace, isWhole: boolean): readonly string[
   const lines = entries.flatMap(({ number = '', task, text, changes, note }) => {
     const line = `${note ? '*' : ' '}${String(number).padStart(3)}  ${task.padEnd(width)}${text}`;
     const joined = changes.length === 0 ? line : `${line}: ${changes.join(', ')}`;
-    const parts = line.length <= WIDTH ? [line] : line.split(/ (?=→ )/);
+    const pieces = line.length <= WIDTH ? [line] : line.split(/ (?=→ )/);
     const all = [
-      ...(joined.length <= WIDTH ? [joined] : [...parts, ...changes]),
+      ...(joined.length <= WIDTH ? [joined] : [...pieces, ...changes]),
       ...(note ? [`^ ${note}`] : []),
     ];
-    return all.map((part, index) => (index === 0 ? part : ' '.repeat(6 + width) + part));
+    return all.map((piece, index) => (index === 0 ? piece : ' '.repeat(6 + width) + piece));
   });
   return entries.some(({ number }) => number === undefined) ? [...lines, '', FOLDING_HINT] : lines;
 }

@@ -1,7 +1,7 @@
 import { sumOf } from '../../../language/collections.ts';
 import type { Colours } from '../../../output/report/colours.ts';
 import { alignColumns } from '../../../output/report/details.ts';
-import { clip, hanging, section, WIDTH } from '../../../output/report/layout.ts';
+import { clip, section, WIDTH, wrapAfter } from '../../../output/report/layout.ts';
 import { count } from '../../../output/report/numbers.ts';
 import type { ValidatedLog } from '../validate-log.ts';
 import { describeDifference, TITLES } from './difference.ts';
@@ -22,7 +22,7 @@ export function formatStatistics(
     .flatMap(({ name, count: times, first }) => {
       const fields = describeDifference(first).slice(0, MAX_FIELDS);
       return [
-        ...hanging(`  ${count(times)} × `, `${name}: ${TITLES[first.part]}`),
+        ...wrapAfter(`  ${count(times)} × `, `${name}: ${TITLES[first.part]}`),
         ...fields.map((text) => clip(`      ${text}`, WIDTH)),
         `      first at ${source.locationOf(first.line)}`,
       ];

@@ -13,9 +13,9 @@ import {
   weak,
 } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
-import { WalkReplayer } from '../../../../checker/output/explorer/replayed-walk.ts';
-import { traceOfWalk } from '../../../../checker/output/explorer/trace-of-walk.ts';
-import { walkOfTrace } from '../../../../checker/output/explorer/walk-of-trace.ts';
+import { PathReplayer } from '../../../../checker/output/explorer/replayed-walk.ts';
+import { traceOfPath } from '../../../../checker/output/explorer/trace-of-walk.ts';
+import { pathOfTrace } from '../../../../checker/output/explorer/walk-of-trace.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { coreOf } from '../../../../checker/systems/service/core-of.ts';
 import { run } from '../../../commands/cli/fake-io.ts';
@@ -177,10 +177,10 @@ test('the explorer walks along a counterexample in a new copy of the program', a
   const { safety } = lock();
   const variant = 'forgetful';
   const { trace } = (await check(safety, { variant })).counterexample!;
-  const walk = walkOfTrace(configure(safety, { variant }), trace)!;
-  const replayed = new WalkReplayer([lock().safety]).replay(walk);
+  const walk = pathOfTrace(configure(safety, { variant }), trace)!;
+  const replayed = new PathReplayer([lock().safety]).replay(walk);
   if (typeof replayed === 'string') throw new Error(replayed);
-  expect(traceOfWalk(replayed.path.at(-1)!, walk)).toMatchObject({
+  expect(traceOfPath(replayed.nodes.at(-1)!, walk)).toMatchObject({
     property: { name: 'one holder' },
   });
 });
