@@ -24,7 +24,7 @@ export interface ExecutionMode {
   /** Whether a task begins only when no other is running. */
   readonly isSerial?: boolean;
   /** Whether the code gets other random numbers and a later time than in all other executions. */
-  readonly isVaried?: boolean;
+  readonly isPerturbed?: boolean;
   /** Whether the log is known to become a trace. */
   readonly isTraced?: boolean;
   /** Is set if the statements of the execution are explained, which is slow. */
@@ -36,12 +36,12 @@ export interface ExecutionMode {
 }
 
 /** Code that runs in an execution: a task, or a call of a fake. */
-export interface Owner extends Runtime {
+export interface LiveRuntime extends Runtime {
   readonly environment: ExecutionEnvironment;
 }
 
 /** Changes timestamps in seconds as well as those in milliseconds. */
-const VARIED_START = 1001;
+const PERTURBED_START = 1001;
 
 const timerFunctions = () => [
   setTimeout,
@@ -73,7 +73,7 @@ export class ExecutionEnvironment {
     this.quiescence = quiescence;
     this.hasServers = hasServers;
     this.log = new StepLog(mode.isLogged);
-    this.time = this.start = mode.isVaried ? VARIED_START : 0;
+    this.time = this.start = mode.isPerturbed ? PERTURBED_START : 0;
   }
 
   readonly reject = (error: ModelError): void => {
@@ -85,9 +85,9 @@ export class ExecutionEnvironment {
    * @param callOf labels each new timer
    */
   newHost(seed: string, callOf: () => string): VirtualHost {
-    const { choices, isVaried } = this.mode;
+    const { choices, isPerturbed } = this.mode;
     const options: HostOptions = {
-      seed: isVaried ? `varied ${seed}` : seed,
+      seed: isPerturbed ? `varied ${seed}` : seed,
       time: () => this.time,
       origin: this.hasServers ? this.origin : undefined,
       identify: (kind) => {

@@ -1,49 +1,49 @@
 /**
- * Runs the tasks once against real servers or live fakes. The search repeatedly asks for the possible scheduling decisions (moves), and
+ * Runs the tasks once against real servers or live fakes. The search repeatedly asks for the possible steps, and
  * takes one. An actor is a task or one of its concurrent requests.
  */
 
 import type { Servers } from '../servers/contract.ts';
 import type { LiveFault } from '../tasks/settings.ts';
 import type { ExecutionEnvironment } from './execution-environment.ts';
-import { FakeMoves } from './fake-moves.ts';
+import { FakeSteps } from './fake-moves.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import {
   isBeginning,
   isNonFault,
-  type Move,
-  type NamedMove,
-  nameMoves,
+  type NamedStep,
+  type NextStep,
+  nameSteps,
   type TaskActor,
 } from './move.ts';
-import type { MoveContext } from './move-context.ts';
+import type { StepContext } from './move-context.ts';
 import type { LiveProgram } from './program.ts';
-import { ServerMoves } from './server-moves.ts';
+import { ServerSteps } from './server-moves.ts';
 import type { LoggedStep } from './step-log.ts';
 import { Task } from './task.ts';
-import { taskMoves } from './task-moves.ts';
-import { TimerMoves } from './timer-moves.ts';
+import { taskSteps } from './task-moves.ts';
+import { TimerSteps } from './timer-moves.ts';
 
 /** How often an abandoned task that keeps retrying gets more errors or timers. */
 const UNWINDING_ROUNDS = 20;
 
-/** One execution of a program: its tasks from their beginning, one move at a time. */
-export class Execution implements MoveContext {
+/** One execution of a program: its tasks from their beginning, one step at a time. */
+export class Execution implements StepContext {
   readonly environment: ExecutionEnvironment;
   readonly servers: Servers<Task>;
   readonly fakes: LiveFakes;
   readonly tasks: Task[];
   readonly caveats = new Set<string>();
-  readonly serverMoves = new ServerMoves(this);
-  readonly timerMoves = new TimerMoves(this);
-  /** The keys of the moves that were taken. */
+  readonly serverSteps = new ServerSteps(this);
+  readonly timerSteps = new TimerSteps(this);
+  /** The keys of the steps that were taken. */
   readonly schedule: string[] = [];
   current: TaskActor | undefined;
   /** The task to which code is attributed if its async context names none. */
   lastTask: Task | undefined;
-  /** The responses of servers and fakes in the last step, without values (their `shape`). */
+  /** The responses of servers and fakes in the last step, without values (their `label`). */
   observed: string[] = [];
-  readonly #fakeMoves = new FakeMoves(this);
+  readonly #fakeSteps = new FakeSteps(this);
   readonly #budgets: Record<LiveFault, number>;
   /** Every incarnation, and those of them that the servers and fakes know to be gone. */
   readonly #incarnations: Task[];
@@ -74,7 +74,7 @@ export class Execution implements MoveContext {
 
   hasBudget = (fault: LiveFault): boolean => this.#budgets[fault] > 0;
 
-  observe = (shape: string): void => void this.observed.push(shape);
+  observe = (label: string): void => void this.observed.push(label);
 
   switchTo(actor: TaskActor | undefined): void {
     this.current = actor;
@@ -83,84 +83,84 @@ export class Execution implements MoveContext {
     this.lastTask = actor.task;
   }
 
-  /** The moves that are possible now, with the faults last. It is empty at the end. */
-  moves(): readonly NamedMove[] {
+  /** The steps that are possible now, with the faults last. It is empty at the end. */
+  steps(): readonly NamedStep[] {
     const names = this.tasks.map(({ name }) => name);
     if (this.#isOver) return [];
-    const choices = this.serverMoves.choices();
-    if (choices.length > 0) return nameMoves(choices, names);
+    const choices = this.serverSteps.choices();
+    if (choices.length > 0) return nameSteps(choices, names);
     const candidates = [
-      ...taskMoves(this),
-      ...this.serverMoves.moves(),
-      ...this.#fakeMoves.moves(),
-      ...this.timerMoves.moves(),
+      ...taskSteps(this),
+      ...this.serverSteps.steps(),
+      ...this.#fakeSteps.steps(),
+      ...this.timerSteps.steps(),
     ].filter(({ budget }) => budget === undefined || this.hasBudget(budget));
     const ready = this.environment.mode.isSerial ? this.#withoutOverlap(candidates) : candidates;
     // A restart may come at any time, so it does not keep the clock from moving.
-    const running = ready.filter((move) => isNonFault(move) && move.budget === undefined);
-    const timeMoves = running.length === 0 ? this.timerMoves.afterWaiting() : this.#pauses(running);
-    const all = [...ready, ...timeMoves];
-    return nameMoves(all.length === 0 || all.some(isNonFault) ? all : [this.#end(), ...all], names);
+    const running = ready.filter((step) => isNonFault(step) && step.budget === undefined);
+    const timeSteps = running.length === 0 ? this.timerSteps.afterWaiting() : this.#pauses(running);
+    const all = [...ready, ...timeSteps];
+    return nameSteps(all.length === 0 || all.some(isNonFault) ? all : [this.#end(), ...all], names);
   }
 
-  #withoutOverlap(moves: readonly Move[]): readonly Move[] {
-    const direct = moves.filter(({ kind }) => kind !== 'fault' && kind !== 'deferral');
-    const continuing = direct.filter((move) => !isBeginning(move));
+  #withoutOverlap(steps: readonly NextStep[]): readonly NextStep[] {
+    const direct = steps.filter(({ kind }) => kind !== 'fault' && kind !== 'deferral');
+    const continuing = direct.filter((step) => !isBeginning(step));
     const isWaiting = this.tasks.some(({ unfinishedCalls }) => unfinishedCalls.length > 0);
     return isWaiting || continuing.length > 0 ? continuing : direct;
   }
 
-  #pauses(running: readonly Move[]): readonly Move[] {
+  #pauses(running: readonly NextStep[]): readonly NextStep[] {
     if (!this.hasBudget('pause')) return [];
-    const actors = running.flatMap(({ actor }) => (actor?.task.hasBegun ? actor : []));
-    // All clocks move together, so it only matters to the reader who is paused.
+    const actors = running.flatMap(({ actor }) => (actor?.task.hasStarted ? actor : []));
+    // All clocks advance together, so it only matters to the reader who is paused.
     const actor = actors.find(({ task }) => task === this.current?.task) ?? actors[0];
-    return actor === undefined ? [] : this.timerMoves.pauses(actor);
+    return actor === undefined ? [] : this.timerSteps.pauses(actor);
   }
 
   /** The alternative to faults that could still happen when all else is done. */
-  #end(): Move {
+  #end(): NextStep {
     const take = () => {
       this.#isOver = true;
     };
-    return { actor: undefined, kind: 'progress', variant: 'end', shape: '', take };
+    return { actor: undefined, kind: 'progress', tag: 'end', label: '', take };
   }
 
-  async take(move: NamedMove): Promise<void> {
-    this.schedule.push(move.key);
+  async take(step: NamedStep): Promise<void> {
+    this.schedule.push(step.key);
     this.observed = [];
-    if (move.budget !== undefined) this.#budgets[move.budget]--;
-    if (move.actor !== undefined) move.actor.task.steps++;
-    this.switchTo(move.actor);
-    this.serverMoves.beginStep();
-    this.#fakeMoves.beginStep();
+    if (step.budget !== undefined) this.#budgets[step.budget]--;
+    if (step.actor !== undefined) step.actor.task.steps++;
+    this.switchTo(step.actor);
+    this.serverSteps.beginStep();
+    this.#fakeSteps.beginStep();
     const { lines } = this.environment.log;
     const previous = lines.at(-1);
-    await move.take();
+    await step.take();
     await this.settle();
-    if (lines.at(-1) !== previous) noteMove(move, lines.at(-1));
+    if (lines.at(-1) !== previous) noteStep(step, lines.at(-1));
     for (const task of this.tasks) if (task.isDown) await this.crash(task);
-    this.serverMoves.endStep();
+    this.serverSteps.endStep();
   }
 
   /** @param unwinds whether crashed tasks still get errors and immediates. Pools of real connections need that to recover. */
   async settle(unwinds = this.environment.hasServers): Promise<void> {
     const { environment, servers } = this;
-    const fireTimer = this.timerMoves.automaticTimers(unwinds);
+    const fireTimer = this.timerSteps.automaticTimers(unwinds);
     const failCall = this.fakes.unwinder();
     const proceed = () =>
       environment.rejection === undefined && ((unwinds && failCall()) || fireTimer());
     do await environment.quiescence.reach(servers, proceed, this.lastTask?.name ?? 'The code');
-    while ((await this.serverMoves.endExpiredWaits()) || (await this.timerMoves.updateServers()));
+    while ((await this.serverSteps.endExpiredWaits()) || (await this.timerSteps.updateServers()));
     if (environment.rejection !== undefined) throw environment.rejection;
-    this.serverMoves.noteRequests();
+    this.serverSteps.noteRequests();
   }
 
   async crash(task: Task): Promise<void> {
     if (this.#disconnected.has(task)) return;
     this.#disconnected.add(task);
     task.isDown = true;
-    this.serverMoves.noteCrash(task);
+    this.serverSteps.noteCrash(task);
     await this.servers.crash(task);
     this.fakes.notifyOfCrash(task);
     await this.settle();
@@ -190,17 +190,17 @@ export class Execution implements MoveContext {
       for (const task of all) await this.servers.crash(task);
       // The execution already has its result, or an error that this one would hide.
       await this.settle(true).catch(() => {});
-      if (!isUnfinished() || !this.timerMoves.fireToUnwind(all)) return;
+      if (!isUnfinished() || !this.timerSteps.fireToUnwind(all)) return;
     }
   }
 }
 
-function noteMove({ actor, budget }: Move, line: LoggedStep | undefined): void {
+function noteStep({ actor, budget }: NextStep, line: LoggedStep | undefined): void {
   if (line === undefined) return;
-  if (budget !== undefined) line.incident = `fault: ${budget}`;
+  if (budget !== undefined) line.problem = `fault: ${budget}`;
   if (actor === undefined) return;
   const { task, call } = actor;
   line.call = call;
   line.isUnfinished = !task.isDown && task.unfinishedCalls.includes(call);
-  if (task.failures.has(call)) line.incident ??= 'ends with an error';
+  if (task.failures.has(call)) line.problem ??= 'ends with an error';
 }

@@ -184,8 +184,8 @@ function rejectUnsupported(
     throw new ModelError(
       `property "${property.name}" needs stored states, which real servers and live fakes do not have. Use invariant, reachable or atEnd. A task that never ends is always a violation.`,
     );
-  // Only built-in bounds have a description (`words`).
-  const bound = bounds.find(({ words }) => words === undefined);
+  // Only built-in bounds have a description.
+  const bound = bounds.find(({ description }) => description === undefined);
   if (bound !== undefined)
     throw new ModelError(
       `the bound ${bound.name} needs stored states, which real servers and live fakes do not have. Limit the search with the settings preemptions and maxSteps.`,

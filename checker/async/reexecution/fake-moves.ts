@@ -1,30 +1,30 @@
 /**
- * Lists the scheduling decisions (moves) that concern live fakes: when a call takes effect, when its response arrives, and whether a fault
- * strikes in between. A `shape` is a description without values, which is equal in every repetition. A deferral delays a response without a
+ * Lists the steps that concern live fakes: when a call takes effect, when its response arrives, and whether a fault
+ * strikes in between. A `label` is a description without values, which is equal in every repetition. A deferral delays a response without a
  * fault, and a `stray` is a request that takes effect after its timeout.
  */
 
 import { inCall } from '../tasks/step-text.ts';
 import type { FakeCall, LiveCallOutcome } from './live-fakes.ts';
 import {
-  type Move,
+  type NextStep,
   RESPONSE_FAULT_TEXTS,
   RESPONSE_FAULTS,
   type ResponseFault,
-  responseFaultMoves,
+  responseFaultSteps,
 } from './move.ts';
-import type { MoveContext } from './move-context.ts';
+import type { StepContext } from './move-context.ts';
 import { valueText } from './serialise.ts';
 
-/** The moves in which calls of live fakes take effect and return. */
-export class FakeMoves {
-  readonly #context: MoveContext;
+/** The steps in which calls of live fakes take effect and return. */
+export class FakeSteps {
+  readonly #context: StepContext;
   /** Calls that have timed out for their task, but may still take effect. */
   readonly #timedOut = new Set<FakeCall>();
   /** The call whose response the last step has deferred. */
   #justDelayed: FakeCall | undefined;
 
-  constructor(context: MoveContext) {
+  constructor(context: StepContext) {
     this.#context = context;
   }
 
@@ -32,24 +32,24 @@ export class FakeMoves {
     this.#justDelayed = undefined;
   }
 
-  moves(): readonly Move[] {
+  steps(): readonly NextStep[] {
     const calls = [...this.#context.fakes.calls].filter(({ task }) => !task.isDown);
     return [
       ...calls.flatMap((call) =>
-        call.isInvoked ? this.#responseMoves(call) : this.#sendMoves(call, calls),
+        call.isInvoked ? this.#responseSteps(call) : this.#sendSteps(call, calls),
       ),
       ...[...this.#timedOut].flatMap((call) => this.#lateEffects(call)),
     ];
   }
 
-  #sendMoves(call: FakeCall, calls: readonly FakeCall[]): readonly Move[] {
-    const { task, shape } = call;
+  #sendSteps(call: FakeCall, calls: readonly FakeCall[]): readonly NextStep[] {
+    const { task, label } = call;
     const { hasBudget } = this.#context;
     const send = (fault?: ResponseFault) => this.#send(call, fault);
-    const direct: Move = { actor: call, shape, kind: 'progress', take: send };
-    const moves = [direct];
+    const direct: NextStep = { actor: call, label, kind: 'progress', take: send };
+    const steps = [direct];
     // Within a process, a response can be overtaken without any fault.
-    const canBeOvertaken =
+    const canBeReordered =
       calls.some((other) => other !== call && other.task === task) ||
       task.idleCalls.length + task.unfinishedCalls.length > 1 ||
       task.host.timers.pending().size > 0 ||
@@ -58,26 +58,26 @@ export class FakeMoves {
       await send('delay');
       this.#justDelayed = call;
     };
-    const delays = canBeOvertaken ? undefined : direct;
-    if (canBeOvertaken || this.#context.environment.hasServers)
-      moves.push({ ...direct, kind: 'deferral', variant: 'overtaken', delays, take: defer });
-    moves.push(...responseFaultMoves(call, shape, RESPONSE_FAULTS.filter(hasBudget), send));
-    for (const variant of hasBudget('loss') ? ['lost', 'timeout'] : []) {
-      const take = () => this.#lose(call, variant === 'timeout');
-      moves.push({ actor: call, shape, kind: 'fault', budget: 'loss', variant, take });
+    const delayedStep = canBeReordered ? undefined : direct;
+    if (canBeReordered || this.#context.environment.hasServers)
+      steps.push({ ...direct, kind: 'deferral', tag: 'overtaken', delayedStep, take: defer });
+    steps.push(...responseFaultSteps(call, label, RESPONSE_FAULTS.filter(hasBudget), send));
+    for (const tag of hasBudget('loss') ? ['lost', 'timeout'] : []) {
+      const take = () => this.#lose(call, tag === 'timeout');
+      steps.push({ actor: call, label, kind: 'fault', budget: 'loss', tag, take });
     }
-    return moves;
+    return steps;
   }
 
-  #responseMoves(call: FakeCall): readonly Move[] {
+  #responseSteps(call: FakeCall): readonly NextStep[] {
     const { outcome } = call;
     if (outcome === undefined) return [];
-    const shape = `the response to ${call.shape}`;
+    const label = `the response to ${call.label}`;
     const text = () => `receives the response to ${call.text()}${outcomeText(outcome)}`;
     const take = (fault?: ResponseFault) => this.#arrive(call, outcome, fault, text);
     return [
-      { actor: call, shape, kind: 'progress', endsDeferral: call === this.#justDelayed, take },
-      ...responseFaultMoves(call, shape, ['crash', 'loss'], take),
+      { actor: call, label, kind: 'progress', endsDeferral: call === this.#justDelayed, take },
+      ...responseFaultSteps(call, label, ['crash', 'loss'], take),
     ];
   }
 
@@ -112,14 +112,14 @@ export class FakeMoves {
   }
 
   /** A fake that observes crashes takes no more requests from a crashed task. */
-  #lateEffects(call: FakeCall): readonly Move[] {
+  #lateEffects(call: FakeCall): readonly NextStep[] {
     if (call.task.isDown && this.#context.fakes.observesCrashes) return [];
     const take = () => {
       this.#timedOut.delete(call);
       this.#log(call, () => `${call.text()}, which had timed out, takes effect`);
       this.#context.fakes.invoke(call);
     };
-    return [{ actor: call, kind: 'fault', variant: 'stray', shape: call.shape, take }];
+    return [{ actor: call, kind: 'fault', tag: 'stray', label: call.label, take }];
   }
 
   #log({ task, call }: FakeCall, text: () => string): void {

@@ -21,19 +21,19 @@ import {
 } from '../tasks/failures.ts';
 import { truncateLine } from '../tasks/step-text.ts';
 import { memberAt } from '../tasks/values/members.ts';
-import type { ExecutionEnvironment, Owner } from './execution-environment.ts';
+import type { ExecutionEnvironment, LiveRuntime } from './execution-environment.ts';
 import { LiveClients } from './live-clients.ts';
 import type { TaskActor } from './move.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
 import { valueText } from './serialise.ts';
 import type { Clients, Task } from './task.ts';
-import { createWorld, isForOwnServer, responderTo } from './world.ts';
+import { createWorld, isForLocalServer, responderTo } from './world.ts';
 
 export type LiveCallOutcome = { readonly value: unknown } | { readonly error: unknown };
 
-/** A call of a fake whose response the task has not received. Its `shape` describes it without the arguments, and its `text` with them. */
+/** A call of a fake whose response the task has not received. Its `label` describes it without the arguments, and its `text` with them. */
 export interface FakeCall extends TaskActor {
-  readonly shape: string;
+  readonly label: string;
   readonly text: () => string;
   /** The error for a lost request. */
   readonly lossError: () => Error;
@@ -52,7 +52,7 @@ export class LiveFakes {
   /** The timers, the clock and the random numbers that all fakes share. */
   readonly host: VirtualHost;
   /** Runs the code of fakes that no task has called, and the properties. */
-  readonly observer: Owner;
+  readonly runtime: LiveRuntime;
   /** Oldest first. */
   readonly calls = new Set<FakeCall>();
   /** Warnings about uses of the fakes that may hide a bug. */
@@ -64,8 +64,8 @@ export class LiveFakes {
     this.#environment = environment;
     this.#replaced = replaced;
     this.host = environment.newHost('world', () => '');
-    this.observer = this.#ownerFor(undefined);
-    this.byName = runAs(this.observer, () => createWorld(program)).fakes;
+    this.runtime = this.#runtimeFor(undefined);
+    this.byName = runAs(this.runtime, () => createWorld(program)).fakes;
   }
 
   get observesCrashes(): boolean {
@@ -74,11 +74,11 @@ export class LiveFakes {
 
   readonly connect = (task: Task): Clients => {
     const clients = new LiveClients(
-      (shape, args, invoke) => {
+      (label, args, invoke) => {
         const text = () =>
-          `${shape}(${args.map((arg) => truncateLine(valueText(arg), 70)).join(', ')})`;
+          `${label}(${args.map((arg) => truncateLine(valueText(arg), 70)).join(', ')})`;
         return this.#submit(task, {
-          shape,
+          label,
           text,
           invoke,
           lossError: lostRequestError,
@@ -93,7 +93,7 @@ export class LiveFakes {
       byName,
       replacementFor: (object) => this.#replacementIn(byName, object),
       fetch: (request, send) =>
-        send && isForOwnServer(request.url, this.byName)
+        send && isForLocalServer(request.url, this.byName)
           ? Promise.resolve(Object(send(request)))
           : this.#fetch(task, request),
     };
@@ -111,12 +111,12 @@ export class LiveFakes {
       const isSynchronous = result !== undefined && !('then' in Object(result));
       if (
         isSynchronous &&
-        [...this.#replaced.values()].some(([fakeName]) => call.shape.startsWith(`${fakeName}.`))
+        [...this.#replaced.values()].some(([fakeName]) => call.label.startsWith(`${fakeName}.`))
       )
-        this.findings.push(synchronousMethod(call.shape));
+        this.findings.push(synchronousMethod(call.label));
       return result;
     };
-    runAs(this.#ownerFor(call.task), run).then(
+    runAs(this.#runtimeFor(call.task), run).then(
       (value) => end({ value }),
       (error) => end({ error }),
     );
@@ -131,7 +131,7 @@ export class LiveFakes {
   }
 
   notifyOfCrash(task: Task): void {
-    const owner = this.#ownerFor(task);
+    const owner = this.#runtimeFor(task);
     for (const fake of Object.values(this.byName)) {
       const method: unknown = Reflect.get(fake, onCrash);
       if (typeof method !== 'function') continue;
@@ -170,7 +170,7 @@ export class LiveFakes {
     signal.throwIfAborted();
     const response = await Promise.race([
       this.#submit(task, {
-        shape: `${method} ${origin}`,
+        label: `${method} ${origin}`,
         lossError: () => new TypeError('fetch failed', { cause: new ConnectionReset() }),
         text: () => `${method} ${origin}${pathname}`,
         invoke: () => Reflect.apply(Reflect.get(fake, 'fetch'), fake, [request]),
@@ -187,7 +187,7 @@ export class LiveFakes {
   }
 
   /** The runtime of a fake's code. It calls other fakes directly. */
-  #ownerFor(task: Task | undefined): Owner {
+  #runtimeFor(task: Task | undefined): LiveRuntime {
     const fetch = () => abortSearch('a fake calls fetch. Let it compute its response itself.');
     return {
       environment: this.#environment,

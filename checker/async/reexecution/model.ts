@@ -16,18 +16,18 @@ export const LIVE_CAPABILITIES: Capabilities = {
     'uses real servers or live fakes. Its code is re-executed in this process for each schedule, and no states are stored.',
 };
 
-/** The executor applies these bounds itself, so their measure (`of`) is constant. `words` describes a limit in the report. */
+/** The executor applies these bounds itself, so their measure is constant. */
 export const LIVE_BOUNDS = {
   [FORMER_NAMES.preemptions]: {
     limit: 2,
-    of: () => 0,
-    words: (limit) =>
+    compute: () => 0,
+    describe: (limit) =>
       `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'}`,
   },
   [FORMER_NAMES.maxSteps]: {
     limit: 200,
-    of: () => 0,
-    words: (limit) => `the first ${limit} steps of each task`,
+    compute: () => 0,
+    describe: (limit) => `the first ${limit} steps of each task`,
   },
 } satisfies Record<string, BuiltInBound>;
 

@@ -6,10 +6,10 @@ import type { TaskActor } from './move.ts';
 import type { Task } from './task.ts';
 
 /**
- * The view of a running execution that the `*-moves.ts` files use to list and take scheduling decisions. It is separate from `Execution` to
+ * The view of a running execution that the `*-steps.ts` files use to list and take scheduling decisions. It is separate from `Execution` to
  * avoid an import cycle.
  */
-export interface MoveContext {
+export interface StepContext {
   readonly environment: ExecutionEnvironment;
   readonly servers: Servers<Task>;
   readonly fakes: LiveFakes;
@@ -22,8 +22,8 @@ export interface MoveContext {
   hasBudget(fault: LiveFault): boolean;
   /** Attributes the following code to an actor. After undefined, no switch is a preemption. */
   switchTo(actor: TaskActor | undefined): void;
-  /** Notes what a server or a fake has done in this step, without values (its `shape`). A repetition must observe the same. */
-  observe(shape: string): void;
+  /** Notes what a server or a fake has done in this step, without values (its `label`). A repetition must observe the same. */
+  observe(label: string): void;
   /** Lets the code and the servers work until they are quiescent. */
   settle(): Promise<void>;
   crash(task: Task): Promise<void>;

@@ -1,6 +1,6 @@
 /**
- * A move is one scheduling decision in re-executed code, such as letting a request proceed or injecting a fault. A schedule is a list of
- * the names of moves.
+ * A step is one scheduling decision in re-executed code, such as letting a request proceed or injecting a fault. A schedule is a list of
+ * the names of steps.
  */
 
 import { addCount } from '../../language/collections.ts';
@@ -17,7 +17,7 @@ export interface TaskActor {
 export const nameOf = ({ task, call }: TaskActor): string => callName(task.name, call);
 
 /** Something that can happen next in an execution. */
-export interface Move {
+export interface NextStep {
   /** Undefined for the clock, the timers of fakes and the end of the execution. */
   readonly actor: TaskActor | undefined;
   /**
@@ -29,44 +29,48 @@ export interface Move {
    */
   readonly kind: 'progress' | 'deferral' | 'choice' | 'fault';
   /** Distinguishes it from the actor's ordinary progress in a saved schedule. */
-  readonly variant?: string;
+  readonly tag?: string;
   /** Describes it without values, so it is the same whenever a schedule is repeated. */
-  readonly shape: string;
+  readonly label: string;
   /** The budget that it spends. */
   readonly budget?: LiveFault;
-  /** Whether it only completes the deferral of the previous step, which equals the move without the deferral. */
+  /** Whether it only completes the deferral of the previous step, which equals the step without the deferral. */
   readonly endsDeferral?: boolean;
   /** Whether a saved schedule takes it unless it names one of the alternatives. */
-  readonly isImplied?: boolean;
-  /** Makes a deferral conditional: it delays the response of this other move, and is tried only if a message turns out to follow that. */
-  readonly delays?: Move | undefined;
+  readonly isDefault?: boolean;
+  /** Makes a deferral conditional: it delays the response of this other step, and is tried only if a message turns out to follow that. */
+  readonly delayedStep?: NextStep | undefined;
   take(): unknown;
 }
 
-/** A move with its name in saved schedules: `ann`, `ann:crash`, `ann#2`. */
-export interface NamedMove extends Move {
+/** A step with its name in saved schedules: `ann`, `ann:crash`, `ann#2`. */
+export interface NamedStep extends NextStep {
   readonly key: string;
 }
 
-export const isNonFault = ({ kind }: Move): boolean => kind !== 'fault';
+export const isNonFault = ({ kind }: NextStep): boolean => kind !== 'fault';
 
-/** Whether a task or a request to a server begins with this move. */
-export const isBeginning = ({ shape }: Move): boolean => shape === 'begins';
+/** Whether a task or a request to a server begins with this step. */
+export const isBeginning = ({ label }: NextStep): boolean => label === 'begins';
 
-export const ownerOf = ({ actor }: Move): string => (actor === undefined ? '' : nameOf(actor));
+export const actorNameOf = ({ actor }: NextStep): string =>
+  actor === undefined ? '' : nameOf(actor);
 
-/** Names the moves, and puts faults last. The moves of one actor keep their order. */
-export function nameMoves(moves: readonly Move[], tasks: readonly string[]): readonly NamedMove[] {
+/** Names the steps, and puts faults last. The steps of one actor keep their order. */
+export function nameSteps(
+  steps: readonly NextStep[],
+  tasks: readonly string[],
+): readonly NamedStep[] {
   const counts = new Map<string, number>();
-  const rank = (move: Move) =>
-    (move.actor === undefined ? -1 : tasks.indexOf(move.actor.task.name)) +
-    (isNonFault(move) ? 0 : tasks.length + 1);
-  return moves
+  const rank = (step: NextStep) =>
+    (step.actor === undefined ? -1 : tasks.indexOf(step.actor.task.name)) +
+    (isNonFault(step) ? 0 : tasks.length + 1);
+  return steps
     .toSorted((a, b) => rank(a) - rank(b))
-    .map((move) => {
-      const name = [ownerOf(move), move.variant].filter(Boolean).join(':');
+    .map((step) => {
+      const name = [actorNameOf(step), step.tag].filter(Boolean).join(':');
       const count = addCount(counts, name);
-      return Object.assign(move, { key: count === 1 ? name : `${name}#${count}` });
+      return Object.assign(step, { key: count === 1 ? name : `${name}#${count}` });
     });
 }
 
@@ -81,20 +85,20 @@ export const RESPONSE_FAULT_TEXTS: Readonly<Record<ResponseFault, string>> = {
   delay: ', response delayed',
 };
 
-const RESPONSE_FAULT_VARIANTS: Readonly<Record<ResponseFault, string>> = {
+const RESPONSE_FAULT_TAGS: Readonly<Record<ResponseFault, string>> = {
   crash: 'then-crash',
   loss: 'response-lost',
   delay: 'late',
 };
 
-/** The moves in which a fault strikes between the effect of a request and its response. */
-export const responseFaultMoves = (
+/** The steps in which a fault strikes between the effect of a request and its response. */
+export const responseFaultSteps = (
   actor: TaskActor,
-  shape: string,
+  label: string,
   faults: readonly ResponseFault[],
   take: (fault: ResponseFault) => unknown,
-): readonly Move[] =>
+): readonly NextStep[] =>
   faults.map((fault) => {
-    const variant = RESPONSE_FAULT_VARIANTS[fault];
-    return { actor, shape, kind: 'fault', budget: fault, variant, take: () => take(fault) };
+    const tag = RESPONSE_FAULT_TAGS[fault];
+    return { actor, label, kind: 'fault', budget: fault, tag, take: () => take(fault) };
   });

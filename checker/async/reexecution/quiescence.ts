@@ -65,11 +65,11 @@ export class Quiescence {
     taskName: string,
   ): Promise<void> {
     for (let idle = 0; ; ) {
-      const hasMoved = await servers.advance();
+      const hasDelivered = await servers.advance();
       const events = this.#events;
       await nextIteration();
       if (this.#work.isPending || servers.isBusy) await this.#wait(idle++, taskName);
-      else if (hasMoved || this.#events !== events || proceed()) continue;
+      else if (hasDelivered || this.#events !== events || proceed()) continue;
       else if (this.#untrackedAt !== events) return;
       else if (!(await this.#awaitEvent())) this.#untrackedAt = -1;
     }

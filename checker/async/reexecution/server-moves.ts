@@ -1,6 +1,6 @@
 /**
- * Lists the scheduling decisions (moves) that concern real servers: when a request is sent, when a response or message arrives, and which
- * transaction a deadlock aborts. A `shape` is a description without values, which is equal in every repetition. An actor is a task or one
+ * Lists the steps that concern real servers: when a request is sent, when a response or message arrives, and which
+ * transaction a deadlock aborts. A `label` is a description without values, which is equal in every repetition. An actor is a task or one
  * of its concurrent requests. A deferral delays a commit or a response without a fault.
  */
 
@@ -10,25 +10,25 @@ import { abandonedRequestWarning } from '../servers/sessions/findings.ts';
 import { inCall, shortenStatement, truncateLine } from '../tasks/step-text.ts';
 import { findIssuingTask } from './issuing-task.ts';
 import {
-  type Move,
+  type NextStep,
   RESPONSE_FAULT_TEXTS,
   RESPONSE_FAULTS,
   type ResponseFault,
-  responseFaultMoves,
+  responseFaultSteps,
   type TaskActor,
 } from './move.ts';
-import type { MoveContext } from './move-context.ts';
+import type { StepContext } from './move-context.ts';
 import { type LoggedStep, WAITS } from './step-log.ts';
 import type { Task } from './task.ts';
 
 /** Drivers reconnect within this many milliseconds, during which the other tasks would not stand still. */
 const RECONNECT = 250;
 
-/** The moves in which requests reach real servers, and responses and messages reach their clients. */
-export class ServerMoves {
+/** The steps in which requests reach real servers, and responses and messages reach their clients. */
+export class ServerSteps {
   /** Whether the last step has released a lock for which several statements waited, so that the server has chosen among them. */
   hasServerChosen = false;
-  readonly #context: MoveContext;
+  readonly #context: StepContext;
   readonly #actors = new WeakMap<ServerRequest<Task>, TaskActor>();
   /** Cancels the timeout of each blocking command. */
   readonly #timeouts = new Map<ServerConnection<Task>, () => void>();
@@ -43,7 +43,7 @@ export class ServerMoves {
   /** The lines about each connection's present statement. */
   readonly #lines = new Map<ServerConnection<Task>, readonly LoggedStep[]>();
 
-  constructor(context: MoveContext) {
+  constructor(context: StepContext) {
     this.#context = context;
   }
 
@@ -124,16 +124,16 @@ export class ServerMoves {
   }
 
   /** The choices that a server must make before anything else happens. */
-  choices(): readonly Move[] {
+  choices(): readonly NextStep[] {
     const abandoned = this.#context.servers.connections.filter(
       (candidate) => candidate.isAbandoned && !this.#lingering.has(candidate),
     );
     if (abandoned.length === 0) return this.#victims();
-    return abandoned.flatMap((candidate) => this.#choicesForAbandoned(candidate)).toSorted(byShape);
+    return abandoned.flatMap((candidate) => this.#choicesForAbandoned(candidate)).toSorted(byLabel);
   }
 
   /** PostgreSQL notices that the client of a waiting statement has gone only if it is configured to check. */
-  #choicesForAbandoned(connection: ServerConnection<Task>): readonly Move[] {
+  #choicesForAbandoned(connection: ServerConnection<Task>): readonly NextStep[] {
     const request = connection.pending?.request;
     const actor = request && this.#actorOf(request);
     if (request === undefined || actor === undefined) return [];
@@ -142,23 +142,23 @@ export class ServerMoves {
       this.#log(actor, `has no connection any more, but ${text} still waits`);
       this.#lingering.set(connection, () => this.#log(actor, `the abandoned ${text} ends`));
     };
-    const choice = (variant: string, decide: () => unknown): Move => {
+    const choice = (tag: string, decide: () => unknown): NextStep => {
       const take = () => {
         this.#waiters = [];
         this.#context.switchTo(undefined);
         return decide();
       };
-      return { actor, kind: 'choice', variant, shape: request.shape, take };
+      return { actor, kind: 'choice', tag, label: request.signature, take };
     };
     return [
-      { ...choice('aborted', () => connection.abort()), isImplied: true },
+      { ...choice('aborted', () => connection.abort()), isDefault: true },
       choice('still-waiting', linger),
     ];
   }
 
   /** PostgreSQL would abort the transaction whose timer runs out first. Here each member of the cycle is tried. */
-  #victims(): readonly Move[] {
-    const moves = this.#context.servers.deadlocked().flatMap((connection): readonly Move[] => {
+  #victims(): readonly NextStep[] {
+    const steps = this.#context.servers.deadlocked().flatMap((connection): readonly NextStep[] => {
       const request = connection.pending?.request;
       const actor = request && this.#actorOf(request);
       if (request === undefined || actor === undefined) return [];
@@ -168,27 +168,27 @@ export class ServerMoves {
         await this.#context.settle();
         await this.#arrive(connection, actor, 'is the victim of a deadlock');
       };
-      return [{ actor, kind: 'choice', variant: 'victim', shape: request.shape, take }];
+      return [{ actor, kind: 'choice', tag: 'victim', label: request.signature, take }];
     });
-    return moves.toSorted(byShape);
+    return steps.toSorted(byLabel);
   }
 
-  /** Which connection of a pool a task gets varies, so the moves are ordered by their statements. */
-  moves(): readonly Move[] {
+  /** Which connection of a pool a task gets varies, so the steps are ordered by their statements. */
+  steps(): readonly NextStep[] {
     return this.#context.servers.connections
       .flatMap((candidate) => [
-        ...this.#sendMoves(candidate),
-        ...this.#responseMoves(candidate),
-        ...this.#messageMoves(candidate),
+        ...this.#sendSteps(candidate),
+        ...this.#responseSteps(candidate),
+        ...this.#messageSteps(candidate),
       ])
-      .toSorted(byShape);
+      .toSorted(byLabel);
   }
 
-  #sendMoves(connection: ServerConnection<Task>): readonly Move[] {
+  #sendSteps(connection: ServerConnection<Task>): readonly NextStep[] {
     const { next: request, canDeferCommit, hasDeferredCommit } = connection;
     const actor = request && this.#actorOf(request);
     if (request === undefined || actor === undefined) return [];
-    const { shape } = request;
+    const label = request.signature;
     const send = async (fault?: ResponseFault, isDeferred = false) => {
       if (!hasDeferredCommit) this.#lines.delete(connection);
       await connection.send(isDeferred);
@@ -203,26 +203,27 @@ export class ServerMoves {
       return this.#drop(connection, actor.task);
     };
     const endsDeferral = hasDeferredCommit && connection === this.#justDeferred;
-    const direct: Move = { actor, shape, kind: 'progress', endsDeferral, take: send };
-    const moves: Move[] = [
+    const direct: NextStep = { actor, label, kind: 'progress', endsDeferral, take: send };
+    const steps: NextStep[] = [
       direct,
-      ...responseFaultMoves(actor, shape, RESPONSE_FAULTS.filter(this.#context.hasBudget), send),
-      { actor, shape, kind: 'fault', budget: 'loss', variant: 'lost', take: lose },
+      ...responseFaultSteps(actor, label, RESPONSE_FAULTS.filter(this.#context.hasBudget), send),
+      { actor, label, kind: 'fault', budget: 'loss', tag: 'lost', take: lose },
     ];
     const defer = () => send(undefined, true);
     if (canDeferCommit && this.#hasConcurrentWork(actor, connection))
-      moves.push({ actor, shape, kind: 'deferral', variant: 'uncommitted', take: defer });
+      steps.push({ actor, label, kind: 'deferral', tag: 'uncommitted', take: defer });
     const mayBeLate = this.#context.environment.mode.sharing?.allowsLate(connection.server);
-    const delays = mayBeLate && this.#hasConcurrentWork(actor, connection) ? undefined : direct;
+    const delayedStep =
+      mayBeLate && this.#hasConcurrentWork(actor, connection) ? undefined : direct;
     const delay = async () => {
       await send('delay');
       if (!connection.pending?.response) return;
-      if (delays) this.#awaitingMessage.add(request);
+      if (delayedStep) this.#awaitingMessage.add(request);
       else this.#justDeferred = connection;
     };
     return [
-      ...moves,
-      { actor, shape, kind: 'deferral', variant: 'overtaken', delays, take: delay },
+      ...steps,
+      { actor, label, kind: 'deferral', tag: 'overtaken', delayedStep, take: delay },
     ];
   }
 
@@ -232,25 +233,25 @@ export class ServerMoves {
     return (
       tasks.some((other) => other !== task && (other.isActive || other.status.at === 'running')) ||
       task.idleCalls.length + task.unfinishedCalls.length > 1 ||
-      (this.#context.hasBudget('duplication') && tasks.some(({ hasBegun }) => !hasBegun)) ||
+      (this.#context.hasBudget('duplication') && tasks.some(({ hasStarted }) => !hasStarted)) ||
       servers.connections.some((other) => other !== connection && (other.next ?? other.pending))
     );
   }
 
-  #responseMoves(connection: ServerConnection<Task>): readonly Move[] {
+  #responseSteps(connection: ServerConnection<Task>): readonly NextStep[] {
     const { request, response } = connection.pending ?? {};
     const actor = request && this.#actorOf(request);
     if (!request || !actor || !response || actor.task.isDown) return [];
-    const shape = `the response to ${request.shape}`;
+    const label = `the response to ${request.signature}`;
     const endsDeferral = connection === this.#justDeferred || this.#awaitingMessage.has(request);
     const take = (fault?: ResponseFault) => this.#arrive(connection, actor, 'resumes', fault);
     return [
-      { actor, shape, kind: 'progress', endsDeferral, take },
-      ...responseFaultMoves(actor, shape, ['crash', 'loss'], take),
+      { actor, label, kind: 'progress', endsDeferral, take },
+      ...responseFaultSteps(actor, label, ['crash', 'loss'], take),
     ];
   }
 
-  #messageMoves(connection: ServerConnection<Task>): readonly Move[] {
+  #messageSteps(connection: ServerConnection<Task>): readonly NextStep[] {
     const { message, user } = connection;
     const { tasks, environment } = this.#context;
     // A connection that subscribed before the check belongs to no task.
@@ -262,7 +263,7 @@ export class ServerMoves {
       this.#log(actor, `receives ${truncateLine(message.text, 110)}`);
       task.run(() => connection.deliverMessage(task));
     };
-    return [{ actor, kind: 'progress', variant: 'message', shape: 'receives a message', take }];
+    return [{ actor, kind: 'progress', tag: 'message', label: 'receives a message', take }];
   }
 
   async #arrive(
@@ -275,7 +276,7 @@ export class ServerMoves {
     const { pending, server } = connection;
     const response = pending?.response;
     const outcome = pending && !response ? waitText(pending.blockers) : (response?.text ?? '');
-    this.#context.observe(response?.shape ?? 'waits');
+    this.#context.observe(response?.signature ?? 'waits');
     const line = `${text} ${response?.rows ? outcome : truncateLine(outcome, 120)}`.trim();
     this.#log(actor, line + (fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault]));
     const lines = [
@@ -286,7 +287,7 @@ export class ServerMoves {
     const [last, request] = [lines.at(-1), sentRequest ?? pending?.request];
     if (last && request) {
       last.statement = { ...request, server, rows: response?.rows };
-      last.incident = incidentOf(pending);
+      last.problem = problemOf(pending);
     }
     if (fault === 'crash') await this.#context.crash(actor.task);
     else if (fault === 'loss') await this.#drop(connection, actor.task);
@@ -294,7 +295,7 @@ export class ServerMoves {
     else if (fault === undefined) await this.#deliver(connection, actor.task, lines);
   }
 
-  /** Corrects the trace if another task turns out to have issued the statement. Its moves keep their names. */
+  /** Corrects the trace if another task turns out to have issued the statement. Its steps keep their names. */
   async #deliver(
     connection: ServerConnection<Task>,
     sender: Task,
@@ -358,9 +359,10 @@ export class ServerMoves {
 const SERVER_CHOOSES =
   'When several statements waited for one lock, PostgreSQL chose the next one, and only the choices that it made were explored.';
 
-const byShape = (a: Move, b: Move): number => Number(a.shape > b.shape) - Number(a.shape < b.shape);
+const byLabel = (a: NextStep, b: NextStep): number =>
+  Number(a.label > b.label) - Number(a.label < b.label);
 
-function incidentOf(pending: ServerConnection<Task>['pending']): string | undefined {
+function problemOf(pending: ServerConnection<Task>['pending']): string | undefined {
   if (pending?.response) return pending.response.text.startsWith('✗') ? 'fails' : undefined;
   return pending?.blockers.length ? WAITS : undefined;
 }

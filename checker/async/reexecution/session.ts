@@ -1,6 +1,6 @@
 /**
  * Sets up and tears down one check with real servers or live fakes: it opens the servers, takes over the sockets, and restores the data
- * after each execution. A move is one scheduling decision. An owner is the task or fake to which running code belongs.
+ * after each execution. A step is one scheduling decision. An owner is the task or fake to which running code belongs.
  */
 
 import type { Finding } from '../../language/findings/finding.ts';
@@ -21,7 +21,11 @@ import { openServers } from '../servers/server.ts';
 import { sockets } from '../servers/sockets.ts';
 import type { WaitLimit } from '../servers/waiting.ts';
 import { Execution } from './execution.ts';
-import { ExecutionEnvironment, type ExecutionMode, type Owner } from './execution-environment.ts';
+import {
+  ExecutionEnvironment,
+  type ExecutionMode,
+  type LiveRuntime,
+} from './execution-environment.ts';
 import { LiveFakes } from './live-fakes.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
 import { Quiescence } from './quiescence.ts';
@@ -38,7 +42,7 @@ export function withSession<Result>(
   use: (session: CheckSession) => Promise<Result>,
 ): Promise<Result> {
   const result = limit
-    .awaitTurn('another check in this process', queue.last)
+    .awaitOtherCheck('another check in this process', queue.last)
     .then(() => runAs(HOLDS, () => CheckSession.run(program, limit, use)).finally(endLiveContexts));
   queue.last = Promise.allSettled([queue.last, result]).then(ignore);
   return result;
@@ -95,7 +99,7 @@ export class CheckSession {
     return this.#world.servers;
   }
 
-  /** Lets `drive` take the moves of a new execution, and then restores the servers. */
+  /** Lets `drive` take the steps of a new execution, and then restores the servers. */
   execute<Result>(
     mode: ExecutionMode,
     drive: (execution: Execution) => Promise<Result>,
@@ -165,10 +169,10 @@ class ActiveExecution implements Scheduler<Task> {
   }
 
   /** Pools outlive executions, so the context of an earlier one may continue. It then works for the task whose step this is. */
-  readonly #resolve = (owner: unknown): Owner | undefined => {
+  readonly #resolve = (owner: unknown): LiveRuntime | undefined => {
     if (this.environment === undefined || typeof owner !== 'object' || owner === null)
       return undefined;
-    return isOwnerIn(owner, this.environment) ? owner : this.execution?.lastTask;
+    return isRuntimeIn(owner, this.environment) ? owner : this.execution?.lastTask;
   };
 
   /** The events of sockets and HTTP servers that were opened before the check have no owner, but tasks cause those that they can reach. */
@@ -203,8 +207,8 @@ class ActiveExecution implements Scheduler<Task> {
   }
 
   readonly onPassed: Scheduler<Task>['onPassed'] = (request, response) =>
-    this.execution?.serverMoves.logPassed(request, response);
+    this.execution?.serverSteps.logPassed(request, response);
 }
 
-const isOwnerIn = (owner: object, environment: ExecutionEnvironment): owner is Owner =>
+const isRuntimeIn = (owner: object, environment: ExecutionEnvironment): owner is LiveRuntime =>
   Reflect.get(owner, 'environment') === environment;

@@ -14,7 +14,7 @@ export interface LoggedStep {
   call?: string;
   isUnfinished?: boolean;
   /** Says that it waits, fails, or suffers a fault. */
-  incident?: string | undefined;
+  problem?: string | undefined;
   statement?: Omit<ServerRequest, 'task'> & {
     readonly server: string;
     readonly rows: Response['rows'];

@@ -1,24 +1,24 @@
 /**
- * Lists the scheduling decisions (moves) that concern the life cycle of re-executed tasks. A `call` names a request to a task that acts as
- * a server, and is empty for the task itself. A `shape` is a description without values, which is equal in every repetition.
+ * Lists the steps that concern the life cycle of re-executed tasks. A `call` names a request to a task that acts as
+ * a server, and is empty for the task itself. A `label` is a description without values, which is equal in every repetition.
  */
 
-import type { Move } from './move.ts';
-import type { MoveContext } from './move-context.ts';
+import type { NextStep } from './move.ts';
+import type { StepContext } from './move-context.ts';
 import type { Task } from './task.ts';
 
-/** The moves in which tasks and requests begin, and in which tasks crash, restart or are delivered again. */
-export const taskMoves = (context: MoveContext): readonly Move[] =>
+/** The steps in which tasks and requests begin, and in which tasks crash, restart or are delivered again. */
+export const taskSteps = (context: StepContext): readonly NextStep[] =>
   context.tasks.flatMap((task) => [
-    ...startMoves(context, task),
-    ...task.idleCalls.map((call): Move => {
+    ...startSteps(context, task),
+    ...task.idleCalls.map((call): NextStep => {
       const take = () => task.begin(call);
-      return { actor: { task, call }, kind: 'progress', shape: 'begins', take };
+      return { actor: { task, call }, kind: 'progress', label: 'begins', take };
     }),
-    ...crashMoves(context, task),
+    ...crashSteps(context, task),
   ]);
 
-function startMoves(context: MoveContext, task: Task): readonly Move[] {
+function startSteps(context: StepContext, task: Task): readonly NextStep[] {
   const actor = { task, call: '' };
   /** A second attempt never sees the same time as the first. */
   const retry = (next: () => Task, text: string) => () => {
@@ -31,22 +31,22 @@ function startMoves(context: MoveContext, task: Task): readonly Move[] {
     if (task.failures.get('')?.kind === 'uncaught') return [];
     // An execution does not end while a crashed task can restart.
     const take = retry(() => context.restart(task), 'restarts');
-    return [{ actor, kind: 'progress', budget: 'restart', variant: 'restart', shape: '', take }];
+    return [{ actor, kind: 'progress', budget: 'restart', tag: 'restart', label: '', take }];
   }
-  if (task.hasBegun) return [];
+  if (task.hasStarted) return [];
   const { original } = task.definition;
   if (task.name === original)
-    return [{ actor, kind: 'progress', shape: 'begins', take: () => task.begin('') }];
-  if (!context.tasks.some(({ name, hasBegun }) => name === original && hasBegun)) return [];
+    return [{ actor, kind: 'progress', label: 'begins', take: () => task.begin('') }];
+  if (!context.tasks.some(({ name, hasStarted }) => name === original && hasStarted)) return [];
   const take = retry(() => task, 'is delivered');
-  return [{ actor, kind: 'fault', budget: 'duplication', shape: 'begins', take }];
+  return [{ actor, kind: 'fault', budget: 'duplication', label: 'begins', take }];
 }
 
-function crashMoves(context: MoveContext, task: Task): readonly Move[] {
+function crashSteps(context: StepContext, task: Task): readonly NextStep[] {
   if (!context.hasBudget('crash') || task.isDown) return [];
   const { environment, servers, fakes, current } = context;
   if (!task.isActive && ![...fakes.calls].some((call) => call.task === task)) return [];
-  // Otherwise a crash now equals one right after the task's last request, which is a move of that request.
+  // Otherwise a crash now equals one right after the task's last request, which is a step of that request.
   const isDistinct =
     !environment.hasServers ||
     fakes.observesCrashes ||
@@ -58,5 +58,5 @@ function crashMoves(context: MoveContext, task: Task): readonly Move[] {
     return context.crash(task);
   };
   const actor = { task, call: '' };
-  return [{ actor, kind: 'fault', budget: 'crash', variant: 'crash', shape: '', take }];
+  return [{ actor, kind: 'fault', budget: 'crash', tag: 'crash', label: '', take }];
 }

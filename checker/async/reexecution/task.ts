@@ -22,7 +22,7 @@ import {
   visibleResults,
 } from '../tasks/status.ts';
 import { truncateLine } from '../tasks/step-text.ts';
-import type { ExecutionEnvironment, Owner } from './execution-environment.ts';
+import type { ExecutionEnvironment, LiveRuntime } from './execution-environment.ts';
 import type { LiveTaskCode } from './program.ts';
 import { dataOrName, valueText } from './serialise.ts';
 import { BEGINS } from './step-log.ts';
@@ -43,7 +43,7 @@ interface TaskDefinition {
 }
 
 /** One incarnation of a task, from its start to its end or crash. It is also the runtime of its code. Its own call has the empty name. */
-export class Task implements Owner {
+export class Task implements LiveRuntime {
   readonly definition: TaskDefinition;
   readonly name: string;
   readonly environment: ExecutionEnvironment;
@@ -83,7 +83,7 @@ export class Task implements Owner {
     this.live = environment.hooks(this.#clients.fetch);
   }
 
-  get hasBegun(): boolean {
+  get hasStarted(): boolean {
     return this.#started.has('');
   }
 
@@ -110,7 +110,7 @@ export class Task implements Owner {
 
   /** Whether its code has more to do. Beside real servers, timers alone do not count, because drivers keep some forever. */
   get isActive(): boolean {
-    if (this.isDown || !this.hasBegun) return false;
+    if (this.isDown || !this.hasStarted) return false;
     if (this.#unfinished.size > 0 || this.idleCalls.length > 0) return true;
     return !this.environment.hasServers && keepsAlive(this.host.timers.pending());
   }
@@ -121,7 +121,7 @@ export class Task implements Owner {
     const end: TaskStatus =
       failure?.kind === 'uncaught' ? failedWith(failure.error) : { at: 'down' };
     if (this.isDown) return { ...visibleResults({ ...this.#previous, ...ended }), ...end };
-    if (!this.hasBegun && this.#incarnation === 0 && this.name !== this.definition.original)
+    if (!this.hasStarted && this.#incarnation === 0 && this.name !== this.definition.original)
       return IDLE;
     return liveStatus(this.#previous, ended, this.#server && this.#statusOfServer(this.#server));
   }

@@ -1,5 +1,5 @@
 /**
- * Lists the scheduling decisions (moves) that concern virtual time in re-executed code. A host holds the virtual timers, clock and random
+ * Lists the steps that concern virtual time in re-executed code. A host holds the virtual timers, clock and random
  * numbers of a process.
  */
 
@@ -11,8 +11,8 @@ import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 import { inCall } from '../tasks/step-text.ts';
 import { HOUR, lateTimerFindings, pauseText } from '../tasks/time.ts';
-import type { Move, TaskActor } from './move.ts';
-import type { MoveContext } from './move-context.ts';
+import type { NextStep, TaskActor } from './move.ts';
+import type { StepContext } from './move-context.ts';
 import type { Task } from './task.ts';
 
 /** A pending timer of a task, or of the fakes. */
@@ -26,16 +26,16 @@ interface Timer extends PendingTimer {
 const MAX_TIMERS_PER_STEP = 500;
 
 /**
- * The moves in which timers fire and time passes. With fakes alone, each timer is a step, as with snapshots. Drivers of real servers use
+ * The steps in which timers fire and time passes. With fakes alone, each timer is a step, as with snapshots. Drivers of real servers use
  * timers internally, in ways that vary with the state of their pools. With a real server, the shortest timers therefore fire by themselves,
  * and all timers that become due together fire in one step.
  */
-export class TimerMoves {
-  readonly #context: MoveContext;
+export class TimerSteps {
+  readonly #context: StepContext;
   /** The time that the shortest timers of the user's code have reached. They fire without moving the shared clock. */
   #shortTimerTime = 0;
 
-  constructor(context: MoveContext) {
+  constructor(context: StepContext) {
     this.#context = context;
   }
 
@@ -59,7 +59,7 @@ export class TimerMoves {
     };
   }
 
-  /** Moves the servers' clock to the time that the code has reached, and returns whether it was behind. */
+  /** Advances the servers' clock to the time that the code has reached, and returns whether it was behind. */
   async updateServers(): Promise<boolean> {
     const { servers, environment } = this.#context;
     const lag =
@@ -70,14 +70,14 @@ export class TimerMoves {
   }
 
   /** The timers that are due now. */
-  moves(): readonly Move[] {
+  steps(): readonly NextStep[] {
     return this.#context.environment.hasServers
       ? []
-      : this.#movesAt(this.#context.environment.time);
+      : this.#stepsAt(this.#context.environment.time);
   }
 
-  /** The moves for which time must pass, because nothing else can happen. */
-  afterWaiting(): readonly Move[] {
+  /** The steps for which time must pass, because nothing else can happen. */
+  afterWaiting(): readonly NextStep[] {
     const { tasks, environment, fakes, servers } = this.#context;
     const isAwaited = (task: Task) =>
       task.isActive ||
@@ -89,12 +89,12 @@ export class TimerMoves {
     );
     if (next === Infinity || !tasks.some(isAwaited)) return [];
     const time = Math.max(environment.time, next);
-    if (!environment.hasServers) return this.#movesAt(time);
+    if (!environment.hasServers) return this.#stepsAt(time);
     const take = () => {
       environment.log.add(undefined, () => `${Math.round(time - environment.time)} ms pass`);
       return this.#passTo(time);
     };
-    return [{ actor: undefined, kind: 'progress', variant: 'wait', shape: 'time passes', take }];
+    return [{ actor: undefined, kind: 'progress', tag: 'wait', label: 'time passes', take }];
   }
 
   /** The findings about timers that never fire before a pending request completes. */
@@ -136,7 +136,7 @@ export class TimerMoves {
   }
 
   /** An actor that could continue stalls instead: for an hour, or with fakes alone also until a timer is due. */
-  pauses(actor: TaskActor): readonly Move[] {
+  pauses(actor: TaskActor): readonly NextStep[] {
     const { environment } = this.#context;
     const waits = environment.hasServers
       ? []
@@ -150,7 +150,7 @@ export class TimerMoves {
         else environment.time += length;
         this.#context.switchTo(undefined);
       };
-      return { actor, kind: 'fault', budget: 'pause', variant: 'pause', shape: text, take };
+      return { actor, kind: 'fault', budget: 'pause', tag: 'pause', label: text, take };
     });
   }
 
@@ -175,14 +175,14 @@ export class TimerMoves {
   }
 
   #fire({ id, host, task }: Timer): void {
-    const { observer } = this.#context.fakes;
+    const { runtime } = this.#context.fakes;
     if (task !== undefined) task.run(() => host.timers.fire(id));
     else
-      runAs(observer, () => {
+      runAs(runtime, () => {
         try {
           host.timers.fire(id);
         } catch (error) {
-          raise(observer, error);
+          raise(runtime, error);
         }
       });
   }
@@ -196,7 +196,7 @@ export class TimerMoves {
     return [...alive.flatMap(timersOf), ...timersIn(fakes.host)];
   }
 
-  #movesAt(time: number): readonly Move[] {
+  #stepsAt(time: number): readonly NextStep[] {
     const { environment } = this.#context;
     const byHost = new Map<VirtualHost, Map<number, Timer>>();
     for (const timer of this.#pending())
@@ -204,16 +204,16 @@ export class TimerMoves {
     const ready = [...byHost.values()].flatMap((timers) => readyTimers(timers, () => time));
     return ready.map(([, timer]) => {
       const { task, call, wait, host } = timer;
-      const shape = task ? `a ${wait} ms timer fires` : `a ${wait} ms timer of a fake fires`;
+      const label = task ? `a ${wait} ms timer fires` : `a ${wait} ms timer of a fake fires`;
       const take = () => {
         environment.time = time;
-        environment.log.add(task?.name, () => inCall(call, shape));
+        environment.log.add(task?.name, () => inCall(call, label));
         this.#fire(timer);
         environment.time = Math.max(time, host.reached);
       };
       const actor = task && { task, call };
-      // The `shape`, which identifies a move in repetitions, omits the delay, which may be random.
-      return { actor, kind: 'progress', variant: 'timer', shape: 'a timer', take };
+      // The `label`, which identifies a step in repetitions, omits the delay, which may be random.
+      return { actor, kind: 'progress', tag: 'timer', label: 'a timer', take };
     });
   }
 

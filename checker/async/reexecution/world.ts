@@ -5,7 +5,7 @@
 import { describeValue, ModelError, thrownMessage } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { stringifyJson } from '../../language/values/canonical.ts';
-import { isOwnServer } from '../servers/own-servers.ts';
+import { isLocalServer } from '../servers/own-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
 import { driverOf } from '../tasks/driver.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
@@ -89,5 +89,5 @@ function originOf(fake: object | undefined): string | undefined {
 }
 
 /** A server of this process gets a `fetch` unless a fake names its origin. */
-export const isForOwnServer = (url: string, fakes: WorldMembers): boolean =>
-  isOwnServer(url) && originOf(responderTo(url, fakes)?.[1]) === undefined;
+export const isForLocalServer = (url: string, fakes: WorldMembers): boolean =>
+  isLocalServer(url) && originOf(responderTo(url, fakes)?.[1]) === undefined;

@@ -1,13 +1,13 @@
 import { ModelError } from '../../language/errors.ts';
 import { currentOwner } from '../runtime/live-context.ts';
-import { confinedName, type QuarantineStatus, runConfined } from './quarantine.ts';
+import { type QuarantineStatus, runInSandbox, sandboxedName } from './quarantine.ts';
 
 /**
  * Confines code outside tasks, such as `reset` and `atEnd`, to the servers of the check's world. Its requests are not scheduled, but a
  * client with the wrong URL would wipe a database that no guard has accepted, or check one that the tasks never touched. After a rejected
  * request, that code is quarantined: blocked from the network for good.
  */
-export class Confinement implements QuarantineStatus {
+export class Sandbox implements QuarantineStatus {
   isQuarantined = false;
   /** Whether any request was rejected, including those of tasks. */
   hasRejected = false;
@@ -22,7 +22,7 @@ export class Confinement implements QuarantineStatus {
    */
   get subject(): string | undefined {
     const running = currentOwner() === undefined ? undefined : this.#running?.name;
-    return running ?? confinedName() ?? (this.rejection && 'the code');
+    return running ?? sandboxedName() ?? (this.rejection && 'the code');
   }
 
   /** The name of the hook that has not returned. */
@@ -41,7 +41,7 @@ export class Confinement implements QuarantineStatus {
 
   /** Confines the code, and whatever it leaves running. */
   watch<Result>(name: string, code: () => Result): Result {
-    return runConfined(this, name, code);
+    return runInSandbox(this, name, code);
   }
 
   /** @throws ModelError as soon as a request is rejected, because the code may catch the error or retry forever */

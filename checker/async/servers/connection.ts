@@ -1,6 +1,6 @@
 /**
  * A client's connection to a real server, as the search sees it: each request and response is held back until the executor, which runs the
- * tasks, releases it as a step. Such an intercepted connection is called tapped. A request of kind `setting` or `housekeeping` touches no
+ * tasks, releases it as a step. Such an intercepted connection is called proxied. A request of kind `setting` or `housekeeping` touches no
  * data, and passes without a step.
  */
 
@@ -9,19 +9,19 @@ import { ModelError } from '../../language/errors.ts';
 import { type Finding, findingKey } from '../../language/findings/finding.ts';
 import { Channel } from './channel.ts';
 import type { ServerClock } from './clock.ts';
-import type { Confinement } from './confinement.ts';
+import type { Sandbox } from './confinement.ts';
 import type { Scheduler, ServerConnection, TaskRef } from './contract.ts';
 import type { SessionChanges } from './sessions/changes.ts';
 import { abandonedRequestWarning } from './sessions/findings.ts';
 import type { Activity } from './waiting.ts';
 import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
 
-/** The state that all tapped connections of one check share. */
-export interface Tap<Task extends TaskRef> {
+/** The state that all proxied connections of one check share. */
+export interface ProxyState<Task extends TaskRef> {
   readonly scheduler: Scheduler<Task>;
   readonly activity: Activity;
   /** Restricts code outside tasks to the servers of the world. A request's `subject` names its sender. */
-  readonly confinement: Confinement;
+  readonly sandbox: Sandbox;
   readonly clock: ServerClock;
   /** For each crashed task, how many more of its requests fail. Some code retries forever. */
   readonly crashed: WeakMap<Task, number>;
@@ -46,8 +46,10 @@ interface InFlightRequest<Task extends TaskRef, Wire extends WireRequest> {
 }
 
 /** The scheduling of one connection's requests. A subclass adds what depends on the protocol. */
-export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRequest = WireRequest>
-  implements ServerConnection<Task>
+export abstract class ProxiedConnection<
+  Task extends TaskRef,
+  Wire extends WireRequest = WireRequest,
+> implements ServerConnection<Task>
 {
   readonly queue: Queued<Task, Wire>[] = [];
   /** Held-back notifications, each with the undelivered response that the server had sent before it, if any. */
@@ -55,12 +57,12 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   readonly channel: Channel<Wire>;
   inFlight: InFlightRequest<Task, Wire> | undefined;
   user: Task | undefined;
-  protected readonly tap: Tap<Task>;
+  protected readonly proxy: ProxyState<Task>;
   readonly #codec: Codec<Wire>;
   #isReleased = false;
 
-  constructor(socket: Socket, codec: Codec<Wire>, tap: Tap<Task>) {
-    this.tap = tap;
+  constructor(socket: Socket, codec: Codec<Wire>, proxy: ProxyState<Task>) {
+    this.proxy = proxy;
     this.#codec = codec;
     this.channel = new Channel(socket, codec, {
       onResponse: (response) => this.#receive(this.translate(response)),
@@ -118,12 +120,12 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   }
 
   /** Whether the request in flight is only the first half of a step, such as the preparation of a statement. */
-  protected get isFirstHalf(): boolean {
+  protected get isPreparing(): boolean {
     return false;
   }
 
   /** Whether this request completes a step that has begun. */
-  protected isSecondHalf(_request: Wire): boolean {
+  protected executesPrepared(_request: Wire): boolean {
     return false;
   }
 
@@ -158,11 +160,11 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
 
   /** Receives the bytes that the client writes. */
   write(bytes: Buffer): void {
-    const task = this.tap.scheduler.acting();
-    const subject = task?.name ?? this.tap.confinement.subject;
+    const task = this.proxy.scheduler.acting();
+    const subject = task?.name ?? this.proxy.sandbox.subject;
     for (const request of this.#codec.readRequests(bytes))
-      this.queue.push({ ...request, task, subject, origin: this.tap.scheduler.origin?.() });
-    this.tap.hasUnseenRequest ||= this.next === undefined;
+      this.queue.push({ ...request, task, subject, origin: this.proxy.scheduler.origin?.() });
+    this.proxy.hasUnseenRequest ||= this.next === undefined;
     this.#continue();
   }
 
@@ -192,7 +194,7 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   async drop(task: Task): Promise<void> {
     const error = Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
     this.queue.length = 0;
-    this.tap.scheduler.runAs(task, () => this.channel.socket.destroy(error));
+    this.proxy.scheduler.runAs(task, () => this.channel.socket.destroy(error));
     await this.awaitRelease();
   }
 
@@ -206,11 +208,11 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   async timeOut(): Promise<void> {
     const { inFlight } = this;
     if (inFlight === undefined || inFlight.response) return;
-    this.tap.hasChanged = true;
+    this.proxy.hasChanged = true;
     await this.cancel();
     // A request that had not begun to wait misses the first cancellation.
     while (this.channel.isOpen && !inFlight.response)
-      if (!(await this.tap.activity.within(100))) await this.cancel();
+      if (!(await this.proxy.activity.within(100))) await this.cancel();
   }
 
   /** Ends a crashed task's transaction and session state in the server. A pending request fails. */
@@ -237,7 +239,7 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   }
 
   warn(finding: Finding): void {
-    this.tap.findings.set(findingKey(finding), finding);
+    this.proxy.findings.set(findingKey(finding), finding);
   }
 
   async abort(): Promise<void> {
@@ -246,7 +248,7 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
     // Otherwise the client would receive the error with which the server ends the session.
     this.channel.socket.destroy();
     if (!this.holdsLocks && (!this.inFlight || this.inFlight.response)) return;
-    this.tap.hasChanged = true;
+    this.proxy.hasChanged = true;
     await this.terminate();
   }
 
@@ -280,14 +282,14 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   /** Gives the client a response in the context of the task that asked, because clients with callbacks pass that context on. */
   protected deliverToClient({ bytes }: WireResponse, task: Task | undefined): void {
     if (task === undefined) this.channel.toClient(bytes);
-    else this.tap.scheduler.runAs(task, () => this.channel.toClient(bytes));
+    else this.proxy.scheduler.runAs(task, () => this.channel.toClient(bytes));
   }
 
   #launch(request: Queued<Task, Wire>, isScheduled: boolean, wire: Wire = request): void {
     this.inFlight = { request, isScheduled, response: undefined, isBlocked: false, blockers: [] };
     this.user = request.task ?? this.user;
-    this.tap.hasChanged = true;
-    this.tap.scheduler.runAs(undefined, () => this.channel.toServer(this.rewrite(wire)));
+    this.proxy.hasChanged = true;
+    this.proxy.scheduler.runAs(undefined, () => this.channel.toServer(this.rewrite(wire)));
   }
 
   #passResponse({
@@ -295,18 +297,18 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
     response,
     isScheduled,
   }: InFlightRequest<Task, Wire>): 'delivered' | undefined {
-    if (response === undefined || (isScheduled && !this.isFirstHalf)) return undefined;
-    const appearsInTrace = request.kind === 'setting' && request.task && !this.isFirstHalf;
+    if (response === undefined || (isScheduled && !this.isPreparing)) return undefined;
+    const appearsInTrace = request.kind === 'setting' && request.task && !this.isPreparing;
     if (appearsInTrace && !this.#hasCrashed(request))
-      this.tap.scheduler.onPassed(request, response);
+      this.proxy.scheduler.onPassed(request, response);
     this.deliver();
     return 'delivered';
   }
 
   async #failCrashed(request: Wire, task: Task): Promise<'delivered' | undefined> {
-    const errorsLeft = this.tap.crashed.get(task) ?? 0;
+    const errorsLeft = this.proxy.crashed.get(task) ?? 0;
     if (errorsLeft === 0) return undefined;
-    this.tap.crashed.set(task, errorsLeft - 1);
+    this.proxy.crashed.set(task, errorsLeft - 1);
     this.queue.shift();
     await this.rollBack();
     this.deliverToClient(this.errorFor(request, 'crash'), task);
@@ -317,14 +319,14 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   #failIfOutsideWorld(request: Queued<Task, Wire>): boolean {
     const outsideAccess = request.subject && this.outsideAccessOf(request);
     if (!outsideAccess) return false;
-    this.tap.confinement.reject(`${request.subject} ${outsideAccess}`);
+    this.proxy.sandbox.reject(`${request.subject} ${outsideAccess}`);
     queueMicrotask(() => this.deliverToClient(this.errorFor(request, 'crash'), undefined));
-    if (!this.tap.isHolding) this.passThrough();
+    if (!this.proxy.isHolding) this.passThrough();
     return true;
   }
 
   #needsNoStep(request: Queued<Task, Wire>): boolean {
-    return request.kind !== 'step' || request.task === undefined || this.isSecondHalf(request);
+    return request.kind !== 'step' || request.task === undefined || this.executesPrepared(request);
   }
 
   #isHarmless(request: Queued<Task, Wire>): boolean {
@@ -332,7 +334,7 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   }
 
   #hasCrashed({ task }: Queued<Task, Wire>): boolean {
-    return task !== undefined && this.tap.crashed.has(task);
+    return task !== undefined && this.proxy.crashed.has(task);
   }
 
   #rejectionOf(request: Queued<Task, Wire>): string | undefined {
@@ -354,7 +356,7 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
     Object.assign(this.inFlight, { response, isBlocked: false, blockers: [] });
     const error = this.loginErrorIn(this.inFlight.request, response);
     if (error !== undefined)
-      this.tap.confinement.reject(
+      this.proxy.sandbox.reject(
         `${this.server} accepts the URL in the world, but rejects the login of the code's own client (${error}). Give that client the same user and password.`,
       );
   }
@@ -371,8 +373,8 @@ export abstract class TappedConnection<Task extends TaskRef, Wire extends WireRe
   }
 
   #continue(): void {
-    if (this.tap.isHolding) this.tap.scheduler.onActivity();
+    if (this.proxy.isHolding) this.proxy.scheduler.onActivity();
     else this.passThrough();
-    this.tap.activity.notify();
+    this.proxy.activity.notify();
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The interface between the executor of async code and real servers. While a check runs, Holds intercepts (taps) the sockets of its own
+ * The interface between the executor of async code and real servers. While a check runs, Holds intercepts the sockets of its own
  * process, so it sees each request of any client library, and decides when the request reaches the server and when its response reaches the
  * client.
  */
@@ -14,7 +14,7 @@ export interface TaskRef {
   readonly name: string;
 }
 
-/** The services that the executor provides to the tap. */
+/** The services that the executor provides to the proxy. */
 export interface Scheduler<Task extends TaskRef = TaskRef> {
   /** The task whose code is running. It is undefined for Holds's own code, and for all code between executions. */
   acting(): Task | undefined;
@@ -43,7 +43,7 @@ export interface ServerRequest<Task extends TaskRef = TaskRef> {
   /** A human-readable description, with values but without passwords. It may be long. */
   readonly text: string;
   /** The text without values, so it is the same whenever a schedule is repeated. */
-  readonly shape: string;
+  readonly signature: string;
   /** The SQL as the client wrote it. */
   readonly source?: string;
   readonly origin?: RequestOrigin | undefined;
@@ -55,7 +55,7 @@ export interface Response {
   /** A human-readable description, such as `→ 1 row` or `✗ 23505 duplicate key …`. It may be empty. */
   readonly text: string;
   /** A summary without values: the command tag with its row count, or the error code. */
-  readonly shape: string;
+  readonly signature: string;
   /**
    * The rows as `text` has them, and with the names of their columns. Of wide rows, the `relevant` columns are kept.
    * @param known the names, which a prepared statement does not repeat
@@ -157,7 +157,7 @@ export interface Servers<Task extends TaskRef = TaskRef> {
    * Runs the user's code outside of tasks, and keeps it from servers and databases that are not in the world.
    * @throws ModelError if it has tried to use one
    */
-  confine<Result>(name: string, code: () => Promise<Result>): Promise<Result>;
+  runSandboxed<Result>(name: string, code: () => Promise<Result>): Promise<Result>;
   /**
    * Does everything that involves no scheduling choice: handshakes, `SET`, the second half of a prepared statement, errors for crashed
    * tasks. It waits until each request in a server has its response or is blocked there, and until all notifications have arrived.
@@ -183,6 +183,6 @@ export interface Servers<Task extends TaskRef = TaskRef> {
   restore(): Promise<void>;
   /** If the last execution has changed a session in a new way, calls a function that repeats it, to learn whether to undo the change. */
   learnSessionChanges(repeat: () => Promise<unknown>): Promise<void>;
-  /** Restores the data if an execution has begun since `restore`, removes the tap and lets the next check use the servers. */
+  /** Restores the data if an execution has begun since `restore`, removes the proxy and lets the next check use the servers. */
   close(): Promise<void>;
 }

@@ -1,12 +1,12 @@
 /**
  * The interface that each kind of real server (PostgreSQL, Redis) implements, so that a check can verify that a database is for tests, save
- * and restore its data, and intercept (tap) its connections. Checks use a database exclusively, one at a time; a check's turn is its period
+ * and restore its data, and intercept its connections. Checks use a database exclusively, one at a time; a check's turn is its period
  * of exclusive use.
  */
 
 import type { Socket } from 'node:net';
 import type { ModelError } from '../../language/errors.ts';
-import type { TappedConnection } from './connection.ts';
+import type { ProxiedConnection } from './connection.ts';
 import type { StatementFootprint, TaskRef } from './contract.ts';
 import type { Endpoint } from './url.ts';
 
@@ -14,7 +14,7 @@ import type { Endpoint } from './url.ts';
 export const MAX_ROWS = 10_000;
 
 /** How long a check waits for another one that uses the same database. */
-export const TURN_SECONDS = 600;
+export const LOCK_WAIT_SECONDS = 600;
 
 /** One server of the world. The methods up to `save` are called in this order, and none before `save` writes anything. */
 export interface ServerDatabase<Task extends TaskRef> {
@@ -28,9 +28,9 @@ export interface ServerDatabase<Task extends TaskRef> {
   readonly nextDeadline: number;
 
   connect(): Promise<void>;
-  /** Lets other checks know that the connections tapped so far are waiting for their turn. */
-  announce(): Promise<void>;
-  awaitTurn(signal?: AbortSignal): Promise<void>;
+  /** Lets other checks know that the connections proxied so far are waiting for their turn. */
+  registerConnections(): Promise<void>;
+  acquireLock(signal?: AbortSignal): Promise<void>;
   /** @throws ModelError if the database may matter to someone, or Holds lacks the rights to restore it */
   requireDisposable(signal?: AbortSignal): Promise<void>;
   /** Saves the data with which every execution begins. */
@@ -41,10 +41,10 @@ export interface ServerDatabase<Task extends TaskRef> {
   close(): Promise<void>;
 
   /**
-   * Taps a socket that leads to this server, or returns undefined if it is not meant for this database.
+   * Intercepts a socket that leads to this server, or returns undefined if it is not meant for this database.
    * @param first the first bytes that the client writes, unless it connected before the check
    */
-  tapSocket(socket: Socket, first?: Buffer): TappedConnection<Task> | undefined;
+  intercept(socket: Socket, first?: Buffer): ProxiedConnection<Task> | undefined;
   /** Updates `isBlocked` and `blockers` of the requests in flight, from a single look at the server. */
   findBlocked(): Promise<void>;
   /** Updates `nextDeadline`, once each request has its response or is blocked. */

@@ -1,16 +1,16 @@
 /**
- * The socket policy during a check: intercepts (taps) the sockets that lead to the real servers in its world, and keeps tasks away from all
- * others, except servers inside this process (`ownServers`). Hooks such as `reset` are restricted likewise (`confinement`). Code whose
- * socket was destroyed for breaking this policy (`cutOff`) stays blocked from the network (`quarantine`).
+ * The socket policy during a check: intercepts the sockets that lead to the real servers in its world, and keeps tasks away from all
+ * others, except servers inside this process (`localServers`). Hooks such as `reset` are restricted likewise (`sandbox`). Code whose
+ * socket was destroyed for breaking this policy (`cutConnection`) stays blocked from the network (`quarantine`).
  */
 
 import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
-import type { Tap, TappedConnection } from './connection.ts';
+import type { ProxiedConnection, ProxyState } from './connection.ts';
 import type { TaskRef } from './contract.ts';
 import type { ServerDatabase } from './database.ts';
-import { activeHandles, isAccepted, OwnServers } from './own-servers.ts';
-import { cutOff, endConfinement, exemptFromQuarantine, quarantine } from './quarantine.ts';
+import { activeHandles, isAccepted, LocalServers } from './own-servers.ts';
+import { closeSandbox, cutConnection, exemptFromQuarantine, quarantine } from './quarantine.ts';
 import { hasReader } from './socket-reader.ts';
 import { addressOfSocket, type Interceptor, peerOf, sockets, writeDirectly } from './sockets.ts';
 import { poll, sleep } from './waiting.ts';
@@ -26,19 +26,19 @@ const MAX_CONNECTIONS = 30;
 
 const isEncrypted = (socket: Socket): boolean => 'encrypted' in socket;
 
-export class SocketTap<Task extends TaskRef> implements Interceptor {
-  readonly connections = new Map<Socket, TappedConnection<Task>>();
-  readonly ownServers = new OwnServers();
+export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
+  readonly connections = new Map<Socket, ProxiedConnection<Task>>();
+  readonly localServers = new LocalServers();
   rejection: ModelError | undefined;
   readonly #databases: readonly ServerDatabase<Task>[];
-  readonly #tap: Tap<Task>;
-  /** The sockets that have been tapped in this execution. */
+  readonly #proxy: ProxyState<Task>;
+  /** The sockets that have been proxied in this execution. */
   readonly #opened: Socket[] = [];
   readonly #evicted = new WeakSet<Socket>();
 
-  constructor(databases: readonly ServerDatabase<Task>[], tap: Tap<Task>) {
+  constructor(databases: readonly ServerDatabase<Task>[], proxy: ProxyState<Task>) {
     this.#databases = databases;
-    this.#tap = tap;
+    this.#proxy = proxy;
     sockets.interceptor = this;
   }
 
@@ -46,35 +46,36 @@ export class SocketTap<Task extends TaskRef> implements Interceptor {
     this.connections.delete(socket);
     if (!this.#isTaskActing && quarantine.connect(socket, address)) return true;
     const isInWorld = this.#databases.some(({ endpoint }) => endpoint.address === address);
-    if (!isEncrypted(socket) && (isInWorld || this.ownServers.admits(socket, address)))
+    if (!isEncrypted(socket) && (isInWorld || this.localServers.admits(socket, address)))
       return false;
     return this.#rejectSocket(socket);
   }
 
   write(socket: Socket, bytes: () => Buffer): boolean {
     if (this.#evicted.has(socket)) this.rejectTask(new ModelError(EVICTED));
-    const isUntapped = !this.connections.has(socket);
-    if (isUntapped && !this.#isTaskActing && quarantine.write(socket, bytes)) return true;
-    const connection = this.connections.get(socket) ?? this.#tapNew(socket, bytes);
+    const isNew = !this.connections.has(socket);
+    if (isNew && !this.#isTaskActing && quarantine.write(socket, bytes)) return true;
+    const connection = this.connections.get(socket) ?? this.#interceptNew(socket, bytes);
     if (connection) {
-      markLeftOver(socket, false);
+      markLeaked(socket, false);
       connection.write(bytes());
       return true;
     }
     if (isAccepted(socket) || socket === process.stdout || socket === process.stderr) return false;
-    const isOwn = !isEncrypted(socket) && this.ownServers.admits(socket, addressOfSocket(socket));
-    return !isOwn && this.#rejectSocket(socket);
+    const isLocal =
+      !isEncrypted(socket) && this.localServers.admits(socket, addressOfSocket(socket));
+    return !isLocal && this.#rejectSocket(socket);
   }
 
   isForeign(socket: unknown): boolean {
     if (!(socket instanceof process.getBuiltinModule('node:net').Socket)) return false;
     if (this.connections.has(socket) || isAccepted(socket)) return false;
     return (
-      this.#databasesAt(socket).length === 0 && !this.ownServers.listenAt(addressOfSocket(socket))
+      this.#databasesAt(socket).length === 0 && !this.localServers.listenAt(addressOfSocket(socket))
     );
   }
 
-  /** Adopts, that is, starts to tap, the connections that clients opened before the check. */
+  /** Adopts, that is, starts to proxy, the connections that clients opened before the check. */
   async adoptOpenSockets(): Promise<void> {
     const { Socket } = process.getBuiltinModule('node:net');
     const open = new Set([...sockets.connected, ...activeHandles()]);
@@ -84,35 +85,35 @@ export class SocketTap<Task extends TaskRef> implements Interceptor {
   }
 
   /** Ends an execution. A pool that a task has created would close its idle connections, but its timers never fire. */
-  closeLeftOvers(): void {
+  closeLeaked(): void {
     const excess = Math.max(0, this.connections.size - MAX_CONNECTIONS);
     const unused = [...this.connections].filter(
-      ([candidate]) => sockets.records.get(candidate)?.isLeftOver,
+      ([candidate]) => sockets.records.get(candidate)?.isLeaked,
     );
     for (const [socket, { channel }] of unused.slice(0, excess)) {
       channel.closeSilently();
       // If the client is still in use, it must write rather than hang.
       this.#evicted.add(Object.defineProperty(socket, 'writable', { value: true }));
     }
-    for (const socket of this.#opened.splice(0)) markLeftOver(socket, true);
+    for (const socket of this.#opened.splice(0)) markLeaked(socket, true);
   }
 
   rejectTask(error: ModelError): void {
     this.rejection ??= error;
-    this.#tap.confinement.hasRejected = true;
+    this.#proxy.sandbox.hasRejected = true;
   }
 
   /** Gives all sockets back to their clients. */
   close(): void {
-    const { confinement } = this.#tap;
-    sockets.interceptor = endConfinement(confinement, confinement.hasRejected);
-    this.ownServers.close();
+    const { sandbox } = this.#proxy;
+    sockets.interceptor = closeSandbox(sandbox, sandbox.hasRejected);
+    this.localServers.close();
     for (const socket of [...this.connections.keys()]) this.#detach(socket);
   }
 
   /** A client that outlives a check may serve a task of a later one in the old context. */
   get #isTaskActing(): boolean {
-    return this.#tap.scheduler.acting() !== undefined;
+    return this.#proxy.scheduler.acting() !== undefined;
   }
 
   #databasesAt(socket: Socket): readonly ServerDatabase<Task>[] {
@@ -122,10 +123,10 @@ export class SocketTap<Task extends TaskRef> implements Interceptor {
     );
   }
 
-  #tapNew(socket: Socket, bytes: () => Buffer): TappedConnection<Task> | undefined {
+  #interceptNew(socket: Socket, bytes: () => Buffer): ProxiedConnection<Task> | undefined {
     if (isEncrypted(socket) || socket.destroyed || socket.bytesWritten > 0) return undefined;
     for (const database of this.#databasesAt(socket)) {
-      const connection = database.tapSocket(socket, bytes());
+      const connection = database.intercept(socket, bytes());
       if (connection === undefined) continue;
       this.connections.set(socket, connection);
       if (this.#isTaskActing) this.#opened.push(socket);
@@ -140,7 +141,7 @@ export class SocketTap<Task extends TaskRef> implements Interceptor {
     for (const database of this.#databasesAt(socket)) {
       if (!isUsable()) return;
       await awaitIdle(socket, database);
-      const connection = isUsable() ? database.tapSocket(socket) : undefined;
+      const connection = isUsable() ? database.intercept(socket) : undefined;
       if (connection === undefined) continue;
       this.connections.set(socket, connection);
       if (await adoptInTime(connection, database)) connection.passThrough();
@@ -154,22 +155,23 @@ export class SocketTap<Task extends TaskRef> implements Interceptor {
     if (connection === undefined) return;
     const unsent = connection.queue.splice(0);
     if (isAdopted && connection.isInWorld) exemptFromQuarantine(socket);
-    if (this.#tap.confinement.hasRejected && unsent.some(({ subject }) => subject)) cutOff(socket);
+    if (this.#proxy.sandbox.hasRejected && unsent.some(({ subject }) => subject))
+      cutConnection(socket);
     for (const { bytes } of unsent) writeDirectly(socket, bytes);
     connection.channel.detach();
   }
 
   /** Keeps a task from using a socket, and `reset` and `atEnd` from using one that leads to a server. Other code may use any. */
   #rejectSocket(socket: Socket): boolean {
-    const task = this.#tap.scheduler.acting();
-    const { confinement } = this.#tap;
-    const subject = task?.name ?? (addressOfSocket(socket) && confinement.subject);
+    const task = this.#proxy.scheduler.acting();
+    const { sandbox } = this.#proxy;
+    const subject = task?.name ?? (addressOfSocket(socket) && sandbox.subject);
     if (subject === undefined || socket.destroyed) return false;
     const message = `${subject} ${this.#describeForbiddenUse(socket)}`;
-    if (task === undefined) confinement.reject(message);
+    if (task === undefined) sandbox.reject(message);
     else this.rejectTask(new ModelError(message));
-    cutOff(socket, task !== undefined);
-    this.#tap.scheduler.onActivity();
+    cutConnection(socket, task !== undefined);
+    this.#proxy.scheduler.onActivity();
     return true;
   }
 
@@ -186,9 +188,9 @@ export class SocketTap<Task extends TaskRef> implements Interceptor {
 
 const EVICTED = `the tasks have left more than ${MAX_CONNECTIONS} connections open, so Holds closed those that seemed unused, but the code now uses one. Close the clients that a task creates, and give shared pools fewer connections.`;
 
-function markLeftOver(socket: Socket, isLeftOver: boolean): void {
+function markLeaked(socket: Socket, isLeaked: boolean): void {
   const record = sockets.records.get(socket);
-  if (record) record.isLeftOver = isLeftOver;
+  if (record) record.isLeaked = isLeaked;
 }
 
 const busyError = ({ endpoint }: ServerDatabase<TaskRef>): ModelError =>
@@ -211,7 +213,7 @@ async function awaitIdle(socket: Socket, database: ServerDatabase<TaskRef>): Pro
 }
 
 async function adoptInTime(
-  connection: TappedConnection<TaskRef>,
+  connection: ProxiedConnection<TaskRef>,
   database: ServerDatabase<TaskRef>,
 ): Promise<boolean> {
   let isLate = false;

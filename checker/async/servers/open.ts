@@ -1,6 +1,6 @@
 /**
  * Opens the real servers of a check: connects, waits for exclusive use (its turn), verifies that the databases are for tests, saves the
- * data, and arranges its restoration on exit. The `tap` is the shared state of the intercepted connections, whose `confinement` keeps hooks
+ * data, and arranges its restoration on exit. The `proxy` is the shared state of the intercepted connections, whose `sandbox` keeps hooks
  * from other servers.
  */
 
@@ -8,17 +8,17 @@ import { DeadlinePassed, ModelError } from '../../language/errors.ts';
 import { shared } from '../runtime/shared.ts';
 import { beforeExit } from './before-exit.ts';
 import { ServerClock } from './clock.ts';
-import { Confinement } from './confinement.ts';
-import type { Tap } from './connection.ts';
+import { Sandbox } from './confinement.ts';
+import type { ProxyState } from './connection.ts';
 import type { Scheduler, Servers, TaskRef } from './contract.ts';
 import type { ServerDatabase } from './database.ts';
-import { SocketTap } from './network.ts';
+import { SocketInterceptor } from './network.ts';
 import { PostgresDatabase } from './postgres/database.ts';
 import { RedisDatabase } from './redis/database.ts';
 import { SessionChanges } from './sessions/changes.ts';
 import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';
-import { TappedServers } from './tapped-servers.ts';
+import { ProxiedServers } from './tapped-servers.ts';
 import { parseEndpoint } from './url.ts';
 import { Activity, type WaitLimit } from './waiting.ts';
 
@@ -42,14 +42,14 @@ const locationOf = ({ endpoint }: ServerDatabase<TaskRef>) =>
 /** Sorted by location, so that two checks never wait for each other's turn. */
 function createDatabases<Task extends TaskRef>(
   world: Readonly<Record<string, ServerSettings>>,
-  tap: Tap<Task>,
+  proxy: ProxyState<Task>,
 ): readonly ServerDatabase<Task>[] {
   const redisDatabases: RedisDatabase<Task>[] = [];
   const databases = Object.entries(world).map(([name, settings]): ServerDatabase<Task> => {
     const endpoint = parseEndpoint(name, settings);
     if (settings.kind === 'postgres')
-      return new PostgresDatabase(name, endpoint, tap, settings.reset);
-    const database = new RedisDatabase(name, endpoint, tap, redisDatabases);
+      return new PostgresDatabase(name, endpoint, proxy, settings.reset);
+    const database = new RedisDatabase(name, endpoint, proxy, redisDatabases);
     redisDatabases.push(database);
     return database;
   });
@@ -69,10 +69,10 @@ export async function open<Task extends TaskRef>(
   scheduler: Scheduler<Task>,
   limit?: WaitLimit,
 ): Promise<Servers<Task>> {
-  const tap: Tap<Task> = {
+  const proxy: ProxyState<Task> = {
     scheduler,
     activity: new Activity(),
-    confinement: new Confinement(),
+    sandbox: new Sandbox(),
     clock: new ServerClock(),
     crashed: new WeakMap(),
     sessionChanges: new SessionChanges(),
@@ -81,12 +81,12 @@ export async function open<Task extends TaskRef>(
     hasChanged: false,
     hasUnseenRequest: false,
   };
-  const databases = createDatabases(world, tap);
+  const databases = createDatabases(world, proxy);
   const finish = await awaitEarlierChecks();
   watchSockets();
-  const network = new SocketTap(databases, tap);
+  const network = new SocketInterceptor(databases, proxy);
   let cancelExitHook = (): void => undefined;
-  const servers = new TappedServers(databases, network, tap, async () => {
+  const servers = new ProxiedServers(databases, network, proxy, async () => {
     cancelExitHook();
     network.close();
     const closings = await Promise.allSettled(databases.map((database) => database.close()));
@@ -103,10 +103,10 @@ export async function open<Task extends TaskRef>(
   try {
     for (const database of databases) await database.connect();
     await network.adoptOpenSockets();
-    for (const database of databases) await database.announce();
+    for (const database of databases) await database.registerConnections();
     for (const database of databases) {
-      const turn = database.awaitTurn(signal);
-      await (limit?.awaitTurn(`another check that uses ${database.name}`, turn) ?? turn);
+      const lock = database.acquireLock(signal);
+      await (limit?.awaitOtherCheck(`another check that uses ${database.name}`, lock) ?? lock);
     }
     for (const database of databases) await database.requireDisposable(signal);
     if (databases.length > 0)
@@ -120,7 +120,7 @@ export async function open<Task extends TaskRef>(
 }
 
 function interrupt<Task extends TaskRef>(
-  servers: TappedServers<Task>,
+  servers: ProxiedServers<Task>,
   databases: readonly ServerDatabase<Task>[],
   awaited: string | undefined,
 ): void {

@@ -13,16 +13,16 @@ export function activeHandles(): readonly unknown[] {
   return typeof list === 'function' ? list.call(process) : [];
 }
 
-const instances = shared('holds.ownServers', () => new Set<OwnServers>());
+const instances = shared('holds.ownServers', () => new Set<LocalServers>());
 
 /** Whether a server of this process listens at the host and port of a URL. Tasks can reach it only without TLS. */
-export function isOwnServer(url: string): boolean {
+export function isLocalServer(url: string): boolean {
   const { protocol, hostname, port } = new URL(url);
   const address = addressOf(hostname, port || 80);
   return protocol === 'http:' && [...instances].some((servers) => servers.listenAt(address));
 }
 
-export class OwnServers {
+export class LocalServers {
   readonly #net = process.getBuiltinModule('node:net');
   readonly #listen = this.#net.Server.prototype.listen;
   /** Each server, with the function that stops watching it. */

@@ -29,16 +29,16 @@ const state = shared('holds.quarantine', () => ({
   isNeeded: false,
 }));
 
-const CUT_OFF: Origin = { status: { isQuarantined: true }, name: 'a client' };
+const QUARANTINED: Origin = { status: { isQuarantined: true }, name: 'a client' };
 
-export const runConfined = <Result>(
+export const runInSandbox = <Result>(
   status: QuarantineStatus,
   name: string,
   code: () => Result,
 ): Result => state.origins.run({ status, name }, code);
 
-/** The name under which `runConfined` started the running code. */
-export const confinedName = (): string | undefined => state.origins.getStore()?.name;
+/** The name under which `runInSandbox` started the running code. */
+export const sandboxedName = (): string | undefined => state.origins.getStore()?.name;
 
 export const exemptFromQuarantine = (socket: Socket): void => void state.exempt.add(socket);
 
@@ -46,12 +46,12 @@ export const exemptFromQuarantine = (socket: Socket): void => void state.exempt.
  * Destroys a socket, and quarantines whatever its client does in response.
  * @param belongsToTask whether the client's timers stay virtual. Otherwise a later check must not mistake its retries for a task's.
  */
-export function cutOff(socket: Socket, belongsToTask = false): void {
+export function cutConnection(socket: Socket, belongsToTask = false): void {
   const { emit } = socket;
   state.isNeeded = true;
   socket.emit = (...args: readonly unknown[]) => {
     const run = () => Reflect.apply(emit, socket, args);
-    return state.origins.run(CUT_OFF, belongsToTask ? run : () => runAs(HOLDS, run));
+    return state.origins.run(QUARANTINED, belongsToTask ? run : () => runAs(HOLDS, run));
   };
   const message = 'Holds refused this connection, because a check used a server outside its world.';
   socket.on('error', () => undefined).destroy(new Error(message));
@@ -60,7 +60,7 @@ export function cutOff(socket: Socket, belongsToTask = false): void {
 function blocks(socket: Socket): boolean {
   if (!state.origins.getStore()?.status.isQuarantined) return false;
   if (state.exempt.has(socket) || isAccepted(socket) || !addressOfSocket(socket)) return false;
-  cutOff(socket);
+  cutConnection(socket);
   return true;
 }
 
@@ -76,7 +76,7 @@ export const quarantine: Interceptor = {
  * Ends a check, and returns the interceptor that must follow it. Contexts slow down every promise, so they are tracked only from the
  * first rejection on.
  */
-export function endConfinement(
+export function closeSandbox(
   status: QuarantineStatus,
   hasRejected: boolean,
 ): Interceptor | undefined {

@@ -11,7 +11,7 @@ interface SocketRecord {
   /** How many bytes the socket had read at its last write. */
   readBeforeWrite: number;
   /** Whether an execution has opened it, and nothing has used it since that execution ended. */
-  isLeftOver?: boolean;
+  isLeaked?: boolean;
 }
 
 /** Decides about the sockets of this process while a check runs. Each method returns false to let Node.js proceed. */
@@ -73,7 +73,7 @@ function noteWrite(socket: Socket): void {
   const update = {
     writes: record.writes + 1,
     readBeforeWrite: socket.bytesRead,
-    isLeftOver: false,
+    isLeaked: false,
   };
   sockets.records.set(socket, Object.assign(record, update));
 }

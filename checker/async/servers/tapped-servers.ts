@@ -1,6 +1,6 @@
 /**
- * The implementation of `Servers`: coordinates the intercepted (tapped) connections and real databases of one check, for the executor that
- * runs async tasks. While it is holding, requests wait to be scheduled. The `confinement` restricts the user's code to the servers of the
+ * The implementation of `Servers`: coordinates the proxied connections and real databases of one check, for the executor that
+ * runs async tasks. While it is holding, requests wait to be scheduled. The `sandbox` restricts the user's code to the servers of the
  * world.
  */
 
@@ -8,12 +8,12 @@ import { ModelError } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { truncateLine } from '../tasks/step-text.ts';
 import type { ServerClock } from './clock.ts';
-import type { Tap, TappedConnection } from './connection.ts';
+import type { ProxiedConnection, ProxyState } from './connection.ts';
 import type { ServerConnection, Servers, TaskRef } from './contract.ts';
 import { controlSockets } from './control-socket.ts';
 import { nodesOnCycles } from './cycles.ts';
 import type { ServerDatabase } from './database.ts';
-import type { SocketTap } from './network.ts';
+import type { SocketInterceptor } from './network.ts';
 import { lastingSubscriptionWarning } from './sessions/findings.ts';
 import type { InterruptibleWaits } from './waiting.ts';
 
@@ -24,41 +24,41 @@ const ERRORS_AFTER_CRASH = 20;
 const RESPONSE_SECONDS = 30;
 
 /** The servers of one check, once their data has been saved. */
-export class TappedServers<Task extends TaskRef> implements Servers<Task>, InterruptibleWaits {
+export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, InterruptibleWaits {
   /** Whether an execution has begun since the data was last restored. */
   isDirty = false;
   /** Set once a signal has made Holds restore the data. No execution may follow. */
   interruption: Error | undefined;
   readonly close: () => Promise<void>;
   readonly #databases: readonly ServerDatabase<Task>[];
-  readonly #network: SocketTap<Task>;
-  readonly #tap: Tap<Task>;
+  readonly #network: SocketInterceptor<Task>;
+  readonly #proxy: ProxyState<Task>;
   #hasThrownRejection = false;
   #stopError: ModelError | undefined;
 
-  /** @param disconnect removes the tap, and closes Holds's own connections */
+  /** @param disconnect removes the proxy, and closes Holds's own connections */
   constructor(
     databases: readonly ServerDatabase<Task>[],
-    network: SocketTap<Task>,
-    tap: Tap<Task>,
+    network: SocketInterceptor<Task>,
+    proxy: ProxyState<Task>,
     disconnect: () => Promise<void>,
   ) {
     this.#databases = databases;
     this.#network = network;
-    this.#tap = tap;
+    this.#proxy = proxy;
     let closing: Promise<void> | undefined;
     const restoreIfDirty = async () => (this.isDirty ? this.restore() : undefined);
     this.close = () => (closing ??= restoreIfDirty().finally(disconnect));
   }
 
-  get connections(): readonly TappedConnection<Task>[] {
+  get connections(): readonly ProxiedConnection<Task>[] {
     return [...this.#network.connections.values()].filter(({ isAlive }) => isAlive);
   }
 
   get isBusy(): boolean {
-    const isClosing = ({ isAlive }: TappedConnection<Task>) => !isAlive;
+    const isClosing = ({ isAlive }: ProxiedConnection<Task>) => !isAlive;
     const all = [...this.#network.connections.values()];
-    return this.#tap.hasUnseenRequest || all.some(isClosing) || this.#network.ownServers.isBusy;
+    return this.#proxy.hasUnseenRequest || all.some(isClosing) || this.#network.localServers.isBusy;
   }
 
   get #hasClosing(): boolean {
@@ -66,11 +66,11 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   }
 
   get rejection(): ModelError | undefined {
-    return this.#network.rejection ?? this.#tap.confinement.rejection ?? this.#stopError;
+    return this.#network.rejection ?? this.#proxy.sandbox.rejection ?? this.#stopError;
   }
 
   get awaited(): string {
-    const { running } = this.#tap.confinement;
+    const { running } = this.#proxy.sandbox;
     if (running !== undefined) return `${running} to return`;
     const slow = this.#awaitingResponse().find(({ inFlight }) => !inFlight?.isBlocked);
     const request = slow?.inFlight?.request;
@@ -90,13 +90,13 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
 
   abandonWaits(error: ModelError): void {
     this.interruption = error;
-    this.#tap.confinement.abandon();
+    this.#proxy.sandbox.abandon();
     for (const { inFlight, channel } of this.#network.connections.values())
       if (inFlight || channel.isInjecting) channel.closeSilently();
   }
 
   get clock(): ServerClock {
-    return this.#tap.clock;
+    return this.#proxy.clock;
   }
 
   get nextDeadline(): number {
@@ -104,17 +104,17 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   }
 
   get findings(): readonly Finding[] {
-    return [...this.#tap.findings.values(), ...this.clock.findings.values()];
+    return [...this.#proxy.findings.values(), ...this.clock.findings.values()];
   }
 
   hold(): void {
     if (this.interruption) throw this.interruption;
-    this.#tap.isHolding = this.#tap.hasChanged = true;
+    this.#proxy.isHolding = this.#proxy.hasChanged = true;
     this.isDirty = true;
   }
 
   release(): void {
-    this.#tap.isHolding = false;
+    this.#proxy.isHolding = false;
     for (const connection of this.connections) {
       connection.messages.length = 0;
       connection.passThrough();
@@ -122,11 +122,11 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   }
 
   watch<Result>(execution: () => Result): Result {
-    return this.#tap.confinement.watch('a task', execution);
+    return this.#proxy.sandbox.watch('a task', execution);
   }
 
-  confine<Result>(name: string, code: () => Promise<Result>): Promise<Result> {
-    return this.#tap.confinement.run(name, code);
+  runSandboxed<Result>(name: string, code: () => Promise<Result>): Promise<Result> {
+    return this.#proxy.sandbox.run(name, code);
   }
 
   async advance(): Promise<boolean> {
@@ -134,8 +134,8 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
     for (let hasSent = true; hasSent; ) {
       this.#throwIfStopped();
       // Every promise costs several calls of async hooks, and this runs many times in each step.
-      if (this.#tap.hasChanged || this.#hasClosing) await this.#awaitResponses();
-      hasSent = this.#tap.hasUnseenRequest = false;
+      if (this.#proxy.hasChanged || this.#hasClosing) await this.#awaitResponses();
+      hasSent = this.#proxy.hasUnseenRequest = false;
       for (const connection of this.connections) {
         if (!connection.inFlight && connection.queue.length === 0) continue;
         const action = await connection
@@ -156,14 +156,14 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   }
 
   async crash(task: Task): Promise<void> {
-    this.#tap.crashed.set(task, ERRORS_AFTER_CRASH);
+    this.#proxy.crashed.set(task, ERRORS_AFTER_CRASH);
     const taskConnections = this.connections.filter(
       ({ user, isAbandoned }) => user === task && !isAbandoned,
     );
     // A blocked request must end before the lock that it waits for is released.
     for (const connection of taskConnections) await connection.timeOut();
     for (const connection of taskConnections) await connection.abandon();
-    this.#tap.hasChanged = true;
+    this.#proxy.hasChanged = true;
   }
 
   /** A statement that times out releases its locks, so the deadlines pass one at a time. */
@@ -174,7 +174,7 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
       const step = Math.max(0, Math.min(end, this.nextDeadline) - clock.elapsed);
       clock.elapsed += step;
       for (const database of this.#databases) await database.passTime(step);
-      this.#tap.hasChanged = true;
+      this.#proxy.hasChanged = true;
       await this.#awaitResponses();
     }
   }
@@ -194,14 +194,14 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
     this.#databases.find(({ name }) => name === server)?.footprintOf?.(source);
 
   async restore(): Promise<void> {
-    this.#tap.isHolding = true;
+    this.#proxy.isHolding = true;
     for (const connection of this.connections) {
       const requests = [connection.inFlight?.request, ...connection.queue];
       if (requests.some((request) => request?.task !== undefined))
         connection.channel.closeSilently();
     }
     try {
-      this.#network.closeLeftOvers();
+      this.#network.closeLeaked();
       for (const connection of this.#network.connections.values())
         if (!connection.channel.isOpen) await connection.abort();
       await this.#removeClosed();
@@ -218,9 +218,9 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   }
 
   async learnSessionChanges(repeat: () => Promise<unknown>): Promise<void> {
-    if (!this.#tap.sessionChanges.hasNew) return;
+    if (!this.#proxy.sessionChanges.hasNew) return;
     await repeat();
-    this.#tap.sessionChanges.hasNew = false;
+    this.#proxy.sessionChanges.hasNew = false;
     for (const connection of this.connections)
       for (const channel of connection.addedChannels)
         connection.warn(lastingSubscriptionWarning(connection.server, channel));
@@ -264,7 +264,7 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
   /** Waits until every request in a server has a response or is blocked, and then for the notifications that they have caused. */
   async #awaitResponses(): Promise<void> {
     if (this.#hasClosing) await this.#removeClosed();
-    if (!this.#tap.hasChanged) return;
+    if (!this.#proxy.hasChanged) return;
     const end = performance.now() + 1000 * RESPONSE_SECONDS;
     for (let open = this.#awaitingResponse(); open.length > 0; open = this.#awaitingResponse()) {
       if (performance.now() > end) throw timeoutError(open);
@@ -275,30 +275,31 @@ export class TappedServers<Task extends TaskRef> implements Servers<Task>, Inter
     for (const database of this.#databases) await database.findDeadlines();
     for (const connection of this.connections)
       if (!connection.inFlight || connection.inFlight.response) await connection.flushMessages();
-    this.#tap.hasChanged = false;
+    this.#proxy.hasChanged = false;
   }
 
   /** A blocking command that was sent between executions is ignored. */
-  #awaitingResponse(): readonly TappedConnection<Task>[] {
+  #awaitingResponse(): readonly ProxiedConnection<Task>[] {
     return this.connections.filter(
       ({ inFlight }) =>
         inFlight && !inFlight.response && (inFlight.request.task || !inFlight.request.timeout),
     );
   }
 
-  async #areAllBlocked(open: readonly TappedConnection<Task>[]): Promise<boolean> {
-    const isBlocked = ({ inFlight }: TappedConnection<Task>) => inFlight?.isBlocked === true;
-    const mayBlock = ({ inFlight, holdsLocks }: TappedConnection<Task>) =>
+  async #areAllBlocked(open: readonly ProxiedConnection<Task>[]): Promise<boolean> {
+    const isBlocked = ({ inFlight }: ProxiedConnection<Task>) => inFlight?.isBlocked === true;
+    const mayBlock = ({ inFlight, holdsLocks }: ProxiedConnection<Task>) =>
       inFlight && !inFlight.response ? inFlight.request.timeout !== undefined : holdsLocks;
     // Most responses come sooner than the server could say whether they are blocked.
     const waitMilliseconds = open.length > 1 || this.connections.some(mayBlock) ? 1 : 20;
-    if (!open.every(isBlocked) && (await this.#tap.activity.within(waitMilliseconds))) return false;
+    if (!open.every(isBlocked) && (await this.#proxy.activity.within(waitMilliseconds)))
+      return false;
     await Promise.all(this.#databases.map((database) => database.findBlocked()));
     return open.every(isBlocked);
   }
 }
 
-function timeoutError(open: readonly TappedConnection<TaskRef>[]): ModelError {
+function timeoutError(open: readonly ProxiedConnection<TaskRef>[]): ModelError {
   const slow = open.find(({ inFlight }) => !inFlight?.isBlocked) ?? open[0];
   return new ModelError(
     `${slow?.server} did not respond within ${RESPONSE_SECONDS} seconds to "${slow?.inFlight?.request.text}". The request is slow, or waits for a lock of another program. Make sure that nothing else uses the database.`,

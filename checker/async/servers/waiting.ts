@@ -111,10 +111,10 @@ export class WaitLimit {
   }
 
   /** Waits for exclusive use of a database (this check's turn) while another check has it. That is not a stall. */
-  async awaitTurn(other: string, turn: Promise<unknown>): Promise<void> {
+  async awaitOtherCheck(other: string, done: Promise<unknown>): Promise<void> {
     this.#otherCheck = other;
     await new Promise((resolve, reject) => {
-      turn.then(resolve, reject);
+      done.then(resolve, reject);
       this.signal.throwIfAborted();
       this.signal.addEventListener('abort', () => reject(this.signal.reason));
     });

@@ -72,9 +72,9 @@ test('long lists of columns are abbreviated, but a call of a function is not', (
   expect(analyzeSql(call).text).toBe(call);
 });
 
-test('the shape of a statement has no constants and no names of savepoints', () => {
-  const shapeOf = (value: string, n: number) =>
-    analyzeSql(`ROLLBACK TO SAVEPOINT s${n}; UPDATE t2 SET a = '${value}', b = ${n}`).shape;
-  expect(shapeOf("it''s", 1)).toBe(shapeOf('other', 25));
-  expect(shapeOf('a', 1)).toContain('t2');
+test('the signature of a statement has no constants and no names of savepoints', () => {
+  const signatureOf = (value: string, n: number) =>
+    analyzeSql(`ROLLBACK TO SAVEPOINT s${n}; UPDATE t2 SET a = '${value}', b = ${n}`).signature;
+  expect(signatureOf("it''s", 1)).toBe(signatureOf('other', 25));
+  expect(signatureOf('a', 1)).toContain('t2');
 });

@@ -20,10 +20,10 @@ function measuresOf(limit: WaitLimit): readonly string[] {
 
 const stepping = (limit: WaitLimit): WaitLimit => Object.assign(limit, { progress: () => ({}) });
 
-test('a check that takes steps, or waits for its turn, has no limit of its own', () => {
+test('a check that takes steps, or waits for another one, has no limit of its own', () => {
   expect(measuresOf(stepping(new WaitLimit()))).toEqual([]);
   const queued = new WaitLimit();
-  void queued.awaitTurn('another check', new Promise(() => {}));
+  void queued.awaitOtherCheck('another check', new Promise(() => {}));
   expect(measuresOf(queued)).toEqual([]);
 });
 

@@ -16,7 +16,7 @@ interface Task extends TaskRef {
 
 const context = new AsyncLocalStorage<Task | undefined>();
 
-/** Drives tapped connections through a schedule that a test spells out. */
+/** Drives proxied connections through a schedule that a test spells out. */
 export class ByHand {
   readonly servers: Servers<Task>;
   /** The requests that passed without a step. */

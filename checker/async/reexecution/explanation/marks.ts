@@ -6,7 +6,7 @@
 import { rowOf, tableOf } from '../../../output/render/statements/rows.ts';
 import { BEGINS, type LoggedStep, WAITS } from '../step-log.ts';
 
-/** A step with its number in the trace, and the name of its task or request (`actor`). Its `incident` is a wait, error or fault. */
+/** A step with its number in the trace, and the name of its task or request (`actor`). Its `problem` is a wait, error or fault. */
 interface Step extends LoggedStep {
   readonly number: number;
   readonly actor: string | undefined;
@@ -34,10 +34,10 @@ export function chooseMarks(
     return { ...line, number: index + 1, actor, rows: [...new Set(changes[index]?.map(rowOf))] };
   });
   const switches = steps.filter((step) => isPreempted(step, steps[step.number]));
-  const causes = [...steps.filter(({ incident }) => incident), ...switches];
+  const causes = [...steps.filter(({ problem }) => problem), ...switches];
   const races = switches.map((step) => raceAfter(step, steps, propertyTables));
   const related = [
-    ...causes.flatMap((step) => (step.incident === WAITS ? lockHolder(step, steps) : [])),
+    ...causes.flatMap((step) => (step.problem === WAITS ? lockHolder(step, steps) : [])),
     ...races.flatMap(({ conflicts }) => conflicts),
     ...(causes.length === 0 ? [] : sharedWrites(steps)),
     ...races.flatMap(({ resumption }) => resumption),
@@ -45,7 +45,7 @@ export function chooseMarks(
   const limit = Math.max(MIN_MARKS, Math.min(MAX_MARKS, Math.floor(steps.length / 3)));
   const marked = [...new Set([...causes, ...related.map(([step]) => step)])].slice(0, limit);
   const marks = marked.map((step) => {
-    const reason = step.incident ?? related.find(([candidate]) => candidate === step)?.[1];
+    const reason = step.problem ?? related.find(([candidate]) => candidate === step)?.[1];
     const next = switches.includes(step) && `${steps[step.number]?.actor ?? 'a timer'} runs next`;
     return [step.number, [reason, next].filter(Boolean).join('; ')] as const;
   });
@@ -126,7 +126,7 @@ function lockHolder(waiter: Step, steps: readonly Step[]): readonly Mark[] {
     .findLast(
       (candidate) =>
         candidate.actor !== waiter.actor &&
-        !candidate.incident &&
+        !candidate.problem &&
         tablesOf(candidate).some((table) => tablesOf(waiter).includes(table)),
     );
   return markIf(holder, `uses the table that step ${waiter.number} waits for`);

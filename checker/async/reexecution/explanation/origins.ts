@@ -65,16 +65,16 @@ const isInUserCode = ({ error }: Capture): boolean =>
   userFrames({ stack: error.stack?.split('    at async ')[0] }).length > 0;
 
 /**
- * The line that has issued each statement. A helper such as `query` issues many, so the frame with the fewest distinct `shape`s (statements
+ * The line that has issued each statement. A helper such as `query` issues many, so the frame with the fewest distinct `label`s (statements
  * without their values) is chosen.
  */
 export function sourcesOf(lines: readonly LoggedStep[]): readonly (SourceLocation | undefined)[] {
   const stacks = lines.map(({ statement }) => statement?.origin?.() ?? []);
-  const shapes = new Map<string, Set<string | undefined>>();
+  const signatures = new Map<string, Set<string | undefined>>();
   for (const [index, frames] of stacks.entries())
     for (const location of frames.map(formatLocation))
-      getOrCreate(shapes, location, () => new Set()).add(lines[index]?.statement?.shape);
-  const count = (frame: SourceLocation) => shapes.get(formatLocation(frame))?.size ?? 0;
+      getOrCreate(signatures, location, () => new Set()).add(lines[index]?.statement?.signature);
+  const count = (frame: SourceLocation) => signatures.get(formatLocation(frame))?.size ?? 0;
   return stacks.map((frames) => {
     const frame = minBy(frames, count);
     return frame && { file: frame.file, line: frame.line };

@@ -44,7 +44,7 @@ export class BuiltInChecks {
       return [...task.failures].flatMap(([call, failure]) => {
         const { kind } = failure;
         const name = callName(original, call);
-        const reaction = runAs(fakes.observer, () =>
+        const reaction = runAs(fakes.runtime, () =>
           this.#reactionTo({ task, call }, kind, view, reads),
         );
         this.#outcomes.noteFailure(name, kind, reaction, () => describeFailure(name, failure));

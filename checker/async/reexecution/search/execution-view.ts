@@ -32,7 +32,7 @@ export interface PropertyEvidence {
 }
 
 /** The state at one point of an execution: the data of the servers, the fakes themselves, and the status of each task. */
-export class ExecutionView {
+export class ExecutionState {
   readonly view: Readonly<Record<string, unknown>>;
   readonly #execution: Execution;
   readonly #servers: Readonly<Record<string, unknown>>;
@@ -44,8 +44,8 @@ export class ExecutionView {
     this.#servers = servers;
   }
 
-  static async of(execution: Execution): Promise<ExecutionView> {
-    return new ExecutionView(execution, await execution.servers.view());
+  static async of(execution: Execution): Promise<ExecutionState> {
+    return new ExecutionState(execution, await execution.servers.view());
   }
 
   /** @param previous supplies the rows of tables that a task has locked */
@@ -54,15 +54,15 @@ export class ExecutionView {
       name in this.#servers
         ? serialiseServer(this.view[name], previous?.[name])
         : serialiseLiveValue(this.view[name]);
-    return runAs(this.#execution.fakes.observer, () => fromKeys(names, jsonOf));
+    return runAs(this.#execution.fakes.runtime, () => fromKeys(names, jsonOf));
   }
 
   /** Evaluates an invariant or a witness. The result is undefined if this state does not decide it. */
   evaluate({ kind, name, predicate }: Property<Subject>): PropertyEvidence | undefined {
-    if (predicate.over !== 'state') return undefined;
+    if (predicate.type !== 'state') return undefined;
     const reads = new Set<string>();
     try {
-      const verdict = runAs(this.#execution.fakes.observer, () =>
+      const verdict = runAs(this.#execution.fakes.runtime, () =>
         predicate.holds(this.#trackReads(reads), undefined),
       );
       if ((verdict === true) !== (kind === 'reachable')) return undefined;
@@ -80,13 +80,13 @@ export class ExecutionView {
     { name, atEnd }: Property<Subject>,
     reads: Set<string>,
   ): Promise<PropertyEvidence | undefined> {
-    const { fakes, servers, timerMoves } = this.#execution;
+    const { fakes, servers, timerSteps } = this.#execution;
     let outcome: { readonly evidence: () => PropertyEvidence | undefined } | undefined;
     const end = (evidence: () => PropertyEvidence | undefined) => {
       outcome = { evidence };
     };
-    const fireTimer = timerMoves.timersOfAtEnd();
-    const done = runAs(fakes.observer, async () => atEnd?.(this.#trackReads(reads))).then(
+    const fireTimer = timerSteps.timersOfAtEnd();
+    const done = runAs(fakes.runtime, async () => atEnd?.(this.#trackReads(reads))).then(
       (verdict) =>
         end(() =>
           verdict === false || verdict instanceof Because

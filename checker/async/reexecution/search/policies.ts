@@ -1,20 +1,20 @@
 /**
- * The two policies that choose the moves (scheduling decisions) of an execution: repeat a prefix and then explore, or follow a saved
+ * The two policies that choose the steps of an execution: repeat a prefix and then explore, or follow a saved
  * schedule.
  */
 
 import { truncateLine } from '../../tasks/step-text.ts';
 import type { Execution } from '../execution.ts';
-import { isNonFault, type NamedMove, ownerOf } from '../move.ts';
+import { actorNameOf, isNonFault, type NamedStep } from '../move.ts';
 import type { Task } from '../task.ts';
-import { type Choice, defaultMove, pathTo, type Schedules, signatureOf } from './schedules.ts';
+import { type Choice, defaultStep, pathTo, type Schedules, signatureOf } from './schedules.ts';
 
-/** Chooses the moves of one execution. */
+/** Chooses the steps of one execution. */
 export interface Policy {
   /** Whether no earlier execution has been in the present state, so that the properties must be evaluated. */
   isNew(execution: Execution): boolean;
   /** Undefined ends the execution. */
-  choose(moves: readonly NamedMove[], execution: Execution): NamedMove | undefined;
+  choose(steps: readonly NamedStep[], execution: Execution): NamedStep | undefined;
 }
 
 const CLOCK =
@@ -25,7 +25,7 @@ export class Divergence extends Error {
   /** Whether the server had a choice in the last step, so that the code is not to blame. */
   readonly isByServer: boolean;
 
-  constructor(expected: string, actual: string, { schedule, serverMoves, environment }: Execution) {
+  constructor(expected: string, actual: string, { schedule, serverSteps, environment }: Execution) {
     const linesOnlyIn = (signature: string, other: string) => {
       const others = other.split('\n');
       const lines = signature.split('\n').filter((line) => !others.includes(line));
@@ -36,11 +36,11 @@ export class Divergence extends Error {
     super(
       `${where}:\n  at first: ${linesOnlyIn(expected, actual)}\n  now: ${linesOnlyIn(actual, expected)}${hint}`,
     );
-    this.isByServer = serverMoves.hasServerChosen;
+    this.isByServer = serverSteps.hasServerChosen;
   }
 }
 
-/** Repeats a prefix, and then explores: it takes the moves that cost no preemption and leaves the others to later executions. */
+/** Repeats a prefix, and then explores: it takes the steps that cost no preemption and leaves the others to later executions. */
 export class PrefixPolicy implements Policy {
   /** The last choice so far. */
   last: Choice | undefined;
@@ -59,11 +59,11 @@ export class PrefixPolicy implements Policy {
     this.#schedules = schedules;
   }
 
-  isNew = ({ schedule, serverMoves }: Execution): boolean =>
-    schedule.length >= this.#path.length || serverMoves.hasServerChosen;
+  isNew = ({ schedule, serverSteps }: Execution): boolean =>
+    schedule.length >= this.#path.length || serverSteps.hasServerChosen;
 
-  choose(moves: readonly NamedMove[], execution: Execution): NamedMove | undefined {
-    const signature = signatureOf(execution, moves);
+  choose(steps: readonly NamedStep[], execution: Execution): NamedStep | undefined {
+    const signature = signatureOf(execution, steps);
     const planned = this.#path[execution.schedule.length];
     if (planned !== undefined && planned.signature !== signature) {
       if (!this.#isNewServerChoice(planned, signature, execution))
@@ -71,14 +71,14 @@ export class PrefixPolicy implements Policy {
       this.hasLeftPrefix = true;
       this.#path = [];
     }
-    this.#noteMessages(moves);
+    this.#noteMessages(steps);
     const next =
       this.#path[execution.schedule.length] ??
-      this.#schedules?.branch(this.last, signature, execution, moves);
+      this.#schedules?.branch(this.last, signature, execution, steps);
     this.last = next ?? this.last;
-    const move = moves.find(({ key }) => key === next?.key);
-    if (move?.actor && next) this.#latest.set(ownerOf(move), [move.actor.task, next]);
-    return move;
+    const step = steps.find(({ key }) => key === next?.key);
+    if (step?.actor && next) this.#latest.set(actorNameOf(step), [step.actor.task, next]);
+    return step;
   }
 
   /**
@@ -86,8 +86,8 @@ export class PrefixPolicy implements Policy {
    * task than its receiver, that matters only if the two share memory. It counts as two preemptions there, or it would double the
    * executions of every program with a listener.
    */
-  #noteMessages(moves: readonly NamedMove[]): void {
-    const messages = moves.filter(({ variant }) => variant === 'message');
+  #noteMessages(steps: readonly NamedStep[]): void {
+    const messages = steps.filter(({ tag }) => tag === 'message');
     const added = messages.filter(({ key }) => !this.#messages.includes(key));
     this.#messages = messages.map(({ key }) => key);
     if (added.length === 0) return;
@@ -96,9 +96,9 @@ export class PrefixPolicy implements Policy {
   }
 
   /** A new choice of the server is explored too, once. */
-  #isNewServerChoice(planned: Choice, signature: string, { serverMoves }: Execution): boolean {
+  #isNewServerChoice(planned: Choice, signature: string, { serverSteps }: Execution): boolean {
     const { previous } = planned;
-    if (!serverMoves.hasServerChosen || !this.#schedules || !previous) return false;
+    if (!serverSteps.hasServerChosen || !this.#schedules || !previous) return false;
     previous.serverChoices ??= new Set([planned.signature]);
     if (previous.serverChoices.has(signature)) return false;
     previous.serverChoices.add(signature);
@@ -107,7 +107,7 @@ export class PrefixPolicy implements Policy {
 }
 
 /**
- * Follows a saved schedule as closely as the code allows, and then lets the tasks finish. If a move is gone, as after a fix, its task takes
+ * Follows a saved schedule as closely as the code allows, and then lets the tasks finish. If a step is gone, as after a fix, its task takes
  * another one, or is skipped.
  */
 export class ReplayPolicy implements Policy {
@@ -119,15 +119,16 @@ export class ReplayPolicy implements Policy {
 
   isNew = (): boolean => true;
 
-  choose(moves: readonly NamedMove[], execution: Execution): NamedMove | undefined {
-    const implied = moves.find(({ isImplied }) => isImplied);
-    if (implied && !moves.some(({ key }) => key === this.#keys[0])) return implied;
+  choose(steps: readonly NamedStep[], execution: Execution): NamedStep | undefined {
+    const implied = steps.find(({ isDefault }) => isDefault);
+    if (implied && !steps.some(({ key }) => key === this.#keys[0])) return implied;
     for (let key = this.#keys.shift(); key !== undefined; key = this.#keys.shift()) {
-      const isOfTask = (move: NamedMove) =>
-        isNonFault(move) && [':', '#'].some((sign) => `${key}:`.startsWith(ownerOf(move) + sign));
-      const move = moves.find((candidate) => candidate.key === key) ?? moves.find(isOfTask);
-      if (move !== undefined) return move;
+      const isOfTask = (step: NamedStep) =>
+        isNonFault(step) &&
+        [':', '#'].some((sign) => `${key}:`.startsWith(actorNameOf(step) + sign));
+      const step = steps.find((candidate) => candidate.key === key) ?? steps.find(isOfTask);
+      if (step !== undefined) return step;
     }
-    return defaultMove(moves, execution);
+    return defaultStep(steps, execution);
   }
 }

@@ -13,17 +13,17 @@ import type { Property } from '../../../language/property/property.ts';
 import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
 import type { Execution } from '../execution.ts';
 import { BuiltInChecks, hangIn, openTransactionIn } from './built-in-checks.ts';
-import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
+import { ExecutionState, type PropertyEvidence } from './execution-view.ts';
 
 /** A violation, or a witness that is reached. */
-export interface DecidedProperty extends PropertyEvidence {
+export interface PropertyVerdict extends PropertyEvidence {
   readonly name: string;
   readonly kind: 'invariant' | 'reachable';
 }
 
 /** Compares the end of an execution with those of serial executions. */
 interface Comparison {
-  evaluate(execution: Execution, view: ExecutionView): PropertyEvidence | undefined;
+  evaluate(execution: Execution, view: ExecutionState): PropertyEvidence | undefined;
 }
 
 /** Evaluates the declared and the built-in properties in the executions of one search. */
@@ -44,11 +44,11 @@ export class PropertyEvaluator {
   async afterStep(
     execution: Execution,
     isUndecided: (name: string) => boolean,
-  ): Promise<readonly DecidedProperty[]> {
+  ): Promise<readonly PropertyVerdict[]> {
     const undecided = this.#properties.filter(({ name, atEnd }) => !atEnd && isUndecided(name));
     if (undecided.length === 0) return [];
-    const view = await ExecutionView.of(execution);
-    return undecided.flatMap((property): readonly DecidedProperty[] => {
+    const view = await ExecutionState.of(execution);
+    return undecided.flatMap((property): readonly PropertyVerdict[] => {
       const { name, kind } = property;
       const evidence = view.evaluate(property);
       if (evidence === undefined) return [];
@@ -63,13 +63,13 @@ export class PropertyEvaluator {
    * The violations of an execution in which nothing more can happen.
    * @param release lets the code of `atEnd` use the servers; `confine` keeps it to the test databases
    */
-  async atEnd(execution: Execution, release: () => void): Promise<readonly DecidedProperty[]> {
+  async atEnd(execution: Execution, release: () => void): Promise<readonly PropertyVerdict[]> {
     const hang = hangIn(execution);
     if (hang !== undefined) await execution.environment.quiescence.confirmHang('a task');
     const transaction = hang === undefined ? openTransactionIn(execution) : undefined;
-    const view = await ExecutionView.of(execution);
+    const view = await ExecutionState.of(execution);
     const reads = new Set<string>();
-    const declared: DecidedProperty[] = [];
+    const declared: PropertyVerdict[] = [];
     if (hang === undefined && transaction === undefined) {
       this.hasReachedEnd = true;
       // This comes first, because an `atEnd` may change the fakes.
@@ -79,7 +79,7 @@ export class PropertyEvaluator {
         const evaluate = () => view.evaluateAtEnd(property, reads);
         const evidence = property.serial
           ? serialViolation
-          : await execution.servers.confine(`atEnd "${property.name}"`, evaluate);
+          : await execution.servers.runSandboxed(`atEnd "${property.name}"`, evaluate);
         if (evidence) declared.push({ ...evidence, name: property.name, kind: 'invariant' });
       }
     }
@@ -93,11 +93,11 @@ export class PropertyEvaluator {
   }
 }
 
-const violation = (name: string, reason: string | undefined): readonly DecidedProperty[] =>
+const violation = (name: string, reason: string | undefined): readonly PropertyVerdict[] =>
   reason === undefined ? [] : [{ name, kind: 'invariant', reason }];
 
 function testsOf({ kind, predicate, atEnd }: Property<Subject>): readonly PropertyTest[] {
-  if (atEnd !== undefined || predicate.over !== 'state') return [];
+  if (atEnd !== undefined || predicate.type !== 'state') return [];
   const holds = (state: object) => predicate.holds(state, undefined) === true;
   return [{ kind: kind === 'reachable' ? 'witness' : 'safety', holds }];
 }

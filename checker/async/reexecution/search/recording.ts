@@ -11,8 +11,8 @@ import { detailsOf } from '../../servers/views.ts';
 import type { Execution } from '../execution.ts';
 import { explain } from '../explanation/explain.ts';
 import type { LoggedStep } from '../step-log.ts';
-import { ExecutionView } from './execution-view.ts';
-import type { DecidedProperty } from './property-evaluator.ts';
+import { ExecutionState } from './execution-view.ts';
+import type { PropertyVerdict } from './property-evaluator.ts';
 
 /** The steps of an execution up to some point. */
 export interface Recording {
@@ -31,7 +31,7 @@ export class StateRecorder {
   async note(execution: Execution): Promise<void> {
     const { servers, environment } = execution;
     const views = await servers.view();
-    const state = new ExecutionView(execution, views).serialise(undefined, this.#latest);
+    const state = new ExecutionState(execution, views).serialise(undefined, this.#latest);
     const unquoted = (name: string) => name.replaceAll('"', '');
     for (const [server, view] of Object.entries(views))
       for (const { id, primaryKey } of detailsOf(view).tables ?? [])
@@ -61,15 +61,15 @@ export class StateRecorder {
 /** The result of a decided property, with its trace. In a trace, `words` describes a step, and `focus` lists the tables to display. */
 export function resultOf(
   configuration: Configuration,
-  decision: DecidedProperty,
+  verdict: PropertyVerdict,
   { schedule, primaryKeys, ...recording }: Recording,
 ): PropertyResult {
-  const { name, kind, stack } = decision;
+  const { name, kind, stack } = verdict;
   const { lines } = recording;
   const path = dataWithoutPasswords(pathOf(recording));
   const annotations =
-    primaryKeys && dataWithoutPasswords(explain(path, lines, primaryKeys, decision));
-  const reason = withoutPasswords(annotations?.reason ?? decision.reason);
+    primaryKeys && dataWithoutPasswords(explain(path, lines, primaryKeys, verdict));
+  const reason = withoutPasswords(annotations?.reason ?? verdict.reason);
   const steps = path.steps.map(({ transition, state }, index): TraceStep => {
     const changed = changedSlots(path.steps[index - 1]?.state ?? path.initial, state);
     return { transition, changed, sent: [], ...annotations?.steps[index] };

@@ -1,5 +1,5 @@
 /**
- * Drives single executions for the search over schedules: it takes moves (scheduling decisions) until the end or a bound, and evaluates the
+ * Drives single executions for the search over schedules: it takes steps until the end or a bound, and evaluates the
  * properties along the way.
  */
 
@@ -10,10 +10,10 @@ import { ConnectionSharing } from '../connection-sharing.ts';
 import type { Execution } from '../execution.ts';
 import type { ExecutionMode } from '../execution-environment.ts';
 import { Origins } from '../explanation/origins.ts';
-import type { NamedMove } from '../move.ts';
+import type { NamedStep } from '../move.ts';
 import type { CheckSession } from '../session.ts';
 import { Divergence, type Policy, ReplayPolicy } from './policies.ts';
-import type { DecidedProperty, PropertyEvaluator } from './property-evaluator.ts';
+import type { PropertyEvaluator, PropertyVerdict } from './property-evaluator.ts';
 import { type Recording, StateRecorder } from './recording.ts';
 
 /** The options of one execution. */
@@ -23,10 +23,10 @@ interface RunOptions {
   /** Whether the state after each step is noted, for a trace. */
   readonly isRecorded: boolean;
   /** Whether the servers and the stacks are examined too, to explain a violation. */
-  readonly isExplained?: boolean;
+  readonly isAnnotated?: boolean;
   isUndecided(property: string): boolean;
-  /** Receives a decision about an open property, and returns whether the execution should end there. */
-  onDecision(decision: DecidedProperty, recording: Recording): boolean;
+  /** Receives a verdict about an open property, and returns whether the execution should end there. */
+  onVerdict(verdict: PropertyVerdict, recording: Recording): boolean;
 }
 
 /** How often a schedule is repeated before its differences count: a cache of a driver may have been cold, or the server may have chosen. */
@@ -56,12 +56,12 @@ export class Runner {
     this.#maxSteps = maxSteps;
   }
 
-  /** Runs one execution, and returns its moves, or how it has left its prefix. */
-  async run(options: RunOptions): Promise<readonly NamedMove[] | Divergence> {
-    const origins = options.isExplained && this.#session.hasServers ? new Origins() : undefined;
+  /** Runs one execution, and returns its steps, or how it has left its prefix. */
+  async run(options: RunOptions): Promise<readonly NamedStep[] | Divergence> {
+    const origins = options.isAnnotated && this.#session.hasServers ? new Origins() : undefined;
     const mode = { ...options.mode, isTraced: options.isRecorded, sharing: this.sharing, origins };
     let schedule: readonly string[] = [];
-    const moves = await this.#session.execute(mode, async (execution) => {
+    const steps = await this.#session.execute(mode, async (execution) => {
       schedule = execution.schedule;
       try {
         const drive = () => this.#drive(execution, options);
@@ -75,7 +75,7 @@ export class Runner {
       }
     });
     await this.#session.servers.learnSessionChanges(() => this.#repeat(schedule));
-    return moves;
+    return steps;
   }
 
   /** Runs the tasks to their end without evaluating anything. */
@@ -84,21 +84,21 @@ export class Runner {
     const mode = { isLogged: false, isSilent: true, sharing: this.sharing };
     return this.#session.execute(mode, async (execution) => {
       for (let remaining = schedule.length + this.#maxSteps; remaining > 0; remaining--) {
-        const move = policy.choose(execution.moves(), execution);
-        if (move === undefined) return;
-        await takeMove(move, execution);
+        const step = policy.choose(execution.steps(), execution);
+        if (step === undefined) return;
+        await takeStep(step, execution);
       }
     });
   }
 
-  async #drive(execution: Execution, options: RunOptions): Promise<readonly NamedMove[]> {
+  async #drive(execution: Execution, options: RunOptions): Promise<readonly NamedStep[]> {
     const { policy, isUndecided } = options;
     const recorder = new StateRecorder();
-    const path: NamedMove[] = [];
-    const stopsAt = (decisions: readonly DecidedProperty[]) =>
-      decisions.some(
+    const path: NamedStep[] = [];
+    const stopsAt = (verdicts: readonly PropertyVerdict[]) =>
+      verdicts.some(
         (item) =>
-          isUndecided(item.name) && options.onDecision(item, recorder.recordingOf(execution)),
+          isUndecided(item.name) && options.onVerdict(item, recorder.recordingOf(execution)),
       );
     for (;;) {
       if (options.isRecorded) await recorder.note(execution);
@@ -107,28 +107,28 @@ export class Runner {
         stopsAt(await this.#evaluator.afterStep(execution, isUndecided))
       )
         break;
-      const moves = execution.moves();
-      for (const item of execution.timerMoves.findings())
+      const steps = execution.steps();
+      for (const item of execution.timerSteps.findings())
         this.timerFindings.set(findingKey(item), item);
-      const move = policy.choose(moves, execution);
-      if (moves.length === 0)
+      const step = policy.choose(steps, execution);
+      if (steps.length === 0)
         stopsAt(await this.#evaluator.atEnd(execution, () => this.#session.release()));
-      if (move === undefined || this.#exceedsBound(move, execution)) break;
-      path.push(move);
-      await this.#take(move, execution);
+      if (step === undefined || this.#exceedsBound(step, execution)) break;
+      path.push(step);
+      await this.#take(step, execution);
     }
     if (execution.environment.rejection !== undefined) throw execution.environment.rejection;
     return path;
   }
 
-  async #take(move: NamedMove, execution: Execution): Promise<void> {
-    await takeMove(move, execution);
+  async #take(step: NamedStep, execution: Execution): Promise<void> {
+    await takeStep(step, execution);
     this.hasRequests ||= execution.observed.length > 0;
-    this.hasTimers ||= move.variant === 'timer';
+    this.hasTimers ||= step.tag === 'timer';
   }
 
   /** Steps of the clock count for all tasks that are still active. */
-  #exceedsBound({ actor }: NamedMove, { tasks, schedule }: Execution): boolean {
+  #exceedsBound({ actor }: NamedStep, { tasks, schedule }: Execution): boolean {
     const isTooLong = schedule.length >= this.#maxSteps * (tasks.length + 1);
     const exceeding = isTooLong
       ? tasks.filter(({ isActive }) => isActive)
@@ -140,11 +140,11 @@ export class Runner {
   }
 }
 
-/** Takes a move so that the supervisor of the command can name a task whose code never yields. */
-export async function takeMove(move: NamedMove, execution: Execution): Promise<void> {
-  const outer = beginCall(`Task ${(move.actor?.task ?? execution.lastTask)?.name}`);
+/** Takes a step so that the supervisor of the command can name a task whose code never yields. */
+export async function takeStep(step: NamedStep, execution: Execution): Promise<void> {
+  const outer = beginCall(`Task ${(step.actor?.task ?? execution.lastTask)?.name}`);
   try {
-    await execution.take(move);
+    await execution.take(step);
   } finally {
     endCall(outer);
   }

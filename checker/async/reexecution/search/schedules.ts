@@ -1,13 +1,13 @@
 /**
- * The work list of the search over schedules. Each entry is a prefix of moves (scheduling decisions) that no execution has tried yet. A
- * `shape` is a description without values, which is equal in every repetition.
+ * The work list of the search over schedules. Each entry is a prefix of steps that no execution has tried yet. A
+ * `label` is a description without values, which is equal in every repetition.
  */
 
 import { sumOf } from '../../../language/collections.ts';
 import type { Execution } from '../execution.ts';
-import { isNonFault, type NamedMove, nameOf, ownerOf } from '../move.ts';
+import { actorNameOf, isNonFault, type NamedStep, nameOf } from '../move.ts';
 
-/** A move at one point of an execution. With the choices before it, it is the beginning of a schedule. */
+/** A step at one point of an execution. With the choices before it, it is the beginning of a schedule. */
 export interface Choice {
   readonly previous: Choice | undefined;
   readonly key: string;
@@ -18,7 +18,7 @@ export interface Choice {
   readonly cost: number;
   /** The signatures that the server's own choices have led to after it. */
   serverChoices?: Set<string>;
-  /** The key of the move that delays its response (a deferral). That move is dormant: it is not queued until `wake` is called. */
+  /** The key of the step that delays its response (a deferral). That step is dormant: it is not queued until `wake` is called. */
   dormant?: string | undefined;
 }
 
@@ -28,18 +28,18 @@ export function pathTo(last: Choice | undefined): readonly Choice[] {
   return path.reverse();
 }
 
-/** Describes the last responses and the possible moves, one line each. A repetition of the same prefix must produce the same signature. */
-export const signatureOf = ({ observed }: Execution, moves: readonly NamedMove[]): string =>
+/** Describes the last responses and the possible steps, one line each. A repetition of the same prefix must produce the same signature. */
+export const signatureOf = ({ observed }: Execution, steps: readonly NamedStep[]): string =>
   [
     `the last step gave ${observed.join(', ') || 'no response'}`,
-    ...moves.flatMap(({ key, shape, delays }) =>
-      delays ? [] : `${key} is at ${shape || 'this point'}`,
+    ...steps.flatMap(({ key, label, delayedStep }) =>
+      delayedStep ? [] : `${key} is at ${label || 'this point'}`,
     ),
   ].join('\n');
 
 /** The schedules that are still to be tried, as in iterative context bounding: all with fewer preemptions and faults come first. */
 export class Schedules {
-  /** How many moves the preemption bound has pruned. */
+  /** How many steps the preemption bound has pruned. */
   pruned = 0;
   readonly #bound: number;
   /** By cost. Undefined stands for the first schedule, which has no prefix. */
@@ -67,25 +67,25 @@ export class Schedules {
     return first;
   }
 
-  /** At a point that no execution has reached: returns the move that costs nothing, and queues all others. */
+  /** At a point that no execution has reached: returns the step that costs nothing, and queues all others. */
   branch(
     previous: Choice | undefined,
     signature: string,
     execution: Execution,
-    moves: readonly NamedMove[],
+    steps: readonly NamedStep[],
   ): Choice | undefined {
-    const candidates = withoutRedundant(moves);
-    const free = freeMoves(candidates, execution);
+    const candidates = withoutRedundant(steps);
+    const free = freeSteps(candidates, execution);
     let first: Choice | undefined;
-    for (const move of candidates) {
-      if (move.delays) continue;
-      const isPreemption = isNonFault(move) && !free.includes(move);
+    for (const step of candidates) {
+      if (step.delayedStep) continue;
+      const isPreemption = isNonFault(step) && !free.includes(step);
       const preemptions = (previous?.preemptions ?? 0) + Number(isPreemption);
-      const cost = (previous?.cost ?? 0) + Number(!free.includes(move));
-      const dormant = moves.find(({ delays }) => delays === move)?.key;
-      const choice = { previous, key: move.key, signature, preemptions, cost, dormant };
+      const cost = (previous?.cost ?? 0) + Number(!free.includes(step));
+      const dormant = steps.find(({ delayedStep }) => delayedStep === step)?.key;
+      const choice = { previous, key: step.key, signature, preemptions, cost, dormant };
       if (preemptions > this.#bound) this.pruned++;
-      else if (move === free[0]) first = choice;
+      else if (step === free[0]) first = choice;
       else this.#queue(choice);
     }
     return first;
@@ -108,29 +108,30 @@ export class Schedules {
   }
 }
 
-/** A deferral that ends at once equals the direct move, which is tried anyway. */
-const withoutRedundant = (moves: readonly NamedMove[]): readonly NamedMove[] =>
-  moves.some((move) => isNonFault(move) && !move.endsDeferral)
-    ? moves.filter(({ endsDeferral }) => !endsDeferral)
-    : moves;
+/** A deferral that ends at once equals the direct step, which is tried anyway. */
+const withoutRedundant = (steps: readonly NamedStep[]): readonly NamedStep[] =>
+  steps.some((step) => isNonFault(step) && !step.endsDeferral)
+    ? steps.filter(({ endsDeferral }) => !endsDeferral)
+    : steps;
 
 /**
- * The moves that cost no preemption. The running actor (task or request) continues with its oldest move for as long as it can, and then any
+ * The steps that cost no preemption. The running actor (task or request) continues with its oldest step for as long as it can, and then any
  * other may.
  */
-function freeMoves(moves: readonly NamedMove[], { current }: Execution): readonly NamedMove[] {
-  const oldest = new Map<string, NamedMove>();
-  for (const move of moves)
-    if (move.kind === 'progress' && !oldest.has(ownerOf(move))) oldest.set(ownerOf(move), move);
-  const currentMove = current && oldest.get(nameOf(current));
+function freeSteps(steps: readonly NamedStep[], { current }: Execution): readonly NamedStep[] {
+  const oldest = new Map<string, NamedStep>();
+  for (const step of steps)
+    if (step.kind === 'progress' && !oldest.has(actorNameOf(step)))
+      oldest.set(actorNameOf(step), step);
+  const currentStep = current && oldest.get(nameOf(current));
   return [
-    ...moves.filter(({ kind }) => kind === 'choice'),
-    ...(currentMove ? [currentMove] : oldest.values()),
+    ...steps.filter(({ kind }) => kind === 'choice'),
+    ...(currentStep ? [currentStep] : oldest.values()),
   ];
 }
 
-/** The move that an execution takes unless its schedule says otherwise. */
-export const defaultMove = (
-  moves: readonly NamedMove[],
+/** The step that an execution takes unless its schedule says otherwise. */
+export const defaultStep = (
+  steps: readonly NamedStep[],
   execution: Execution,
-): NamedMove | undefined => freeMoves(withoutRedundant(moves), execution)[0];
+): NamedStep | undefined => freeSteps(withoutRedundant(steps), execution)[0];

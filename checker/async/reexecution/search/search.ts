@@ -1,6 +1,6 @@
 /**
  * The main loop for real servers and live fakes: a stateless search that runs the code once for each schedule, fewest preemptions first,
- * and confirms each violation by repeating it. A move is one scheduling decision.
+ * and confirms each violation by repeating it. A step is one scheduling decision.
  */
 
 import { addCount } from '../../../language/collections.ts';
@@ -12,19 +12,19 @@ import { isInterrupted, noteProgress } from '../../../search/engine/limits/runni
 import { startStopwatch } from '../../../search/engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions, Stop } from '../../../search/engine/result.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
-import type { NamedMove } from '../move.ts';
+import type { NamedStep } from '../move.ts';
 import type { CheckSession } from '../session.ts';
 import { UserRandomChoices } from '../user-random-choices.ts';
 import { Divergence, PrefixPolicy, ReplayPolicy } from './policies.ts';
-import { type DecidedProperty, PropertyEvaluator } from './property-evaluator.ts';
+import { PropertyEvaluator, type PropertyVerdict } from './property-evaluator.ts';
 import { type Recording, resultOf } from './recording.ts';
 import { ATTEMPTS, notRepeatable, Runner } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
 import { SerialOutcomes } from './serial.ts';
 
-/** A decision whose execution has not been repeated yet. */
+/** A verdict whose execution has not been repeated yet. */
 interface Candidate {
-  readonly decision: DecidedProperty;
+  readonly verdict: PropertyVerdict;
   readonly last: Choice | undefined;
   readonly recording: Recording;
 }
@@ -109,18 +109,18 @@ export class ScheduleSearch {
     await this.#collectSerialOutcomes(startStopwatch());
     if (this.stopped !== undefined) return;
     for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isOver; attempt++) {
-      const moves = await this.runner.run({
+      const steps = await this.runner.run({
         policy: new ReplayPolicy(schedule),
         isRecorded: true,
         isUndecided: this.#isUndecided,
         mode: { isLogged: true, isSilent: attempt > 0 },
-        isExplained: true,
-        onDecision: (decision, recording) => {
-          this.#decide(decision, recording);
-          return this.#endsSearch(decision.name);
+        isAnnotated: true,
+        onVerdict: (verdict, recording) => {
+          this.#record(verdict, recording);
+          return this.#endsSearch(verdict.name);
         },
       });
-      if (attempt === 0 && !(moves instanceof Divergence)) this.#count(moves);
+      if (attempt === 0 && !(steps instanceof Divergence)) this.#count(steps);
     }
   }
 
@@ -139,9 +139,9 @@ export class ScheduleSearch {
       isRecorded: true,
       isUndecided: this.#endsSearch,
       mode: { isLogged: true, isSilent: true },
-      onDecision: (decision, recording) => {
+      onVerdict: (verdict, recording) => {
         this.executions++;
-        this.#decide(decision, recording);
+        this.#record(verdict, recording);
         return true;
       },
     });
@@ -151,67 +151,67 @@ export class ScheduleSearch {
     for (let attempt = 1; !this.isOver; attempt++) {
       const policy = new PrefixPolicy(prefix, this.schedules);
       const candidates = new Map<string, Candidate>();
-      const moves = await this.runner.run({
+      const steps = await this.runner.run({
         policy,
         isRecorded: false,
         isUndecided: (name) => this.#isUndecided(name) && !candidates.has(name),
         mode: { isLogged: this.#hasServers, isSilent: true, choices: this.choices },
-        onDecision: (decision, recording) => {
-          candidates.set(decision.name, { decision, recording, last: policy.last });
-          const isWanted = (this.#configuration.violates ?? decision.name) === decision.name;
-          return decision.kind === 'invariant' && isWanted && !this.#options.keepGoing;
+        onVerdict: (verdict, recording) => {
+          candidates.set(verdict.name, { verdict, recording, last: policy.last });
+          const isWanted = (this.#configuration.violates ?? verdict.name) === verdict.name;
+          return verdict.kind === 'invariant' && isWanted && !this.#options.keepGoing;
         },
       });
       for (const candidate of candidates.values()) await this.#confirm(candidate, candidates);
-      if (moves instanceof Divergence) {
+      if (steps instanceof Divergence) {
         if (attempt < ATTEMPTS) continue;
-        if (moves.isByServer) return;
-        throw notRepeatable(moves.message);
+        if (steps.isByServer) return;
+        throw notRepeatable(steps.message);
       }
-      this.#count(moves);
+      this.#count(steps);
       if (!policy.hasLeftPrefix) return;
     }
   }
 
   /** Repeats the execution that has decided a property, and this time records its states. */
   async #confirm(
-    { decision, last, recording }: Candidate,
+    { verdict, last, recording }: Candidate,
     candidates: ReadonlyMap<string, Candidate>,
   ) {
-    const { name } = decision;
-    if ([...candidates.keys()].some(this.#endsSearch)) return this.#decide(decision, recording);
+    const { name } = verdict;
+    if ([...candidates.keys()].some(this.#endsSearch)) return this.#record(verdict, recording);
     for (let attempt = 1; !this.results.has(name); attempt++) {
-      const moves = await this.runner.run({
+      const steps = await this.runner.run({
         policy: new PrefixPolicy(last),
         isRecorded: true,
         mode: { isLogged: true, isSilent: true },
-        isExplained: decision.kind !== 'reachable',
+        isAnnotated: verdict.kind !== 'reachable',
         isUndecided: (other) =>
-          other === name || (decision.hasThrown === true && this.#isUndecided(other)),
-        onDecision: (repeated, recorded) => {
-          if (repeated.name === name) this.#decide(repeated, recorded);
+          other === name || (verdict.hasThrown === true && this.#isUndecided(other)),
+        onVerdict: (repeated, recorded) => {
+          if (repeated.name === name) this.#record(repeated, recorded);
           return repeated.name === name;
         },
       });
-      const isByServer = moves instanceof Divergence && moves.isByServer;
+      const isByServer = steps instanceof Divergence && steps.isByServer;
       if (this.results.has(name) || attempt < (isByServer ? ATTEMPTS_WITH_SERVER : ATTEMPTS))
         continue;
-      if (isByServer) return this.#decide(decision, recording);
-      throw moves instanceof Divergence ? notRepeatable(moves.message) : notConfirmed(decision);
+      if (isByServer) return this.#record(verdict, recording);
+      throw steps instanceof Divergence ? notRepeatable(steps.message) : notConfirmed(verdict);
     }
   }
 
   readonly #isUndecided = (name: string): boolean => !this.results.has(name);
 
-  #decide(decision: DecidedProperty, recording: Recording): void {
-    this.results.set(decision.name, resultOf(this.#configuration, decision, recording));
+  #record(verdict: PropertyVerdict, recording: Recording): void {
+    this.results.set(verdict.name, resultOf(this.#configuration, verdict, recording));
   }
 
-  #count(moves: readonly NamedMove[]): void {
+  #count(steps: readonly NamedStep[]): void {
     this.executions++;
-    this.steps += moves.length;
-    this.depth = Math.max(this.depth, moves.length);
-    for (const { budget } of moves) if (budget !== undefined) addCount(this.faults, budget);
+    this.steps += steps.length;
+    this.depth = Math.max(this.depth, steps.length);
+    for (const { budget } of steps) if (budget !== undefined) addCount(this.faults, budget);
   }
 
   #limitAfter(seconds: number): Stop | undefined {
@@ -236,7 +236,7 @@ export class ScheduleSearch {
   }
 }
 
-const notConfirmed = ({ name, kind, reason }: DecidedProperty): ModelError =>
+const notConfirmed = ({ name, kind, reason }: PropertyVerdict): ModelError =>
   notRepeatable(
     `"${name}" was ${kind === 'reachable' ? 'reached' : 'violated'} (${reason}), but not in the repetition.`,
   );

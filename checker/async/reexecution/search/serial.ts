@@ -1,5 +1,5 @@
 /**
- * Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. A move is
+ * Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. A step is
  * one scheduling decision.
  */
 
@@ -8,14 +8,14 @@ import { type Json, stringifyJson } from '../../../language/values/canonical.ts'
 import { sleep } from '../../servers/waiting.ts';
 import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import type { Execution } from '../execution.ts';
-import { isBeginning, ownerOf } from '../move.ts';
+import { actorNameOf, isBeginning } from '../move.ts';
 import { withKeyMetadata } from '../serialise.ts';
 import type { CheckSession } from '../session.ts';
 import { hangIn } from './built-in-checks.ts';
-import { ExecutionView, type PropertyEvidence } from './execution-view.ts';
+import { ExecutionState, type PropertyEvidence } from './execution-view.ts';
 import { differences, differencesText, type FinalData, Mask } from './final-data.ts';
 import { Divergence, type Policy, PrefixPolicy, ReplayPolicy } from './policies.ts';
-import { ATTEMPTS, notRepeatable, takeMove } from './runner.ts';
+import { ATTEMPTS, notRepeatable, takeStep } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
 
 /** The outcome after some of the tasks have run one after another. */
@@ -99,7 +99,7 @@ export class SerialOutcomes {
   }
 
   /** Returns why the end of an execution is not serializable. */
-  evaluate(execution: Execution, view: ExecutionView): PropertyEvidence | undefined {
+  evaluate(execution: Execution, view: ExecutionState): PropertyEvidence | undefined {
     const actual = this.#mask.apply(outcomeOf(execution, view));
     if (this.#serialOutcomes.has(stringifyJson(actual))) return undefined;
     const names = (json: Json) => Object.keys(Object(json)).sort().join();
@@ -125,10 +125,10 @@ export class SerialOutcomes {
       }
   }
 
-  #run(policy: Policy, isVaried: boolean): Promise<SerialExecution> {
-    const mode = { isLogged: false, isSilent: true, isSerial: true, isVaried };
+  #run(policy: Policy, isPerturbed: boolean): Promise<SerialExecution> {
+    const mode = { isLogged: false, isSilent: true, isSerial: true, isPerturbed };
     return this.#session.execute(mode, async (execution) => {
-      if (isVaried) await execution.servers.advanceSequences();
+      if (isPerturbed) await execution.servers.advanceSequences();
       return this.#drive(execution, policy);
     });
   }
@@ -139,17 +139,17 @@ export class SerialOutcomes {
     const order: string[] = [];
     const prefixes: SerialPrefix[] = [];
     while (schedule.length < this.#settings.maxSteps * (tasks.length + 1)) {
-      const moves = execution.moves();
-      const move = policy.choose(moves, execution);
-      if (move === undefined && hangIn(execution) !== undefined) break;
-      if (move === undefined || isBeginning(move)) {
-        const view = await ExecutionView.of(execution);
+      const steps = execution.steps();
+      const step = policy.choose(steps, execution);
+      if (step === undefined && hangIn(execution) !== undefined) break;
+      if (step === undefined || isBeginning(step)) {
+        const view = await ExecutionState.of(execution);
         this.#rejectUnknown(Object.keys(view.view));
         prefixes.push({ order: [...order], outcome: outcomeOf(execution, view) });
-        if (move === undefined) return { schedule, prefixes };
-        order.push(ownerOf(move));
+        if (step === undefined) return { schedule, prefixes };
+        order.push(actorNameOf(step));
       }
-      await takeMove(move, execution);
+      await takeStep(step, execution);
     }
     throw new ModelError(
       `serializable runs the tasks one after another, but in the order ${order.join(', ')}, the last one does not end. If tasks wait for each other, use atEnd instead.`,
@@ -168,7 +168,7 @@ export class SerialOutcomes {
 }
 
 /** A task that has failed is absent, like one that has not run. */
-function outcomeOf({ tasks }: Execution, view: ExecutionView): FinalData {
+function outcomeOf({ tasks }: Execution, view: ExecutionState): FinalData {
   const world = Object.keys(view.view).filter((name) => !tasks.some((task) => task.name === name));
   const results = tasks.flatMap(({ name, succeeded }) =>
     succeeded.map(([call]) => {

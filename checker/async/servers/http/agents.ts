@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { wrapMethod } from '../../runtime/patch.ts';
 import type { LiveHooks } from '../../runtime/runtime.ts';
-import { isOwnServer } from '../own-servers.ts';
+import { isLocalServer } from '../own-servers.ts';
 import { memorySockets } from './memory-socket.ts';
 
 /**
@@ -14,7 +14,7 @@ export function redirectAgents(): void {
     wrapMethod(Agent.prototype, 'createConnection', ({ live }, { self, args, original }) => {
       const { host, port, socketPath, timeout } = Object(args[0]);
       const origin = `${scheme}://${String(host).includes(':') ? `[${host}]` : host}:${port}`;
-      if (live === undefined || socketPath || isOwnServer(origin)) return original(...args);
+      if (live === undefined || socketPath || isLocalServer(origin)) return original(...args);
       // The default agent has a timeout only to close idle connections.
       return connectToFake(origin, live).setTimeout(self === globalAgent ? 0 : (timeout ?? 0));
     });

@@ -1,6 +1,6 @@
 /**
  * Groups the PostgreSQL wire messages of an intercepted connection into whole requests and responses, and tracks the session's protocol
- * state, so that each statement can be one step of the search. A request's `shape` is its SQL without values.
+ * state, so that each statement can be one step of the search. A request's `signature` is its SQL without values.
  */
 
 import type { Codec, CodecListener, WireRequest } from '../wire.ts';
@@ -46,7 +46,7 @@ export class PostgresCodec implements Codec<PostgresRequest> {
   /** `I` outside a transaction, `T` inside one, and `E` inside one that has failed. */
   status = 'I';
   /** Whether the client has prepared a statement and is about to run it. The two form one step, as they do once it is cached. */
-  isHalfway = false;
+  awaitsExecute = false;
   /** Whether the server waits for a Sync, which ends an implicit transaction. */
   needsSync = false;
   /** The prepared statements by name. */
@@ -89,15 +89,15 @@ export class PostgresCodec implements Codec<PostgresRequest> {
     const descriptions = statements.map(({ source, values }) =>
       analyzeSql(source).text.replace(/\$(\d+)/g, (whole, number) => values[number - 1] ?? whole),
     );
-    const { shape, kind, forbidden } = sql;
+    const { signature, kind, forbidden } = sql;
     const types = messages.map(({ type }) => type).join('');
     const text = descriptions.join('; ');
-    return { bytes: bytesOf(messages), types, sql, source, text, shape, kind, forbidden };
+    return { bytes: bytesOf(messages), types, sql, source, text, signature, kind, forbidden };
   }
 
   expect({ types, sql }: PostgresRequest): void {
     this.#expected = [...types].flatMap((type) => LAST_OF_RESPONSE[type] ?? []);
-    this.isHalfway = types.includes('P') && !types.includes('E');
+    this.awaitsExecute = types.includes('P') && !types.includes('E');
     this.needsSync = types.endsWith('H');
     this.#onSent(sql);
   }
@@ -153,7 +153,7 @@ export class PostgresCodec implements Codec<PostgresRequest> {
     }
     if (type === 'E') {
       // After an error the server skips everything up to the next Sync, or ends a login.
-      this.isHalfway = false;
+      this.awaitsExecute = false;
       this.#expected = this.#expected.filter((last) => last === 'Z');
     }
     const continues = type === 'R' && AUTHENTICATION_CONTINUES.includes(body.readInt32BE(0));

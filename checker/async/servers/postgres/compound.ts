@@ -1,6 +1,6 @@
 /**
  * Recognizes PostgreSQL requests that run several statements. A real server would interleave these with other sessions, so Holds splits off
- * a final `COMMIT`, or warns that it explored them as one step. A request's `shape` is its SQL without values, and `seen` is what a finding
+ * a final `COMMIT`, or warns that it explored them as one step. A request's `signature` is its SQL without values, and `seen` is what a finding
  * observed.
  */
 
@@ -16,18 +16,23 @@ import { DEFERRABLE, type SqlDependencies } from './statement-dependencies.ts';
  * Whether a request is a `CALL` or a `DO` that behaves the same inside a transaction block.
  * @param source the request and the definitions that it may run
  */
-export const isRoutineWithoutCommit = ({ shape }: PostgresRequest, source: string): boolean =>
-  /^(call|do) [^;]*$/.test(shape) &&
-  (shape.startsWith('do') || source.includes('create or replace procedure')) &&
+export const isRoutineWithoutCommit = ({ signature }: PostgresRequest, source: string): boolean =>
+  /^(call|do) [^;]*$/.test(signature) &&
+  (signature.startsWith('do') || source.includes('create or replace procedure')) &&
   !/commit|rollback|language c\b/.test(source);
 
 /** Splits the `COMMIT` off a simple query that ends a transaction. `body` also lacks its `BEGIN`. */
-export function splitOffCommit({ types, bytes, shape }: PostgresRequest, isInTransaction: boolean) {
-  const [, begin, rest] = /^((?:begin|start)\b[^;]*; )?(.+); (?:commit|end)$/.exec(shape) ?? [];
+export function splitOffCommit(
+  { types, bytes, signature }: PostgresRequest,
+  isInTransaction: boolean,
+) {
+  const [, begin, rest] = /^((?:begin|start)\b[^;]*; )?(.+); (?:commit|end)$/.exec(signature) ?? [];
   if (types !== 'Q' || rest === undefined || !(begin || isInTransaction)) return undefined;
   const head = bytes.toString('utf8', 5, bytes.length - 1).replace(/;\s*(commit|end)[\s;]*$/i, '');
   const body = analyzeSql(rest);
-  return body.fitsInTransaction && analyzeSql(head).shape !== shape ? { head, body } : undefined;
+  return body.fitsInTransaction && analyzeSql(head).signature !== signature
+    ? { head, body }
+    : undefined;
 }
 
 /** The command tags of statements whose order relative to other sessions does not matter. */
@@ -39,7 +44,7 @@ const COMMUTING_TAG =
  * @param canDeferCommit whether a `COMMIT` at its end is explored as a step of its own
  */
 export function compoundRequestWarning(
-  { text, shape, sql }: PostgresRequest,
+  { text, signature, sql }: PostgresRequest,
   response: WireResponse,
   dependencies: SqlDependencies,
   canDeferCommit: () => boolean,
@@ -47,13 +52,13 @@ export function compoundRequestWarning(
   if (sql.writes && dependencies.sourceOf(sql).includes(DEFERRABLE))
     return {
       code: 'compound-request',
-      subject: truncateLine(shape, 60),
+      subject: truncateLine(signature, 60),
       seen: `"${truncateLine(text, 110)}" may fire a deferred trigger, which was explored as one step with the commit.`,
       why: 'On a real server, other sessions can commit between the trigger and the commit.',
       remedy: 'Make the trigger NOT DEFERRABLE. If it takes a lock, accept this warning.',
     };
   const callsFunction = dependencies.callsCompoundFunction(sql);
-  if (!callsFunction && !/;|^(call|do) /.test(shape)) return undefined;
+  if (!callsFunction && !/;|^(call|do) /.test(signature)) return undefined;
   const tags = parseMessages(response.bytes).flatMap(({ type, body }) =>
     type === 'C' ? body.toString('utf8', 0, body.length - 1) : type === 'E' ? 'ERROR' : [],
   );
@@ -63,7 +68,7 @@ export function compoundRequestWarning(
   if (!isRoutine && steps.length < 2 && (!commitsWrite || canDeferCommit())) return undefined;
   return {
     code: 'compound-request',
-    subject: truncateLine(shape, 60),
+    subject: truncateLine(signature, 60),
     seen: `"${truncateLine(text, 110)}" ${isRoutine ? 'may run' : 'runs'} several statements, but was explored as one step.`,
     why: 'On a real server, other sessions can act between those statements.',
     remedy:

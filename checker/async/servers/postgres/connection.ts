@@ -1,12 +1,12 @@
 /**
- * The PostgreSQL side of an intercepted (tapped) connection: commits that are deferred to a step of their own, virtual timeouts, injected
- * errors, and the reset of the session after an execution. A response's `shape` is its command tag or error code, `isHalfway` means that a
- * statement is prepared but not yet run, and `confinement.reject` ends the check with an error.
+ * The PostgreSQL side of an proxied connection: commits that are deferred to a step of their own, virtual timeouts, injected
+ * errors, and the reset of the session after an execution. A response's `signature` is its command tag or error code, `awaitsExecute` means that a
+ * statement is prepared but not yet run, and `sandbox.reject` ends the check with an error.
  */
 
 import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
-import { type Tap, TappedConnection } from '../connection.ts';
+import { ProxiedConnection, type ProxyState } from '../connection.ts';
 import type { TaskRef } from '../contract.ts';
 import { inheritedSettingWarning } from '../sessions/findings.ts';
 import type { Endpoint } from '../url.ts';
@@ -72,11 +72,11 @@ interface Deferral {
   readonly isSplit?: boolean;
 }
 
-export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
+export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
   Task,
   PostgresRequest
 > {
-  /** A connection to another database is never tapped. */
+  /** A connection to another database is never proxied. */
   readonly isInWorld = true;
   readonly codec: PostgresCodec;
   readonly timeouts = new SessionTimeouts((sql) => this.channel.inject(this.#query(sql)));
@@ -84,12 +84,12 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   #deferral: Deferral | undefined;
   readonly #session: PostgresSession;
 
-  constructor(socket: Socket, isNew: boolean, tap: Tap<Task>, backends: Backends) {
+  constructor(socket: Socket, isNew: boolean, proxy: ProxyState<Task>, backends: Backends) {
     const codec = new PostgresCodec(isNew, (sql) => this.#noteSent(sql));
-    super(socket, codec, tap);
+    super(socket, codec, proxy);
     this.codec = codec;
     this.#backends = backends;
-    this.#session = new PostgresSession((sql) => this.#run(sql), tap.sessionChanges);
+    this.#session = new PostgresSession((sql) => this.#run(sql), proxy.sessionChanges);
   }
 
   get server(): string {
@@ -109,7 +109,7 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   }
 
   get #isIdle(): boolean {
-    return !this.isInTransaction && !this.codec.isHalfway && !this.codec.needsSync;
+    return !this.isInTransaction && !this.codec.awaitsExecute && !this.codec.needsSync;
   }
 
   get canDeferCommit(): boolean {
@@ -148,7 +148,8 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   }
 
   async adopt(): Promise<boolean> {
-    const matches = ({ bytes, shape }: WireResponse) => bytes.includes(MARK) || shape === '25P02';
+    const matches = ({ bytes, signature }: WireResponse) =>
+      bytes.includes(MARK) || signature === '25P02';
     const response = await this.channel.inject(this.#query(SESSION), matches);
     const session: Session | null = JSON.parse(
       (response && firstValue(parseMessages(response.bytes))) ?? 'null',
@@ -174,7 +175,7 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
 
   async rollBack(): Promise<void> {
     this.#deferral = undefined;
-    this.codec.isHalfway = false;
+    this.codec.awaitsExecute = false;
     // A Sync alone would commit the implicit transaction, so an error aborts it first.
     if (this.codec.needsSync)
       await this.channel.inject(
@@ -213,8 +214,11 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
   }
 
   /** Class 28 is "invalid authorization specification". */
-  protected loginErrorIn({ types }: PostgresRequest, { shape }: WireResponse): string | undefined {
-    return types === 'p' && shape.startsWith('28') ? `error ${shape}` : undefined;
+  protected loginErrorIn(
+    { types }: PostgresRequest,
+    { signature }: WireResponse,
+  ): string | undefined {
+    return types === 'p' && signature.startsWith('28') ? `error ${signature}` : undefined;
   }
 
   protected async prepare(request: PostgresRequest, deferCommit: boolean) {
@@ -235,15 +239,15 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
 
   protected override rewrite(request: PostgresRequest): PostgresRequest {
     const { dependencies } = this.#backends;
-    dependencies.note(request.sql, this.tap.clock);
-    this.timeouts.noteSent(dependencies.sourceOf(request.sql), this.tap.clock.elapsed);
+    dependencies.note(request.sql, this.proxy.clock);
+    this.timeouts.noteSent(dependencies.sourceOf(request.sql), this.proxy.clock.elapsed);
     this.#session.noteSent(request, this.#mayChangeSession(request.sql));
     return request;
   }
 
   protected override translate(response: WireResponse): WireResponse {
-    if (response.shape === TOO_MANY_CONNECTIONS)
-      this.tap.confinement.reject(
+    if (response.signature === TOO_MANY_CONNECTIONS)
+      this.proxy.sandbox.reject(
         `${this.server} has too many clients, and rejects another connection. Close the clients that a task creates, or raise max_connections.`,
       );
     const { request } = this.inFlight ?? {};
@@ -268,18 +272,18 @@ export class PostgresConnection<Task extends TaskRef> extends TappedConnection<
     }
     if (messages.at(-1)?.type !== 'Z') return response;
     const beforeStatus = messages.slice(0, -1);
-    if (this.codec.isHalfway) return toWireResponse([...beforeStatus, message('Z', 'I')]);
+    if (this.codec.awaitsExecute) return toWireResponse([...beforeStatus, message('Z', 'I')]);
     deferral.withheld = beforeStatus;
     if (this.codec.status !== 'T') return response;
     return { ...response, text: [response.text, 'not yet committed'].filter(Boolean).join(', ') };
   }
 
-  protected override get isFirstHalf(): boolean {
-    return this.codec.isHalfway;
+  protected override get isPreparing(): boolean {
+    return this.codec.awaitsExecute;
   }
 
-  protected override isSecondHalf({ types }: PostgresRequest): boolean {
-    return this.codec.isHalfway && types.includes('E') && !types.includes('P');
+  protected override executesPrepared({ types }: PostgresRequest): boolean {
+    return this.codec.awaitsExecute && types.includes('E') && !types.includes('P');
   }
 
   protected cancel(): Promise<unknown> {

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { ModelError } from '../../../language/errors.ts';
 import { withAdvice } from '../backup-file.ts';
-import type { Tap } from '../connection.ts';
+import type { ProxyState } from '../connection.ts';
 import type { TaskRef } from '../contract.ts';
 import type { ServerDatabase } from '../database.ts';
 import { withoutPasswords } from '../passwords.ts';
@@ -18,7 +18,7 @@ import {
 import { PostgresClient } from './client.ts';
 import { type Backends, PostgresConnection } from './connection.ts';
 import { queryFootprint } from './footprint.ts';
-import * as guards from './guards.ts';
+import * as preflight from './guards.ts';
 import { watchUnsaved } from './inventory.ts';
 import { awaitedLock, PREPARE_WAITS, queryLockWaits } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
@@ -31,14 +31,14 @@ const MAX_LISTED_OBJECTS = 8;
 
 /**
  * A real PostgreSQL database in the world of a check. Holds waits for exclusive use (its turn), verifies that it is for tests (`guards`),
- * saves it, intercepts (taps) its connections, restores it between executions, and queries it for lock waits. The user's `reset` may reach
- * only the world's servers (`confinement`).
+ * saves it, intercepts its connections, restores it between executions, and queries it for lock waits. The user's `reset` may reach
+ * only the world's servers (`sandbox`).
  */
 export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Task>, Backends {
   readonly name: string;
   readonly endpoint: Endpoint;
   readonly dependencies = new SqlDependencies();
-  readonly #tap: Tap<Task>;
+  readonly #proxy: ProxyState<Task>;
   readonly #reset: (() => unknown) | undefined;
   #connections: readonly PostgresConnection<Task>[] = [];
   #controlClient: PostgresClient | undefined;
@@ -49,11 +49,11 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
   #relations: string | undefined;
   #mayHaveOtherSchema = false;
 
-  constructor(name: string, endpoint: Endpoint, tap: Tap<Task>, reset?: () => unknown) {
-    guards.requireTestName(endpoint, endpoint.database);
+  constructor(name: string, endpoint: Endpoint, proxy: ProxyState<Task>, reset?: () => unknown) {
+    preflight.requireTestName(endpoint, endpoint.database);
     this.name = name;
     this.endpoint = endpoint;
-    this.#tap = tap;
+    this.#proxy = proxy;
     this.#reset = reset;
   }
 
@@ -78,21 +78,21 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
 
   async connect(): Promise<void> {
     await this.#client.logIn();
-    await guards.requireSuitableServer(this.#client, this.endpoint);
+    await preflight.requireSuitableServer(this.#client, this.endpoint);
   }
 
-  announce(): Promise<void> {
-    return guards.announce(this.#client, this.#pids());
+  registerConnections(): Promise<void> {
+    return preflight.registerConnections(this.#client, this.#pids());
   }
 
-  awaitTurn(signal?: AbortSignal): Promise<void> {
-    return guards.awaitTurn(this.#client, this.endpoint, signal);
+  acquireLock(signal?: AbortSignal): Promise<void> {
+    return preflight.acquireLock(this.#client, this.endpoint, signal);
   }
 
   async requireDisposable(signal?: AbortSignal): Promise<void> {
-    await guards.requireNoOtherClients(this.#client, this.endpoint, this.#pids, signal);
-    if (this.#reset === undefined) await guards.requireRights(this.#client, this.endpoint);
-    await guards.requireFewRows(this.#client, this.endpoint);
+    await preflight.requireNoOtherClients(this.#client, this.endpoint, this.#pids, signal);
+    if (this.#reset === undefined) await preflight.requireRights(this.#client, this.endpoint);
+    await preflight.requireFewRows(this.#client, this.endpoint);
   }
 
   async save(): Promise<void> {
@@ -137,9 +137,9 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
     }
   }
 
-  tapSocket(socket: Socket, first?: Buffer): PostgresConnection<Task> | undefined {
+  intercept(socket: Socket, first?: Buffer): PostgresConnection<Task> | undefined {
     if (first && requestedDatabase(first) !== this.endpoint.database) return undefined;
-    const connection = new PostgresConnection(socket, first !== undefined, this.#tap, this);
+    const connection = new PostgresConnection(socket, first !== undefined, this.#proxy, this);
     this.#connections = [...this.#open, connection];
     return connection;
   }
@@ -165,11 +165,11 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
   async findDeadlines(): Promise<void> {
     for (const { inFlight, timeouts, codec } of this.#open)
       if (inFlight?.isBlocked && timeouts.isLimited)
-        timeouts.noteWait(await awaitedLock(this.#client, codec.pid), this.#tap.clock.elapsed);
+        timeouts.noteWait(await awaitedLock(this.#client, codec.pid), this.#proxy.clock.elapsed);
   }
 
   async passTime(): Promise<void> {
-    const { clock } = this.#tap;
+    const { clock } = this.#proxy;
     if (
       this.#open.some(
         (connection) =>
@@ -226,7 +226,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
   }
 
   #callReset(): Promise<void> {
-    return this.#tap.confinement.run('reset', () => this.#runReset());
+    return this.#proxy.sandbox.run('reset', () => this.#runReset());
   }
 
   async #runReset(): Promise<void> {

@@ -1,5 +1,5 @@
 /**
- * Formats PostgreSQL's responses and notifications for the steps of a trace, such as `→ 1 row`. A response's `shape` is its summary without
+ * Formats PostgreSQL's responses and notifications for the steps of a trace, such as `→ 1 row`. A response's `signature` is its summary without
  * values, and `named` formats its rows with column names.
  */
 
@@ -68,20 +68,21 @@ function formatTag(tag: string): string {
 export function toWireResponse(messages: readonly PostgresMessage[]): WireResponse {
   const bytes = bytesOf(messages);
   const error = findServerError(messages);
-  if (error) return { bytes, text: `✗ ${error.code} ${printable(error.text)}`, shape: error.code };
+  if (error)
+    return { bytes, text: `✗ ${error.code} ${printable(error.text)}`, signature: error.code };
   const completion = messages.findLast(({ type }) => type === 'C');
   const tag = completion?.body.toString().slice(0, -1) ?? '';
   const rows = messages.filter(({ type }) => type === 'D');
-  if (rows.length === 0) return { bytes, text: formatTag(tag), shape: tag };
+  if (rows.length === 0) return { bytes, text: formatTag(tag), signature: tag };
   const text = formatRows(rows);
   const named = (relevant: ReadonlySet<string>, knownNames: readonly string[] = []) =>
     formatRows(rows, knownNames.length > 0 ? knownNames : columnNames(messages), relevant);
-  return { bytes, text, shape: tag, rows: { text, named } };
+  return { bytes, text, signature: tag, rows: { text, named } };
 }
 
 /** A notification has the sender's process id, the channel and the payload. */
 export const toNotification = ({ bytes, body }: PostgresMessage): WireResponse => ({
   bytes,
   text: printable(body.toString('utf8', 4).replaceAll('\0', ' ').trim()),
-  shape: 'notification',
+  signature: 'notification',
 });

@@ -4,7 +4,7 @@
  */
 
 import { ModelError } from '../../../language/errors.ts';
-import { MAX_ROWS, TURN_SECONDS } from '../database.ts';
+import { LOCK_WAIT_SECONDS, MAX_ROWS } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { poll } from '../waiting.ts';
 import { querySequences, queryTables } from './catalog.ts';
@@ -40,19 +40,26 @@ export async function requireSuitableServer(client: PostgresClient, endpoint: En
 }
 
 /** Marks connections as those of a check, which are idle while another check has its turn. */
-export async function announce(client: PostgresClient, pids: readonly number[]): Promise<void> {
+export async function registerConnections(
+  client: PostgresClient,
+  pids: readonly number[],
+): Promise<void> {
   await client.run(
     `SELECT pg_advisory_lock_shared(${LOCKS}, pid) FROM unnest('{${pids}}'::int[]) pid WHERE pid <> 0`,
   );
 }
 
 /** Polls, because a statement that waits would keep the other check's VACUUM from removing rows. */
-export async function awaitTurn(client: PostgresClient, { label }: Endpoint, signal?: AbortSignal) {
+export async function acquireLock(
+  client: PostgresClient,
+  { label }: Endpoint,
+  signal?: AbortSignal,
+) {
   const tryLock = async () =>
     (await client.run(`SELECT pg_try_advisory_lock(${LOCKS}, 0)`)) === 't';
-  if (await poll(tryLock, { seconds: TURN_SECONDS, interval: 100, signal })) return;
+  if (await poll(tryLock, { seconds: LOCK_WAIT_SECONDS, interval: 100, signal })) return;
   throw new ModelError(
-    `${label}: another check has been using this database for ${TURN_SECONDS / 60} minutes. Give each test file a database of its own.`,
+    `${label}: another check has been using this database for ${LOCK_WAIT_SECONDS / 60} minutes. Give each test file a database of its own.`,
   );
 }
 

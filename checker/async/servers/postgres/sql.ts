@@ -10,7 +10,7 @@ export interface Sql {
   /** On one line, without comments, quotes around names, or passwords. */
   readonly text: string;
   /** The normalized statement, without constants and the names of savepoints. */
-  readonly shape: string;
+  readonly signature: string;
   readonly kind: WireRequest['kind'];
   readonly forbidden: string | undefined;
   /** Whether it behaves the same inside a transaction block. */
@@ -85,14 +85,14 @@ function kindOf(statements: readonly string[]): Sql['kind'] {
 function analyze(sql: string): Sql {
   const { text, statements } = tokenize(sql);
   const some = (pattern: RegExp) => statements.some((statement) => pattern.test(statement));
-  const shape = statements.join('; ');
-  const calls = [...shape.matchAll(/((?:\S+ \. )?\S+) \(/g)].map(([, name = '']) =>
+  const signature = statements.join('; ');
+  const calls = [...signature.matchAll(/((?:\S+ \. )?\S+) \(/g)].map(([, name = '']) =>
     name.replace(/[" ]/g, ''),
   );
   const [forbidden] = statements.flatMap((statement) => FORBIDDEN.exec(statement)?.[0] ?? []);
   return {
     text: abbreviate(text),
-    shape,
+    signature,
     kind: kindOf(statements),
     forbidden: forbidden?.toUpperCase(),
     fitsInTransaction: !some(NEEDS_AUTOCOMMIT),

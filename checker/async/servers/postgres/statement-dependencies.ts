@@ -1,6 +1,6 @@
 /**
  * Finds the code that a PostgreSQL statement may run through functions, views, policies, defaults and triggers, so that Holds can warn if
- * it uses the real clock, random numbers or several statements. A statement's `shape` is its SQL without constants.
+ * it uses the real clock, random numbers or several statements. A statement's `signature` is its SQL without constants.
  */
 
 import { getOrCreate } from '../../../language/collections.ts';
@@ -83,8 +83,8 @@ export class SqlDependencies {
       );
   }
 
-  #expand({ shape, text }: Sql, isWriting: boolean): string {
-    const sources = new Set([`${shape} ${text}`.toLowerCase()]);
+  #expand({ signature, text }: Sql, isWriting: boolean): string {
+    const sources = new Set([`${signature} ${text}`.toLowerCase()]);
     for (const source of sources)
       for (const name of source.match(/[\p{L}\w$]+/gu) ?? [])
         for (const definition of this.#definitions.get(name) ?? [])

@@ -1,6 +1,6 @@
 /**
  * Groups the RESP frames of an intercepted Redis connection into whole requests and responses, and tracks its transactions and
- * subscriptions, so that each command can be one step of the search. A response's `shape` is its summary without values, and a
+ * subscriptions, so that each command can be one step of the search. A response's `signature` is its summary without values, and a
  * `housekeeping` request needs no step.
  */
 
@@ -10,9 +10,9 @@ import { type RedisRequest, toRedisRequest } from './commands.ts';
 import { ErrorReply, FrameReader, formatValue, itemsOf, type RespFrame, stringOf } from './resp.ts';
 
 export function toWireResponse({ value, bytes }: RespFrame): WireResponse {
-  if (value instanceof ErrorReply) return { bytes, text: formatValue(value), shape: 'error' };
-  const shape = Array.isArray(value) ? `${value.length} values` : 'value';
-  return { bytes, text: `→ ${formatValue(value)}`, shape: value === null ? 'null' : shape };
+  if (value instanceof ErrorReply) return { bytes, text: formatValue(value), signature: 'error' };
+  const signature = Array.isArray(value) ? `${value.length} values` : 'value';
+  return { bytes, text: `→ ${formatValue(value)}`, signature: value === null ? 'null' : signature };
 }
 
 /** A subscription that was made during the check. */
@@ -69,7 +69,11 @@ export class RedisCodec implements Codec<RedisRequest> {
       const isPubSub = isPush || this.#getsPlainMessages;
       if (isPubSub || this.#sent?.name.endsWith('SUBSCRIBE')) this.#noteConfirmation(frame, isPush);
       if (isMessage && isPubSub)
-        listener.onMessage({ ...frame, text: rest.map(formatValue).join(' '), shape: 'message' });
+        listener.onMessage({
+          ...frame,
+          text: rest.map(formatValue).join(' '),
+          signature: 'message',
+        });
       else if (this.#missingReplies === 0) listener.onOther(frame.bytes);
       else this.#addReply(frame, listener);
     }

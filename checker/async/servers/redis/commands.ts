@@ -1,6 +1,6 @@
 /**
  * Classifies the commands of an intercepted Redis connection: which are steps of the search, which block, and which are forbidden because
- * Holds cannot undo them. A request's `shape` is its description without arguments.
+ * Holds cannot undo them. A request's `signature` is its description without arguments.
  */
 
 import { printable, type WireRequest } from '../wire.ts';
@@ -64,13 +64,13 @@ export const hashOf = (script: Buffer): string =>
   process.getBuiltinModule('node:crypto').createHash('sha1').update(script).digest('hex');
 
 /** A client sends a script the first time and its hash later, so both must look the same. */
-function describe(name: string, args: readonly Buffer[]): Pick<WireRequest, 'text' | 'shape'> {
+function describe(name: string, args: readonly Buffer[]): Pick<WireRequest, 'text' | 'signature'> {
   if (!/^EVAL(SHA)?(_RO)?$/.test(name))
-    return { text: [name, ...formatArgs(args)].join(' '), shape: name };
+    return { text: [name, ...formatArgs(args)].join(' '), signature: name };
   const [script = Buffer.alloc(0), , ...rest] = args;
   const hash = name.startsWith('EVALSHA') ? script.toString().toLowerCase() : hashOf(script);
-  const shape = `script ${hash.slice(0, 6)}`;
-  return { text: [shape, ...formatArgs(rest)].join(' '), shape };
+  const signature = `script ${hash.slice(0, 6)}`;
+  return { text: [signature, ...formatArgs(rest)].join(' '), signature };
 }
 
 export function toRedisRequest(command: Command, bytes = encode(command)): RedisRequest {
@@ -80,9 +80,9 @@ export function toRedisRequest(command: Command, bytes = encode(command)): Redis
   const name = upperCase(first);
   const forbidden = forbiddenName(name, args);
   const common = { bytes, name, args, forbidden };
-  if (forbidden !== undefined) return { ...common, kind: 'step', text: name, shape: name };
+  if (forbidden !== undefined) return { ...common, kind: 'step', text: name, signature: name };
   if (HOUSEKEEPING.includes(name))
-    return { ...common, kind: 'housekeeping', text: name, shape: name };
+    return { ...common, kind: 'housekeeping', text: name, signature: name };
   const step = { ...common, kind: 'step', ...describe(name, args) } as const;
   const limit = Number(args[timeoutIndex(name, args)]?.toString());
   // The server rejects a timeout that is negative or no number.

@@ -1,35 +1,35 @@
 /**
- * The Redis side of an intercepted (tapped) connection: keeps commands within the test database, translates them to virtual time, and
+ * The Redis side of an proxied connection: keeps commands within the test database, translates them to virtual time, and
  * resets the session after an execution.
  */
 
 import type { Socket } from 'node:net';
-import { type Tap, TappedConnection } from '../connection.ts';
+import { ProxiedConnection, type ProxyState } from '../connection.ts';
 import type { TaskRef } from '../contract.ts';
 import type { WireResponse } from '../wire.ts';
 import { RedisCodec, toWireResponse } from './codec.ts';
 import { mayLeaveDatabase, type RedisRequest, toRedisRequest, withoutTimeout } from './commands.ts';
-import { MARK } from './keys.ts';
+import { MARKER_KEY } from './keys.ts';
 import { type Command, ErrorReply } from './resp.ts';
-import { isOpaque, translateToVirtualTime } from './translation.ts';
+import { runsUnknownScript, translateToVirtualTime } from './translation.ts';
 
 /** The services that a server provides to its connections. A client can switch between the server's databases. */
 export interface RedisServer {
   readonly address: string;
-  /** The number of a database of the server that has keys, but not the key `MARK` that marks it as meant for tests. */
+  /** The number of a database of the server that has keys, but not the key `MARKER_KEY` that marks it as meant for tests. */
   databaseWithData(): string | undefined;
   /** The name in the world of the database with this number, if it has one. */
   nameOf(database: string): string | undefined;
   call(command: Command): Promise<unknown>;
   /** Whether the TTLs of a database follow virtual time, which they do once its keys are saved. */
   isVirtual(database: string): boolean;
-  /** Gives the keys of a database real TTLs until the next response, for a script whose source is unknown (`isOpaque`). */
+  /** Gives the keys of a database real TTLs until the next response, for a script whose source is unknown (`runsUnknownScript`). */
   useRealTtls(database: string): Promise<void> | undefined;
 }
 
 const CRASHED = 'ERR the task has crashed';
 
-export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task, RedisRequest> {
+export class RedisConnection<Task extends TaskRef> extends ProxiedConnection<Task, RedisRequest> {
   /** Redis has no locks, and runs a transaction in one piece. */
   readonly isInTransaction = false;
   readonly holdsLocks = false;
@@ -42,9 +42,9 @@ export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task
   /** The last MULTI with the commands after it, and the virtual time for which they were translated. */
   #transaction = { requests: [] as RedisRequest[], time: 0 };
 
-  constructor(socket: Socket, tap: Tap<Task>, server: RedisServer) {
-    const codec = new RedisCodec(tap.sessionChanges);
-    super(socket, codec, tap);
+  constructor(socket: Socket, proxy: ProxyState<Task>, server: RedisServer) {
+    const codec = new RedisCodec(proxy.sessionChanges);
+    super(socket, codec, proxy);
     this.#codec = codec;
     this.#server = server;
   }
@@ -78,7 +78,7 @@ export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task
     this.#codec.database = /\bdb=(\d+)/.exec(text)?.[1] ?? 'unknown';
     // The replies tell the codec how many subscriptions the connection has.
     for (const name of this.#codec.isSubscriber ? ['UNSUBSCRIBE', 'SUNSUBSCRIBE'] : [])
-      await this.#inject(name, MARK);
+      await this.#inject(name, MARKER_KEY);
     return response !== undefined;
   }
 
@@ -94,7 +94,7 @@ export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task
 
   async resetSession(): Promise<void> {
     for (const [request, { undo, channel }] of this.#codec.subscriptions)
-      if (this.tap.sessionChanges.mustUndo(request)) await this.#inject(undo, channel);
+      if (this.proxy.sessionChanges.mustUndo(request)) await this.#inject(undo, channel);
   }
 
   /** A client that has unsubscribed would take an earlier message for the reply to its next command. */
@@ -122,7 +122,7 @@ export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task
     if (kind === 'step' && !this.isInWorld && !name.endsWith('SUBSCRIBE'))
       return `uses Redis at ${address}/${this.#codec.database}, which is not in the world. The request was not sent. Add that database to the world, or correct the client's URL.`;
     if (databaseWithData === undefined || !mayLeaveDatabase(request)) return undefined;
-    return `sends ${request.forbidden ?? name}, which can write to any database of the server, and database ${databaseWithData} has keys that may matter to someone. It was not sent. Use a Redis server that is only for tests. If those keys are test data, run SET ${MARK} 1 in that database.`;
+    return `sends ${request.forbidden ?? name}, which can write to any database of the server, and database ${databaseWithData} has keys that may matter to someone. It was not sent. Use a Redis server that is only for tests. If those keys are test data, run SET ${MARKER_KEY} 1 in that database.`;
   }
 
   protected loginErrorIn(_: RedisRequest, { text }: WireResponse): string | undefined {
@@ -131,8 +131,8 @@ export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task
 
   protected async prepare(request: RedisRequest): Promise<RedisRequest> {
     const isExec = request.name === 'EXEC' && this.#codec.isInMulti;
-    if (isExec && this.#transaction.time !== this.tap.clock.elapsed) await this.#queueAgain();
-    if ((isExec ? this.#transaction.requests : [request]).some(isOpaque))
+    if (isExec && this.#transaction.time !== this.proxy.clock.elapsed) await this.#queueAgain();
+    if ((isExec ? this.#transaction.requests : [request]).some(runsUnknownScript))
       await this.#server.useRealTtls(this.#codec.database);
     if (request.timeout === undefined && request.name !== 'WATCH') return request;
     this.id ??= (await this.#inject('CLIENT', 'ID'))?.text.match(/^→ (\d+)$/)?.[1];
@@ -140,7 +140,7 @@ export class RedisConnection<Task extends TaskRef> extends TappedConnection<Task
   }
 
   protected override rewrite(request: RedisRequest): RedisRequest {
-    const { clock } = this.tap;
+    const { clock } = this.proxy;
     if (!this.#codec.isInMulti) this.#transaction = { requests: [], time: clock.elapsed };
     this.#transaction.requests.push(request);
     if (!this.#server.isVirtual(this.#codec.database)) return request;

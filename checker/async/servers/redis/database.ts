@@ -1,13 +1,13 @@
 import type { Socket } from 'node:net';
 import type { ModelError } from '../../../language/errors.ts';
 import { type BackupFile, removeBackupFile, withAdvice, writeBackupFile } from '../backup-file.ts';
-import type { Tap } from '../connection.ts';
+import type { ProxyState } from '../connection.ts';
 import type { TaskRef } from '../contract.ts';
 import type { ServerDatabase } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { RedisClient } from './client.ts';
 import { RedisConnection, type RedisServer } from './connection.ts';
-import * as guards from './guards.ts';
+import * as preflight from './guards.ts';
 import { agePendingEntries, backUp } from './keys.ts';
 import { Lifetimes } from './lifetimes.ts';
 import { type Command, encode, itemsOf, stringOf } from './resp.ts';
@@ -16,13 +16,13 @@ import { readKeys } from './view.ts';
 
 /**
  * One numbered database of a real Redis server in the world of a check. Holds waits for exclusive use (its turn), verifies that it is for
- * tests (`guards`), saves it, intercepts (taps) its connections, restores it between executions, and expires its keys in virtual time.
+ * tests (`guards`), saves it, intercepts its connections, restores it between executions, and expires its keys in virtual time.
  */
 export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task> {
   readonly name: string;
   readonly endpoint: Endpoint;
   nextDeadline = Infinity;
-  readonly #tap: Tap<Task>;
+  readonly #proxy: ProxyState<Task>;
   readonly #world: readonly RedisDatabase<Task>[];
   #connections: readonly RedisConnection<Task>[] = [];
   #controlClient: RedisClient | undefined;
@@ -38,12 +38,12 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
   constructor(
     name: string,
     endpoint: Endpoint,
-    tap: Tap<Task>,
+    proxy: ProxyState<Task>,
     world: readonly RedisDatabase<Task>[],
   ) {
     this.name = name;
     this.endpoint = endpoint;
-    this.#tap = tap;
+    this.#proxy = proxy;
     this.#world = world;
   }
 
@@ -61,7 +61,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
   }
 
   get #lifetimes(): Lifetimes {
-    return new Lifetimes(this.#client, this.#tap.clock);
+    return new Lifetimes(this.#client, this.#proxy.clock);
   }
 
   /** Whether a client may be notified that a key expires. Otherwise the exact moment does not matter. */
@@ -78,16 +78,16 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
   }
 
   /** Idle connections of other programs do not keep a check from using Redis. */
-  async announce(): Promise<void> {}
+  async registerConnections(): Promise<void> {}
 
-  awaitTurn(signal?: AbortSignal): Promise<void> {
-    return guards.awaitTurn(this.#client, this.endpoint, signal);
+  acquireLock(signal?: AbortSignal): Promise<void> {
+    return preflight.acquireLock(this.#client, this.endpoint, signal);
   }
 
   async requireDisposable(): Promise<void> {
-    await guards.requireNoData(this.#client, this.endpoint);
-    await guards.requireRights(this.#client);
-    this.#databaseWithData = await guards.databaseWithData(this.#client);
+    await preflight.requireNoData(this.#client, this.endpoint);
+    await preflight.requireRights(this.#client);
+    this.#databaseWithData = await preflight.databaseWithData(this.#client);
   }
 
   async save(): Promise<void> {
@@ -131,7 +131,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
     }
   }
 
-  tapSocket(socket: Socket, first?: Buffer): RedisConnection<Task> | undefined {
+  intercept(socket: Socket, first?: Buffer): RedisConnection<Task> | undefined {
     if (first && first.toString('latin1', 0, 1) !== '*') return undefined;
     const { address } = this.endpoint;
     const find = (number: string) =>
@@ -146,7 +146,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
       isVirtual: (number) => find(number)?.isVirtual === true,
       useRealTtls: (number) => find(number)?.useRealTtls(),
     };
-    const connection = new RedisConnection(socket, this.#tap, server);
+    const connection = new RedisConnection(socket, this.#proxy, server);
     this.#connections = [...this.#open, connection];
     return connection;
   }
@@ -175,7 +175,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
 
   async findDeadlines(): Promise<void> {
     if (this.#hasRealTtls && (await this.#lifetimes.makeVirtual()))
-      this.#tap.clock.warn(...UNKNOWN_SCRIPT);
+      this.#proxy.clock.warn(...UNKNOWN_SCRIPT);
     this.#hasRealTtls = false;
     this.nextDeadline = this.#isExpiryObserved ? await this.#lifetimes.next() : Infinity;
   }

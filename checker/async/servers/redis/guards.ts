@@ -1,14 +1,14 @@
 /**
- * The safety checks that a Redis database must pass before Holds may empty it. Nothing here writes to it. The key `MARK` marks a database
+ * The safety checks that a Redis database must pass before Holds may empty it. Nothing here writes to it. The key `MARKER_KEY` marks a database
  * as meant for tests, and a check's turn is its period of exclusive use.
  */
 
 import { ModelError } from '../../../language/errors.ts';
-import { MAX_ROWS, TURN_SECONDS } from '../database.ts';
+import { LOCK_WAIT_SECONDS, MAX_ROWS } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { poll } from '../waiting.ts';
 import type { RedisClient } from './client.ts';
-import { MARK } from './keys.ts';
+import { MARKER_KEY } from './keys.ts';
 import { itemsOf, stringOf } from './resp.ts';
 
 const claimOn = (database: string): string => `holds:${database}`;
@@ -17,7 +17,7 @@ const claimOn = (database: string): string => `holds:${database}`;
  * A check claims a database through the name of its connection, which needs no key and ends with the process. It backs off if it then sees
  * another claim, for a time that differs between connections.
  */
-export async function awaitTurn(client: RedisClient, endpoint: Endpoint, signal?: AbortSignal) {
+export async function acquireLock(client: RedisClient, endpoint: Endpoint, signal?: AbortSignal) {
   const claim = claimOn(endpoint.database);
   const tryClaim = async () => {
     await client.call(['CLIENT', 'SETNAME', claim]);
@@ -27,18 +27,18 @@ export async function awaitTurn(client: RedisClient, endpoint: Endpoint, signal?
     return false;
   };
   const interval = 50 + 7 * (Number(stringOf(await client.call(['CLIENT', 'ID']))) % 11);
-  if (await poll(tryClaim, { seconds: TURN_SECONDS, interval, signal })) return;
+  if (await poll(tryClaim, { seconds: LOCK_WAIT_SECONDS, interval, signal })) return;
   throw new ModelError(
-    `${endpoint.label}: another check has been using this database for ${TURN_SECONDS / 60} minutes. Give each test file a database number of its own.`,
+    `${endpoint.label}: another check has been using this database for ${LOCK_WAIT_SECONDS / 60} minutes. Give each test file a database number of its own.`,
   );
 }
 
 export async function requireNoData(client: RedisClient, { label }: Endpoint): Promise<void> {
-  const replies = await client.pipeline([['DBSIZE'], ['EXISTS', MARK]]);
+  const replies = await client.pipeline([['DBSIZE'], ['EXISTS', MARKER_KEY]]);
   const [size = 0, marks] = replies.map((reply) => Number(stringOf(reply)));
   if (size > 0 && marks === 0)
     throw new ModelError(
-      `${label}: Holds empties the database thousands of times, so it accepts only one that is empty or has the key ${MARK}, and this one has ${size === 1 ? '1 other key' : `${size} other keys`}. Use another database number. If the keys are seeds of your test, run SET ${MARK} 1.`,
+      `${label}: Holds empties the database thousands of times, so it accepts only one that is empty or has the key ${MARKER_KEY}, and this one has ${size === 1 ? '1 other key' : `${size} other keys`}. Use another database number. If the keys are seeds of your test, run SET ${MARKER_KEY} 1.`,
     );
   if (size > MAX_ROWS)
     throw new ModelError(
@@ -47,7 +47,7 @@ export async function requireNoData(client: RedisClient, { label }: Endpoint): P
 }
 
 /** SELECT in a script leaves the connection where it is. */
-const HAS_MARK = `redis.call('SELECT', ARGV[1]) return redis.call('EXISTS', '${MARK}')`;
+const HAS_MARK = `redis.call('SELECT', ARGV[1]) return redis.call('EXISTS', '${MARKER_KEY}')`;
 
 /** Returns a database of the server that has keys, lacks the mark, and is not claimed by this check or another. */
 export async function databaseWithData(client: RedisClient): Promise<string | undefined> {
@@ -68,8 +68,8 @@ export async function requireRights(client: RedisClient): Promise<void> {
   await client.pipeline([
     ['FLUSHDB'],
     ['KEYS', '*'],
-    ['DUMP', MARK],
-    ['RESTORE', MARK, '0', ''],
+    ['DUMP', MARKER_KEY],
+    ['RESTORE', MARKER_KEY, '0', ''],
     ['EVAL', 'return', '0'],
     ['DISCARD'],
   ]);

@@ -8,7 +8,7 @@ import { EXPIRY } from './lifetimes.ts';
 import { type Command, itemsOf } from './resp.ts';
 
 /** A database that is not empty must have this key. Properties do not see it. */
-export const MARK = 'holds:test';
+export const MARKER_KEY = 'holds:test';
 
 export const forEachKey = (body: string) =>
   `local all = {} for _, key in ipairs(redis.call('KEYS', '*')) do ${body} end return all`;

@@ -38,7 +38,7 @@ export function learnEarlierScripts(): void {
 }
 
 /** Whether a request runs Lua code whose source Holds has not seen, and which the server does not reveal. */
-export const isOpaque = (request: RedisRequest): boolean =>
+export const runsUnknownScript = (request: RedisRequest): boolean =>
   /^(FCALL|EVALSHA)/.test(request.name) && sourceOf(request) === undefined;
 
 /** Returns the request to send in place of this one, and notes what it uses that Holds cannot control. */
@@ -49,7 +49,7 @@ export function translateToVirtualTime(request: RedisRequest, clock: ServerClock
   if (random) clock.noteRandom(`${random} in Redis`);
   if (REAL_CLOCK.test(text))
     clock.noteReading(`${name} in Redis`, 'Store timestamps from Date.now(), and compare those.');
-  if (isOpaque(request)) clock.noteReading(...UNKNOWN_SCRIPT);
+  if (runsUnknownScript(request)) clock.noteReading(...UNKNOWN_SCRIPT);
   const isTimed =
     TIMED.test(name) ||
     (name === 'SET' && args.length > 3) ||

@@ -1,12 +1,12 @@
 /**
  * Reads the keys of a real Redis database as plain data, which is the state that properties see. Each key has a `plain` value for
- * properties, hidden `details` such as its type, and `exact` rows if the plain value is incomplete. The key `MARK`, which marks a test
+ * properties, hidden `details` such as its type, and `exact` rows if the plain value is incomplete. The key `MARKER_KEY`, which marks a test
  * database, is omitted.
  */
 
 import { type KeyDetails, type Keys, withDetails } from '../views.ts';
 import type { RedisClient } from './client.ts';
-import { forEachKey, MARK } from './keys.ts';
+import { forEachKey, MARKER_KEY } from './keys.ts';
 import { itemsOf, stringOf, type Value } from './resp.ts';
 
 /** The type of a module is read as the bytes of its DUMP. */
@@ -15,7 +15,7 @@ const READ = forEachKey(`local kind, groups = redis.call('TYPE', key).ok, {}
     zset = { 'ZRANGE', key, 0, -1, 'WITHSCORES' }, stream = { 'XRANGE', key, '-', '+' } })[kind] or { 'DUMP', key }
   for at, group in ipairs(kind == 'stream' and redis.call('XINFO', 'GROUPS', key) or {}) do
     groups[at] = { group[2], group[8], redis.call('XPENDING', key, group[2], '-', '+', group[6]) } end
-  if key ~= '${MARK}' then all[#all + 1] = { key, kind, redis.call('PTTL', key), redis.call(unpack(read)), groups } end`);
+  if key ~= '${MARKER_KEY}' then all[#all + 1] = { key, kind, redis.call('PTTL', key), redis.call(unpack(read)), groups } end`);
 
 /** A sequence that may be a character of UTF-8, or else a single byte outside ASCII. */
 const SEQUENCE =
