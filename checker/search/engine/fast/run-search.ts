@@ -14,8 +14,8 @@ import { runInMacrotask } from '../limits/macrotask.ts';
 import { runWithin } from '../limits/run-within.ts';
 import type { SearchOptions, SymmetryEffect } from '../result.ts';
 import { compile } from './compile.ts';
-import type { EngineConfiguration } from './compiled-model.ts';
 import type { DiskSearch } from './disk/disk-search.ts';
+import type { EngineConfiguration } from './engine-configuration.ts';
 import { Episodes } from './guided/episodes.ts';
 import { checkLiveness, reserveForLiveness } from './liveness/check-liveness.ts';
 import { walkChecker } from './liveness/check-walks.ts';
@@ -68,7 +68,7 @@ export async function runSearch(
   const modelRuns = modelCallStatistics(search);
   const isProven = complete && (await completeProof(configuration, options, search, seconds));
   const { states, transitions, depth } = search;
-  const stepCounts = search.taken();
+  const counts = search.taken();
   await untilFailure(checkLiveness(configuration, originalOptions, search, results, seconds));
   return runInMacrotask(() => ({
     symmetry: symmetryEffect(search, isProven),
@@ -83,10 +83,7 @@ export async function runSearch(
     hashBits: FINGERPRINT_BITS,
     prunedCounts: search.expander.pruned,
     bytesPerState: search.bytes / Math.max(1, search.size),
-    actions: compiled.labels.coverage(
-      actionNames(configuration),
-      (label) => stepCounts[label] ?? 0,
-    ),
+    actions: compiled.labels.coverage(actionNames(configuration), counts),
     ...modelRuns,
     ...(complete && { unsentFields: compiled.unsentFields() }),
     ...(search.stopped !== undefined &&
@@ -129,14 +126,12 @@ function collectFindings(
   const isConstant = properties.map(
     (_, index) => states > 1 && compiled.propertyChecker.readsConstants(index),
   );
-  const failureTrace = failure && { error: failure, trace: traceToFailure(search, failure) };
+  const failed = failure && { error: failure, trace: traceToFailure(search, failure) };
   const traces = new Map(
     search.found.map((finding) => [finding.property, traceToFinding(search, finding)]),
   );
   return {
-    ...(failureTrace && {
-      failure: { error: failureTrace.error, path: paths.toFailure(failureTrace.trace) },
-    }),
+    ...(failed && { failure: { error: failed.error, path: paths.toFailure(failed.trace) } }),
     decisions: properties.map(({ kind }, property): EngineDecision => {
       const trace = traces.get(property);
       if (trace !== undefined) return { kind: 'found', path: paths.toDecision(property, trace) };

@@ -6,17 +6,12 @@ import type { SearchOptions } from '../result.ts';
  * Returns a test for whether a search may stop, given the indices of the properties with a violation or witness so far. A search stops at
  * the first violation, or, for a variant, at a violation of the property that it is expected to violate.
  */
-export const stopConditionFor = (
-  { properties, violates: expectedViolation }: Configuration,
-  {
-    covers: coverageFunction,
-    keepGoing = coverageFunction !== undefined,
-  }: Pick<SearchOptions, 'covers' | 'keepGoing'>,
-): ((decidedProperties: readonly number[]) => boolean) => {
-  const target = properties.findIndex(({ name }) => name === expectedViolation);
-  return (decidedProperties) =>
-    !keepGoing &&
-    decidedProperties.some((index) =>
-      target < 0 ? !isWitness(properties[index]!.kind) : index === target,
-    );
-};
+export function stopConditionFor(
+  { properties, violates }: Configuration,
+  { covers, keepGoing = covers !== undefined }: SearchOptions,
+): (discovered: readonly number[]) => boolean {
+  const expected = properties.findIndex(({ name }) => name === violates);
+  const endsSearch = (index: number) =>
+    expected < 0 ? !isWitness(properties[index]!.kind) : index === expected;
+  return (discovered) => !keepGoing && discovered.some(endsSearch);
+}

@@ -1,5 +1,6 @@
 /** A plain breadth-first search over the reference semantics, without any optimisation. It is the oracle for the fast engine's results. */
 
+import { addCount } from '../../../language/collections.ts';
 import { callNamed } from '../../../language/errors.ts';
 import type { Envelope } from '../../../language/model/subject.ts';
 import type { SafetyKind } from '../../../language/property/property.ts';
@@ -50,7 +51,7 @@ export class ReferenceSearch {
   readonly found = new Map<number, ModelExecution>();
   /** The total length of the canonical keys of all states, in characters. */
   keyLengths = 0;
-  #stopped: Stop | undefined;
+  stopped: Stop | undefined;
   #current: Node | undefined;
   readonly #configuration: Configuration;
   readonly #system: TransitionSystem;
@@ -60,7 +61,7 @@ export class ReferenceSearch {
   /** @param classOf returns the equivalence class of a state, of which one state is explored; defaults to the canonical key */
   constructor(
     configuration: Configuration,
-    classOf: (state: ModelState, key: string) => string = (_, key) => key,
+    classOf = (_: ModelState, key: string) => key,
     system: TransitionSystem = transitionSystemOf(configuration),
   ) {
     this.#configuration = configuration;
@@ -70,11 +71,7 @@ export class ReferenceSearch {
   }
 
   stop(reason: Stop): void {
-    this.#stopped = reason;
-  }
-
-  get stopped(): Stop | undefined {
-    return this.#stopped;
+    this.stopped = reason;
   }
 
   /** The number of states that have been found but not expanded. */
@@ -138,8 +135,7 @@ export class ReferenceSearch {
       }
       this.transitions++;
       const action = actionOf(successor.transition);
-      const count = (this.taken.get(action) ?? 0) + 1;
-      this.taken.set(action, count);
+      const count = addCount(this.taken, action);
       this.minTakenCount = Math.min(this.minTakenCount, count);
       if (action !== 'lie') this.#recordSent(successor.sent ?? []);
       if (target.key !== node.key) {

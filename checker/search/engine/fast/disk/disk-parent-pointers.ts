@@ -42,21 +42,13 @@ export class DiskParentPointers {
   }
 
   indexPathTo(state: number): IndexPath {
-    return this.statesTo(state).map((ancestor) => {
-      const pointer = this.#pointerOf(ancestor);
-      return pointer < 0 ? -1 - pointer : pointer % STEPS;
-    });
-  }
-
-  statesTo(state: number): readonly number[] {
-    const states = [state];
-    for (
-      let pointer = this.#pointerOf(state);
-      pointer >= 0;
-      pointer = this.#pointerOf(states.at(-1)!)
-    )
-      states.push(Math.floor(pointer / STEPS));
-    return states.reverse();
+    const steps: number[] = [];
+    let pointer = this.#pointerOf(state);
+    while (pointer >= 0) {
+      steps.push(pointer % STEPS);
+      pointer = this.#pointerOf(Math.floor(pointer / STEPS));
+    }
+    return [-1 - pointer, ...steps.reverse()];
   }
 
   #pointerOf(state: number): number {

@@ -7,7 +7,8 @@
 import type { Exploration } from '../../engine.ts';
 import { hasMemoryLeft, megabytesToResume } from '../../limits/run-within.ts';
 import type { SearchOptions } from '../../result.ts';
-import type { CompiledModel, EngineConfiguration } from '../compiled-model.ts';
+import type { CompiledModel } from '../compiled-model.ts';
+import type { EngineConfiguration } from '../engine-configuration.ts';
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
 import { type Search, type StateStore, withFixedPath } from '../search/search.ts';
 import { VisitedSet } from '../search/visited-set.ts';
@@ -65,7 +66,7 @@ export class DiskSearch {
   #savedAt = 0;
   #saveSeconds = 0;
   /** The level being expanded, with the position and time at which it was first seen. */
-  #level = { at: 0, end: 0, seconds: 0 };
+  #level = { start: 0, end: 0, seconds: 0 };
 
   /** @param createSearch creates the search, given a factory for its store */
   constructor(
@@ -93,16 +94,16 @@ export class DiskSearch {
     this.search.mustAdvance = true;
   }
 
-  *start(): Generator<void, { readonly at: number; readonly end: number }, void> {
+  *start(): Generator<void, { readonly cursor: number; readonly end: number }, void> {
     const { search } = this;
     const { saved: checkpoint } = this.#folder;
     if (checkpoint !== undefined) {
       yield* this.#restore(checkpoint);
-      return checkpoint;
+      return { cursor: checkpoint.at, end: checkpoint.end };
     }
     search.start();
     yield* this.#store(0);
-    return { at: 0, end: search.size };
+    return { cursor: 0, end: search.size };
   }
 
   *endRound(cursor: number, end: number): Generator<void, void, void> {
@@ -216,11 +217,7 @@ export class DiskSearch {
       transitions: expander.transitions,
       taken: Array.from(expander.taken(), (times) => times ?? 0),
       cuts: [...expander.pruned],
-      found: findings.map(({ property, indexPath, step }) => ({
-        property,
-        indexPath: indexPath(),
-        step,
-      })),
+      found: findings.map((entry) => ({ ...entry, indexPath: entry.indexPath() })),
       apart: samples.stride,
       sampled: samples.states.map((state) => [...state]),
     };
@@ -255,28 +252,15 @@ export class DiskSearch {
 
   #resume(checkpoint: Checkpoint): void {
     const { search } = this;
-    const {
-      states,
-      depth,
-      levels,
-      found: findings,
-      apart: stride,
-      sampled: sampleStates,
-      unreduced,
-    } = checkpoint;
+    const { states, depth, levels, unreduced } = checkpoint;
     search.restored = { states, seconds: this.#seconds() };
     search.disk = undefined;
     search.depth = depth;
     search.levels.push(...levels);
-    search.found.push(
-      ...findings.map(({ indexPath, ...finding }) => ({
-        step: undefined,
-        ...finding,
-        indexPath: () => indexPath,
-      })),
-    );
-    search.samples.stride = stride;
-    search.samples.states = sampleStates.map((state) => Int32Array.from(state));
+    for (const { property, indexPath, step } of checkpoint.found)
+      search.found.push({ property, indexPath: () => indexPath, step });
+    search.samples.stride = checkpoint.apart;
+    search.samples.states = checkpoint.sampled.map((state) => Int32Array.from(state));
     search.expander.resume(checkpoint.transitions, checkpoint.taken, checkpoint.cuts);
     search.expander.unreduced = unreduced;
     this.#rows.resume(checkpoint);
@@ -284,7 +268,7 @@ export class DiskSearch {
     this.#size = states;
     this.#unreduced = unreduced;
     this.#evicted = states;
-    this.#fixedPaths = findings.length;
+    this.#fixedPaths = checkpoint.found.length;
   }
 
   /** `lacking` gives the memory limit to resume with, if memory ran out. */
@@ -302,8 +286,8 @@ export class DiskSearch {
 
   #showProgress(cursor: number, end: number): void {
     const seconds = this.#seconds();
-    if (this.#level.end !== end) this.#level = { at: cursor, end, seconds };
-    const fraction = (cursor - this.#level.at) / Math.max(1, end - this.#level.at);
+    if (this.#level.end !== end) this.#level = { start: cursor, end, seconds };
+    const fraction = (cursor - this.#level.start) / Math.max(1, end - this.#level.start);
     const elapsed = seconds - this.#level.seconds;
     const secondsLeft = fraction === 0 ? 0 : (elapsed * (1 - fraction)) / fraction;
     this.search.disk = { megabytes: this.#folder.bytes / 2 ** 20, share: fraction, secondsLeft };

@@ -21,6 +21,7 @@ import { crc32 } from 'node:zlib';
 import { fromKeys, getOrCreate, sumOf } from '../../../../language/collections.ts';
 import { UsageError } from '../../../../language/errors.ts';
 import { inputDigests } from '../../../diagnostics/hidden-state/external-inputs.ts';
+import type { DiskOptions } from '../../result.ts';
 import type { IndexPath } from '../search/parent-pointers.ts';
 import type { SlotLayout } from '../slots/slots.ts';
 import { AppendOnlyFile, detectingDiskFull, type FileExtent } from './append-only-file.ts';
@@ -98,17 +99,12 @@ export class Folder {
 
   /**
    * Opens a folder and locks it until `close` is called.
-   * @param options `holds` is the version of Holds
-   * @param options.isAlone whether the caller knows that no other process uses the folder, so that there is no need to wait for a heartbeat
    * @throws UsageError if the folder is unwritable, damaged or in use, or contains unrelated files or a different search
    */
   static async open(
     path: string,
     inputs: SearchInputs,
-    {
-      holds: version = '',
-      isAlone = false,
-    }: { holds?: string | undefined; isAlone?: boolean } = {},
+    { holds: version = '', isAlone = false }: Partial<DiskOptions> = {},
   ): Promise<Folder> {
     const folder = new Folder(path, inputs, version, await lockFolder(path, isAlone));
     try {

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../../language/collections.ts';
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
 import { stringifyJson } from '../../../../language/values/canonical.ts';
 import { describeAction, validateAlternatives } from '../../../semantics/state-machine.ts';
@@ -35,8 +36,7 @@ export class AbstractStates {
     const cached = this.#canonicalIds[id];
     if (cached !== undefined) return cached;
     const key = this.serialise(id);
-    const first = this.#byKey.get(key) ?? id;
-    this.#byKey.set(key, first);
+    const first = getOrCreate(this.#byKey, key, () => id);
     this.#canonicalIds[id] = first;
     return first;
   }
@@ -58,9 +58,8 @@ export class AbstractStates {
   #successorsOf(id: number): ReadonlySet<number> {
     const cached = this.#successors.get(id);
     if (cached !== undefined) return cached;
-    const successors = new Set(
-      this.#abstract.actions.flatMap((action) => this.#applyAction(id, action)),
-    );
+    const { actions } = this.#abstract;
+    const successors = new Set(actions.flatMap((action) => this.#applyAction(id, action)));
     this.#successors.set(id, successors);
     return successors;
   }

@@ -1,6 +1,5 @@
 /**
- * Prepares the atomic predicates of temporal formulas for the liveness check, which evaluates them on every state and step of the graph. A
- * predicate is `over` one `state`, the two `states` of a step, or a whole `run`. Components are the interned parts of a state.
+ * Prepares the atomic predicates of temporal formulas for the liveness check, which evaluates them on every state and step of the graph. Components are the interned parts of a state.
  */
 
 import { ModelError } from '../../../../language/errors.ts';
@@ -18,7 +17,7 @@ export interface FormulaPredicates {
   readonly property: number;
   readonly formula: Formula;
   readonly predicates: readonly {
-    readonly over: 'state' | 'states';
+    readonly type: 'state' | 'transition';
     /** @param vectors a state vector, followed by that of the successor if the predicate is over steps */
     readonly isTrue: (vectors: Int32Array) => boolean;
   }[];
@@ -38,20 +37,20 @@ export const formulaPredicatesOf = (
   stepComponents: Components,
 ): readonly FormulaPredicates[] =>
   properties.flatMap(({ name, predicate }, property): readonly FormulaPredicates[] => {
-    if (predicate.over !== 'run') return [];
+    if (predicate.type !== 'formula') return [];
     const location = `${model}: property "${name}"`;
     const { formula } = predicate;
     const predicates = predicatesIn(formula).map((atom) => {
-      if (atom.over === 'state') {
+      if (atom.type === 'state') {
         const isTrue = memoiseStatePredicate(location, atom, view, calls, reductions);
-        return { over: atom.over, isTrue: (state: Int32Array) => isTrue(state, []) };
+        return { type: atom.type, isTrue: (state: Int32Array) => isTrue(state, []) };
       }
       if (reductions.length > 0)
         throw new ModelError(
           `${location} has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.`,
         );
       const memo = memoisedPredicate(location, atom, true, view, calls, stepComponents);
-      return { over: atom.over, isTrue: (vectors: Int32Array) => memo.ask(vectors, []) === 1 };
+      return { type: atom.type, isTrue: (vectors: Int32Array) => memo.ask(vectors, []) === 1 };
     });
     return [{ property, formula, predicates }];
   });

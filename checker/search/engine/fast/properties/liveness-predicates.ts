@@ -44,7 +44,7 @@ export function memoiseStatePredicate(
   const checks = reductions.map((states) => predicateCheck(location, memo, tuples, states, String));
   return (state, tuple) => {
     for (const check of checks) check.ask(state);
-    return memo.ask(state, predicate.over === 'state' ? [] : tuple) === 1;
+    return memo.ask(state, predicate.type === 'state' ? [] : tuple) === 1;
   };
 }
 
@@ -56,21 +56,19 @@ export const livenessPredicatesOf = (
   calls: ModelCalls,
   reductions: readonly TransformedStates[],
 ): readonly LivenessPredicate[] =>
-  properties.flatMap(
-    ({ kind, name, predicate, trigger }, property): readonly LivenessPredicate[] => {
-      if (!isLiveness(kind) || kind === 'formula') return [];
-      const location = `${model}: property "${name}"`;
-      const memoise = (part: Predicate) =>
-        memoiseStatePredicate(location, part, view, calls, reductions);
-      const goalHolds = memoise(predicate);
-      const triggerHolds = trigger === undefined ? () => true : memoise(trigger);
-      return subjectsOf(location, predicate, trigger ?? predicate, view).map((tuple) => ({
-        property,
-        isMet: (state) => goalHolds(state, tuple),
-        isTriggered: (state) => triggerHolds(state, tuple),
-      }));
-    },
-  );
+  properties.flatMap(({ kind, name, predicate, trigger }, property): LivenessPredicate[] => {
+    if (!isLiveness(kind) || kind === 'formula') return [];
+    const location = `${model}: property "${name}"`;
+    const memoise = (part: Predicate) =>
+      memoiseStatePredicate(location, part, view, calls, reductions);
+    const goalHolds = memoise(predicate);
+    const triggerHolds = trigger === undefined ? () => true : memoise(trigger);
+    return subjectsOf(location, predicate, trigger ?? predicate, view).map((tuple) => ({
+      property,
+      isMet: (state) => goalHolds(state, tuple),
+      isTriggered: (state) => triggerHolds(state, tuple),
+    }));
+  });
 
 /**
  * The processes or pairs that a property quantifies over. Either predicate may instead be over the whole state.
@@ -82,9 +80,9 @@ function subjectsOf(
   trigger: Predicate,
   view: PredicateView,
 ): readonly (readonly number[])[] {
-  const [first, second] = [goal, trigger].filter(({ over }) => over !== 'state');
+  const [first, second] = [goal, trigger].filter(({ type }) => type !== 'state');
   if (first === undefined) return [[]];
-  if (second !== undefined && (second.over !== first.over || roleOf(first) !== roleOf(second)))
+  if (second !== undefined && (second.type !== first.type || roleOf(first) !== roleOf(second)))
     throw new ModelError(
       `${location} leads from ${describeSubject(trigger)} to ${describeSubject(goal)}. The trigger and the goal must refer to the same processes.`,
     );
@@ -95,4 +93,4 @@ const roleOf = (predicate: Predicate): string | undefined =>
   'role' in predicate ? predicate.role : undefined;
 
 const describeSubject = (predicate: Predicate): string =>
-  `${predicate.over === 'pair' ? 'each two' : 'each'} ${roleOf(predicate)}`;
+  `${predicate.type === 'pair' ? 'each two' : 'each'} ${roleOf(predicate)}`;

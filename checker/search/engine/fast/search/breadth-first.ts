@@ -14,8 +14,8 @@ const MAX_ROUND = 2 ** 17;
 
 /** The hooks of a search on disk. */
 interface Disk {
-  /** Starts or resumes the search. Returns the number of the next state to expand (`at`), and the end of its level. */
-  start(): Generator<void, { readonly at: number; readonly end: number }, void>;
+  /** Starts or resumes the search. Returns the number of the next state to expand, and the end of its level. */
+  start(): Generator<void, { readonly cursor: number; readonly end: number }, void>;
   /** Ends a round, which includes calling `checkNewStates`. @param cursor the number of the next state to expand */
   endRound(cursor: number, end: number): Generator<void, void, void>;
 }
@@ -24,7 +24,7 @@ interface Disk {
 export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void, void> {
   const { goal } = search;
   if (disk === undefined) search.start();
-  let { at: cursor, end } = disk ? yield* disk.start() : { at: 0, end: search.size };
+  let { cursor, end } = disk ? yield* disk.start() : { cursor: 0, end: search.size };
   while (cursor < search.size && !search.isOver) {
     if (search.depth === goal.maxDepth) {
       search.stop('depth');

@@ -135,9 +135,8 @@ function findStep(
   return step;
 }
 
-function representative({ orbits }: CompiledModel, state: Int32Array): Int32Array {
-  return orbits === undefined ? state : orbits.representativeOf(state);
-}
+const representative = ({ orbits }: CompiledModel, state: Int32Array): Int32Array =>
+  orbits === undefined ? state : orbits.representativeOf(state);
 
 /** Identifies a transition while ignoring the contents of its message, whose rising numbers may be shifted. */
 export const signatureOf = (transition: Transition | undefined): string =>

@@ -78,8 +78,6 @@ export function* randomWalk(
   if (!search.isOver) search.stop('random walks never end');
 }
 
-const isLimit = (limit: number): boolean => limit < Number.MAX_SAFE_INTEGER;
-
 /** Walks from an initial state until no transition is enabled or the walk is long enough, and returns its length. */
 function* walk(
   search: Search,
@@ -90,7 +88,7 @@ function* walk(
   const states: RecordedWalk['states'][number][] = [];
   const steps: IndexedStep[] = [];
   const { expander, goal } = search;
-  const maxLength = isLimit(goal.maxDepth) ? goal.maxDepth : DEFAULT_LENGTH;
+  const maxLength = goal.maxDepth < Number.MAX_SAFE_INTEGER ? goal.maxDepth : DEFAULT_LENGTH;
   search.beginWalk(start);
   let state = search.stateAt(start);
   let length = 0;

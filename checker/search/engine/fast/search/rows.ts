@@ -49,11 +49,8 @@ export class Rows {
 
   fingerprintOf(number: number): Int32Array {
     const chunk = this.#chunks[Math.floor(number / CHUNK)]!;
-    return new Int32Array(
-      chunk.buffer,
-      (number % CHUNK) * this.#memory.rowSize,
-      FINGERPRINT / WORD,
-    );
+    const offset = (number % CHUNK) * this.#memory.rowSize;
+    return new Int32Array(chunk.buffer, offset, FINGERPRINT / WORD);
   }
 
   /** Releases the chunks that hold only states before the given one. */

@@ -251,16 +251,13 @@ export class Search implements Stoppable {
     const after = new Int32Array(width);
     return (index, state, first, end) => {
       for (let successor = first; successor < end; successor++) {
-        const decidedProperties = propertyChecker.decidedByTransition(
+        const properties = propertyChecker.decidedByTransition(
           state,
           expander.stateOf(successor, after),
         );
-        if (decidedProperties.length > 0)
-          this.#decide(
-            decidedProperties,
-            () => this.indexPathTo(from + index),
-            expander.infos[INFO * successor + STEP_INDEX]!,
-          );
+        if (properties.length === 0) continue;
+        const step = expander.infos[INFO * successor + STEP_INDEX]!;
+        this.#decide(properties, () => this.indexPathTo(from + index), step);
       }
     };
   }
@@ -322,13 +319,10 @@ export class Search implements Stoppable {
   /** @param indexPath the path to the state before the step */
   #checkStep(state: Int32Array, step: IndexedStep, indexPath: () => IndexPath): void {
     const { propertyChecker } = this.compiled;
-    const decidedProperties = [
-      ...(propertyChecker.checksLabels ? propertyChecker.decidedByLabel(step.label) : []),
-      ...(propertyChecker.checksTransitions
-        ? propertyChecker.decidedByUnreduced(state, step.state)
-        : []),
-    ];
-    this.#decide(decidedProperties, indexPath, step.number);
+    const { checksLabels, checksTransitions } = propertyChecker;
+    const byLabel = checksLabels ? propertyChecker.decidedByLabel(step.label) : [];
+    const byStates = checksTransitions ? propertyChecker.decidedByUnreduced(state, step.state) : [];
+    this.#decide([...byLabel, ...byStates], indexPath, step.number);
   }
 
   /** Checks the properties of the states found since the last call. Yields regularly, because predicates may be slow. */

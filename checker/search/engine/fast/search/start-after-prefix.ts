@@ -6,7 +6,7 @@ import { descriptionOf, transitionKey } from '../../../semantics/transition-text
 import type { SearchPath } from '../../../trace/trace.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { CompiledModel } from '../compiled-model.ts';
-import { separateExpander } from './expander.ts';
+import { type IndexedStep, separateExpander } from './expander.ts';
 
 /**
  * Lets a search continue from a recorded trace: replays that prefix, and returns the same model with its last state as the initial state.
@@ -23,6 +23,7 @@ export function startAfterPrefix(
       checkDeadline();
       return areEqualJson(compiled.jsonOf(state), json);
     });
+  const statesOf = (list: readonly IndexedStep[]) => list.map(({ state }) => state);
   let endStates = withJson(initial, compiled.initial);
   for (const [index, { transition, state: json }] of steps.entries()) {
     const key = transitionKey(transition);
@@ -31,15 +32,10 @@ export function startAfterPrefix(
       const candidate = compiled.labels.transitionOf(label);
       return candidate?.kind === transition.kind && transitionKey(candidate) === key;
     });
-    const targets = withJson(
-      json,
-      candidates.map(({ state }) => state),
-    );
+    const targets = withJson(json, statesOf(candidates));
     // This engine omits some steps that change nothing, or that lead where another step does.
     endStates =
-      targets.length > 0
-        ? targets
-        : withJson(json, [...endStates, ...successors.map(({ state }) => state)]);
+      targets.length > 0 ? targets : withJson(json, [...endStates, ...statesOf(successors)]);
     if (endStates.length === 0)
       throw new ModelError(
         `step ${index + 1} (${descriptionOf(transition)}) of the trace gave a different result when it was repeated.\n${HIDDEN_STATE_REMEDY}`,

@@ -68,6 +68,7 @@ export class Slots {
   readonly model: string;
   readonly layout: SlotLayout;
   readonly fields: readonly Field[];
+  readonly fieldNames: readonly string[];
   readonly count: number;
   readonly keyCounter: KeyCounter = { count: 0 };
   readonly #byName: ReadonlyMap<string, Field>;
@@ -88,6 +89,7 @@ export class Slots {
       slot += widthOf(field);
       return field;
     });
+    this.fieldNames = Object.keys(first);
     this.count = slot;
     this.#byName = new Map(this.fields.map((field) => [field.name, field]));
   }
@@ -102,7 +104,7 @@ export class Slots {
 
   /** Whether the field names, or the canonical key of any interned value, contain all these substrings. */
   hasKeyContaining(parts: readonly string[]): boolean {
-    const fieldKeys = this.fields.map(({ name }) => fieldInKey(name));
+    const fieldKeys = this.fieldNames.map((name) => fieldInKey(name));
     return (
       parts.every((part) => fieldKeys.includes(part)) ||
       this.fields.some(
@@ -116,15 +118,11 @@ export class Slots {
   /** @throws ModelError if the state's fields differ from those of the first initial state */
   vectorOf(state: State): readonly number[] {
     checkDeadline();
-    const names = this.fields
-      .map(({ name }) => name)
-      .sort()
-      .join();
-    if (Object.keys(state).sort().join() !== names) {
+    const names = this.fieldNames.toSorted().join();
+    if (Object.keys(state).sort().join() !== names)
       throw new ModelError(
         `${this.model}: one initial state has the fields ${Object.keys(state).join()}, but another has ${names}. Give all initial states the same fields.`,
       );
-    }
     return this.fields
       .flatMap(({ name }) => this.writes('initial state', name, state[name]))
       .filter((_, index) => index % 2 === 1);
@@ -137,15 +135,10 @@ export class Slots {
    */
   writes(location: string, name: string, value: unknown): readonly number[] {
     const field = this.fieldNamed(name);
-    if (field === undefined) {
+    if (field === undefined)
       throw new ModelError(
-        `${location} changes ${name}, which the initial state does not have. ${unknownName(
-          'field',
-          name,
-          this.fields.map((candidate) => candidate.name),
-        )} If it is optional, begin with ${name}: undefined.`,
+        `${location} changes ${name}, which the initial state does not have. ${unknownName('field', name, this.fieldNames)} If it is optional, begin with ${name}: undefined.`,
       );
-    }
     const { keys, slot, values, split } = field;
     if (split !== undefined) {
       if (kindOf(value) !== split.kind) throw toSingleSlot(location, name);
@@ -156,12 +149,8 @@ export class Slots {
       return writes;
     }
     if (keys === undefined) return [slot, values.idOf(value)];
-    if (
-      !isUnorderedMap(value) ||
-      value.size !== keys.length ||
-      !keys.every((key) => value.has(key))
-    )
-      throw toSingleSlot(location, name);
+    const hasSameSize = isUnorderedMap(value) && value.size === keys.length;
+    if (!hasSameSize || !keys.every((key) => value.has(key))) throw toSingleSlot(location, name);
     return keys.flatMap((key, index) => [slot + index, values.idOf(value.get(key))]);
   }
 

@@ -23,22 +23,12 @@ interface Source {
   readonly copies: unknown[];
 }
 
-/** The field and the changes of a tracked Map, so that updating one key writes only one slot. */
-interface ProcessMapChanges {
-  readonly field: Field;
-  /** Alternating slots and new ids. */
-  writes(): readonly number[];
-}
+/** The property through which a proxy exposes its handler. Testing for a Map instead would read all keys. */
+const HANDLER = Symbol('handler');
 
-/** The property through which a proxy exposes its `ProcessMapChanges`. */
-const CHANGES = Symbol('changes');
-
-/** Returns undefined unless the value derives from a tracked Map. */
-export const processMapChangesOf = (value: unknown): ProcessMapChanges | undefined =>
-  typeof value === 'object' && value !== null
-    ? // Only tracked Maps have this symbol. Testing for a Map would read all keys.
-      (Reflect.get(value, CHANGES) as ProcessMapChanges | undefined)
-    : undefined;
+/** The handler of a value that derives from a tracked Map. With it, updating one key writes only one slot. */
+export const trackedProcessMapOf = (value: unknown): TrackedProcessMap | undefined =>
+  typeof value === 'object' && value !== null ? Reflect.get(value, HANDLER) : undefined;
 
 const EMPTY = Map<ProcessId, unknown>();
 const NO_CHANGES: Changes = [];
@@ -48,7 +38,7 @@ const UNCHANGED = Symbol('unchanged');
  * A Map keyed by process ids that reads as few slots as it can. An operation on a key reads one slot, and `every`, `some`, `includes` and
  * `forEach` stop as early as possible. Other methods, and the insertion of a new key, read all slots.
  */
-export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<ProcessId, unknown>> {
+export class TrackedProcessMap implements ProxyHandler<Map<ProcessId, unknown>> {
   readonly #source: Source;
   readonly #changes: Changes;
   /** The real Map, built when a method first needs it. */
@@ -72,6 +62,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
     return this.#source.field;
   }
 
+  /** Alternating slots and new ids. */
   writes(): readonly number[] {
     const { field, reader } = this.#source;
     const changes = this.#changes;
@@ -89,7 +80,7 @@ export class TrackedProcessMap implements ProcessMapChanges, ProxyHandler<Map<Pr
     switch (name) {
       case PROXY_TARGET:
         return this.#materialise();
-      case CHANGES:
+      case HANDLER:
         return this;
       case 'get':
         return this.#get.bind(this);

@@ -28,7 +28,7 @@ class TrackedState extends TrackedObject {
   }
 
   protected override get names(): readonly string[] {
-    return this.#slots.fields.map(({ name }) => name);
+    return this.#slots.fieldNames;
   }
 
   protected override hasField(name: string): boolean {

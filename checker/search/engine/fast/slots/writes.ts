@@ -8,7 +8,7 @@ import { canonicalJson } from '../../../../language/values/canonical.ts';
 import type { Reader } from '../memo/components.ts';
 import { type Field, type Slots, writeOf } from './slots.ts';
 import { trackedCollectionOf } from './tracked-collection.ts';
-import { processMapChangesOf } from './tracked-process-map.ts';
+import { trackedProcessMapOf } from './tracked-process-map.ts';
 
 /** The changes that a transition makes to a state vector, as alternating slots and new ids. */
 export type Writes = readonly number[];
@@ -32,7 +32,7 @@ export function writesOf(slots: Slots, location: string, changes: object, reader
 }
 
 function writesOfField(slots: Slots, location: string, name: string, value: unknown): Writes {
-  const handler = processMapChangesOf(value);
+  const handler = trackedProcessMapOf(value);
   // A Map that comes from another field is written as a whole.
   return handler === undefined || handler.field !== slots.fieldNamed(name)
     ? slots.writes(location, name, value)

@@ -18,8 +18,8 @@ export class CoverageTargets {
 
   /** The numbers of the targets that a transition covers. */
   of(transition: TakenTransition): readonly number[] {
-    return this.#targetsOf(transition).map((name) => {
-      return getOrCreate(this.numbers, name, () => this.#properties + this.numbers.size);
-    });
+    return this.#targetsOf(transition).map((name) =>
+      getOrCreate(this.numbers, name, () => this.#properties + this.numbers.size),
+    );
   }
 }

@@ -7,6 +7,7 @@ import { addCount } from '../../../../language/collections.ts';
 import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { TakenTransition } from '../../coverage-items.ts';
+import type { SearchStatistics } from '../../result.ts';
 import type { CoverageTargets } from './coverage-targets.ts';
 
 const NONE: readonly number[] = [];
@@ -41,21 +42,13 @@ export class StepLabels {
   }
 
   /** Adds a label and returns its number. @param action the name under which it is counted */
-  add(
-    action: string,
-    transition: () => Transition,
-    {
-      decides: properties = NONE,
-      message = -1,
-      failure,
-      taken: details = { sent: [] },
-    }: LabelInfo = {},
-  ): number {
+  add(action: string, transition: () => Transition, info: LabelInfo = {}): number {
+    const { decides: properties = NONE, message = -1, failure } = info;
     const label = this.#transitions.push(transition) - 1;
     this.#messages.push(message);
     this.#actions.push(action);
     if (failure) this.#failures.set(label, failure);
-    const targets = this.targets?.of({ name: action, ...details });
+    const targets = this.targets?.of({ name: action, ...(info.taken ?? { sent: [] }) });
     const decides = targets ? [...properties, ...targets] : properties;
     if (decides.length > 0) {
       this.#allProperties.set(label, decides);
@@ -109,14 +102,10 @@ export class StepLabels {
   }
 
   /** How often each action was taken. The actions in `names` come first and in that order, even if they were never taken. */
-  coverage(
-    names: readonly string[],
-    countOf: (label: number) => number,
-  ): readonly { readonly name: string; readonly taken: number }[] {
+  coverage(names: readonly string[], byLabel: readonly number[]): SearchStatistics['actions'] {
     const counts = new Map(names.map((name) => [name, 0]));
-    for (const [label, name] of this.#actions.entries()) {
-      addCount(counts, name, countOf(label));
-    }
+    for (const [label, name] of this.#actions.entries())
+      addCount(counts, name, byLabel[label] ?? 0);
     return [...counts].map(([name, count]) => ({ name, taken: count }));
   }
 }

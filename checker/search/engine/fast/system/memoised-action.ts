@@ -84,18 +84,18 @@ function memoisedParts(
   { slots, components, calls, labels }: ActionContext,
 ): readonly MemoisedAction[] {
   checkDeadline();
-  const { name, member, each, checksItself } = action;
+  const { name, argument, each, isBuiltIn } = action;
   const location = describeAction(model, action);
   const label = labels.add(name, () =>
-    member === undefined
+    argument === undefined
       ? { kind: 'action', action: name }
-      : { kind: 'action', action: name, member: canonicalJson(member) },
+      : { kind: 'action', action: name, member: canonicalJson(argument) },
   );
-  const roots = each === undefined ? [action.act] : [each.members, each.act];
+  const roots = each === undefined ? [action.act] : [each.arguments, each.act];
   const fn: ModelFunction<Alternatives> = {
     location,
-    checksItself,
-    canSpeculate: slots.hasSplitSet && allowsSpeculation(roots, [member, ...replacements]),
+    isBuiltIn,
+    canSpeculate: slots.hasSplitSet && allowsSpeculation(roots, [argument, ...replacements]),
     keyOf: (alternatives) => [alternatives.length, ...alternatives.map(String).sort()].join(';'),
     textOf: (alternatives) =>
       alternatives
