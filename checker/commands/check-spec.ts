@@ -34,7 +34,7 @@ export async function checkSpec(
   { hasTimeBudget, isParallel, ...options }: SpecCheckOptions,
   runSearch: SearchRunner = checkConfiguration,
 ): Promise<CheckReport> {
-  const { model, removal, violates: target, search: declaredSearch = {} } = configurations[0]!;
+  const { model, mutation, violates: target, search: declaredSearch = {} } = configurations[0]!;
   const { strategy = declaredSearch.strategy ?? 'bfs', seed = declaredSearch.seed ?? 1 } = options;
   const { keepGoing, signal } = options;
   const hasUserLimit = hasTimeBudget || options.limits.states !== undefined;
@@ -48,8 +48,8 @@ export async function checkSpec(
       strategy,
       seed,
       limits: remainingLimits(limits, results),
-      // Impurity (hidden state) is not looked for in a mutant (`removal`): it runs the functions of the original model, which is searched first.
-      watchesHiddenState: removal === undefined,
+      // Impurity (hidden state) is not looked for in a mutant: it runs the functions of the original model, which is searched first.
+      watchesHiddenState: mutation === undefined,
       ...(signal && { signal: AbortSignal.any([signal, finished.signal]) }),
     });
   // The original model is searched in every scope. Without a shared limit, these searches do not depend on each other.

@@ -86,17 +86,12 @@ function stubBrokenModules(build, broken) {
     namespace: STUB_NAMESPACE,
     pluginData: broken.get(path),
   });
-  build.onResolve({ filter: /./ }, async ({ path, pluginData, ...request }) => {
+  build.onResolve({ filter: /./ }, async ({ path, pluginData, importer, resolveDir, kind }) => {
     if (broken.has(path)) return stubFor(path);
     // A plugin is asking for the ordinary result.
     if (pluginData !== undefined) return undefined;
-    const { importer, resolveDir, kind } = request;
-    const resolved = await build.resolve(path, {
-      importer,
-      resolveDir,
-      kind,
-      pluginData: STUB_NAMESPACE,
-    });
+    const options = { importer, resolveDir, kind, pluginData: STUB_NAMESPACE };
+    const resolved = await build.resolve(path, options);
     return broken.has(resolved.path) ? stubFor(resolved.path) : undefined;
   });
   build.onLoad({ filter: /./, namespace: STUB_NAMESPACE }, ({ pluginData }) => {

@@ -39,15 +39,9 @@ async function bundle(file) {
   validateBundle(result);
   const script = scriptFrom(result);
   const sources = result.isSingleBuild ? await sourcesOf(file, result.metafile.inputs) : undefined;
-  const bundler = [...bundlerFiles(), load.resolve('esbuild/package.json')];
-  if (sources !== undefined)
-    cacheOf(file).store(
-      file,
-      script,
-      [...sources.files, ...bundler],
-      startedAt,
-      sources.lookupPaths,
-    );
+  if (sources === undefined) return script;
+  const files = [...sources.files, ...bundlerFiles(), load.resolve('esbuild/package.json')];
+  cacheOf(file).store(file, script, files, startedAt, sources.lookupPaths);
   return script;
 }
 

@@ -7,6 +7,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Probes, probeFunction } from './coverage/probes.mjs';
+import { isInPackage } from './modules/fallbacks.mjs';
 import { commonJsModules, relocate } from './modules/relocation.mjs';
 import { withSourceMaps } from './source-maps.mjs';
 
@@ -134,9 +135,8 @@ function variablesFunction(text, inputs) {
   for (const [, path, names = ''] of text.matchAll(MODULES_AND_VARIABLES)) {
     if (path !== undefined && Object.hasOwn(inputs, path)) module = readUserModule(path);
     if (module === undefined) continue;
-    for (const name of names
-      .split(', ')
-      .filter((declared) => declared !== '' && !GENERATED_NAME.test(declared))) {
+    for (const name of names.split(', ')) {
+      if (name === '' || GENERATED_NAME.test(name)) continue;
       const sourceName = module.source.includes(name) ? name : name.replace(/\d+$/, '');
       // A line in a template literal can look like a declaration.
       const value = `typeof ${name} === 'undefined' ? undefined : ${name}`;
@@ -155,10 +155,7 @@ const PROGRAM = /-[0-9a-f]{16}\.mts$/;
 /** Whether a path names a module of the user, and not of Holds or a package. A module that could not be loaded has no file. */
 function isUserFile(path) {
   const file = resolve(path);
-  const isExternal =
-    file.startsWith(HOLDS_FOLDER) ||
-    file.includes(`${sep}node_modules${sep}`) ||
-    PROGRAM.test(file);
+  const isExternal = file.startsWith(HOLDS_FOLDER) || isInPackage(file) || PROGRAM.test(file);
   return !isExternal && existsSync(file);
 }
 

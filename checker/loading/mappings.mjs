@@ -1,10 +1,8 @@
 /** A decoder for the VLQ `mappings` of a source map, with which locations in the bundle are traced back to the user's files. */
 
+const BASE64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const DIGITS = new Int8Array(128);
-for (const [value, digit] of [
-  ...'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/',
-].entries())
-  DIGITS[digit.charCodeAt(0)] = value;
+for (const [value, digit] of [...BASE64].entries()) DIGITS[digit.charCodeAt(0)] = value;
 
 const COMMA = 44;
 

@@ -44,15 +44,8 @@ export class UserModule {
     const segments = [];
     new MappingReader(mappings, state).read(rows, (row, generatedColumn, index, line, column) => {
       const source = sources[index];
-      if (source)
-        segments.push({
-          offset: starts[row] + generatedColumn,
-          row,
-          generatedColumn,
-          source,
-          line: line + 1,
-          column,
-        });
+      const offset = starts[row] + generatedColumn;
+      if (source) segments.push({ offset, row, generatedColumn, source, line: line + 1, column });
     });
     this.#segments = segments;
     return segments;

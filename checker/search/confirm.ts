@@ -98,7 +98,6 @@ function confirmPath(
   path: SearchPath,
 ): PropertyResult {
   const { name, kind } = property;
-  const witness = isWitness(kind);
   const executions = replayPath(configuration, path);
   const explanations = executions.map((execution) =>
     isLiveness(kind)
@@ -116,14 +115,8 @@ function confirmPath(
       `${configuration.spec}: the search found a trace that decides property "${name}", but replaying that trace gives a different result${typeof explanation === 'string' ? `: ${explanation}` : ''}.\n${IMPURE_OR_BUG}`,
     );
   }
-  return {
-    name,
-    kind,
-    status: witness ? 'reached' : 'violated',
-    path,
-    ...explanation,
-    reason: explanation.reason,
-  };
+  const status = isWitness(kind) ? 'reached' : 'violated';
+  return { name, kind, status, path, ...explanation, reason: explanation.reason };
 }
 
 /** @throws ModelError naming a function that is impure in a state of these executions */

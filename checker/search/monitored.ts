@@ -147,18 +147,18 @@ const toProperty = (probe: (state: never) => boolean, stopsSearch: boolean): Pro
   name: NO_TASK_FAILURE,
   // The engine passes states of the probe's own model.
   predicate: {
-    over: 'state',
+    type: 'state',
     holds: (state) => probe(state as never) !== stopsSearch,
-    checksItself: true,
+    isBuiltIn: true,
   },
 });
 
 function testsOf(property: Property<Subject>): readonly PropertyTest[] {
   const kind = kindOf(property);
   return predicatesOf(property).flatMap((predicate): readonly PropertyTest[] => {
-    if (predicate.over === 'state')
+    if (predicate.type === 'state')
       return [{ kind, holds: (state) => predicate.holds(state, undefined) === true }];
-    if (predicate.over !== 'states') return [];
+    if (predicate.type !== 'transition') return [];
     const holds = (state: object, before: object) =>
       predicate.holds(before, state, undefined, undefined) === true;
     return [{ kind, holds }];

@@ -15,7 +15,6 @@ export type ScheduleReplay = ReplayResult & { readonly current?: Trace | undefin
 export async function replaySchedule(
   { schedule, property }: Trace,
   configuration: Configuration,
-
   signal: AbortSignal,
 ): Promise<ScheduleReplay> {
   if (schedule === undefined) {
@@ -30,7 +29,6 @@ export async function replaySchedule(
   const trace = properties.find(({ name }) => name === property.name)?.trace;
   if (trace !== undefined && isSameSchedule(trace.schedule, schedule))
     return { verdict: 'confirmed', trace };
-  // `shows` is the kind of trace.
   const verb = property.shows === 'witness' ? 'reached' : 'violated';
   const others = properties.filter(
     ({ name, status }) => status === 'violated' && name !== property.name,

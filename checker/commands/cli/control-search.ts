@@ -32,13 +32,7 @@ export async function originalAlsoFails(
   if (variant === undefined || failure?.name !== variant.violates) return false;
   // The original model need not allow the prefix, and a search from the start to that depth would hardly end.
   if (report.result.prefix !== undefined) return false;
-  const originals = originalConfigurations(
-    spec,
-    variant,
-    set,
-    failure.scope ?? scope,
-    failure.name,
-  );
+  const originals = originalConfigurations(spec, variant, set, failure.scope ?? scope);
   const { strategy, complete, states, isCovering } = report.result;
   const isBreadthFirst = supports(spec.model, 'states') && !originals[0]?.environment.isAnyNetwork;
   const hasDepth = failure.path?.loop === undefined && isBreadthFirst;
@@ -80,7 +74,6 @@ function originalConfigurations(
   variant: Variant,
   settings: SpecSettings,
   scope: string | undefined,
-  name: string,
 ): readonly Configuration[] {
   const remaining = Object.entries(settings).filter(
     ([setting]) => changesModel(variant) || !(setting in variant.set),
@@ -89,7 +82,7 @@ function originalConfigurations(
   // A witness is missing only if no scope reaches it.
   return buildScopes(spec, { scope, set }).map((configuration) => ({
     ...configuration,
-    properties: configuration.properties.filter((property) => property.name === name),
-    violates: name,
+    properties: configuration.properties.filter((property) => property.name === variant.violates),
+    violates: variant.violates,
   }));
 }

@@ -157,11 +157,12 @@ export async function finishCheck(
     found.length === 0 && request.engine !== 'reference'
       ? await explainUndecided(initial, configurations, io)
       : undefined;
+  const scopes = configurations.map(({ parameters }) => parameters);
   const report: CheckReport = {
     ...initial,
     pruned,
     // Whether the original model violates the variant's property, too.
-    failsAnyway: await interruptible(io, (signal) =>
+    originalFails: await interruptible(io, (signal) =>
       originalAlsoFails(spec, initial, request, context, signal),
     ),
     // With --for, the larger and the guided searches follow anyway.
@@ -169,19 +170,13 @@ export async function finishCheck(
       request.time === undefined && supports(spec.model, 'strategies')
         ? guidedSearchAdvice(initial.result, request)
         : undefined,
-    isBudgeted: request.time !== undefined && initial.limits.seconds === request.time,
-    wideningOption:
-      request.time === undefined
-        ? largerSettingsOption(
-            spec,
-            configurations.map(({ parameters }) => parameters),
-          )
-        : undefined,
+    hasTimeBudget: request.time !== undefined && initial.limits.seconds === request.time,
+    wideningOption: request.time === undefined ? largerSettingsOption(spec, scopes) : undefined,
     about: spec.about,
     labels: spec.labels,
     hasFaults: spec.model.faults && true,
     choices: spec.choices,
-    isUnchanged: found[0] !== undefined && areRulesUnused(spec, found[0]),
+    isChangeUnused: found[0] !== undefined && areRulesUnused(spec, found[0]),
   };
   const traces = (pruned ? [pruned.trace] : found).map((trace) => ({
     ...withRuleComments(trace, spec.file, io.files.read),
@@ -230,29 +225,24 @@ function guidedSearchAdvice(
 /** Writes the files of the traces that a check shows, and prints their paths and the commands that open them. */
 export async function saveTraces(
   { traces }: FinishedCheck,
-  { format, from, set = {} }: CheckRequest,
+  request: CheckRequest,
   io: Io,
 ): Promise<void> {
   const colours = createColours(io.out.isTerminal);
   for (const [index, trace] of traces.entries()) {
-    const defaultPath = index === 0 ? primaryPath(trace, io.files) : secondaryPath(trace);
-    const folder =
-      trace.property.shows === 'pruned'
-        ? 'pruned'
-        : Object.keys(set).length > 0
-          ? 'set'
-          : undefined;
-    const path =
-      from !== undefined
-        ? inSubfolder('continued', secondaryPath(trace))
-        : folder
-          ? inSubfolder(folder, defaultPath)
-          : defaultPath;
+    const path = tracePath(trace, index === 0, request, io);
     const saved = await saveFiles(traceFiles(trace, path), io.files);
-    (format === 'json' ? io.err : io.out).write(
+    (request.format === 'json' ? io.err : io.out).write(
       savedTraceLines(path, saved, colours, trace.schedule === undefined),
     );
   }
+}
+
+function tracePath(trace: Trace, isFirst: boolean, { from, set = {} }: CheckRequest, io: Io) {
+  if (from !== undefined) return inSubfolder('continued', secondaryPath(trace));
+  const path = isFirst ? primaryPath(trace, io.files) : secondaryPath(trace);
+  if (trace.property.shows === 'pruned') return inSubfolder('pruned', path);
+  return Object.keys(set).length > 0 ? inSubfolder('set', path) : path;
 }
 
 /** The witness that `--show` names. @throws UsageError if no reached witness has the name */

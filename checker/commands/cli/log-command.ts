@@ -70,12 +70,8 @@ function filesOfLog(
   report: string | undefined,
   text: string,
 ): readonly TextFile[] {
-  const diagrams =
-    trace === undefined
-      ? []
-      : traceFiles(trace, `${folderOf(trace.spec)}/log`).filter(({ path }) =>
-          path.endsWith('.svg'),
-        );
+  const files = trace === undefined ? [] : traceFiles(trace, `${folderOf(trace.spec)}/log`);
+  const diagrams = files.filter(({ path }) => path.endsWith('.svg'));
   if (report === undefined) return diagrams;
   const page = async () => textPage('log', text, await diagrams[0]?.text());
   return [...diagrams, { path: report, text: page }];

@@ -45,7 +45,6 @@ const MIN_STATE_LIMIT = 100_000;
 
 /**
  * A line of the table, with the results of the original model in the scopes. A mutant's `subject` is the disabled rule or field, and its
- * `removal` is the change to the model.
  */
 interface Row extends MutationRow {
   readonly spec: Spec;
@@ -84,14 +83,9 @@ export async function runMutation(
         io.out.write(mutationLine(row, table.mutants, colours));
       }
     }
+    const survivors = rows.filter(isUnexplained);
     if (request.time !== undefined)
-      await widenSurvivors(
-        rows.filter(isUnexplained),
-        request,
-        context,
-        signal,
-        request.time - seconds(),
-      );
+      await widenSurvivors(survivors, request, context, signal, request.time - seconds());
     return signal.aborted;
   });
   if (errors.length === 0 || rows.length > 0) io.out.write(mutationSummary(rows, colours));
@@ -120,7 +114,7 @@ async function widenSurvivors(
     const onProgress = () => line.show(text, elapsed());
     const options = { engine, strategy, seed, symmetry, limits, workers: 1, signal, onProgress };
     const widening = await widen(
-      { spec, removal: mutant.removal, runSearch, options },
+      { spec, mutation: mutant.mutation, runSearch, options },
       { complete: scopes, unfinished: [] },
       { concurrency, secondsLeft: () => end - elapsed() },
     );
@@ -177,14 +171,14 @@ async function startMutants(
 /** Searches a mutant in all scopes of its spec. */
 async function checkMutant(
   spec: Spec,
-  { subject, removal, changes: isEffective }: Mutant,
+  { subject, mutation, changes: isEffective }: Mutant,
   request: MutationRequest,
   context: CommandContext,
   signal: AbortSignal,
 ): Promise<MutationResult> {
   if (!isEffective) return { kind: 'equivalent' };
   try {
-    const configurations = buildScopes(spec, { removal });
+    const configurations = buildScopes(spec, { mutation });
     const label = `${spec.name} without ${subject}  `;
     const report = await searchScopes(configurations, request, context, signal, label);
     const { outcome, scope, states, stopped } = report.result;

@@ -1,6 +1,6 @@
 /** Parsers for the values of command-line options. Each throws a `UsageError` that suggests the correct form. */
 
-import { sumOf } from '../../language/collections.ts';
+import { range, sumOf } from '../../language/collections.ts';
 import { UsageError } from '../../language/errors.ts';
 import { parseInteger } from '../../language/model/parameters.ts';
 import { suggestion, unknownName } from '../../language/suggestions.ts';
@@ -156,11 +156,8 @@ function parseRange(part: string): { readonly size: number; values(): readonly s
   const [, first, last] = /^(\d+) *(?:\.{2,3}|…|-|–) *(\d+)$/.exec(text) ?? [];
   if (first === undefined || last === undefined)
     return { size: text === '' ? 0 : 1, values: () => [text] };
-  const size = Number(last) - Number(first) + 1;
-  return {
-    size,
-    values: () => Array.from({ length: size }, (_, position) => `${Number(first) + position}`),
-  };
+  const [start, end] = [Number(first), Number(last) + 1];
+  return { size: end - start, values: () => range(start, end).map(String) };
 }
 
 /** One part of the work, numbered from 1, so that several machines can share it. */

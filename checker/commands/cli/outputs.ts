@@ -39,12 +39,9 @@ interface CommandResults {
   readonly configurations: readonly Configuration[];
 }
 
-const RENDERERS: Readonly<
-  Record<
-    OutputFile['format'],
-    (results: CommandResults, maxBytes?: number) => string | Promise<string>
-  >
-> = {
+type Renderer = (results: CommandResults, maxBytes?: number) => string | Promise<string>;
+
+const RENDERERS: Readonly<Record<OutputFile['format'], Renderer>> = {
   text: ({ report }) => report('text'),
   json: ({ report }) => report('json'),
   itf: ({ traces }) => traceToItf(onlyTrace(traces)),

@@ -140,7 +140,7 @@ function compareWithSpec(row: RegressionRow, rows: readonly RegressionRow[]): Re
         (property) => property.name === violates && isFailed(property),
       ),
   );
-  return originalFails ? { ...row, report: { ...row.report, failsAnyway: originalFails } } : row;
+  return originalFails ? { ...row, report: { ...row.report, originalFails } } : row;
 }
 
 /** The results of a spec for `results.json`; none unless it and all its variants are as expected. */
@@ -185,12 +185,8 @@ async function checkAndCompare(
     (await originalAlsoFails(spec, searchReport, request, context, signal));
   const report = originalFails ? { ...searchReport, failsAnyway: true } : searchReport;
   const normalRun = report.result.properties.find(({ name }) => name === spec.normalRun);
-  const property =
-    variant === undefined
-      ? normalRun
-      : expectationOf(report) === 'as expected'
-        ? failureToShow(report)
-        : undefined;
+  const failure = expectationOf(report) === 'as expected' ? failureToShow(report) : undefined;
+  const property = variant === undefined ? normalRun : failure;
   const trace = property && report.traceOf(property);
   const { files } = context.io;
   // `check NAME` skips the deep scopes, which are the slow ones that only `--all` runs.
@@ -199,11 +195,7 @@ async function checkAndCompare(
   if (trace === undefined) return { report, command, files: [] };
   const all = traceFiles(withRuleComments(trace, spec.file, files.read));
   const isEquivalent = traceEquivalence(trace, spec, files);
-  return {
-    report,
-    command,
-    files: await compareFiles(all, request.update, files, isEquivalent),
-  };
+  return { report, command, files: await compareFiles(all, request.update, files, isEquivalent) };
 }
 
 /**

@@ -41,20 +41,12 @@ const selectionAndFlags = (spec: string, options: Options<'check'>) => {
 
 /** `check NAME`: checks one spec or variant. */
 const singleCheckRequest = (spec: string, options: Options<'check'>) => {
-  const { format = 'text', details = false, output = [], report, show, for: time, keep } = options;
+  const { format = 'text', details = false, output = [], report, show, keep, from } = options;
   const page: readonly OutputFile[] =
     report === undefined ? [] : [{ format: 'html', path: report }];
   const outputs = [...output, ...page];
-  const display = { format, details, outputs, show };
-  const { from } = options;
-  return {
-    command: 'check',
-    ...selectionAndFlags(spec, options),
-    ...display,
-    time,
-    keep,
-    from,
-  } as const;
+  const choices = { format, details, outputs, show, time: options.for, keep, from };
+  return { command: 'check', ...selectionAndFlags(spec, options), ...choices } as const;
 };
 
 /** `check NAME --sweep`: checks one spec or variant with each combination of some settings. */

@@ -115,16 +115,16 @@ function rejectOptions(
 }
 
 /**
- * The covering search of a mutant (a configuration with a `removal`) may store this many states. It is slow per state, and a mutant that
+ * The covering search of a mutant may store this many states. It is slow per state, and a mutant that
  * needs unlimited faults fails early.
  */
 const MUTANT_COVERING_STATES = 20_000;
 
 const capMutantLimits = (
-  { removal, environment }: Configuration,
+  { mutation, environment }: Configuration,
   limits: SearchLimits,
 ): SearchLimits =>
-  removal !== undefined && environment.isAnyNetwork
+  mutation !== undefined && environment.isAnyNetwork
     ? { ...limits, states: Math.min(limits.states ?? Infinity, MUTANT_COVERING_STATES) }
     : limits;
 

@@ -41,10 +41,8 @@ export async function runSweep(
   ).map((settings) => {
     const values = Object.fromEntries(settings);
     const set = { ...request.set, ...values };
-    const combination = (request.format === 'json' ? withFormerNames : withCurrentNames)(
-      spec,
-      values,
-    );
+    const rename = request.format === 'json' ? withFormerNames : withCurrentNames;
+    const combination = rename(spec, values);
     try {
       return { combination, scopes: distinctScopes(buildScopes(spec, { ...request, set })) };
     } catch (error) {

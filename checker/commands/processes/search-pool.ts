@@ -94,9 +94,9 @@ export class SearchPool {
 
   #assign(): void {
     while (this.#queue.length > 0 && this.#idle.length > 0) {
-      const [next] = this.#queue.splice(0, 1);
+      const next = this.#queue.shift();
       if (next === undefined || isCancelled(next.options)) continue;
-      const [search = this.#searchInThread] = this.#idle.splice(0, 1);
+      const search = this.#idle.shift() ?? this.#searchInThread;
       const result = search(next.configuration, next.options);
       next.settle(result);
       const becomeIdle = () => {
@@ -122,10 +122,9 @@ export class SearchPool {
   /** Runs a search in a child process, and again in this thread if the process had too little memory or was killed. */
   readonly #searchInChild: SearchRunner = async (configuration, options) => {
     const { signal, onProgress: _, ...otherOptions } = options;
-    if (!supports(configuration, 'parallelism'))
-      return this.#searchInThread(configuration, options);
     // A child process would miss a signal that was aborted before. In this thread the search ends at once.
-    if (signal?.aborted) return this.#searchInThread(configuration, options);
+    if (signal?.aborted || !supports(configuration, 'parallelism'))
+      return this.#searchInThread(configuration, options);
     // The searches of many scopes may have the same signal.
     if (signal) setMaxListeners(0, signal);
     const megabytes = (MEMORY_SHARE * this.#machine.megabytes) / this.#maxProcesses;

@@ -25,14 +25,10 @@ export class Semaphore {
   }
 
   #admit(): void {
-    for (
-      let next = this.#waiters[0];
-      next && next.permits <= this.#available;
-      next = this.#waiters[0]
-    ) {
-      this.#waiters.shift();
-      this.#available -= next.permits;
-      next.enter();
+    while (this.#waiters[0] && this.#waiters[0].permits <= this.#available) {
+      const { permits, enter } = this.#waiters.shift()!;
+      this.#available -= permits;
+      enter();
     }
   }
 }

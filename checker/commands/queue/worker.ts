@@ -38,19 +38,13 @@ Options:
 async function runWorker(args: readonly string[]): Promise<void> {
   if (args.includes('--help') || args.includes('-h'))
     return void process.stdout.write(`${adaptCommands(USAGE)}\n`);
-  const megabytes = MEMORY_SHARE * allowedMegabytes();
+  const megabytes = Math.floor(MEMORY_SHARE * allowedMegabytes());
   const { url, searches, disk } = parseArguments(args);
   const concurrency =
     searches ?? Math.max(1, Math.min(allowedCores(), Math.floor(megabytes / MIN_MEGABYTES)));
   const { bullmq, redis, options, address, describeError } = await connect(url, log);
   const processes = new SearchProcesses((text) => log(text.trimEnd()));
-  const runner = new JobRunner(
-    redis,
-    holdsVersion(),
-    concurrency,
-    Math.floor(megabytes),
-    processes,
-  );
+  const runner = new JobRunner(redis, holdsVersion(), concurrency, megabytes, processes);
   const worker = new bullmq.Worker<SearchJob, string>(
     QUEUE,
     async (job, token) => {

@@ -53,12 +53,12 @@ function compareFile(
 ): Omit<ComparedFile, 'path'> {
   const committed = files.read(path);
   if (committed === text) return { state: 'identical' };
-  if (!update && committed === undefined) return { state: 'missing' };
   if (update) {
     files.write(path, text);
     return { state: 'written' };
   }
-  const isSame = isEquivalent(path, committed ?? '');
+  if (committed === undefined) return { state: 'missing' };
+  const isSame = isEquivalent(path, committed);
   if (isSame === 'partly') return { state: 'equivalent', isPartial: true };
   return { state: isSame ? 'equivalent' : 'different' };
 }

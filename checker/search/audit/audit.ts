@@ -93,10 +93,7 @@ function explore(
   }
   const budget = BASE_WORK + WORK_PER_COVERING_TRANSITION * transitions;
   // A covering state also stands for the steps that follow it without changing a local state.
-  const states = auditCoveringSearch(configuration, graph, isCovered, {
-    budget,
-    length: 20 + 3 * depth,
-  });
+  const states = auditCoveringSearch(configuration, graph, isCovered, budget, 20 + 3 * depth);
   return { states, isWhole: false };
 }
 

@@ -18,7 +18,8 @@ export function auditCoveringSearch(
   configuration: Configuration,
   graph: AuditedGraph,
   isCovered: (state: ProtocolState) => boolean,
-  { budget, length }: { readonly budget: number; readonly length: number },
+  budget: number,
+  length: number,
 ): number {
   const { environment } = configuration;
   // A lost message leads to the same local states as one that is never received.

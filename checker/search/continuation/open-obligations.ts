@@ -54,12 +54,12 @@ function pendingLabels(
 
 /** A goal that counts as met for all but some processes or pairs. */
 function restrictGoal(goal: Predicate, pending: ReadonlySet<string>): Predicate {
-  if (goal.over === 'each') {
+  if (goal.type === 'each') {
     const holds: typeof goal.holds = (local, context) =>
       !pending.has(`${context.self}`) || goal.holds(local, context);
     return { ...goal, holds: markAsWrapper(holds, goal.holds) };
   }
-  if (goal.over === 'pair') {
+  if (goal.type === 'pair') {
     const holds: typeof goal.holds = (first, second, context) =>
       !pending.has(`${context.first} and ${context.second}`) || goal.holds(first, second, context);
     return { ...goal, holds: markAsWrapper(holds, goal.holds) };

@@ -127,15 +127,8 @@ const MAX_SAMPLED_STEPS = 64;
 
 /** Prepends the prefix to every path. Warnings that need a complete search, about message fields that are never sent, are dropped. */
 function prependPrefix(prefix: SearchPath, exploration: Exploration): Exploration {
-  const {
-    complete,
-    stopped,
-    decisions,
-    samples = [],
-    failure,
-    unsentFields,
-    ...rest
-  } = exploration;
+  const { complete, stopped, decisions, samples = [], unsentFields, ...rest } = exploration;
+  const { failure } = exploration;
   const { length } = prefix.steps;
   const prepend = ({ steps, loop, ...rest }: SearchPath): SearchPath => ({
     ...rest,

@@ -4,8 +4,11 @@ import { mergeEvidence } from '../diagnostics/evidence.ts';
 import { combineProperties, sumActionCounts } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 
+/** Clears the detailed statistics, which would describe one round and say little about the state space. */
+export const WITHOUT_DETAILS = { frontier: undefined, levels: undefined, parts: undefined };
+
 /**
- * Combines the rounds (the independent, bounded searches) of a guided search into one result for the report. If the last round has visited
+ * Combines the rounds of a guided search into one result for the report. If the last round has visited
  * every state, it subsumes the others. Otherwise the counts are sums, in which a state counts once for each visit. An input may itself
  * combine several rounds.
  */
@@ -37,11 +40,7 @@ export function combineRounds(results: readonly CheckResult[]): CheckResult {
       ...bound,
       cut: sum(({ limits }) => limits[index]?.cut ?? 0),
     })),
-    // Statistics such as the states per depth (`levels`) and per component (`parts`) would describe one round, and say little about the
-    // state space.
     symmetry: false,
-    frontier: undefined,
-    levels: undefined,
-    parts: undefined,
+    ...WITHOUT_DETAILS,
   };
 }

@@ -4,16 +4,11 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
 import { startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
-import { combineRounds } from './combine-rounds.ts';
+import { combineRounds, WITHOUT_DETAILS } from './combine-rounds.ts';
 import { optionsOfRound } from './schedule.ts';
 
-/** Clears the statistics of a search that a limit stopped, such as its states per depth (`levels`) and per component (`parts`). */
-const ENDED_BY_VIOLATION = {
-  stopped: undefined,
-  frontier: undefined,
-  levels: undefined,
-  parts: undefined,
-};
+/** Clears the report that a limit stopped the search. */
+const ENDED_BY_VIOLATION = { stopped: undefined, ...WITHOUT_DETAILS };
 
 /**
  * Runs one round of a guided search. A partial search only looks for counterexamples. If it runs out of states it proves nothing, because

@@ -5,7 +5,9 @@ import { increment, type RaisableSetting } from './raisable.ts';
 import {
   type ExhaustiveSummary,
   isOverconstrained,
+  isUnfinished,
   parametersKey,
+  prunesNothing,
   SummaryIndex,
 } from './summaries.ts';
 
@@ -32,7 +34,7 @@ interface OpenSearch {
   readonly addsProcess: boolean;
   /** The estimated number of states, for ordering searches. */
   readonly estimate: number;
-  /** Its summary, if a limit stopped it (`end` is `cut`). */
+  /** Its summary, if a limit stopped it. */
   readonly unfinished: ExhaustiveSummary | undefined;
 }
 
@@ -73,34 +75,28 @@ export function chooseNextSearch(
 ): NextSearch | undefined {
   if (seconds < 1) return undefined;
   const running = new Set(state.running.map(parametersKey));
+  const isPending = ({ parameters }: Pick<NextSearch, 'parameters'>) =>
+    !running.has(parametersKey(parameters));
   const completed = new SummaryIndex(state.searched, []);
-  const violated = state.earlier.find(
-    ({ end, parameters }) =>
-      end === 'violated' &&
-      !running.has(parametersKey(parameters)) &&
-      completed.get(parameters) === undefined,
-  );
+  const violated = state.earlier
+    .filter(isPending)
+    .find(({ end, parameters }) => end === 'violated' && completed.get(parameters) === undefined);
   if (violated !== undefined)
     return {
       parameters: violated.parameters,
       seconds: Math.min(seconds, Math.max(MIN_RECHECK_SECONDS, 4 * violated.seconds)),
     };
   const open = openSearches(state);
-  const isPending = ({ parameters }: OpenSearch) => !running.has(parametersKey(parameters));
   const shareOf = (parts: number) => Math.min(seconds, (seconds * concurrency) / parts);
-  for (const distance of new Set(
-    open.map((search) => search.distance).toSorted((left, right) => left - right),
-  )) {
+  const distances = open.map((search) => search.distance).toSorted((left, right) => left - right);
+  for (const distance of new Set(distances)) {
     const all = open.filter((search) => search.distance === distance);
     // The running searches need their share of the time, too.
     const untried = all.filter(({ unfinished }) => unfinished === undefined);
     const [next] = untried.filter(isPending).toSorted(byOrder);
     if (next !== undefined) {
-      const share = shareOf(Math.max(MIN_PARTS, untried.length));
-      return {
-        parameters: next.parameters,
-        seconds: Math.min(seconds, Math.max(MIN_SECONDS, share)),
-      };
+      const share = Math.max(MIN_SECONDS, shareOf(Math.max(MIN_PARTS, untried.length)));
+      return { parameters: next.parameters, seconds: Math.min(seconds, share) };
     }
     const retry = nextRetry(all.filter(isPending), shareOf(all.length));
     if (retry !== undefined) return retry;
@@ -166,19 +162,19 @@ function openAbove(
     }
   }
   return all.flatMap(({ result, ...search }) =>
-    result === undefined || result.end === 'cut' ? { ...search, unfinished: result } : [],
+    result === undefined || isUnfinished(result) ? { ...search, unfinished: result } : [],
   );
 }
 
 /** The parameters that are one increment above a complete search. Bounds that pruned nothing are not raised. */
 const incrementsOf = (
-  { parameters: base, cuts: prunedCounts }: ExhaustiveSummary,
+  base: ExhaustiveSummary,
   raisable: readonly RaisableSetting[],
 ): readonly Pick<OpenSearch, 'parameters' | 'addsProcess'>[] =>
   raisable.flatMap((setting) => {
     const addsProcess = setting.kind === 'size';
-    const parameters = increment(base, setting);
-    return parameters === undefined || (!addsProcess && prunedCounts[setting.name] === 0)
+    const parameters = increment(base.parameters, setting);
+    return parameters === undefined || (!addsProcess && prunesNothing(base, setting.name))
       ? []
       : [{ parameters, addsProcess }];
   });

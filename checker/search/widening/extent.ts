@@ -3,7 +3,13 @@
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
 import { type ExhaustiveSearches, openSearches } from './exhaustive-plan.ts';
 import { increment, type RaisableSetting, subsumes } from './raisable.ts';
-import { type ExhaustiveSummary, isOverconstrained, SummaryIndex } from './summaries.ts';
+import {
+  type ExhaustiveSummary,
+  isOverconstrained,
+  isUnfinished,
+  prunesNothing,
+  SummaryIndex,
+} from './summaries.ts';
 
 /** How far one setting was raised above a scope, with the others unchanged. The field names are those of the JSON report. */
 export interface SettingExtent {
@@ -52,9 +58,8 @@ function extentOf(
         own: scope.parameters[name] ?? '',
         to: parameters[name] ?? '',
         with: raisedBounds,
-        // `cut` means stopped by a limit, and `cuts` counts the transitions that each bound pruned.
-        isBegun: result?.end === 'cut',
-        isAll: kind === 'bound' && last.cuts[name] === 0,
+        isBegun: isUnfinished(result),
+        isAll: kind === 'bound' && prunesNothing(last, name),
       };
     raisedBounds = needsHigherBounds ? boundsAbove(scope, found, raisable) : {};
     parameters = next;

@@ -13,10 +13,10 @@ import { runAttributed } from '../engine/limits/running-call.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
-import type { ExhaustiveSummary } from './summaries.ts';
+import { type ExhaustiveSummary, isUnfinished } from './summaries.ts';
 
-/** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant (`removal`). */
-interface SearchedModel extends Pick<Selection, 'variant' | 'removal'> {
+/** The model that all searches of a time budget share: that of a spec, of one of its variants, or a mutant. */
+interface SearchedModel extends Pick<Selection, 'variant' | 'mutation'> {
   readonly spec: Spec;
   /** Whether the scopes of a variant violate the spec's `assume` on purpose, so that it cannot restrict larger settings. */
   readonly breaksAssumption?: boolean;
@@ -41,7 +41,6 @@ export interface PlannedSearch extends SearchSettings {
 
 /** The outcome of a planned search. */
 export interface PlannedOutcome {
-  /** Its `end` is `cut` if a limit stopped the search, and `refused` if the settings were rejected. `cuts` counts pruned transitions. */
   readonly summary: ExhaustiveSummary;
   /** Undefined if the settings were rejected, or the search ended without a result. */
   readonly result?: CheckResult;
@@ -56,13 +55,13 @@ export function satisfiesAssumption(spec: Spec, parameters: ParameterValues): bo
 
 /** Configures the model, or returns undefined if `assume` or the model rejects the settings. */
 export function tryConfigure(
-  { spec, variant, removal, breaksAssumption }: SearchedModel,
+  { spec, variant, mutation, breaksAssumption }: SearchedModel,
   { parameters, scope, set = parameters }: SearchSettings,
 ): Configuration | undefined {
   if (!breaksAssumption && !satisfiesAssumption(spec, parameters)) return undefined;
   try {
     const configuration = runAttributed(`${spec.name}: the definition of the model`, () =>
-      configure(spec, { variant, removal, scope, set }),
+      configure(spec, { variant, mutation, scope, set }),
     );
     validateInitialStates(configuration);
     return configuration;
@@ -90,7 +89,7 @@ export async function runPlannedSearch(
     });
     const summary = { ...summariseSearch(result), parameters };
     // A search that ran out of memory would gain nothing from another attempt with the same time.
-    const reachedLimit = summary.end === 'cut' && result.stopped !== 'interrupted';
+    const reachedLimit = isUnfinished(summary) && result.stopped !== 'interrupted';
     return { summary: reachedLimit ? { ...summary, seconds } : summary, result };
   } catch (error) {
     if (error instanceof LimitReached || options.signal?.aborted)

@@ -5,7 +5,7 @@ import type { Selection } from '../../language/spec/selection.ts';
 import { isObject } from '../../language/validators.ts';
 import { inputDigests } from '../diagnostics/hidden-state/external-inputs.ts';
 import { type GuidedProgress, initialProgress } from './guided-plan.ts';
-import { type ExhaustiveSummary, parametersKey } from './summaries.ts';
+import { type ExhaustiveSummary, isUnfinished, parametersKey } from './summaries.ts';
 
 const FORMAT = 'holds-searches/2';
 
@@ -83,9 +83,10 @@ export class SavedSearches {
   /** Replaces the entries of this spec or variant. A failure is only recorded, so that the searches can continue. */
   save(searched: readonly ExhaustiveSummary[], guided: readonly GuidedProgress[]): void {
     const latest = new Map(searched.map((entry) => [parametersKey(entry.parameters), entry]));
-    // A search ends as `cut` if a limit stopped it, and as `refused` if its settings were rejected.
-    const isUnfinished = ({ parameters }: ExhaustiveSummary) =>
-      ['cut', undefined].includes(latest.get(parametersKey(parameters))?.end);
+    const isPending = ({ parameters }: ExhaustiveSummary) => {
+      const result = latest.get(parametersKey(parameters));
+      return result === undefined || isUnfinished(result);
+    };
     const withOwner = <Entry>(all: Iterable<Entry>) =>
       Array.from(all, (entry) => ({ ...entry, ...this.#owner }));
     const content: KeepFile = {
@@ -96,7 +97,7 @@ export class SavedSearches {
         // Rejected settings cost no time, and are reported by every run.
         ...withOwner(latest.values()).filter(({ end }) => end !== 'refused'),
       ],
-      earlier: [...this.#others.earlier, ...withOwner(this.earlier.filter(isUnfinished))],
+      earlier: [...this.#others.earlier, ...withOwner(this.earlier.filter(isPending))],
       guided: [...this.#others.guided, ...withOwner(guided)],
     };
     try {

@@ -29,7 +29,7 @@ const ALL_SHORT_ATTEMPTS = 8;
 export async function shrinkViolation(
   context: SearchContext,
   first: CheckResult,
-  state: Pick<ExhaustiveSearches, 'scopes' | 'raisable'>,
+  state: ExhaustiveSearches,
   expected?: string,
 ): Promise<CheckResult> {
   let smallest = first;
@@ -56,11 +56,7 @@ export async function shrinkViolation(
 }
 
 /** The lowest value to try: the fewest processes of any scope for a process count (`size`), or the default of another setting. */
-const minValue = (
-  name: string,
-  spec: Spec,
-  { scopes, raisable }: Pick<ExhaustiveSearches, 'scopes' | 'raisable'>,
-): number =>
+const minValue = (name: string, spec: Spec, { scopes, raisable }: ExhaustiveSearches): number =>
   raisable.some((setting) => setting.name === name && setting.kind === 'size')
     ? Math.min(...scopes.map(({ parameters }) => Number(parameters[name])))
     : Number(spec.parameters[name]?.default);

@@ -19,6 +19,12 @@ export interface ExhaustiveSummary {
 
 export const parametersKey = (parameters: ParameterValues): string => JSON.stringify(parameters);
 
+/** Whether a limit stopped the search. */
+export const isUnfinished = (summary?: ExhaustiveSummary): boolean => summary?.end === 'cut';
+
+export const prunesNothing = ({ cuts }: ExhaustiveSummary, bound: string): boolean =>
+  cuts[bound] === 0;
+
 /** The results of searches so far, by their parameters. */
 export class SummaryIndex {
   readonly #byKey: ReadonlyMap<string, ExhaustiveSummary>;
@@ -38,7 +44,7 @@ export class SummaryIndex {
   /** The result for these parameters, or that of a complete search that includes all their executions. */
   get(parameters: ParameterValues): ExhaustiveSummary | undefined {
     const exact = this.#byKey.get(parametersKey(parameters));
-    if (exact !== undefined && exact.end !== 'cut') return exact;
+    if (exact !== undefined && !isUnfinished(exact)) return exact;
     const larger = this.#complete.find((summary) =>
       subsumes(this.#raisable, summary.parameters, parameters),
     );

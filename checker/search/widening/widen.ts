@@ -52,7 +52,7 @@ export interface WideningResult {
   readonly violated: CheckResult | undefined;
   /** The seed of the search that found it. */
   readonly seed: number;
-  /** For a mutant (a context with a `removal`), whether the original model is violated with the same settings. */
+  /** For a mutant, whether the original model is violated with the same settings. */
   readonly failsAnyway?: boolean;
 }
 
@@ -85,12 +85,8 @@ export async function widen(
   const resumed = { searches: exhaustive.searched.length, rounds };
   const expected = variant === undefined ? undefined : spec.variants[variant]?.violates;
   const onResult = () => saved?.save(exhaustive.searched, guided.progress);
-  const scheduler = new SearchScheduler(
-    context,
-    { exhaustive, guided, onResult },
-    budget,
-    expected,
-  );
+  const plans = { exhaustive, guided, onResult };
+  const scheduler = new SearchScheduler(context, plans, budget, expected);
   await scheduler.run();
   const { result, seed = options.seed } = scheduler.violation ?? {};
   const common = {
@@ -111,9 +107,9 @@ export async function widen(
   const others = exhaustive.searched.filter(({ end }) => end !== 'violated');
   if (violated.strategy === 'bfs')
     saved?.save([...others, summariseSearch(violated)], guided.progress);
-  if (context.removal === undefined) return { ...common, violated };
+  if (context.mutation === undefined) return { ...common, violated };
   const repetition = { parameters: violated.parameters, seconds: 2 * violated.seconds + 10 };
-  const original = await runPlannedSearch({ ...context, removal: undefined }, repetition);
+  const original = await runPlannedSearch({ ...context, mutation: undefined }, repetition);
   return { ...common, violated, failsAnyway: original.summary.end === 'violated' };
 }
 
@@ -138,7 +134,7 @@ function createPlans(
   const isValid = (parameters: ParameterValues) =>
     tryConfigure(context, { parameters }) !== undefined;
   // Mutation testing looks for a scope to add to the spec, which an exhaustive search must be able to finish.
-  const larger = context.removal === undefined ? largerTargets(scopes, raisable, isValid) : [];
+  const larger = context.mutation === undefined ? largerTargets(scopes, raisable, isValid) : [];
   const guided = new GuidedPlan(
     [...unfinishedTargets(unfinished), ...larger],
     saved?.guided ?? [],
