@@ -96,7 +96,7 @@ export function inEveryOrder(options: object): UntypedSystem {
   const { name, world } = definition;
   const hasServers = typeof world !== 'function' && consistsOfServers(name, world);
   const isLive = hasServers || typeof world === 'function';
-  rejectNameClashes(definition, { ...FAULTS_AND_BOUNDS, ...(isLive && { delay: budget }) });
+  rejectNameClashes(definition, { ...PARAMETERS, ...BOUNDS, ...(isLive && { delay: budget }) });
   replaceGlobals();
   watchBugClasses();
   if (typeof world === 'function') return createReexecutedModel(definition, world);
@@ -125,15 +125,15 @@ function withTasks(options: object): object {
 
 type UntypedSystem = Omit<System<never, never, NoRules>, 'types'>;
 
+const ASYNC_SYSTEM = { kind: 'system', rules: {}, isAsync: true } as const;
+
 function createReexecutedModel(definition: Untyped, world: LiveProgram['world']): UntypedSystem {
   const { name, replaces = {} } = definition;
   return {
+    ...ASYNC_SYSTEM,
     name,
-    kind: 'system',
-    rules: {},
     bounds: LIVE_BOUNDS,
     faults: LIVE_FAULTS,
-    isAsync: true,
     capabilities: LIVE_CAPABILITIES,
     builtInProperties: [NO_HANG, NO_OPEN_TRANSACTION],
     parameters: { ...definition.parameters, ...PARAMETERS, delay: budget },
@@ -154,12 +154,10 @@ function createSnapshotModel(definition: Untyped, world: Members): UntypedSystem
   const tasks = Object.entries(definition.tasks);
   const replaced = replaceImports(world, definition.replaces);
   return {
+    ...ASYNC_SYSTEM,
     name,
-    kind: 'system',
-    rules: {},
     bounds: BOUNDS,
     faults: FAULTS,
-    isAsync: true,
     parameters: { ...definition.parameters, ...PARAMETERS },
     instantiate: (values) => {
       const settings = settingsFrom({ ...DEFAULTS, ...values });
@@ -187,10 +185,8 @@ function createSnapshotModel(definition: Untyped, world: Members): UntypedSystem
   };
 }
 
-function rejectNameClashes(
-  { name, world, tasks, parameters = {} }: Untyped,
-  settings: object,
-): void {
+function rejectNameClashes(definition: Untyped, settings: object): void {
+  const { name, world, tasks, parameters = {} } = definition;
   const duplicate = Object.keys(tasks).find(
     (task) => typeof world !== 'function' && Object.hasOwn(world, task),
   );
@@ -214,31 +210,27 @@ const PARAMETERS: FaultParameters = {
   pause: budget,
 };
 
-/** A state's `beyond` names the bound that it exceeds. In a bound, `of` measures a state and `words` describes the limit. */
+/** A state's `beyond` names the bound that it exceeds. */
 const measureOf = (bound: TaskBound) => (view: unknown) =>
   (view as State)[HIDDEN_FIELD].beyond === bound ? Infinity : 0;
 
 const BOUNDS = {
   [FORMER_NAMES.preemptions]: {
     limit: 2,
-    of: measureOf('preemptions'),
-    words: (limit: number) =>
+    compute: measureOf('preemptions'),
+    describe: (limit: number) =>
       `every interleaving with up to ${limit} ${limit === 1 ? 'preemption' : 'preemptions'} per process`,
   },
   [FORMER_NAMES.maxSteps]: {
     limit: 50,
-    of: measureOf('maxSteps'),
-    words: (limit: number) => `the first ${limit} responses and timers of each task`,
+    compute: measureOf('maxSteps'),
+    describe: (limit: number) => `the first ${limit} responses and timers of each task`,
   },
 };
 
-const FAULTS_AND_BOUNDS = { ...PARAMETERS, ...BOUNDS };
-
 const DEFAULTS = mapValues(BOUNDS, ({ limit }) => limit);
 
-const MEMBERS = recordOf(
-  a('an object with methods', (value) => typeof value === 'object' && value !== null),
-);
+const MEMBERS = recordOf(a('an object with methods', isObject));
 
 const DEFINITION = fields({
   name: aString,

@@ -56,7 +56,7 @@ const draws = (names: readonly string[], roles: readonly string[]): fc.Arbitrary
 
 /** The processes that a predicate is about, as text. */
 const subjectsOf = (predicate: Predicate): string =>
-  `${predicate.over} ${'role' in predicate ? predicate.role : ''}`;
+  `${predicate.type} ${'role' in predicate ? predicate.role : ''}`;
 
 /** The state predicates of a random spec, turned into liveness properties. */
 function withLiveness(spec: Spec, drawn: readonly Draw[]): Configuration {
@@ -67,7 +67,7 @@ function withLiveness(spec: Spec, drawn: readonly Draw[]): Configuration {
   const properties = predicates.flatMap((predicate, index): readonly Property<Subject>[] => {
     const { kind, trigger, fairness } = drawn[index % drawn.length]!;
     const other = predicates[trigger % predicates.length]!;
-    const matches = other.over === 'state' || subjectsOf(other) === subjectsOf(predicate);
+    const matches = other.type === 'state' || subjectsOf(other) === subjectsOf(predicate);
     return [
       {
         ...{ kind, name: `${kind} ${index}`, predicate, fairness },

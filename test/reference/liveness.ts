@@ -133,12 +133,12 @@ function problemsOf(
     [...casesOf(asked, { state })].map(({ verdict }) => verdict);
   const goals = views.map((state) => verdictsOn(predicate, state));
   const triggers = views.map((state) => (trigger ? verdictsOn(trigger, state) : [true]));
-  const count = Math.max(goals[0]!.length, predicate.over === 'state' ? triggers[0]!.length : 0);
+  const count = Math.max(goals[0]!.length, predicate.type === 'state' ? triggers[0]!.length : 0);
   return Array.from({ length: count }, (_, subject) => ({
     ...{ size: views.length, roots, edges, strong, operator: kind },
-    met: goals.map((all) => (predicate.over === 'state' ? all[0] : all[subject]) === true),
+    met: goals.map((all) => (predicate.type === 'state' ? all[0] : all[subject]) === true),
     raised: triggers.map(
-      (all) => (trigger === undefined || trigger.over === 'state' ? all[0] : all[subject]) === true,
+      (all) => (trigger === undefined || trigger.type === 'state' ? all[0] : all[subject]) === true,
     ),
   }));
 }

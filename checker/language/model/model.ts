@@ -19,9 +19,9 @@ export type SubjectOf<M extends { readonly types?: { readonly subject: Subject }
 export interface BuiltInBound {
   readonly limit: number;
   /** The measure of a state. */
-  readonly of: (view: unknown) => number;
+  readonly compute: (view: unknown) => number;
   /** Describes the limit for reports, if the bound has pruned the search: `every interleaving with up to 2 preemptions per process`. */
-  readonly words: (limit: number) => string;
+  readonly describe: (limit: number) => string;
 }
 
 /** A protocol or a state-machine model, before its parameters are chosen. */

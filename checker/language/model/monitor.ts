@@ -29,10 +29,10 @@ export interface SearchSummary {
 /** Watches one search of a model that has its own rules for a verdict. */
 export interface Monitor {
   /**
-   * Observes a reachable state in which the search computes an action, with the action's parameter (`member`). The call is memoised with
+   * Observes a reachable state in which the search computes an action, with the action's argument. The call is memoised with
    * the action, so its effects must depend only on the fields of the state that it reads.
    */
-  observe(action: { readonly name: string; readonly member: unknown }, state: never): void;
+  observe(action: { readonly name: string; readonly argument: unknown }, state: never): void;
   /** Pure predicates, each of which marks possible violations. The search finds the first state that each of them marks. */
   readonly probes: readonly ((state: never) => boolean)[];
   /** Why a state that a probe has marked is a violation; undefined if the properties have turned out to expect it. */

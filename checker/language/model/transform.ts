@@ -110,11 +110,11 @@ export type Wrap = <F extends AnyFunction>(
   role?: string,
 ) => F;
 
-/** A model with each of its functions wrapped, except the checker's own actions (`checksItself`). */
+/** A model with each of its functions wrapped, except the checker's own actions. */
 export function wrapModelFunctions(instance: ModelInstance, wrap: Wrap): ModelInstance {
   const actions = instance.actions.map(
     (action): SystemAction =>
-      action.checksItself
+      action.isBuiltIn
         ? action
         : {
             ...action,

@@ -20,6 +20,6 @@ export function atEnd<S extends Subject>(
     others: extraArgs,
   });
   // No single state violates it.
-  const predicate = { over: 'state', holds: () => true } as const;
+  const predicate = { type: 'state', holds: () => true } as const;
   return { kind: 'invariant', name, predicate, atEnd: test, declaration: new Declaration() };
 }

@@ -15,19 +15,19 @@ export interface Bound<S extends Subject> {
   readonly limit: number;
   readonly measure: Measure;
   /** For a bound that is built into the model, describes the limit for reports. */
-  readonly words?: (limit: number) => string;
+  readonly describe?: (limit: number) => string;
 }
 
 /**
  * The quantity that a bound limits: a measure of each local state of a role or of the whole state, the messages in flight, or the range
- * (`spread`) of a family of rising numbers. `over` says which, and `of` computes the measure.
+ * (`spread`) of a family of rising numbers. `type` says which, and `of` computes the measure.
  */
 export type Measure =
-  | { readonly over: 'each'; readonly role: string; readonly of: (local: unknown) => number }
-  | { readonly over: 'state'; readonly of: (view: unknown, world: unknown) => number }
-  | { readonly over: 'in-flight' }
+  | { readonly type: 'each'; readonly role: string; readonly compute: (local: unknown) => number }
+  | { readonly type: 'state'; readonly compute: (view: unknown, world: unknown) => number }
+  | { readonly type: 'in-flight' }
   /** The greatest number of a family in the state minus its smallest one, or minus 0 if `fromFirst`. */
-  | { readonly over: 'spread'; readonly family: string; readonly fromFirst: boolean };
+  | { readonly type: 'range'; readonly family: string; readonly fromFirst: boolean };
 
 /** A number; a rising one is measured by its distance from 0. */
 type Size = number | Rising;
@@ -53,9 +53,9 @@ export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
     limit,
     // A spec only accepts bounds of its own model, so the type of the local state can be erased.
     measure: {
-      over: 'each',
+      type: 'each',
       role,
-      of: (local) => toNumber((measure as (local: unknown) => Size)(local)),
+      compute: (local) => toNumber((measure as (local: unknown) => Size)(local)),
     },
   };
 };
@@ -73,9 +73,9 @@ export const atMostOverall = <S extends Subject>(
   return {
     limit,
     measure: {
-      over: 'state',
+      type: 'state',
       // As in `atMost`, the types can be erased.
-      of: (view, world) =>
+      compute: (view, world) =>
         toNumber((measure as (view: unknown, world: unknown) => Size)(view, world)),
     },
   };
@@ -84,5 +84,5 @@ export const atMostOverall = <S extends Subject>(
 /** Bounds the number of messages that are sent and not yet received, in the whole network. */
 export const messagesInFlight = <S extends Subject>(limit: number): Bound<S> => {
   validateArguments('messagesInFlight', { limit: aNumber }, { limit });
-  return { limit, measure: { over: 'in-flight' } };
+  return { limit, measure: { type: 'in-flight' } };
 };

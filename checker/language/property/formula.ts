@@ -4,7 +4,7 @@ import type { Verdict } from './because.ts';
 
 /** A predicate over a state, as part of a formula. */
 export interface StateAtom {
-  readonly over: 'state';
+  readonly type: 'state';
   /** The name of the function that the user wrote; empty if it has none. */
   readonly name: string;
   readonly holds: (view: unknown, world: unknown) => Verdict;
@@ -12,7 +12,7 @@ export interface StateAtom {
 
 /** A predicate over a step that changes the state, as part of a formula. */
 export interface StepAtom {
-  readonly over: 'states';
+  readonly type: 'transition';
   readonly name: string;
   readonly holds: (
     before: unknown,
@@ -27,14 +27,14 @@ export interface StepAtom {
  * about steps ignore those that change nothing.
  */
 export type Formula =
-  /** The predicate has the truth value `wanted` in the current state. `is` is the tag of a node, and `of` its operands. */
-  | { readonly is: 'now'; readonly predicate: StateAtom; readonly wanted: boolean }
-  /** The predicate has the value `wanted` for each later step that changes the state: `[][A]_vars` in TLA+. */
-  | { readonly is: 'every step'; readonly predicate: StepAtom; readonly wanted: boolean }
-  /** The predicate has the value `wanted` for some later step that changes the state: `<><<A>>_vars`. */
-  | { readonly is: 'some step'; readonly predicate: StepAtom; readonly wanted: boolean }
-  | { readonly is: 'always' | 'eventually'; readonly of: Formula }
-  | { readonly is: 'and' | 'or'; readonly of: readonly Formula[] };
+  /** The predicate has the truth value `expected` in the current state. `is` is the tag of a node, and `of` its operands. */
+  | { readonly operator: 'atom'; readonly predicate: StateAtom; readonly expected: boolean }
+  /** The predicate has the value `expected` for each later step that changes the state: `[][A]_vars` in TLA+. */
+  | { readonly operator: 'every step'; readonly predicate: StepAtom; readonly expected: boolean }
+  /** The predicate has the value `expected` for some later step that changes the state: `<><<A>>_vars`. */
+  | { readonly operator: 'some step'; readonly predicate: StepAtom; readonly expected: boolean }
+  | { readonly operator: 'always' | 'eventually'; readonly operand: Formula }
+  | { readonly operator: 'and' | 'or'; readonly operands: readonly Formula[] };
 
 const DUAL = {
   'every step': 'some step',
@@ -47,18 +47,18 @@ const DUAL = {
 
 /** The formula that is true exactly when another is false. */
 export function negate(formula: Formula): Formula {
-  switch (formula.is) {
-    case 'now':
-      return { ...formula, wanted: !formula.wanted };
+  switch (formula.operator) {
+    case 'atom':
+      return { ...formula, expected: !formula.expected };
     case 'every step':
     case 'some step':
-      return { ...formula, is: DUAL[formula.is], wanted: !formula.wanted };
+      return { ...formula, operator: DUAL[formula.operator], expected: !formula.expected };
     case 'always':
     case 'eventually':
-      return { is: DUAL[formula.is], of: negate(formula.of) };
+      return { operator: DUAL[formula.operator], operand: negate(formula.operand) };
     case 'and':
     case 'or':
-      return { is: DUAL[formula.is], of: formula.of.map(negate) };
+      return { operator: DUAL[formula.operator], operands: formula.operands.map(negate) };
   }
 }
 
@@ -69,7 +69,9 @@ export const predicatesIn = (formula: Formula): readonly (StateAtom | StepAtom)[
 
 function predicatesOf(formula: Formula): readonly (StateAtom | StepAtom)[] {
   if ('predicate' in formula) return [formula.predicate];
-  return 'is' in formula.of ? predicatesOf(formula.of) : formula.of.flatMap(predicatesOf);
+  return 'operand' in formula
+    ? predicatesOf(formula.operand)
+    : formula.operands.flatMap(predicatesOf);
 }
 
 /** Formats a formula, with a name for each predicate. */
@@ -78,10 +80,10 @@ export function formatFormula(
   nameOf: (predicate: StateAtom | StepAtom) => string,
 ): string {
   if ('predicate' in formula) {
-    const name = formula.wanted ? nameOf(formula.predicate) : `not ${nameOf(formula.predicate)}`;
-    return formula.is === 'now' ? name : `${formula.is} (${name})`;
+    const name = formula.expected ? nameOf(formula.predicate) : `not ${nameOf(formula.predicate)}`;
+    return formula.operator === 'atom' ? name : `${formula.operator} (${name})`;
   }
-  return 'is' in formula.of
-    ? `${formula.is} ${formatFormula(formula.of, nameOf)}`
-    : `(${formula.of.map((operand) => formatFormula(operand, nameOf)).join(` ${formula.is} `)})`;
+  return 'operand' in formula
+    ? `${formula.operator} ${formatFormula(formula.operand, nameOf)}`
+    : `(${formula.operands.map((operand) => formatFormula(operand, nameOf)).join(` ${formula.operator} `)})`;
 }

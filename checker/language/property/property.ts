@@ -54,7 +54,7 @@ interface OfSubject<S extends Subject> {
 
 /** A predicate over each process of a role; in `reachable`, over some process. Made by `each`. */
 export interface EachProcess<S extends Subject> extends OfSubject<S> {
-  readonly over: 'each';
+  readonly type: 'each';
   readonly role: string;
   readonly holds: (local: unknown, about: About<unknown>) => Verdict;
 }
@@ -66,14 +66,14 @@ export interface SomeProcess<S extends Subject> extends OfSubject<S> {
 
 /** A predicate over each ordered pair of different processes of a role. Made by `eachPair`. */
 export interface EachPair<S extends Subject> extends OfSubject<S> {
-  readonly over: 'pair';
+  readonly type: 'pair';
   readonly role: string;
   readonly holds: (first: unknown, second: unknown, about: AboutPair<unknown>) => Verdict;
 }
 
 /** A predicate over each step of each process of a role. Made by `eachStep`. */
 export interface EachStep<S extends Subject> extends OfSubject<S> {
-  readonly over: 'step';
+  readonly type: 'step';
   readonly role: string;
   readonly holds: (before: unknown, after: unknown, about: AboutStep) => Verdict;
 }
@@ -83,7 +83,7 @@ export interface EachStep<S extends Subject> extends OfSubject<S> {
  * the mapped transition unless that changes nothing. Made by `refines`.
  */
 export interface Refinement {
-  readonly over: 'refinement';
+  readonly type: 'refinement';
   readonly abstract: SystemInstance;
   /** The state of the abstract system that a state of the model stands for. */
   readonly map: (view: unknown, world: unknown) => object;
@@ -141,9 +141,9 @@ export interface ParameterisedProperty<S extends Subject, Parameters> extends Of
   readonly kind: Property<S>['kind'];
   readonly name: string;
   /** Makes the property for chosen parameters, and the model that has them. */
-  readonly at: (parameters: Parameters, model: ModelInstance) => Property<S>;
+  readonly withParameters: (parameters: Parameters, model: ModelInstance) => Property<S>;
   /** A property that is checked with it. */
-  readonly also?: ParameterisedProperty<S, Parameters>;
+  readonly companion?: ParameterisedProperty<S, Parameters>;
 }
 
 /** An element of the `properties` of a spec. */
@@ -172,19 +172,19 @@ interface PastStep extends ProcessStep {
   readonly number: number;
 }
 
-/** A predicate with the types of its model erased. `over` is its domain: one state, two consecutive states, each process, and so on. */
+/** A predicate with the types of its model erased. `type` is its domain: one state, two consecutive states, each process, and so on. */
 export type Predicate =
   | {
-      readonly over: 'state';
+      readonly type: 'state';
       readonly holds: (view: unknown, world: unknown) => Verdict;
       /** Whether `holds` belongs to the checker and itself checks the purity of the spec functions that it calls. */
-      readonly checksItself?: boolean;
+      readonly isBuiltIn?: boolean;
       /** The reason why the predicate does not hold after a trace, if the last state alone does not explain it. */
       readonly explain?: (past: ProcessTrace) => string;
       /** Of a predicate over the calls of a shared object: the calls in a trace. */
       readonly calls?: (past: ProcessTrace) => CallsJson;
     }
-  | Pick<StepAtom, 'over' | 'holds'>
+  | Pick<StepAtom, 'type' | 'holds'>
   | EachProcess<Subject>
   | EachPair<Subject>
   | EachStep<Subject>
@@ -193,7 +193,7 @@ export type Predicate =
 
 /** A predicate over infinite executions (`run`). Made by `formula`. */
 export interface FormulaPredicate {
-  readonly over: 'run';
+  readonly type: 'formula';
   readonly formula: Formula;
   /** The refinement whose fairness it is about, if it is. */
   readonly refinement?: Refinement;
@@ -205,7 +205,7 @@ export const predicatesOf = ({
   trigger,
 }: Pick<Property<Subject>, 'predicate' | 'trigger'>): readonly Predicate[] =>
   [predicate, ...(trigger === undefined ? [] : [trigger])].flatMap((part): readonly Predicate[] =>
-    part.over === 'run' ? predicatesIn(part.formula) : [part],
+    part.type === 'formula' ? predicatesIn(part.formula) : [part],
   );
 
 type RoleOf<S extends Subject> = keyof S['locals'] & string;
@@ -220,11 +220,11 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachProcess<S> => {
   validateArguments('each', ROLE_ARGUMENTS, { role, holds, others });
-  return { over: 'each', role, holds: erase(withVerdictCheck(holds)) };
+  return { type: 'each', role, holds: erase(withVerdictCheck(holds)) };
 };
 
 /** For each predicate that `some` has made, its equivalent in `reachable`, where the report can name the process. */
-const witnessPredicates = new WeakMap<object, { readonly over: 'each' }>();
+const witnessPredicates = new WeakMap<object, { readonly type: 'each' }>();
 
 /**
  * A predicate that is true if it holds for at least one process of a role:
@@ -260,7 +260,7 @@ export const eachPair = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachPair<S> => {
   validateArguments('eachPair', ROLE_ARGUMENTS, { role, holds, others });
-  return { over: 'pair', role, holds: erase(withVerdictCheck(holds)) };
+  return { type: 'pair', role, holds: erase(withVerdictCheck(holds)) };
 };
 
 /**
@@ -273,7 +273,7 @@ export const eachStep = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachStep<S> => {
   validateArguments('eachStep', ROLE_ARGUMENTS, { role, holds, others });
-  return { over: 'step', role, holds: erase(withVerdictCheck(holds)) };
+  return { type: 'step', role, holds: erase(withVerdictCheck(holds)) };
 };
 
 const ROLE_ARGUMENTS = { role: aString, holds: aFunction, others: noExtraArguments };
@@ -358,7 +358,7 @@ function stepPropertyFunction(kind: SafetyKind) {
     name: string,
     predicate: OverStep<S>,
     ...others: readonly never[]
-  ): Property<S> => createProperty(kind, name, 'states', predicate, others);
+  ): Property<S> => createProperty(kind, name, 'transition', predicate, others);
 }
 
 function livenessPropertyFunction(kind: LivenessKind) {
@@ -395,11 +395,11 @@ export const FAIRNESS_OPTION: Validator = optional(
 );
 const LIVENESS_OPTIONS = fields({ fairness: FAIRNESS_OPTION });
 
-/** Accepts a function, or a predicate whose `over` is one of these. */
-const predicateOver = (description: string, ...over: readonly unknown[]): Validator =>
+/** Accepts a function, or a predicate whose `type` is one of these. */
+const predicateOver = (description: string, ...types: readonly unknown[]): Validator =>
   a(
     description,
-    (value) => typeof value === 'function' || over.includes(Reflect.get(Object(value), 'over')),
+    (value) => typeof value === 'function' || types.includes(Reflect.get(Object(value), 'type')),
   );
 
 const OVER_STATE = predicateOver('a function of the state, each(…) or eachPair(…)', 'each', 'pair');
@@ -408,20 +408,20 @@ const OVER_STEP = predicateOver(
   'step',
 );
 
-/** @param over the domain of the predicate, if it is a function. @param others any extra arguments */
+/** @param type the domain of the predicate, if it is a function. @param others any extra arguments */
 function createProperty(
   kind: Property<Subject>['kind'],
   name: string,
-  over: 'state' | 'states',
-  predicate: ((...args: never[]) => Verdict) | { readonly over: Predicate['over'] },
+  type: 'state' | 'transition',
+  predicate: ((...args: never[]) => Verdict) | { readonly type: Predicate['type'] },
   others: readonly never[] = [],
 ): Pick<Property<Subject>, 'kind' | 'name' | 'predicate' | 'declaration'> {
-  const validator = over === 'state' ? OVER_STATE : OVER_STEP;
+  const validator = type === 'state' ? OVER_STATE : OVER_STEP;
   const expected = { name: aString, predicate: validator, others: noExtraArguments };
   validateArguments(describeProperty(kind, name), expected, { name, predicate, others });
   const declared = (kind === 'reachable' && witnessPredicates.get(predicate)) || predicate;
   const checked =
-    typeof declared === 'function' ? { over, holds: withVerdictCheck(declared) } : declared;
+    typeof declared === 'function' ? { type, holds: withVerdictCheck(declared) } : declared;
   return { kind, name, predicate: erase(checked), declaration: new Declaration() };
 }
 

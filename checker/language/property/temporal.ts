@@ -65,13 +65,13 @@ export const formula = <S extends Subject>(
   return {
     kind: 'formula',
     name,
-    at: (_, model) => {
+    withParameters: (_, model) => {
       const result = build(createOperators(model));
       validateArguments('formula', { result: OPERAND }, { result });
       return {
         kind: 'formula',
         name,
-        predicate: { over: 'run', formula: toFormula(result) },
+        predicate: { type: 'formula', formula: toFormula(result) },
         fairness,
       };
     },
@@ -80,21 +80,21 @@ export const formula = <S extends Subject>(
 
 const OPERAND: Validator = a(
   'a function of the state, or created with always, eventually or another temporal operator',
-  (value) => typeof value === 'function' || (isObject(value) && 'is' in value),
+  (value) => typeof value === 'function' || (isObject(value) && 'operator' in value),
 );
 
 /** The atomic proposition for each function, so that a function is the same one wherever it occurs. */
 const atoms = new WeakMap<object, StateAtom>();
 
 /**
- * A function becomes an atom that must be true (`wanted`) in the current state. The model's types are erased: a spec has only one model.
+ * A function becomes an atom that must be true (`expected`) in the current state. The model's types are erased: a spec has only one model.
  */
 function toFormula<S extends Subject>(part: Operand<S>): Formula {
   if (typeof part !== 'function') return part;
   const holds = withVerdictCheck(part) as ErasedPredicate;
-  const predicate = atoms.get(part) ?? { over: 'state', name: part.name, holds };
+  const predicate = atoms.get(part) ?? { type: 'state', name: part.name, holds };
   atoms.set(part, predicate);
-  return { is: 'now', predicate, wanted: true };
+  return { operator: 'atom', predicate, expected: true };
 }
 
 type ErasedPredicate = (one: unknown, other: unknown) => Verdict;
@@ -109,20 +109,20 @@ function createOperators<S extends Subject>(model: ModelInstance): Operators<S> 
   const toStepAtom = (operator: string, is: StepPredicate<S>) => {
     validateArguments(operator, { is: aFunction }, { is });
     const holds = withVerdictCheck(is) as ErasedPredicate;
-    return { predicate: { over: 'states', name: is.name, holds }, wanted: true } as const;
+    return { predicate: { type: 'transition', name: is.name, holds }, expected: true } as const;
   };
   return {
-    always: (part) => ({ is: 'always', of: toOperand('always', part) }),
-    eventually: (part) => ({ is: 'eventually', of: toOperand('eventually', part) }),
+    always: (part) => ({ operator: 'always', operand: toOperand('always', part) }),
+    eventually: (part) => ({ operator: 'eventually', operand: toOperand('eventually', part) }),
     not: (part) => negate(toOperand('not', part)),
-    and: (...parts) => ({ is: 'and', of: toFormulas('and', parts) }),
-    or: (...parts) => ({ is: 'or', of: toFormulas('or', parts) }),
+    and: (...parts) => ({ operator: 'and', operands: toFormulas('and', parts) }),
+    or: (...parts) => ({ operator: 'or', operands: toFormulas('or', parts) }),
     implies: (premise, conclusion) => ({
-      is: 'or',
-      of: [negate(toOperand('implies', premise)), toOperand('implies', conclusion)],
+      operator: 'or',
+      operands: [negate(toOperand('implies', premise)), toOperand('implies', conclusion)],
     }),
-    everyStep: (is) => ({ is: 'every step', ...toStepAtom('everyStep', is) }),
-    someStep: (is) => ({ is: 'some step', ...toStepAtom('someStep', is) }),
+    everyStep: (is) => ({ operator: 'every step', ...toStepAtom('everyStep', is) }),
+    someStep: (is) => ({ operator: 'some step', ...toStepAtom('someStep', is) }),
     all: (role) => processesOf(model, role),
   };
 }

@@ -9,10 +9,10 @@ import type { Predicate, Property } from './property.ts';
 type Wrap = <Run extends AnyFunction>(run: Run) => Run;
 
 /**
- * A predicate with its function wrapped, unless that is the checker's (`checksItself`). A temporal formula (`over: 'run'`) is unchanged.
+ * A predicate with its function wrapped, unless that is the checker's. A temporal formula (`type: 'formula'`) is unchanged.
  */
 export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
-  if (predicate.over === 'run' || ('checksItself' in predicate && predicate.checksItself))
+  if (predicate.type === 'formula' || ('isBuiltIn' in predicate && predicate.isBuiltIn))
     return predicate;
   const withHolds = <P extends { readonly holds: AnyFunction }>(original: P) => ({
     ...original,
@@ -32,12 +32,15 @@ function wrapFormula(formula: Formula, wrap: Wrap, cache = new Map<object, objec
     // It has the type of `predicate`.
     return { ...formula, predicate: wrapped } as Formula;
   }
-  switch (formula.is) {
+  switch (formula.operator) {
     case 'always':
     case 'eventually':
-      return { ...formula, of: wrapFormula(formula.of, wrap, cache) };
+      return { ...formula, operand: wrapFormula(formula.operand, wrap, cache) };
     default:
-      return { ...formula, of: formula.of.map((operand) => wrapFormula(operand, wrap, cache)) };
+      return {
+        ...formula,
+        operands: formula.operands.map((operand) => wrapFormula(operand, wrap, cache)),
+      };
   }
 }
 
@@ -47,7 +50,7 @@ export function wrapProperty(property: Property<Subject>, wrap: Wrap): Property<
   return {
     ...property,
     predicate:
-      predicate.over === 'run'
+      predicate.type === 'formula'
         ? { ...predicate, formula: wrapFormula(predicate.formula, wrap) }
         : wrapPredicate(predicate, wrap),
     ...(trigger && { trigger: wrapPredicate(trigger, wrap) }),

@@ -19,7 +19,7 @@ export const hasAnyNetwork = ({ model }: Spec, values: ParameterValues): boolean
 export function withAnyNetwork(spec: Spec, values: ParameterValues): ParameterValues {
   if (!hasAnyNetwork(spec, values)) return values;
   const remaining = Object.entries(values).filter(
-    ([name]) => spec.bounds[name]?.measure.over !== 'in-flight',
+    ([name]) => spec.bounds[name]?.measure.type !== 'in-flight',
   );
   return { ...Object.fromEntries(remaining), loss: UNLIMITED, duplication: UNLIMITED };
 }

@@ -38,7 +38,7 @@ export interface Limit {
   readonly limit: number;
   readonly measure: Measure;
   /** For a bound that is built into the model, its description for reports. */
-  readonly words?: string;
+  readonly description?: string;
 }
 
 /** A spec with all its parameters chosen: the input of a check. */
@@ -82,7 +82,7 @@ export interface Configuration extends Selection {
  */
 export function configure(spec: Spec, selection: Partial<Selection> = {}): Configuration {
   const { name: specName, variants, scopes } = spec;
-  const { scope, removal: mutation } = selection;
+  const { scope, mutation } = selection;
   const overrides = selection.set && withFormerNames(spec, selection.set);
   const variant =
     selection.variant === undefined
@@ -116,8 +116,10 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   if (environment.isAnyNetwork) validateAnyNetwork(spec, model, values);
   validateClocks(spec, model, environment);
   const properties = spec.properties.map((property) =>
-    'at' in property
-      ? build(`${spec.name}: property "${property.name}"`, () => property.at(checkedValues, model))
+    'withParameters' in property
+      ? build(`${spec.name}: property "${property.name}"`, () =>
+          property.withParameters(checkedValues, model),
+        )
       : property,
   );
   if (model.kind === 'system') rejectRolePredicates(specName, properties);
@@ -226,14 +228,14 @@ const isRising = ({ rising }: Spec, values: ParameterValues): boolean =>
 function boundsOf(spec: Spec, values: ParameterValues): readonly Limit[] {
   const fromFirst = !isRising(spec, values);
   const measures = [
-    ...Object.entries(spec.bounds).map(([name, { measure, words }]) => ({
+    ...Object.entries(spec.bounds).map(([name, { measure, describe }]) => ({
       name,
       measure,
-      ...(words && { words: words(Number(values[name])) }),
+      ...(describe && { description: describe(Number(values[name])) }),
     })),
     ...spec.rising.map((family) => ({
       name: spreadName(family),
-      measure: { over: 'spread' as const, family, fromFirst },
+      measure: { type: 'range' as const, family, fromFirst },
     })),
   ];
   return measures

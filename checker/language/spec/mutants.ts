@@ -16,7 +16,7 @@ export interface Mutant {
   /** A description of the replacement. */
   readonly by: string;
   /** The change to the model. */
-  readonly removal: ModelMutation;
+  readonly mutation: ModelMutation;
   /** Whether the rule's result ever differed from that of its replacement. Otherwise the mutant is equivalent in these scopes. */
   readonly changes: boolean;
 }
@@ -41,7 +41,7 @@ export function mutantsOf(
           subject: name,
           within,
           by: describeReplacement(replacement),
-          removal: { rule: name, within, replacement },
+          mutation: { rule: name, within, replacement },
           changes: siteResults.some(([, byCaller]) => differsFrom(replacement, byCaller)),
         };
       }),
@@ -50,7 +50,7 @@ export function mutantsOf(
   return [...rules, ...(canCrash ? lostFieldMutants(model) : [])];
 }
 
-/** A rule's replacements: true and false for a boolean; otherwise its observed results (`answer`), and its arguments of the same type. */
+/** A rule's replacements: true and false for a boolean; otherwise its observed results, and its arguments of the same type. */
 function replacementsFor(byCaller: readonly RuleResults[]): readonly MutantRule[] {
   const results = uniqueJson(byCaller.flatMap((result) => result.results));
   const constants = results.some((json) => typeof json === 'boolean')
@@ -61,7 +61,7 @@ function replacementsFor(byCaller: readonly RuleResults[]): readonly MutantRule[
     ? []
     : uniqueJson(byCaller.flatMap(({ sameTypeArguments }) => sameTypeArguments));
   return [
-    ...constants.map((answer) => ({ answer })),
+    ...constants.map((result) => ({ result })),
     ...positions.map((argument) => ({ argument })),
   ];
 }
@@ -70,13 +70,13 @@ const differsFrom = (
   replacement: MutantRule,
   { results, sameTypeArguments }: RuleResults,
 ): boolean =>
-  'answer' in replacement
-    ? uniqueJson([replacement.answer, ...results]).length > 1
+  'result' in replacement
+    ? uniqueJson([replacement.result, ...results]).length > 1
     : sameTypeArguments.includes(replacement.argument);
 
 const describeReplacement = (replacement: MutantRule): string =>
-  'answer' in replacement
-    ? String(primitiveOf(replacement.answer))
+  'result' in replacement
+    ? String(primitiveOf(replacement.result))
     : `its ${ORDINALS[replacement.argument] ?? `${replacement.argument + 1}th`} argument`;
 
 const ORDINALS = ['first', 'second', 'third'];
@@ -102,8 +102,8 @@ export function toModelChange(mutation: ModelMutation): ModelChange {
 
 function ruleOf(replacement: MutantRule): Rule {
   if ('argument' in replacement) return (...input: never[]) => input[replacement.argument];
-  const answer = primitiveOf(replacement.answer);
-  return () => answer;
+  const result = primitiveOf(replacement.result);
+  return () => result;
 }
 
 /** The mutants in which one durable field does not survive a crash. */
@@ -113,7 +113,7 @@ const lostFieldMutants = (model: ModelInstance): readonly Mutant[] =>
       subject: `${name}.${field}`,
       within: undefined,
       by: 'forgotten by a crash',
-      removal: { role: name, field },
+      mutation: { role: name, field },
       changes: true,
     })),
   );

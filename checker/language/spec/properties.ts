@@ -19,7 +19,7 @@ type PropertyList<S extends Subject, Parameters> = readonly Declared<S, Paramete
 
 /**
  * The properties of a spec. If a function returns them, it is called with the default parameters for their names, and again for each
- * choice of parameters, through the `at` method of each property.
+ * choice of parameters.
  * @throws ModelError if the function returns something else
  */
 export function propertiesOf<S extends Subject, Parameters>(
@@ -31,7 +31,7 @@ export function propertiesOf<S extends Subject, Parameters>(
 ): PropertyList<S, Parameters> {
   if (typeof declared !== 'function') return flatten(declared);
   const cache = new WeakMap<object, PropertyList<S, Parameters>>();
-  const at = (values: Parameters): PropertyList<S, Parameters> => {
+  const propertiesFor = (values: Parameters): PropertyList<S, Parameters> => {
     const cached = cache.get(Object(values));
     if (cached !== undefined) return cached;
     const result = declared(values);
@@ -44,12 +44,12 @@ export function propertiesOf<S extends Subject, Parameters>(
     parameterOf(declaration).default,
   ]);
   // The types of the parameters are made from these declarations.
-  const withDefaults = at(Object.fromEntries(defaults) as Parameters);
+  const withDefaults = propertiesFor(Object.fromEntries(defaults) as Parameters);
   return withDefaults.map(({ kind, name }, index) => ({
     kind,
     name,
-    at: (values, model) => {
-      const all = at(values);
+    withParameters: (values, model) => {
+      const all = propertiesFor(values);
       const declaration = all[index];
       if (
         declaration?.name !== name ||
@@ -59,17 +59,19 @@ export function propertiesOf<S extends Subject, Parameters>(
         throw new ModelError(
           'properties must return the same names in the same order for all parameter values. Test the parameter inside the predicate instead.',
         );
-      return 'at' in declaration ? declaration.at(values, model) : declaration;
+      return 'withParameters' in declaration
+        ? declaration.withParameters(values, model)
+        : declaration;
     },
   }));
 }
 
-/** Arrays may be nested more deeply than their type says. A property may bring a companion (`also`). */
+/** Arrays may be nested more deeply than their type says. A property may bring a companion. */
 const flatten = <S extends Subject, Parameters>(
   declared: DeclaredProperties<S, Parameters>,
 ): PropertyList<S, Parameters> =>
   (declared.flat(Number.POSITIVE_INFINITY) as PropertyList<S, Parameters>).flatMap((declaration) =>
-    'also' in declaration && declaration.also !== undefined
-      ? [declaration, declaration.also]
+    'companion' in declaration && declaration.companion !== undefined
+      ? [declaration, declaration.companion]
       : [declaration],
   );

@@ -49,7 +49,7 @@ function conflictOf(
     return "synchronous=true cannot be combined with ignored: 'kept', because a tick waits until no message is in flight, and ignored messages stay in flight forever. Remove ignored, or set synchronous=false.";
   if (network === 'fifo' && ignored === 'kept')
     return "network=fifo cannot be combined with ignored: 'kept', because an ignored message would block all later ones forever. Remove ignored, or set network=unordered.";
-  if (isFinite && Object.values(bounds).some(({ measure }) => measure.over === 'in-flight'))
+  if (isFinite && Object.values(bounds).some(({ measure }) => measure.type === 'in-flight'))
     return "messagesInFlight cannot be combined with equalMessages: 'merged' or a capacity, which already keep the number of messages finite. Remove the bound.";
   if (capacity !== Infinity && network !== 'fifo')
     return `capacity=${capacity} requires network: 'fifo', because an unordered network does not define which message finds the channel full.`;

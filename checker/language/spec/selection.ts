@@ -13,14 +13,14 @@ export interface Selection {
   /** Values of parameters, bounds and faults that differ from the declared ones. */
   readonly set?: SpecSettings | undefined;
   /** In mutation testing, the change to the model. */
-  readonly removal?: ModelMutation | undefined;
+  readonly mutation?: ModelMutation | undefined;
 }
 
 /** Extracts the selection from an object that also has other fields. */
-export const selectionOf = ({ spec, variant, scope, set, removal }: Selection): Selection => ({
+export const selectionOf = ({ spec, variant, scope, set, mutation }: Selection): Selection => ({
   spec,
   variant,
   scope,
   set,
-  removal,
+  mutation,
 });

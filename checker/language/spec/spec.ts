@@ -276,14 +276,14 @@ function withFault(
     : parameter;
 }
 
-/** The model's built-in bounds, with their descriptions (`words`), and those of the spec. */
+/** The model's built-in bounds and those of the spec. */
 const boundsOf = <S extends Subject>(
   { bounds = {} }: { readonly bounds?: Model<S, unknown>['bounds'] },
   declared: Readonly<Record<string, Bound<S>>> = {},
 ): readonly (readonly [name: string, Bound<S>])[] => [
   ...Object.entries(bounds).map(
-    ([name, { limit, of, words }]) =>
-      [name, { limit, words, measure: { over: 'state', of } }] as const,
+    ([name, { limit, compute, describe }]) =>
+      [name, { limit, describe, measure: { type: 'state', compute } }] as const,
   ),
   ...Object.entries(declared),
 ];

@@ -99,7 +99,7 @@ export const storyboardOf = <S extends Subject>({
     name,
     // The predicate is only called with states and steps of its own model.
     (typeof predicate === 'function'
-      ? { over: 'state', holds: predicate }
+      ? { type: 'state', holds: predicate }
       : predicate) as unknown as Predicate,
   ]),
   shows: shows as unknown as Storyboard['shows'],

@@ -95,7 +95,7 @@ const COMMON: Readonly<Record<string, Validator>> = {
         either(
           'a function of the state, each(…) or eachStep(…)',
           aFunction,
-          createdWith('each', 'over', 'holds'),
+          createdWith('each', 'type', 'holds'),
         ),
       ),
       // For each role, the parts of its state to display.

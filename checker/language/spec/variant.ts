@@ -44,8 +44,8 @@ export interface Variant extends ModelChange {
   readonly search?: VariantSearch | undefined;
 }
 
-/** A mutant's replacement for a rule: a constant result as canonical JSON (`answer`), or the index of an argument to return. */
-export type MutantRule = { readonly answer: Json } | { readonly argument: number };
+/** A mutant's replacement for a rule: a constant result as canonical JSON, or the index of an argument to return. */
+export type MutantRule = { readonly result: Json } | { readonly argument: number };
 
 /** A mutant's change to the model, as plain data for other processes. */
 export type ModelMutation =

@@ -72,8 +72,8 @@ function conclusionAt(
   if (status !== undefined) return { ...status, reason: status.reason ?? '' };
   const drawable = configuration.properties.find(
     ({ predicate }) =>
-      predicate.over === 'refinement' ||
-      (predicate.over === 'state' && predicate.calls !== undefined),
+      predicate.type === 'refinement' ||
+      (predicate.type === 'state' && predicate.calls !== undefined),
   );
   return { name: drawable?.name ?? '', kind: drawable?.kind ?? 'invariant', reason: '' };
 }

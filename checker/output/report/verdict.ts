@@ -324,7 +324,7 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   const noFaults = faults.map((fault) => `${fault}=0`).join();
   const remedy =
     // A `spread` bound limits the distance between the rising numbers of one family.
-    bound.measure.over === 'spread'
+    bound.measure.type === 'range'
       ? `make the model wait for whatever falls behind, or use ordinary numbers and a guard (${bound.measure.family} < limit && …)`
       : 'add a guard to the pruned step, so that the model itself stays within the bound';
   return [

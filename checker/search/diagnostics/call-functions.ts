@@ -30,7 +30,7 @@ export function callFunctions(
       wrapPredicate(predicate, (fn) => wrapFor(property.name)(`property "${property.name}"`, fn)),
     ),
   );
-  const stepPredicates = predicates.filter(({ over }) => STEP_PREDICATES.includes(over)); // Functions may fail in states outside the bounds, and the search reports the exceptions within them.
+  const stepPredicates = predicates.filter(({ type }) => STEP_PREDICATES.includes(type)); // Functions may fail in states outside the bounds, and the search reports the exceptions within them.
   const evaluate = (selected: readonly Predicate[], input: PredicateInput) => {
     for (const predicate of selected) ignoringErrors(() => [...casesOf(predicate, input)]);
   };
@@ -63,4 +63,4 @@ function wrapHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
   return { ...model, history: { ...model.history, note } };
 }
 
-const STEP_PREDICATES: readonly Predicate['over'][] = ['states', 'step', 'refinement'];
+const STEP_PREDICATES: readonly Predicate['type'][] = ['transition', 'step', 'refinement'];

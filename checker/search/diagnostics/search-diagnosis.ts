@@ -100,8 +100,8 @@ export class SearchDiagnosis {
 
   #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {
     const functions = this.#outerVariables?.functions ?? [];
-    // Holds generates the actions of async code (`checksItself`).
-    const isAsync = this.configuration.model.actions.some(({ checksItself }) => checksItself);
+    // Holds generates the actions of async code.
+    const isAsync = this.configuration.model.actions.some(({ isBuiltIn }) => isBuiltIn);
     if (isAsync || functions.length === 0) return [];
     const sample = sampleOf(this.configuration, functions, states);
     return [...findDiscardedResults(sample), ...findMisspeltWrites(sample)];

@@ -60,9 +60,9 @@ function consistencyInvariant<Locals>(
     kind: 'invariant',
     name,
     predicate: {
-      over: 'state',
-      // The predicate needs no purity check by the engine (`checksItself`): it runs only the object's code, which `MemoisedObject` checks.
-      checksItself: true,
+      type: 'state',
+      // The predicate needs no purity check by the engine: it runs only the object's code, which `MemoisedObject` checks.
+      isBuiltIn: true,
       // The world of a protocol with calls includes their history.
       holds: (_, world) => holds((world as { readonly history: unknown }).history),
       explain: (execution) => {

@@ -43,8 +43,8 @@ export const exceededBound = (
   state: ModelState,
   view: StateView,
 ): Limit | undefined =>
-  (['each', 'in-flight', 'state', 'spread'] as const)
-    .flatMap((over) => bounds.filter(({ measure }) => measure.over === over))
+  (['each', 'in-flight', 'state', 'range'] as const)
+    .flatMap((type) => bounds.filter(({ measure }) => measure.type === type))
     .find((bound) =>
       callNamed(
         () => `${spec}: bound "${bound.name}"`,
@@ -53,14 +53,14 @@ export const exceededBound = (
     );
 
 function exceeds({ limit, measure }: Limit, state: ModelState, view: StateView): boolean {
-  switch (measure.over) {
+  switch (measure.type) {
     case 'each':
-      return view.locals(measure.role).some(([, local]) => measure.of(local) > limit);
+      return view.locals(measure.role).some(([, local]) => measure.compute(local) > limit);
     case 'in-flight':
       return view.inFlight.length > limit;
     case 'state':
-      return measure.of(view.view, view.world) > limit;
-    case 'spread': {
+      return measure.compute(view.view, view.world) > limit;
+    case 'range': {
       const span = risingSpans(state).get(measure.family);
       return span !== undefined && span.greatest - (measure.fromFirst ? 0 : span.least) > limit;
     }

@@ -54,7 +54,7 @@ export function witnessingProcesses(
   { predicate }: Property<Subject>,
   input: PredicateInput,
 ): string | undefined {
-  if (predicate.over === 'pair' && input.state.locals(predicate.role).length === 2)
+  if (predicate.type === 'pair' && input.state.locals(predicate.role).length === 2)
     return undefined;
   for (const { label, verdict } of casesOf(predicate, input))
     if (verdict === true) return label || undefined;
@@ -89,13 +89,13 @@ const formatDeadlock = (reason: string, waiting: readonly string[]): string =>
 
 /**
  * The parts of the state that a violated predicate read, if `reasonOf` returns the author's own reason. Otherwise undefined, because the
- * reason already lists them, or the predicate is built into Holds (`checksItself`).
+ * reason already lists them, or the predicate is built into Holds.
  */
 export function formatViolatingState(
   { predicate }: Property<Subject>,
   input: PredicateInput,
 ): string | undefined {
-  if (predicate.over === 'state' && predicate.checksItself) return undefined;
+  if (predicate.type === 'state' && predicate.isBuiltIn) return undefined;
   for (const result of casesOf(predicate, input))
     if (result.verdict !== true)
       return result.verdict instanceof Because ? result.detail || undefined : undefined;
@@ -127,13 +127,13 @@ function firstCase(
 }
 
 /**
- * The cases of a predicate; none for a temporal formula (`over: 'run'`). Most are evaluated lazily, so the caller can stop at the decisive
+ * The cases of a predicate; none for a temporal formula (`type: 'formula'`). Most are evaluated lazily, so the caller can stop at the decisive
  * one.
  */
 export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<PredicateCase> {
   const { state, before, step } = input;
-  switch (predicate.over) {
-    case 'run':
+  switch (predicate.type) {
+    case 'formula':
       return [];
     case 'refinement':
       return casesOfRefinement(predicate, input);
@@ -148,7 +148,7 @@ export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<P
           verdict: withExplanation(predicate.holds(state.view, state.world), predicate, input.past),
         },
       ];
-    case 'states':
+    case 'transition':
       return before === undefined
         ? []
         : [
@@ -184,7 +184,7 @@ function casesOfRefinement(
 
 const withExplanation = (
   verdict: Verdict,
-  { explain }: Extract<Predicate, { readonly over: 'state' }>,
+  { explain }: Extract<Predicate, { readonly type: 'state' }>,
   execution: ProcessTrace | undefined,
 ): Verdict =>
   verdict === false && explain !== undefined && execution !== undefined

@@ -114,9 +114,9 @@ interface NamedAction {
 }
 
 const actionsOf = (model: ModelInstance): readonly NamedAction[] => [
-  ...model.actions.map(({ name, member }) => ({
+  ...model.actions.map(({ name, argument }) => ({
     name,
-    subjects: member === undefined ? [] : [canonicalJson(member)],
+    subjects: argument === undefined ? [] : [canonicalJson(argument)],
   })),
   ...Object.entries(model.roles).flatMap(([roleName, { actions = {} }]) => {
     const ids = model.processes.filter((process) => process.roleName === roleName);

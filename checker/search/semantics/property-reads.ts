@@ -11,11 +11,11 @@ export function readsOf(
   property: Property<Subject>,
   { state, before = state, step }: PredicateInput,
 ): readonly string[] {
-  // A built-in predicate (`checksItself`) reads a history variable that only it understands.
-  if (property.predicate.over === 'state' && property.predicate.checksItself) return [];
+  // A built-in predicate reads a history variable that only it understands.
+  if (property.predicate.type === 'state' && property.predicate.isBuiltIn) return [];
   const tracker = new ReadTracker();
   const { track } = tracker;
-  const processStep = property.predicate.over === 'step' ? step : undefined;
+  const processStep = property.predicate.type === 'step' ? step : undefined;
   const input = {
     state: tracker.trackState(state),
     before: tracker.trackState(before),

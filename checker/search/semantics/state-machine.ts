@@ -39,17 +39,19 @@ export const successorsOf = (
   state: SystemState,
 ): readonly Successor<SystemState>[] =>
   actions.flatMap((action) =>
-    alternativesOf(name, action, state).map(({ changes, choice, words, reads, overruled }) => ({
-      transition: {
-        ...transitionOf(action),
-        ...(choice !== undefined && { choice }),
-        ...(words !== undefined && { words }),
-      },
-      target: toStateValue({ ...state, ...changes }),
-      written: changes,
-      ...(reads !== undefined && { reads }),
-      ...(overruled.length > 0 && { overruled }),
-    })),
+    alternativesOf(name, action, state).map(
+      ({ changes, choice, description, reads, overruled }) => ({
+        transition: {
+          ...transitionOf(action),
+          ...(choice !== undefined && { choice }),
+          ...(description !== undefined && { words: description }),
+        },
+        target: toStateValue({ ...state, ...changes }),
+        written: changes,
+        ...(reads !== undefined && { reads }),
+        ...(overruled.length > 0 && { overruled }),
+      }),
+    ),
   );
 
 /** The canonical JSON of each field of a state. */
@@ -57,13 +59,13 @@ export const jsonOfSystemState = (state: object): StateJson =>
   mapValues(Object(state), (value) => canonicalJson(value));
 
 /**
- * One outcome of an action: the changed fields, the element that it chose, its description (`words`), the field that it only reads, and the
- * calls of rules whose results a variant replaced (`overruled`).
+ * One outcome of an action: the changed fields, the element that it chose, its description, the field that it only reads, and the
+ * calls of rules whose results a variant replaced.
  */
 interface Alternative {
   readonly changes: object;
   readonly choice: Json | undefined;
-  readonly words: string | undefined;
+  readonly description: string | undefined;
   readonly reads: string | undefined;
   readonly overruled: readonly OverriddenCall[];
 }
@@ -81,14 +83,16 @@ function alternativesOf(
     () =>
       collectOverriddenCalls(
         (): readonly MemberChanges[] =>
-          action.choices?.(typedState) ?? [{ member: undefined, changes: action.act(typedState) }],
+          action.choices?.(typedState) ?? [
+            { argument: undefined, changes: action.act(typedState) },
+          ],
       ),
   );
-  return choices.flatMap(({ member, changes, words, reads }) =>
+  return choices.flatMap(({ argument, changes, description, reads }) =>
     validateAlternatives(`${system}: action "${action.name}"`, changes).map((alternative) => ({
       changes: alternative,
-      choice: member === undefined ? undefined : canonicalJson(member),
-      words,
+      choice: argument === undefined ? undefined : canonicalJson(argument),
+      description,
       reads,
       overruled,
     })),
@@ -109,22 +113,22 @@ export function validateAlternatives(location: string, changes: unknown): readon
 }
 
 /**
- * Names an action in error messages: `door: action "open" for {lamp 1}`. `member` is the action's parameter. In async code, whose actions
- * Holds generates (`checksItself`), an action named after its member is a task.
+ * Names an action in error messages: `door: action "open" for {lamp 1}`. In async code, whose actions
+ * Holds generates, an action named after its argument is a task.
  */
 export function describeAction(
   system: string,
-  { name, member, checksItself }: SystemAction,
+  { name, argument, isBuiltIn }: SystemAction,
 ): string {
-  if (checksItself && name === member) return `${system}: task "${name}"`;
-  return `${system}: action "${name}"${member === undefined ? '' : ` for ${formatModelValue(member)}`}`;
+  if (isBuiltIn && name === argument) return `${system}: task "${name}"`;
+  return `${system}: action "${name}"${argument === undefined ? '' : ` for ${formatModelValue(argument)}`}`;
 }
 
 export const transitionOf = ({
   name,
-  member,
+  argument,
 }: SystemAction): Extract<Transition, { kind: 'action' }> => ({
   kind: 'action',
   action: name,
-  ...(member !== undefined && { member: canonicalJson(member) }),
+  ...(argument !== undefined && { member: canonicalJson(argument) }),
 });

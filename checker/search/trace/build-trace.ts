@@ -216,17 +216,17 @@ function callsOf(
   execution: ModelExecution,
 ): CallsJson | undefined {
   const predicate = predicateOf(configuration, name);
-  return predicate?.over === 'state' ? predicate.calls?.(processTraceOf(execution)) : undefined;
+  return predicate?.type === 'state' ? predicate.calls?.(processTraceOf(execution)) : undefined;
 }
 
 /**
- * The refinement of a property by its name, or of the temporal formula (`over: 'run'`) about its fairness; undefined for other properties.
+ * The refinement of a property by its name, or of the temporal formula (`type: 'formula'`) about its fairness; undefined for other properties.
  */
 export function refinementOf(configuration: Configuration, name: string): Refinement | undefined {
   const predicate = predicateOf(configuration, name);
-  return predicate?.over === 'run'
+  return predicate?.type === 'formula'
     ? predicate.refinement
-    : predicate?.over === 'refinement'
+    : predicate?.type === 'refinement'
       ? predicate
       : undefined;
 }

@@ -54,7 +54,7 @@ function evaluateAll(configuration: Configuration, execution: ModelExecution): v
   });
   for (const property of configuration.properties) {
     if (property.kind === 'deadlock-free' && !isDeadlock(successors)) continue;
-    const inputs = STATE_PREDICATES.includes(property.predicate.over) ? [] : steps;
+    const inputs = STATE_PREDICATES.includes(property.predicate.type) ? [] : steps;
     callNamed(
       () => `property "${property.name}"`,
       () => evaluateCases(property, [{ state, isStart: execution.steps.length === 0 }, ...inputs]),
@@ -62,7 +62,7 @@ function evaluateAll(configuration: Configuration, execution: ModelExecution): v
   }
 }
 
-const STATE_PREDICATES: readonly Predicate['over'][] = ['state', 'each', 'pair'];
+const STATE_PREDICATES: readonly Predicate['type'][] = ['state', 'each', 'pair'];
 
 /** Evaluates all cases of a property, ignoring the verdicts. */
 function evaluateCases(property: Property<Subject>, inputs: readonly PredicateInput[]): void {

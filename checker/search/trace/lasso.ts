@@ -65,7 +65,7 @@ export function confirmLasso(
   const { predicate } = property;
   // A predicate over a `run` is a temporal formula.
   const reason =
-    predicate.over === 'run'
+    predicate.type === 'formula'
       ? explainFormulaViolation(predicate.formula, {
           // After a cycle the last state is that at its beginning.
           states: isStuttering ? views : views.slice(0, -1),
@@ -98,7 +98,7 @@ function shiftsBetween(
   const [old, now] = [risingSpans(before), risingSpans(after)];
   return new Map(
     bounds.flatMap(({ measure }): [string, number][] => {
-      if (measure.over !== 'spread') return [];
+      if (measure.type !== 'range') return [];
       const { family } = measure;
       const by = (now.get(family)?.least ?? 0) - (old.get(family)?.least ?? 0);
       return by > 0 ? [[family, by]] : [];

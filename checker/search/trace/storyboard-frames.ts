@@ -69,7 +69,7 @@ function findMilestones(
   name: string,
   predicate: Predicate,
 ): readonly (ReachedMilestone | undefined)[] {
-  const isStepPredicate = predicate.over === 'step';
+  const isStepPredicate = predicate.type === 'step';
   const views = statesOf(execution).map((state) => execution.system.view(state));
   const satisfyingProcesses = (input: PredicateInput) =>
     Array.from(casesOf(predicate, input)).flatMap(({ label: process, verdict }) =>

@@ -140,7 +140,7 @@ test('--mutate reports searches that reach the time limit as undecided', async (
   expect(first.err).toContain('No rule of tickets was tested');
   expect(first.err).toContain('the time limit of 9 seconds (--max-seconds)');
   const { code, out } = await mutate((one, options) =>
-    (one.removal === undefined ? checkConfiguration : outOfTime)(one, options),
+    (one.mutation === undefined ? checkConfiguration : outOfTime)(one, options),
   );
   expect(code).toBe(1);
   expect(out).toMatch(
@@ -169,7 +169,7 @@ test('--mutate --for names settings in which the unchanged model is violated, to
   const own: Spec['properties'][number] = {
     kind: 'invariant',
     name: 'there are few buyers',
-    at: ({ buyers }) => invariant('there are few buyers', () => Number(buyers) < 3),
+    withParameters: ({ buyers }) => invariant('there are few buyers', () => Number(buyers) < 3),
   };
   const spec = { ...ticketSpec, properties: [...ticketSpec.properties, own] };
   const { out } = await checked('tickets --mutate --for 10m', spec);

@@ -124,7 +124,7 @@ test.each<Partial<Selection>>([
   { set: { buyers: '2', inFlight: 1 } },
   {
     scope: 'two buyers',
-    removal: { rule: 'isFree', within: undefined, replacement: { answer: true } },
+    mutation: { rule: 'isFree', within: undefined, replacement: { result: true } },
   },
 ])('another process makes the same configuration from its selection: %j', async (chosen) => {
   const configuration = configure(ticketSpec, chosen);

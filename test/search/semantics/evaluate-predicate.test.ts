@@ -23,8 +23,8 @@ const state: StateView = {
 
 const termOf = (local: unknown): number => (local as { term: number }).term;
 
-const pair = (holds: Extract<Predicate, { over: 'pair' }>['holds']): Predicate => ({
-  over: 'pair',
+const pair = (holds: Extract<Predicate, { type: 'pair' }>['holds']): Predicate => ({
+  type: 'pair',
   role: 'server',
   holds,
 });
@@ -56,7 +56,7 @@ test('gives no reason for a predicate that holds', () => {
 
 test('names the process for which a witness is true', () => {
   const predicate: Predicate = {
-    over: 'each',
+    type: 'each',
     role: 'server',
     holds: (local, { self }) => termOf(local) === 2 && self !== one,
   };
@@ -66,22 +66,22 @@ test('names the process for which a witness is true', () => {
 
 test('calls a predicate over the state with its view and world', () => {
   const predicate: Predicate = {
-    over: 'state',
+    type: 'state',
     holds: (view, world) => view === state.view && world === state.world && because('never again'),
   };
   expect(findViolation(predicate, { state })).toBe('never again');
   const servers = 'server-1 {term 2}, server-2 {term 2}, server-3 {term 1}';
-  expect(findViolation({ over: 'state', holds: () => false }, { state })).toBe(
+  expect(findViolation({ type: 'state', holds: () => false }, { state })).toBe(
     `the condition is false with ${servers}`,
   );
-  expect(findWitness({ over: 'state', holds: () => true }, { state })).toBe(
+  expect(findWitness({ type: 'state', holds: () => true }, { state })).toBe(
     `the condition is true with ${servers}`,
   );
 });
 
 test('shows the parts of the state that a predicate has read', () => {
   const reads = (...names: string[]): Predicate => ({
-    over: 'state',
+    type: 'state',
     holds: (view) => names.every((name) => Reflect.get(Object(view), name) === name),
   });
   expect(findViolation(reads('server'), { state })).toBe(
@@ -95,7 +95,7 @@ test('shows the parts of the state that a predicate has read', () => {
   expect(findViolation(reads('log'), { state: plain })).toBe(
     `the condition is false with log "${'long '.repeat(47)}lon…`,
   );
-  expect(findViolation({ over: 'state', holds: () => false }, { state: plain })).toMatch(
+  expect(findViolation({ type: 'state', holds: () => false }, { state: plain })).toMatch(
     /^the condition is false with served 3, row \{tokens 0\}, log "long .*…$/,
   );
 });
@@ -120,7 +120,7 @@ describe('of a long state', () => {
 
   test('only the fields are shown that a predicate reads, shortened', () => {
     const each: Predicate = {
-      over: 'each',
+      type: 'each',
       role: 'server',
       holds: (local) => (local as Server).log.size < 9,
     };
@@ -131,7 +131,7 @@ describe('of a long state', () => {
 
   test('only the processes are shown that a predicate looks at', () => {
     const all: Predicate = {
-      over: 'state',
+      type: 'state',
       holds: (view) =>
         (view as { server: Map<ProcessId, Server> }).server.every(({ commit, log }) =>
           [commit === 0, log.size < 12].every(Boolean),
@@ -144,7 +144,7 @@ describe('of a long state', () => {
 
   test('the history is shown if the predicate reads it', () => {
     const reads: Predicate = {
-      over: 'each',
+      type: 'each',
       role: 'server',
       holds: (local, { world }) =>
         (local as Server).commit === (world as { history: { reads: number } }).history.reads,
@@ -155,7 +155,7 @@ describe('of a long state', () => {
 
 test('calls a predicate over steps only for steps of its role', () => {
   const predicate: Predicate = {
-    over: 'step',
+    type: 'step',
     role: 'server',
     holds: (before, after) => termOf(before) <= termOf(after),
   };
@@ -165,12 +165,12 @@ test('calls a predicate over steps only for steps of its role', () => {
   );
   expect(findViolation(predicate, { state, step: { ...step, role: 'client' } })).toBeUndefined();
   expect(findViolation(predicate, { state })).toBeUndefined();
-  expect(findViolation({ over: 'states', holds: () => false }, { state })).toBeUndefined();
+  expect(findViolation({ type: 'transition', holds: () => false }, { state })).toBeUndefined();
   const counter = { ...state, locals: () => [] };
   const after = { ...counter, view: { served: 2, refills: 1 } };
   const before = { ...counter, view: { served: 3, refills: 1 } };
   const rises: Predicate = {
-    over: 'states',
+    type: 'transition',
     holds: (old, now) => (old as { served: number }).served <= (now as { served: number }).served,
   };
   expect(findViolation(rises, { state: after, before })).toBe(
@@ -180,7 +180,7 @@ test('calls a predicate over steps only for steps of its role', () => {
 
 test('the reason of a deadlock names the process that is not done, and says what each one waits for', () => {
   const predicate: Predicate = {
-    over: 'each',
+    type: 'each',
     role: 'server',
     holds: (local) => termOf(local) === 2,
   };

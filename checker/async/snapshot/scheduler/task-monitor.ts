@@ -57,8 +57,8 @@ export class TaskMonitor implements Monitor {
     );
   }
 
-  observe({ name, member }: Parameters<Monitor['observe']>[0], state: State): void {
-    const process = this.#processes.find((item) => item.name === name && name === member);
+  observe({ name, argument }: Parameters<Monitor['observe']>[0], state: State): void {
+    const process = this.#processes.find((item) => item.name === name && name === argument);
     if (process === undefined) return;
     this.#noteOutcomes(process, state);
     this.#noteWaits(process, state);
@@ -82,20 +82,20 @@ export class TaskMonitor implements Monitor {
   }
 
   findings(search: SearchSummary): readonly Finding[] {
-    const waits = [...this.#waits.values()].filter(
-      ({ isNoticed }) => !isNoticed || search.isViolated,
-    );
-    if (search.isViolated) return waits.map(taskWaitsForever);
+    const waits = [...this.#waits.values()]
+      .filter(({ isNoticed }) => !isNoticed || search.isViolated)
+      .map(taskWaitsForever);
+    if (search.isViolated) return waits;
     const unexplored = [...this.#unexplored.values()];
     // Whether a property deals with a failure, or a task never succeeds, is known only after the last state.
-    if (!search.isComplete) return [...waits.map(taskWaitsForever), ...unexplored];
+    if (!search.isComplete) return [...waits, ...unexplored];
     if (this.#hasTestedNothing(search)) {
       const failures = this.#outcomes.failures.map(({ diagnosis }) => diagnosis);
       return [noTaskSucceeds([...failures, ...this.#waits.values()]), ...unexplored];
     }
     return [
       ...this.#outcomes.errorFindings(),
-      ...waits.map(taskWaitsForever),
+      ...waits,
       ...this.#outcomes.constantResults(search.witnesses),
       ...unexplored,
     ];

@@ -64,17 +64,15 @@ const timerAction = (timers: FakeTimers): SystemAction => ({
   isOptional: true,
 });
 
-function actionOf(
-  name: string,
-  member: string,
-  steps: (state: State) => readonly TaskStep[],
-): SystemAction {
+type Steps = (state: State) => readonly TaskStep[];
+
+function actionOf(name: string, argument: string, steps: Steps): SystemAction {
   return {
     name,
-    member,
-    checksItself: true, // The replay does its own purity checks.
+    argument,
+    isBuiltIn: true, // The replay does its own purity checks.
     act: (state) => steps(state).map(({ changes }) => changes),
     choices: (state) =>
-      steps(state).map((step) => ({ ...step, member: undefined, words: step.words() })),
+      steps(state).map((step) => ({ ...step, argument: undefined, description: step.words() })),
   };
 }

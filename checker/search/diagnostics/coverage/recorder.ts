@@ -88,13 +88,13 @@ export class CoverageRecorder {
       ({ act, each, choices, ...action }): SystemAction => ({
         ...action,
         act: recordHits(act),
-        ...(each && { each: { members: recordHits(each.members), act: recordHits(each.act) } }),
+        ...(each && { each: { arguments: recordHits(each.arguments), act: recordHits(each.act) } }),
         ...(choices && { choices: recordHits(choices) }),
       }),
     );
     const { history } = model;
-    // A built-in history variable (`checksItself`) has no code of the user's. `note` has the observers of the roles.
-    if (history === undefined || history.checksItself) return { ...withRoles, actions };
+    // A built-in history variable has no code of the user's. `note` has the observers of the roles.
+    if (history === undefined || history.isBuiltIn) return { ...withRoles, actions };
     const note = mapValues(history.note, (fn) => fn && recordHits(fn));
     return {
       ...withRoles,

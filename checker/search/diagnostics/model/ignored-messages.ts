@@ -26,7 +26,7 @@ export class IgnoredMessageMonitor {
   findings({ environment, bounds }: Configuration, pruned: ArrayLike<number>): readonly Finding[] {
     if (environment.ignored !== 'kept') return [];
     const exceeded = bounds.filter(
-      ({ measure }, index) => measure.over === 'in-flight' && (pruned[index] ?? 0) > 0,
+      ({ measure }, index) => measure.type === 'in-flight' && (pruned[index] ?? 0) > 0,
     );
     return [
       ...Array.from(

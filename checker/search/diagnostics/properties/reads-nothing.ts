@@ -3,17 +3,16 @@ import type { StateView } from '../../semantics/state-view.ts';
 import { hasNoParameters } from '../has-no-parameters.ts';
 
 /**
- * Whether a predicate reads nothing of the state. A pure predicate then has the same result in every state, so it holds vacuously. `over`
- * says what it takes: a state, two `states`, `each` process, a `pair` of processes, or a `step`. Built-in predicates (`checksItself`) are
+ * Whether a predicate reads nothing of the state. A pure predicate then has the same result in every state, so it holds vacuously. Built-in predicates are
  * exempt.
  */
 export function readsNothing(predicate: Predicate, { view, world }: StateView): boolean {
-  switch (predicate.over) {
+  switch (predicate.type) {
     case 'state': {
-      const { holds, checksItself } = predicate;
-      return !checksItself && ignoresInputs((track) => holds(track(view), track(world)));
+      const { holds, isBuiltIn } = predicate;
+      return !isBuiltIn && ignoresInputs((track) => holds(track(view), track(world)));
     }
-    case 'states':
+    case 'transition':
       return ignoresInputs((track) =>
         predicate.holds(track(view), track(view), track(world), track(world)),
       );

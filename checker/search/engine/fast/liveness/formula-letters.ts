@@ -6,7 +6,7 @@ import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 
 /**
  * Evaluates the predicates of a temporal formula once for each state and each transition of the graph, yielding regularly. The truth values
- * are the letters that the formula's automaton reads. A predicate is `over` one `state`, or over the two `states` of a step.
+ * are the letters that the formula's automaton reads.
  */
 export function* evaluateLetters(
   search: Search,
@@ -15,13 +15,13 @@ export function* evaluateLetters(
 ): Generator<void, Valuation, void> {
   const { starts, targets } = graph;
   const truthValues = predicates.map(
-    ({ over }) => new BitSet(over === 'state' ? graph.size : targets.length),
+    ({ type }) => new BitSet(type === 'state' ? graph.size : targets.length),
   );
-  const evaluate = (over: 'state' | 'states', number: number, vectors: Int32Array) => {
+  const evaluate = (type: 'state' | 'transition', number: number, vectors: Int32Array) => {
     for (const [index, predicate] of predicates.entries())
-      if (predicate.over === over && predicate.isTrue(vectors)) truthValues[index]!.add(number);
+      if (predicate.type === type && predicate.isTrue(vectors)) truthValues[index]!.add(number);
   };
-  const hasSteps = predicates.some(({ over }) => over === 'states');
+  const hasSteps = predicates.some(({ type }) => type === 'transition');
   const { width } = search.compiled;
   const statePair = new Int32Array(2 * width);
   for (let state = 0; state < graph.size; state++) {
@@ -32,10 +32,10 @@ export function* evaluateLetters(
     for (let edge = starts[state]!; hasSteps && edge < starts[state + 1]!; edge++) {
       if (targets[edge]! < 0) continue;
       statePair.set(search.stateAt(targets[edge]!), width);
-      evaluate('states', edge, statePair);
+      evaluate('transition', edge, statePair);
     }
   }
-  const literalHolds: Valuation['now'] = ({ predicate, wanted: polarity }, number) =>
-    truthValues[predicate]!.has(number) === polarity;
+  const literalHolds: Valuation['now'] = ({ predicate, expected }, number) =>
+    truthValues[predicate]!.has(number) === expected;
   return { now: literalHolds, step: literalHolds };
 }

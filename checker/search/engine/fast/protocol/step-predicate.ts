@@ -39,7 +39,7 @@ export class StepPredicate {
     calls: ModelCalls,
   ) {
     this.#properties = properties.flatMap(({ name, kind, predicate }, property) => {
-      if (predicate.over !== 'step') return [];
+      if (predicate.type !== 'step') return [];
       const location = `${spec}: property "${name}"`;
       const decides = new Memo(stepComponents(components), (reader) => {
         const result = calls.call(

@@ -32,7 +32,7 @@ function validateRoles(
     ),
     ...bounds.map((bound) => ({
       what: `bound "${bound.name}"`,
-      role: bound.measure.over === 'each' ? bound.measure.role : undefined,
+      role: bound.measure.type === 'each' ? bound.measure.role : undefined,
     })),
     ...Object.keys(history?.note ?? {}).map((role) => ({ what: 'the history', role })),
     ...rolesNamed(environment),

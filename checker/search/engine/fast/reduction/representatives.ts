@@ -122,6 +122,8 @@ export const createReductions = <Shift extends Normalisation>(
           normalisation,
           isShifting,
           windows: windowsOf(configuration),
-          keepsSteps: configuration.properties.some(({ predicate }) => predicate.over === 'states'),
+          keepsSteps: configuration.properties.some(
+            ({ predicate }) => predicate.type === 'transition',
+          ),
         }),
 });
