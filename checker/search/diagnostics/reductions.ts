@@ -46,19 +46,16 @@ function sampledSymmetry(results: readonly CheckResult[]): readonly Finding[] {
     complete && symmetry !== false && !symmetry.isProven ? symmetry : [],
   );
   if (sampledReports.length === 0) return [];
-  const part = sampledReports.some(({ sampled }) => sampled !== undefined)
-    ? 'states'
-    : 'permutations';
+  const areStatesSampled = sampledReports.some(({ sampled }) => sampled !== undefined);
   return [
     {
       code: 'sampled-symmetry',
       subject: 'symmetry',
-      seen: `Symmetry was tested on a sample of the ${part}.`,
+      seen: `Symmetry was tested on a sample of the ${areStatesSampled ? 'states' : 'permutations'}.`,
       why: 'A rare asymmetry could hide a violation.',
-      remedy:
-        part === 'states'
-          ? "To test every state, add --symmetry prove, or symmetry: 'prove' in the library."
-          : 'A scope with fewer processes is tested in full.',
+      remedy: areStatesSampled
+        ? "To test every state, add --symmetry prove, or symmetry: 'prove' in the library."
+        : 'A scope with fewer processes is tested in full.',
     },
   ];
 }

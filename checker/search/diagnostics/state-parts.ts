@@ -21,25 +21,22 @@ export interface StatePart {
  * @param states in the order in which a search found them
  */
 export function statePartsOf(states: readonly StateJson[]): readonly StatePart[] {
-  const statistics = new Map<
-    string,
-    { readonly values: Set<string>; readonly most: [number, number] }
-  >();
+  const statistics = new Map<string, { distinct: Set<string>; maxima: [number, number] }>();
   for (const [index, state] of states.entries())
     for (const [slot, value] of Object.entries(state))
       for (const { name, json, size } of flattenParts(slot.replace(/-\d+$/, ''), value)) {
-        const { values, most: maxima } = statistics.get(name) ?? {
-          values: new Set(),
-          most: [0, 0],
+        const { distinct, maxima } = statistics.get(name) ?? {
+          distinct: new Set(),
+          maxima: [0, 0],
         };
-        statistics.set(name, { values, most: maxima });
-        values.add(stringifyJson(json));
+        statistics.set(name, { distinct, maxima });
+        distinct.add(stringifyJson(json));
         if (index < states.length / 2) maxima[0] = Math.max(maxima[0], size);
         maxima[1] = Math.max(maxima[1], size);
       }
-  return [...statistics].map(([name, { values, most: maxima }]) => ({
+  return [...statistics].map(([name, { distinct, maxima }]) => ({
     name,
-    values: values.size,
+    values: distinct.size,
     most: maxima,
   }));
 }

@@ -139,10 +139,10 @@ function createHistoryVariable(
       (role) => (before, after, self, kind) =>
         stepEvent(clients, { role, before, after, self, kind }),
     ),
-    // It receives only the events that `note` extracts from steps. It needs no purity check by the engine (`checksItself`), because the
+    // It receives only the events that `note` extracts from steps. It needs no purity check by the engine, because the
     // only user code that it runs is the object's, which `MemoisedObject` checks.
     record: (history, event) => record(history, event as CallEvent),
-    checksItself: true,
+    isBuiltIn: true,
   };
 }
 
@@ -184,16 +184,12 @@ export function extractCalls(
 ): readonly TimedCall[] {
   const { clients } = observation;
   const starts = initialClients(observation, execution);
-  const events = execution.steps
+  const startEvents = starts.map(([id, local]) => [0, startEvent(clients, id, local)] as const);
+  const stepEvents = execution.steps
     .filter(({ role }) => Object.hasOwn(clients, role))
     .map((step) => [step.number, stepEvent(clients, step)] as const);
-  return collectCalls(
-    [
-      ...starts.map(([client, local]) => [0, startEvent(clients, client, local)] as const),
-      ...events,
-    ],
-    starts.map(([client]) => client),
-  );
+  const ids = starts.map(([id]) => id);
+  return collectCalls([...startEvents, ...stepEvents], ids);
 }
 
 /** The clients of an execution, with their initial states. */

@@ -29,12 +29,8 @@ export class Linearizer {
   }
 
   isLinearizable(history: CallHistory): boolean {
-    const search = new LinearizationSearch(
-      this.#threadsOf(history),
-      this.#object,
-      undefined,
-      this.#lastOrder,
-    );
+    const threads = this.#threadsOf(history);
+    const search = new LinearizationSearch(threads, this.#object, undefined, this.#lastOrder);
     if (search.succeeds() !== true) return false;
     this.#lastOrder = search.order;
     return true;

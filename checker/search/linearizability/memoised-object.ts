@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../language/collections.ts';
 import { ImpurityError, ModelError } from '../../language/errors.ts';
 import { CloneCache, type Cloner, findImpurity } from '../../language/values/clones.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
@@ -109,8 +110,5 @@ export class MissingResponse extends ModelError {
 const memoised = new WeakMap<AnyObject, MemoisedObject>();
 
 /** The memoised wrapper of an object, which all histories share. */
-export function memoisedObject(object: AnyObject): MemoisedObject {
-  const cached = memoised.get(object) ?? new MemoisedObject(object);
-  memoised.set(object, cached);
-  return cached;
-}
+export const memoisedObject = (object: AnyObject): MemoisedObject =>
+  getOrCreate(memoised, object, () => new MemoisedObject(object));

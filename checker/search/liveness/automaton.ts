@@ -1,10 +1,10 @@
 /**
- * Translates a temporal formula (LTL) into a Büchi automaton, which the liveness search multiplies with the state graph. In a formula, `is`
- * is the operator, `of` its operands, and `wanted` the truth value that a predicate must have.
+ * Translates a temporal formula (LTL) into a Büchi automaton, which the liveness search multiplies with the state graph.
  */
 
 import { ModelError } from '../../language/errors.ts';
 import { type Formula, formatFormula, predicatesIn } from '../../language/property/formula.ts';
+import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import {
   type AtomicFormula,
   type Literal,
@@ -75,7 +75,7 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
   const encoder: Encoder = {
     keyOf: (subformula) =>
       formatFormula(subformula, (predicate) => `${predicates.indexOf(predicate)}`),
-    literal: ({ predicate, wanted }) => ({ predicate: predicates.indexOf(predicate), wanted }),
+    literal: ({ predicate, expected }) => ({ predicate: predicates.indexOf(predicate), expected }),
   };
   const numbers = new Map<string, number>();
   const states: (readonly Formula[])[] = [];
@@ -98,23 +98,16 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
   numberOf(new Map([[encoder.keyOf(normalised), normalised]]));
   for (let state = 0; state < states.length; state++) {
     yield;
-    moves.push(
-      distinct(
-        expand(encoder, states[state]!, EMPTY_MOVE)
-          .map(withoutImpossible)
-          .map(({ now, every, some, postponed, awaited, next }) => ({
-            to: numberOf(next),
-            now,
-            every,
-            some,
-            postponed: postponed.map(eventuality).sort((a, b) => a - b),
-            awaited: awaited.map((entry) => ({
-              ...entry,
-              eventuality: eventuality(entry.eventuality),
-            })),
-          })),
-      ),
-    );
+    const partials = expand(encoder, states[state]!, EMPTY_MOVE).map(withoutImpossible);
+    const outgoing = partials.map(({ now, every, some, postponed, awaited, next }) => ({
+      to: numberOf(next),
+      now,
+      every,
+      some,
+      postponed: postponed.map(eventuality).sort((a, b) => a - b),
+      awaited: awaited.map((entry) => ({ ...entry, eventuality: eventuality(entry.eventuality) })),
+    }));
+    moves.push(uniqueBy(outgoing, (move) => JSON.stringify(move)));
   }
   return { moves, eventualities: eventualities.length };
 }
@@ -158,23 +151,23 @@ function expand(
     };
     return isConsistent(all) ? continueWith(rest, all) : [];
   };
-  switch (first.is) {
-    case 'now':
+  switch (first.operator) {
+    case 'atom':
       return require('now', first);
     case 'every step':
       return require('every', first, next);
     case 'some step':
       return [...require('some', first), ...postpone()];
     case 'and':
-      return continueWith([...first.of, ...rest], { ...move, expanded });
+      return continueWith([...first.operands, ...rest], { ...move, expanded });
     case 'or':
-      return first.of.flatMap((disjunct) =>
+      return first.operands.flatMap((disjunct) =>
         continueWith([disjunct, ...rest], { ...move, expanded }),
       );
     case 'always':
-      return continueWith([first.of, ...rest], { ...move, expanded, next });
+      return continueWith([first.operand, ...rest], { ...move, expanded, next });
     case 'eventually':
-      return [...continueWith([first.of, ...rest], { ...move, expanded }), ...postpone()];
+      return [...continueWith([first.operand, ...rest], { ...move, expanded }), ...postpone()];
   }
 }
 
@@ -197,10 +190,6 @@ const isConsistent = ({ now, every, some }: PartialMove): boolean =>
 
 /** Whether some predicate must be true in one list and false in the other. */
 const contradicts = (left: readonly Literal[], others: readonly Literal[]): boolean =>
-  left.some(({ predicate, wanted }) =>
-    others.some((literal) => literal.predicate === predicate && literal.wanted !== wanted),
+  left.some(({ predicate, expected }) =>
+    others.some((literal) => literal.predicate === predicate && literal.expected !== expected),
   );
-
-const distinct = (moves: readonly AutomatonMove[]): readonly AutomatonMove[] => [
-  ...new Map(moves.map((move) => [JSON.stringify(move), move])).values(),
-];

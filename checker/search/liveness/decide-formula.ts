@@ -61,18 +61,10 @@ function* liveStatesOf(automaton: Automaton): Generator<void, ReadonlySet<number
   };
   const valuation = { now: alwaysTrue, step: alwaysTrue };
   const noFairness = { classesOf: [], strong: [] };
-  const { graph, fairness, automatonStates } = yield* buildProduct(
-    singleLoop,
-    noFairness,
-    automaton,
-    valuation,
-  );
-  const componentIds = findFairComponents(
-    graph,
-    fairness,
-    Int32Array.from(automatonStates.keys()),
-    alwaysTrue,
-  );
+  const product = yield* buildProduct(singleLoop, noFairness, automaton, valuation);
+  const { graph, fairness, automatonStates } = product;
+  const allStates = Int32Array.from(automatonStates.keys());
+  const componentIds = findFairComponents(graph, fairness, allStates, alwaysTrue);
   const live = new Set(automatonStates.filter((_, number) => componentIds[number] !== 0));
   for (let previousSize = -1; previousSize < live.size; ) {
     previousSize = live.size;

@@ -8,7 +8,7 @@ import type { Formula } from '../../language/property/formula.ts';
 /** A predicate, by its index in `predicatesIn`, and the truth value that it must have. */
 export interface Literal {
   readonly predicate: number;
-  readonly wanted: boolean;
+  readonly expected: boolean;
 }
 
 /** An atomic subformula. */
@@ -25,34 +25,42 @@ export function recurrenceOf(
   formula: Formula,
   literal: (atom: AtomicFormula) => Literal,
 ): Recurrence | undefined {
-  if (formula.is === 'or') {
-    const parts = formula.of.map((disjunct) => recurrenceOf(disjunct, literal));
+  if (formula.operator === 'or') {
+    const parts = formula.operands.map((disjunct) => recurrenceOf(disjunct, literal));
     if (!parts.every((part) => part !== undefined)) return undefined;
     return { now: parts.flatMap(({ now }) => now), some: parts.flatMap(({ some }) => some) };
   }
-  if (formula.is !== 'always') return undefined;
-  if (formula.of.is === 'some step') return { now: [], some: [literal(formula.of)] };
-  const isState = formula.of.is === 'eventually' && formula.of.of.is === 'now';
-  return isState ? { now: [literal(formula.of.of)], some: [] } : undefined;
+  if (formula.operator !== 'always') return undefined;
+  if (formula.operand.operator === 'some step')
+    return { now: [], some: [literal(formula.operand)] };
+  const isState =
+    formula.operand.operator === 'eventually' && formula.operand.operand.operator === 'atom';
+  return isState ? { now: [literal(formula.operand.operand)], some: [] } : undefined;
 }
 
 /** Merges the conjuncts that must eventually hold forever: `<>[]P /\ <>[]Q` becomes `<>[](P /\ Q)`. */
 export function mergePersistent(formula: Formula): Formula {
-  switch (formula.is) {
+  switch (formula.operator) {
     case 'always':
     case 'eventually':
-      return { ...formula, of: mergePersistent(formula.of) };
+      return { ...formula, operand: mergePersistent(formula.operand) };
     case 'or':
-      return { ...formula, of: formula.of.map(mergePersistent) };
+      return { ...formula, operands: formula.operands.map(mergePersistent) };
     case 'and': {
-      const conjuncts = formula.of
+      const conjuncts = formula.operands
         .map(mergePersistent)
-        .flatMap((part) => (part.is === 'and' ? part.of : part));
+        .flatMap((part) => (part.operator === 'and' ? part.operands : part));
       const persistent = conjuncts.flatMap((part) => persistentPart(part) ?? []);
-      if (persistent.length < 2) return { is: 'and', of: conjuncts };
+      if (persistent.length < 2) return { operator: 'and', operands: conjuncts };
       const others = conjuncts.filter((part) => persistentPart(part) === undefined);
-      const merged: Formula = { is: 'always', of: { is: 'and', of: persistent } };
-      return { is: 'and', of: [{ is: 'eventually', of: merged }, ...others] };
+      const merged: Formula = {
+        operator: 'always',
+        operand: { operator: 'and', operands: persistent },
+      };
+      return {
+        operator: 'and',
+        operands: [{ operator: 'eventually', operand: merged }, ...others],
+      };
     }
     default:
       return formula;
@@ -61,4 +69,6 @@ export function mergePersistent(formula: Formula): Formula {
 
 /** Returns `P` for a formula `<>[]P`, and undefined for any other. */
 const persistentPart = (formula: Formula): Formula | undefined =>
-  formula.is === 'eventually' && formula.of.is === 'always' ? formula.of.of : undefined;
+  formula.operator === 'eventually' && formula.operand.operator === 'always'
+    ? formula.operand.operand
+    : undefined;

@@ -1,6 +1,5 @@
 /**
- * Implements the `keeps` option of `refines`: turns the fairness conditions of the abstract system into a temporal formula on the model. In
- * a formula, `is` is the operator, `of` its operands, `now` a state predicate, and `wanted` the truth value that a predicate must have.
+ * Implements the `keeps` option of `refines`: turns the fairness conditions of the abstract system into a temporal formula on the model.
  */
 
 import { type Fairness, type FairTerm, termName } from '../../language/property/fairness.ts';
@@ -37,7 +36,7 @@ export function abstractFairnessFormula(
       .flatMap((term) => classesOf(term, terms, actions))
       .map((fairClass) => fairnessFormula(refinement, fairClass, strength)),
   );
-  return { is: 'and', of: parts };
+  return { operator: 'and', operands: parts };
 }
 
 function classesOf(
@@ -67,12 +66,12 @@ function fairnessFormula(
       .filter((target) => target !== current);
   };
   const isEnabled: StateAtom = {
-    over: 'state',
+    type: 'state',
     name: `${name} is possible`,
     holds: (view, world) => targets({ view, world }).length > 0,
   };
   const isTaken: StepAtom = {
-    over: 'states',
+    type: 'transition',
     name,
     holds: (before, after, worldBefore, worldAfter) =>
       targets({ view: before, world: worldBefore }).includes(
@@ -82,10 +81,19 @@ function fairnessFormula(
   const [outer, inner] =
     strength === 'weak' ? (['always', 'eventually'] as const) : (['eventually', 'always'] as const);
   return {
-    is: 'or',
-    of: [
-      { is: outer, of: { is: inner, of: { is: 'now', predicate: isEnabled, wanted: false } } },
-      { is: 'always', of: { is: 'some step', predicate: isTaken, wanted: true } },
+    operator: 'or',
+    operands: [
+      {
+        operator: outer,
+        operand: {
+          operator: inner,
+          operand: { operator: 'atom', predicate: isEnabled, expected: false },
+        },
+      },
+      {
+        operator: 'always',
+        operand: { operator: 'some step', predicate: isTaken, expected: true },
+      },
     ],
   };
 }

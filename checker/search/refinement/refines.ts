@@ -57,7 +57,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
   validateArguments(`refines ${JSON.stringify(name)}`, REFINEMENT, { name, abstract, definition });
   const { parameters, map, keeps, fairness } = definition;
   const refinementAt = (values: Parameters): Refinement => ({
-    over: 'refinement',
+    type: 'refinement',
     abstract: instantiateAbstract(abstract, parameters?.(values) ?? {}),
     // A spec only accepts properties of its own model, so the types of the map's arguments can be erased.
     map: map as Refinement['map'],
@@ -65,7 +65,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
   const steps: ParameterisedProperty<S, Parameters> = {
     kind: 'refinement',
     name,
-    at: (values) => ({ kind: 'refinement', name, predicate: refinementAt(values) }),
+    withParameters: (values) => ({ kind: 'refinement', name, predicate: refinementAt(values) }),
   };
   if (keeps === undefined) {
     if (fairness === undefined) return steps;
@@ -78,11 +78,10 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
   const fairnessName = `${name}: fairness`;
   return {
     ...steps,
-    // `also` is a second property, and a predicate over a `run` is a temporal formula.
-    also: {
+    companion: {
       kind: 'formula',
       name: fairnessName,
-      at: (values) => {
+      withParameters: (values) => {
         const refinement = refinementAt(values);
         validateFairnessTerms(refinement.abstract, [
           { name: fairnessName, fairness: preservedFairness },
@@ -91,7 +90,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
         return {
           kind: 'formula',
           name: fairnessName,
-          predicate: { over: 'run', formula, refinement },
+          predicate: { type: 'formula', formula, refinement },
           fairness: assumedFairness,
         };
       },
@@ -119,10 +118,8 @@ function instantiateAbstract<State, Parameters>(
   const overridden: ReadonlyMap<string, ParameterValue> = new Map(Object.entries(overrides));
   const values = Object.entries(parameters).map(([name, declaration]) => {
     const parameter = parameterOf(declaration);
-    return [
-      name,
-      parseParameter(name, parameter, overridden.get(name) ?? parameter.default),
-    ] as const;
+    const value = overridden.get(name) ?? parameter.default;
+    return [name, parseParameter(name, parameter, value)] as const;
   });
   return instantiate(Object.fromEntries(values));
 }

@@ -61,10 +61,10 @@ export async function generateRuns(
   const all = configureScopes(spec, options);
   const configurations = all.filter(({ environment }) => !environment.isAnyNetwork);
   rejectOptionsForAnyNetwork(all, { 'generating tests': true });
-  for (const configuration of configurations)
-    runs.push(
-      ...(await coverScope(toCoverageScope(configuration, options.cover), options, covered)),
-    );
+  for (const configuration of configurations) {
+    const scope = toCoverageScope(configuration, options.cover);
+    runs.push(...(await coverScope(scope, options, covered)));
+  }
   return runs;
 }
 

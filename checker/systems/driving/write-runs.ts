@@ -6,10 +6,7 @@ import { traceToItf } from '../../output/render/formats/itf.ts';
 import { traceToJson } from '../../output/render/trace-json.ts';
 import { type CoverOptions, generateRuns, toCoveringTrace } from './covering-runs.ts';
 
-/**
- * The command `holds runs NAME --out FOLDER`, which writes a few executions (runs) that together exercise every action and message of a
- * model, for tests in any language.
- */
+/** The arguments of the command. */
 export interface RunsRequest extends Pick<CoverOptions, 'scope' | 'set' | 'pairs'> {
   readonly command: 'runs';
   readonly spec: string;

@@ -1,4 +1,4 @@
-import { counted } from '../../output/report/numbers.ts';
+import { pluralise } from '../../output/report/numbers.ts';
 import { keyOf } from '../../search/linearizability/equality.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';
 import { type FileHistory, type HistoryModule, readHistory } from './read-history.ts';
@@ -37,12 +37,10 @@ function keyNotes({ calls }: FileHistory, { object }: HistoryModule): readonly s
 }
 
 function nonClientNotes({ nonClientEntries }: FileHistory): readonly string[] {
+  if (nonClientEntries.length === 0) return [];
   const names = [...new Set(nonClientEntries.map(({ process }) => process))].join(', ');
-  return nonClientEntries.length > 0
-    ? [
-        `Ignored ${counted(nonClientEntries.length, 'line')} from processes that are not clients: ${names}.`,
-      ]
-    : [];
+  const lines = pluralise(nonClientEntries.length, 'line');
+  return [`Ignored ${lines} from processes that are not clients: ${names}.`];
 }
 
 /** A note if the response (`answer`) in the last line may be truncated, and a different response could change the verdict. */

@@ -27,8 +27,7 @@ import type {
 import { drawContradiction } from './contradiction-diagram.ts';
 import { findContradiction } from './find-contradiction.ts';
 import { normalizeCall, normalizeObject } from './normalize-responses.ts';
-import type { RecordedCall } from './recorded-call.ts';
-import { anObject } from './recorded-call.ts';
+import { anObject, type RecordedCall } from './recorded-call.ts';
 
 /** Options of `checkHistory`. */
 export interface HistoryOptions {
@@ -79,14 +78,10 @@ export function checkHistory<C extends Call, Answer, State>(
   const specification = normalizeObject(object as unknown as AnyObject);
   const endGuard = guardBuiltIns();
   try {
+    const normalize = (call: RecordedCall) => normalizeCall(specification, call);
     return callNamed(
       () => `object "${object.name}"`,
-      () =>
-        checkCalls(
-          history.map((call) => normalizeCall(specification, call)),
-          specification,
-          maxStates,
-        ),
+      () => checkCalls(history.map(normalize), specification, maxStates),
     );
   } finally {
     endGuard();

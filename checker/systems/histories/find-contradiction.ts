@@ -10,8 +10,7 @@ import { MemoisedObject } from '../../search/linearizability/memoised-object.ts'
 import type { AnyObject, TimedCall } from '../../search/linearizability/sequential-object.ts';
 import { ContradictionFinder } from './contradiction-finder.ts';
 import { findFirstNonLinearizable } from './just-in-time.ts';
-import type { RecordedCall } from './recorded-call.ts';
-import { clientId, validateKeyFunction } from './recorded-call.ts';
+import { clientId, type RecordedCall, validateKeyFunction } from './recorded-call.ts';
 import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
 
 /**
@@ -38,10 +37,10 @@ export function findContradiction(
   };
   const fullBacktracking: Search = (calls, memoised) =>
     searchByBacktracking(calls, memoised, limit);
-  let partitions = partitionByKey([...originals.keys()], object);
+  let partitions = partitionByKey(originals.keys(), object);
   // The long searches come last, because they are not needed if another key or a few consecutive calls already have a contradiction.
   for (const search of [briefBacktracking, slidingWindow, justInTime, fullBacktracking]) {
-    const undecided: (readonly TimedCall[])[] = [];
+    const undecided: Calls[] = [];
     for (const partition of partitions) {
       const found = search(partition, new MemoisedObject(object));
       if (found === undefined) undecided.push(partition);
@@ -52,28 +51,18 @@ export function findContradiction(
   return partitions.length === 0 ? [] : undefined;
 }
 
-type Search = (
-  calls: readonly TimedCall[],
-  object: MemoisedObject,
-) => readonly TimedCall[] | undefined;
+type Calls = readonly TimedCall[];
+type Search = (calls: Calls, object: MemoisedObject) => Calls | undefined;
 
 type KeyedCall = TimedCall & Pick<RecordedCall, 'key'>;
 
 /** Partitions the calls by object and by key. */
-function partitionByKey(
-  calls: readonly KeyedCall[],
-  { key }: AnyObject,
-): readonly (readonly TimedCall[])[] {
-  const partitions = groupBy(calls, (call) => `${keyOf(call.key)} ${keyOf(key?.(call.call))}`);
-  return [...partitions.values()];
-}
+const partitionByKey = (calls: Iterable<KeyedCall>, { key }: AnyObject): readonly Calls[] => [
+  ...groupBy(calls, (call) => `${keyOf(call.key)} ${keyOf(key?.(call.call))}`).values(),
+];
 
 /** Like `findContradiction`, for one partition, by backtracking. */
-function searchByBacktracking(
-  calls: readonly TimedCall[],
-  object: MemoisedObject,
-  limit: number,
-): readonly TimedCall[] | undefined {
+function searchByBacktracking(calls: Calls, object: MemoisedObject, limit: number) {
   const lanes = packIntoLanes(calls.filter(({ to }) => to !== undefined));
   const pending = calls.filter(({ to }) => to === undefined);
   const search = new LinearizationSearch(buildThreads(lanes, pending, object, false), object);

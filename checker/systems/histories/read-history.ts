@@ -85,10 +85,7 @@ export function readHistory(
       `process ${entry.process} has no pending operation; it needs a preceding line of type invoke`,
     );
   };
-  const toRecordedCall = ({
-    invocation,
-    completion,
-  }: PairedEntries): RecordedCall | readonly [] => {
+  const toRecordedCall = ({ invocation, completion }: PairedEntries): RecordedCall | [] => {
     if (invocation.type === 'info') return [];
     const { process, line, logicalTime: from, key } = invocation;
     const operation = guard(line, () => invokedCall(invocation));

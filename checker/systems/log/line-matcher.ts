@@ -126,16 +126,13 @@ export class LineMatcher {
     line: number,
   ): Generator<readonly [LinePart, unknown, (from: Candidates) => Candidates]> {
     const { before, act, input, receives, restarts, sends, after } = event;
-    const next = (reached: readonly ReachedState[]) =>
-      reached.map((candidate) => this.#candidate(candidate));
+    const advanceBy =
+      (step: (state: CandidateState) => readonly ReachedState[]) => (from: Candidates) =>
+        from.flatMap(step).map((reached) => this.#candidate(reached));
     const matching = (state: object) => (from: Candidates) =>
       from.filter((candidate) => this.#projection.matches(state, candidate));
     if (isStep(event))
-      yield [
-        'unmatched',
-        null,
-        (from) => from.filter((candidate) => this.#isFullyLogged(candidate)),
-      ];
+      yield ['unmatched', null, (from) => from.filter((state) => this.#isFullyLogged(state))];
     if (isStep(event) || sends === undefined)
       yield ['before', before, (from) => this.#closeUnderUnlogged(from, line)];
     if (before !== undefined) yield ['before', before, matching(before)];
@@ -143,29 +140,15 @@ export class LineMatcher {
       const all = this.#inFlight.matching(this.#projection.keyOfFields(receives));
       const received = (from: CandidateState) =>
         all.flatMap(({ message, sentIn }) => this.#steps.receive(from, message, sentIn, line));
-      yield ['unsent', receives, (from) => next(from.flatMap(received))];
+      yield ['unsent', receives, advanceBy(received)];
     }
     const getInput = input === undefined ? undefined : () => input;
     if (act !== undefined)
-      yield [
-        'act',
-        act,
-        (from) =>
-          next(from.flatMap((candidate) => this.#steps.act(candidate, act, line, getInput))),
-      ];
-    if (restarts)
-      yield [
-        'act',
-        'restart',
-        (from) => next(from.flatMap((candidate) => this.#steps.restart(candidate, line))),
-      ];
+      yield ['act', act, advanceBy((state) => this.#steps.act(state, act, line, getInput))];
+    if (restarts) yield ['act', 'restart', advanceBy((state) => this.#steps.restart(state, line))];
     for (const message of sentMessages(sends)) {
       const key = this.#projection.keyOfFields(message);
-      yield [
-        'sends',
-        message,
-        (from) => from.flatMap((candidate) => this.#matchSend(candidate, key)),
-      ];
+      yield ['sends', message, (from) => from.flatMap((state) => this.#matchSend(state, key))];
     }
     if (after !== undefined) yield ['after', after, matching(after)];
   }

@@ -39,23 +39,15 @@ export class LogLines implements Iterable<unknown> {
   /** Notes for the report about lines that were skipped or may be truncated. */
   get notes(): readonly string[] {
     const [first] = this.#nonJsonLines;
-    return [
-      ...(first === undefined
-        ? []
-        : [
-            `Lines skipped because they are not JSON: ${this.#nonJsonLines.length}, starting at ${first}.`,
-          ]),
-      ...this.#truncationNotes,
-    ];
+    if (first === undefined) return [...this.#truncationNotes];
+    const note = `Lines skipped because they are not JSON: ${this.#nonJsonLines.length}, starting at ${first}.`;
+    return [note, ...this.#truncationNotes];
   }
 
   /** The file and the line in it, for the number of an entry. */
   locationOf(number: number): string {
-    const {
-      file = '',
-      before = 0,
-      locations,
-    } = this.#openedFiles.findLast((opened) => opened.before < number) ?? {};
+    const opened = this.#openedFiles.findLast(({ before }) => before < number);
+    const { file = '', before = 0, locations } = opened ?? {};
     return `${file}:${locations?.get(number) ?? number - before}`;
   }
 

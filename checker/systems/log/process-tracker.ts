@@ -133,11 +133,8 @@ export class ProcessTracker {
   }
 
   #alignWithLog(sent: Envelope, logged: object): Envelope {
-    return alignWithLog(
-      sent,
-      this.#projection.toLogValue(logged),
-      (envelope) => this.#projection.message(envelope) ?? null,
-    );
+    const project = (envelope: Envelope) => this.#projection.message(envelope) ?? null;
+    return alignWithLog(sent, this.#projection.toLogValue(logged), project);
   }
 
   /** How much a message differs from a logged one. A different receiver counts most. */

@@ -66,7 +66,9 @@ export class Projection {
 
   /** Whether a local state matches the fields in a line. */
   matches(logged: object, process: ProcessLocal): boolean {
-    this.#recordLoggedFields(logged, this.#processes[process.processIndex]!.roleName);
+    const { roleName } = this.#processes[process.processIndex]!;
+    const names = getOrCreate(this.#loggedFields, roleName, () => new Set());
+    for (const [name, value] of Object.entries(logged)) if (value !== undefined) names.add(name);
     return matchesLogValue(logged, this.#fieldsOf(process), this.#names);
   }
 
@@ -77,11 +79,6 @@ export class Projection {
     return Object.keys(this.state(process)).flatMap((name) =>
       logged?.has(name) ? [] : [`field ${name} of ${roleName}`],
     );
-  }
-
-  #recordLoggedFields(logged: object, roleName: string): void {
-    const names = getOrCreate(this.#loggedFields, roleName, () => new Set());
-    for (const [name, value] of Object.entries(logged)) if (value !== undefined) names.add(name);
   }
 
   #fieldsOf({ processIndex, local }: ProcessLocal): object {

@@ -82,12 +82,8 @@ export class PropertyMonitor {
     const step = { self, role, kind, before, after };
     const { processes, history: previousHistory } = this.#state;
     const history = historyAfter(this.#protocol, previousHistory, step);
-    const nextProcesses = processes.with(processIndex, {
-      ...processes[processIndex]!,
-      local: after,
-      status,
-    });
-    this.#state = { ...this.#state, processes: nextProcesses, history };
+    const changed = { ...processes[processIndex]!, local: after, status } as const;
+    this.#state = { ...this.#state, processes: processes.with(processIndex, changed), history };
     this.#work += weightedLength(this.#state) ** 2;
     const previousView = this.#view;
     this.#view = this.#createView();

@@ -1,15 +1,16 @@
-/** Counts how often each kind of step in a log matches the model (`explained`), and groups the differences (non-matching lines). */
+/** Counts how often each kind of step in a log matches the model, and groups the differences (non-matching lines). */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { findClosestMatch } from './closest-match.ts';
 import type { LinePart } from './line-matcher.ts';
 import type { MismatchValues } from './process-tracker.ts';
 
-/** How many steps of one kind the log has, and how many of them match the model completely. `--format json` prints these fields. */
+/** How many steps of one kind the log has, and how many of them match the model completely. */
 export interface StepTally {
   /** An action, or `receive vote`. */
   readonly name: string;
   readonly steps: number;
-  readonly explained: number;
+  readonly matched: number;
 }
 
 /** The differences of one kind of step in the same fields. */
@@ -21,7 +22,7 @@ export interface DifferenceGroup<Example> {
 
 /** A step of the log whose lines are being compared. */
 interface CurrentStep {
-  readonly tally: { name: string; steps: number; explained: number };
+  readonly tally: { name: string; steps: number; matched: number };
   /** Whether it received a message that the model sends differently, so that a difference may only be a consequence of that. */
   readonly mayBeConsequence: boolean;
   isMatched: boolean;
@@ -35,10 +36,9 @@ export class MatchStatistics<Example> {
 
   /** Counts a step that a line begins. */
   begin(processIndex: number, name: string, mayBeConsequence = false): void {
-    const tally = this.#tallies.get(name) ?? { name, steps: 0, explained: 0 };
-    this.#tallies.set(name, tally);
+    const tally = getOrCreate(this.#tallies, name, () => ({ name, steps: 0, matched: 0 }));
     tally.steps++;
-    tally.explained++;
+    tally.matched++;
     this.#current[processIndex] = { tally, mayBeConsequence, isMatched: true };
   }
 
@@ -55,7 +55,7 @@ export class MatchStatistics<Example> {
     const current = this.#current[processIndex];
     if (current?.isMatched) {
       current.isMatched = false;
-      current.tally.explained--;
+      current.tally.matched--;
       if (current.mayBeConsequence) current.tally.steps--;
     }
     if (current?.mayBeConsequence) return;
@@ -64,14 +64,12 @@ export class MatchStatistics<Example> {
       path.replace(/\d+/g, ''),
     );
     const key = [name, part, ...new Set(fields)].join('\n');
-    const group = this.#groups.get(key) ?? { name, count: 0, first: example() };
-    group.count++;
-    this.#groups.set(key, group);
+    getOrCreate(this.#groups, key, () => ({ name, count: 0, first: example() })).count++;
   }
 
   /** The kinds of steps with the lowest share of matches come first. */
   get tallies(): readonly StepTally[] {
-    const share = ({ steps, explained }: StepTally) => explained / steps;
+    const share = ({ steps, matched }: StepTally) => matched / steps;
     return [...this.#tallies.values()]
       .filter(({ steps }) => steps > 0)
       .sort((a, b) => share(a) - share(b) || b.steps - a.steps);

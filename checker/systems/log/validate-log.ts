@@ -45,13 +45,8 @@ export function validateLog(
   const protocol = configuration.model as ProtocolInstance;
   const monitor = new PropertyMonitor(configuration, protocol);
   const mayDuplicate = configuration.environment.budget.duplication > 0;
-  const validator = new TraceValidator(
-    protocol,
-    mapping,
-    mayDuplicate,
-    (step) => monitor.follow(step),
-    locationOf,
-  );
+  const onStep = monitor.follow.bind(monitor);
+  const validator = new TraceValidator(protocol, mapping, mayDuplicate, onStep, locationOf);
   for (const [number, line] of sortedLines(log, mapping.order, locationOf))
     validator.add(number, line);
   const result = validator.end();

@@ -53,36 +53,29 @@ export function checkTransactions(
 ): CheckedTransactions {
   validateArguments('checkTransactions', EXPECTED, { history, level });
   const noAnomaly = { anomaly: undefined, contradiction: [] };
-  if (!history.some(({ answers }) => answers?.some((response) => response !== undefined)))
-    return {
-      outcome: 'inconclusive',
-      strongest: undefined,
-      text: 'no read completed.',
-      ...noAnomaly,
-    };
+  if (!history.some(({ answers }) => answers?.some((response) => response !== undefined))) {
+    const text = 'no read completed.';
+    return { outcome: 'inconclusive', strongest: undefined, text, ...noAnomaly };
+  }
   const { strongest, anomaly } = strongestLevel(history);
   const total = pluralise(history.length, 'transaction');
   const requirement = level.endsWith('serializable') ? level : `valid under ${level}`;
   const summary = strongest
     ? `The strongest level that the history satisfies is ${strongest}.`
     : 'The history satisfies no isolation level.';
-  if (anomaly === undefined || rankOf(level) <= rankOf(strongest))
-    return {
-      outcome: 'holds',
-      strongest,
-      text: `${total}, ${requirement}. ${summary}`,
-      ...noAnomaly,
-    };
+  if (anomaly === undefined || rankOf(level) <= rankOf(strongest)) {
+    const text = `${total}, ${requirement}. ${summary}`;
+    return { outcome: 'holds', strongest, text, ...noAnomaly };
+  }
   if (rankOf(level) < rankOf(ANOMALIES[anomaly.name].forbiddenBy)) {
     const text = `${total}, undecided whether ${requirement}, because the last appends were never read. Read every list at the end of the test.`;
     return { outcome: 'inconclusive', strongest, text, ...noAnomaly };
   }
+  const lines = [`${total}, not ${requirement}. ${summary}`, ...formatAnomaly(history, anomaly)];
   return {
     outcome: 'violated',
     strongest,
-    text: [`${total}, not ${requirement}. ${summary}`, ...formatAnomaly(history, anomaly)].join(
-      '\n  ',
-    ),
+    text: lines.join('\n  '),
     anomaly: anomaly.name,
     contradiction: anomaly.transactions.map((index) => history[index]!),
   };

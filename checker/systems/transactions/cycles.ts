@@ -45,13 +45,8 @@ export function findShortestPath(
   for (const start of starts) {
     const maxLength = best === undefined ? Number.POSITIVE_INFINITY : best.length - 1;
     if (maxLength === 0 || paths.steps > MAX_STEPS) break;
-    best =
-      paths.from(
-        start,
-        maxLength,
-        (node) => isInside(node, start),
-        (node) => isEnd(node, start),
-      ) ?? best;
+    const mayVisit = (node: number) => isInside(node, start);
+    best = paths.from(start, maxLength, mayVisit, (node) => isEnd(node, start)) ?? best;
   }
   return best;
 }

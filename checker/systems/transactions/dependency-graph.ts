@@ -99,10 +99,9 @@ interface Nodes {
  */
 function addWriteDependencies(
   edges: GraphBuilder,
-  list: OrderedList,
+  { order, unread, reads }: OrderedList,
   { readNode, appendNode, first }: Nodes,
 ): void {
-  const { order, unread, reads } = list;
   /** Adds an edge from the last position before `length` that another transaction appended. */
   const addFrom = (length: number, txn: number, append?: Append) => {
     let position = length - 1;
@@ -127,10 +126,9 @@ function addWriteDependencies(
  */
 function addAntiDependencies(
   edges: GraphBuilder,
-  list: OrderedList,
+  { order, unread, reads }: OrderedList,
   { readNode, appendNode, first }: Nodes,
 ): void {
-  const { order, unread, reads } = list;
   const addTo = (append: Append, position: number) =>
     edges.add(first + position, appendNode(append.txn), { reason: 'did not see', append });
   for (const [position, append] of order.entries()) {

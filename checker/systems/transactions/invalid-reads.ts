@@ -88,21 +88,16 @@ function positionConflict(
   previous: ListPosition,
   { txn, values }: ListRead,
 ) {
-  if (values.indexOf(value) < values.lastIndexOf(value))
-    return createAnomaly(
-      'repeated append',
-      [txn],
-      `T1 read ${value} in ${key} twice, but it was appended only once.`,
-    );
+  if (values.indexOf(value) < values.lastIndexOf(value)) {
+    const reason = `T1 read ${value} in ${key} twice, but it was appended only once.`;
+    return createAnomaly('repeated append', [txn], reason);
+  }
   const [first, second] = [previous, known.previous].map((position) =>
     typeof position === 'object' ? `after ${position.value}` : 'first',
   );
   const label = known.reader === txn ? 'T1' : 'T2';
-  return createAnomaly(
-    'two orders',
-    [txn, known.reader ?? txn],
-    `In ${key}, T1 read ${value} ${first}, and ${label} read it ${second}.`,
-  );
+  const reason = `In ${key}, T1 read ${value} ${first}, and ${label} read it ${second}.`;
+  return createAnomaly('two orders', [txn, known.reader ?? txn], reason);
 }
 
 function successorConflict(
@@ -112,21 +107,16 @@ function successorConflict(
   { txn }: ListRead,
 ): Anomaly {
   const position = previous === START ? 'first' : `after ${previous.value}`;
-  return createAnomaly(
-    'two orders',
-    [txn, other.reader ?? txn],
-    `In ${key}, T1 read ${value} ${position}, and T2 read ${other.value} there.`,
-  );
+  const reason = `In ${key}, T1 read ${value} ${position}, and T2 read ${other.value} there.`;
+  return createAnomaly('two orders', [txn, other.reader ?? txn], reason);
 }
 
 function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
   const { txn, values, ownAppend } = read;
-  if (ownAppend !== undefined && !values.includes(ownAppend.value))
-    return createAnomaly(
-      'forgotten append',
-      [txn],
-      `T1 appended ${ownAppend.value} to ${list.key}, but its next read did not contain that value.`,
-    );
+  if (ownAppend !== undefined && !values.includes(ownAppend.value)) {
+    const reason = `T1 appended ${ownAppend.value} to ${list.key}, but its next read did not contain that value.`;
+    return createAnomaly('forgotten append', [txn], reason);
+  }
   const end = endPosition(list, read);
   return end !== START && end.txn !== txn && end.later
     ? intermediateRead(txn, end, end.later)
@@ -135,11 +125,8 @@ function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
 
 function intermediateRead(txn: number, first: Append, second: Append): Anomaly {
   const label = first.txn === txn ? 'T1' : 'T2';
-  return createAnomaly(
-    'half a transaction',
-    [txn, first.txn],
-    `${label} appended ${first.value} and then ${second.value} to ${first.key}, but T1 did not read them next to each other.`,
-  );
+  const reason = `${label} appended ${first.value} and then ${second.value} to ${first.key}, but T1 did not read them next to each other.`;
+  return createAnomaly('half a transaction', [txn, first.txn], reason);
 }
 
 const createAnomaly = (

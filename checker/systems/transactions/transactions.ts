@@ -123,13 +123,10 @@ export async function transactions(
   const keys = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
   const deadline = hasCommitted('read') ? Date.now() + RESTART_TIMEOUT : 0;
   for (const key of keys) {
-    const invocation = {
-      client: 'at the end',
-      operations: [{ kind: 'read', key }],
-      from: now++,
-    } as const;
-    const results = await retryUntil(() => run(invocation.operations, invocation.client), deadline);
-    const answers = parseResponses(results, invocation.operations);
+    const operations = [{ kind: 'read', key }] as const;
+    const invocation = { client: 'at the end', operations, from: now++ };
+    const results = await retryUntil(() => run(operations, invocation.client), deadline);
+    const answers = parseResponses(results, operations);
     history.push({ ...invocation, to: now++, answers, isLast: true });
   }
   return history;

@@ -114,9 +114,7 @@ export const extendVersionOrders = (lists: readonly OrderedList[]): readonly Ord
   lists.map((list) => {
     const next = list.unread.find(({ earlier, read }) => earlier === undefined && read)?.txn;
     const isNext = ({ txn }: Append) => txn === next || txn === list.order.at(-1)?.txn;
-    const order = [
-      ...list.order,
-      ...list.unread.filter(isNext).sort((a, b) => a.opIndex - b.opIndex),
-    ];
+    const nextAppends = list.unread.filter(isNext).sort((a, b) => a.opIndex - b.opIndex);
+    const order = [...list.order, ...nextAppends];
     return { ...list, order, unread: list.unread.filter((append) => !isNext(append)) };
   });

@@ -52,27 +52,27 @@ test('after a difference, a process continues from a state that agrees with the 
       "left": 0,
       "tallies": [
         {
-          "explained": 0,
+          "matched": 0,
           "name": "receive release",
           "steps": 1,
         },
         {
-          "explained": 1,
+          "matched": 1,
           "name": "receive acquire",
           "steps": 2,
         },
         {
-          "explained": 2,
+          "matched": 2,
           "name": "ask",
           "steps": 2,
         },
         {
-          "explained": 1,
+          "matched": 1,
           "name": "receive granted",
           "steps": 1,
         },
         {
-          "explained": 1,
+          "matched": 1,
           "name": "leave",
           "steps": 1,
         },

@@ -28,11 +28,11 @@ export function coverageFindings(
   if (results.some(({ coverage }) => coverage === undefined)) return [notMeasured(results)];
   const unreached = findUnreachedBranches(results);
   const modelBranches = unreached.filter(({ property }) => property === undefined);
-  // Only async code has actions that Holds generates (`checksItself`).
-  const isAsync = configuration.model.actions.some(({ checksItself }) => checksItself);
+  // Only async code has actions that Holds generates.
+  const isAsync = configuration.model.actions.some(({ isBuiltIn }) => isBuiltIn);
   return [
     ...(isAsync ? unreachedCode(modelBranches) : modelBranches.map(unreachedBranch)),
-    ...unreached.flatMap((branch) => unreachedConclusion(branch) ?? []),
+    ...unreached.filter(({ property }) => property !== undefined).map(unreachedConclusion),
   ];
 }
 
@@ -45,22 +45,15 @@ const unreachedBranch = ({ location, guard }: UnreachedBranch): Finding => ({
   remedy: 'Correct the guard, add a scope that reaches the branch, or delete it.',
 });
 
-const unreachedConclusion = ({
+const unreachedConclusion = ({ property, guard, location }: UnreachedBranch): Finding => ({
+  code: 'unreached-conclusion',
+  subject: `${truncateGuard(guard.text)} in ${property}`,
   property,
-  guard,
-  location,
-}: UnreachedBranch): Finding | undefined =>
-  property === undefined
-    ? undefined
-    : {
-        code: 'unreached-conclusion',
-        subject: `${truncateGuard(guard.text)} in ${property}`,
-        property,
-        location: guard.location,
-        seen: `"${property}" holds vacuously, in whole or in part: its conclusion at ${formatLocation(location)} was never evaluated, because ${causeOf(guard)}.`,
-        why: 'Whatever the conclusion says, it has not been checked.',
-        remedy: 'Correct the premise, or add a scope in which the conclusion is needed.',
-      };
+  location: guard.location,
+  seen: `"${property}" holds vacuously, in whole or in part: its conclusion at ${formatLocation(location)} was never evaluated, because ${causeOf(guard)}.`,
+  why: 'Whatever the conclusion says, it has not been checked.',
+  remedy: 'Correct the premise, or add a scope in which the conclusion is needed.',
+});
 
 /** The maximum number of locations that the note on async code lists. */
 const MAX_LOCATIONS = 5;

@@ -128,8 +128,7 @@ function isOpaque(object: object): boolean {
   const code: unknown = typeof object === 'function' ? object : object.constructor;
   if (typeof code !== 'function' || syntaxOf(code) === undefined) return false;
   const source = Function.prototype.toString.call(code);
-  if (!isUserSource.has(source)) isUserSource.set(source, isUserModule(scriptUrlOf(code)));
-  return !isUserSource.get(source);
+  return !getOrCreate(isUserSource, source, () => isUserModule(scriptUrlOf(code)));
 }
 
 /** The values that a WeakMap has for these keys. Its other entries depend on the garbage collector. */

@@ -103,27 +103,30 @@ interface Properties extends Runtime.GetPropertiesReturnType {
   readonly privateProperties?: readonly Runtime.PropertyDescriptor[];
 }
 
+/** Passes the properties of `exchange.target` to a callback. While it runs, the inspector can reach `exchange` under `EXCHANGE_KEY`. */
+function readProperties(
+  session: Session,
+  exchange: { readonly target: object },
+  onResult: (properties: Properties) => void,
+): void {
+  const expression = `globalThis['${EXCHANGE_KEY}'].target`;
+  Reflect.set(mainGlobal, EXCHANGE_KEY, exchange);
+  session.post('Runtime.evaluate', { expression }, (_, { result }) => {
+    const request = { objectId: result.objectId ?? '', ownProperties: true };
+    session.post('Runtime.getProperties', request, (__, properties) => onResult(properties));
+  });
+  Reflect.deleteProperty(mainGlobal, EXCHANGE_KEY);
+}
+
 /** The names of the private fields and internal slots of an object, such as `#rows` and `[[PromiseState]]`. */
 export function hiddenSlotsOf(target: object): readonly string[] {
   if (IS_DENO) return [];
-  const session = new Session();
   let names: readonly string[] = [];
-  session.connect();
-  Reflect.set(mainGlobal, EXCHANGE_KEY, target);
-  session.post(
-    'Runtime.evaluate',
-    { expression: `globalThis['${EXCHANGE_KEY}']` },
-    (_, { result }) =>
-      session.post(
-        'Runtime.getProperties',
-        { objectId: result.objectId ?? '', ownProperties: true },
-        (__, { internalProperties = [], privateProperties = [] }: Properties) => {
-          names = [...privateProperties, ...internalProperties].map(({ name }) => name);
-        },
-      ),
+  withSession((session) =>
+    readProperties(session, { target }, ({ internalProperties = [], privateProperties = [] }) => {
+      names = [...privateProperties, ...internalProperties].map(({ name }) => name);
+    }),
   );
-  Reflect.deleteProperty(mainGlobal, EXCHANGE_KEY);
-  session.disconnect();
   return names;
 }
 
@@ -138,37 +141,26 @@ function inspect(session: Session, target: object): Inspection {
   if (IS_DENO) return { scopes: [] };
   const exchange = { target, scopes: [] as object[], fields: {} };
   let position: (ScriptPosition & { readonly scriptId: string }) | undefined;
-  Reflect.set(mainGlobal, EXCHANGE_KEY, exchange);
-  session.post(
-    'Runtime.evaluate',
-    { expression: `globalThis['${EXCHANGE_KEY}'].target` },
-    (_, { result }) =>
-      session.post(
-        'Runtime.getProperties',
-        { objectId: result.objectId ?? '', ownProperties: true },
-        (__, { internalProperties = [], privateProperties = [] }: Properties) => {
-          const wrapped = internalProperties.filter(({ name }) => WRAPPED.test(name));
-          for (const { name, value } of [...privateProperties, ...wrapped]) {
-            Reflect.set(exchange.fields, name, value?.value);
-            session.post('Runtime.callFunctionOn', {
-              objectId: value?.objectId ?? '',
-              functionDeclaration: `function () { globalThis['${EXCHANGE_KEY}'].fields['${name}'] = this; }`,
-            });
-          }
-          const location = internalProperties.find(({ name }) => name === '[[FunctionLocation]]');
-          position = location?.value?.value;
-          const scopes = internalProperties.find(({ name }) => name === '[[Scopes]]');
-          session.post('Runtime.callFunctionOn', {
-            objectId: scopes?.value?.objectId ?? '',
-            // The list has no prototype, so it cannot be iterated.
-            functionDeclaration: `function () {
+  readProperties(session, exchange, ({ internalProperties = [], privateProperties = [] }) => {
+    const wrapped = internalProperties.filter(({ name }) => WRAPPED.test(name));
+    for (const { name, value } of [...privateProperties, ...wrapped]) {
+      Reflect.set(exchange.fields, name, value?.value);
+      session.post('Runtime.callFunctionOn', {
+        objectId: value?.objectId ?? '',
+        functionDeclaration: `function () { globalThis['${EXCHANGE_KEY}'].fields['${name}'] = this; }`,
+      });
+    }
+    const location = internalProperties.find(({ name }) => name === '[[FunctionLocation]]');
+    position = location?.value?.value;
+    const scopes = internalProperties.find(({ name }) => name === '[[Scopes]]');
+    session.post('Runtime.callFunctionOn', {
+      objectId: scopes?.value?.objectId ?? '',
+      // The list has no prototype, so it cannot be iterated.
+      functionDeclaration: `function () {
             globalThis['${EXCHANGE_KEY}'].scopes = Array.from(this, ({ object }) => object);
           }`,
-          });
-        },
-      ),
-  );
-  Reflect.deleteProperty(mainGlobal, EXCHANGE_KEY);
+    });
+  });
   const scopes = [...exchange.scopes.filter((scope) => scope !== globalThis), exchange.fields];
   return { scopes, script: position?.scriptId, position };
 }

@@ -11,11 +11,7 @@ import type { Deadline } from '../../engine/limits/deadline.ts';
 import { runAttributed, setActivity } from '../../engine/limits/running-call.ts';
 import { deserialiseState, serialiseState } from '../../engine/state-serialisation.ts';
 import type { ProtocolState } from '../../semantics/protocol-state.ts';
-import {
-  type SampledResult,
-  type StateResults,
-  sampleResults,
-} from '../../semantics/result-sampling.ts';
+import { type StateResults, sampleResults } from '../../semantics/result-sampling.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { replayPath } from '../../trace/build-trace.ts';
 import { lastStateOf, statesOf } from '../../trace/execution.ts';
@@ -60,15 +56,13 @@ export function* freshResultsOf(
     },
   };
   let cachedRead: string | undefined;
-  const all = sampleResults(
-    configuration,
-    data === undefined ? data : deserialiseState(data),
-    (state) => {
-      cachedRead ??= findCachedRead(reversed, reverseProcesses(model, state));
-    },
-  );
+  const all = sampleResults(configuration, stateOf(data), (state) => {
+    cachedRead ??= findCachedRead(reversed, reverseProcesses(model, state));
+  });
   for (const results of all) yield { ...results, cachedRead };
 }
+
+const stateOf = (data: Json | undefined) => (data === undefined ? data : deserialiseState(data));
 
 /** A state of a model, for the model with its processes in reverse order. */
 function reverseProcesses({ kind }: ModelInstance, state: ModelState): ModelState {
@@ -133,10 +127,7 @@ function compareResults(
   const description = `${spec}: a function of the model or a property`;
   const names = configuration.properties.map(({ name }) => name);
   const freshResults = freshCopy(selectionOf(configuration), { data, names })[Symbol.iterator]();
-  const originalResults = sampleResults(
-    configuration,
-    data === undefined ? data : deserialiseState(data),
-  );
+  const originalResults = sampleResults(configuration, stateOf(data));
   for (;;) {
     const [{ value: original, done }, { value: freshValue }] = runAttributed(description, () => [
       originalResults.next(),
@@ -151,19 +142,10 @@ function compareResults(
     for (const label of new Set([...original.results.keys(), ...(fresh?.results.keys() ?? [])])) {
       const [stale, expected] = [original.results.get(label), fresh?.results.get(label)];
       if (stale?.key !== expected?.key)
-        throw hiddenStateError(spec, label, original.state(), stale, expected);
+        throw new ModelError(
+          `${spec}: ${label} depends on earlier calls of the model.\n` +
+            `  state: ${original.state()}\n  result after the search: ${stale?.format() ?? 'none'}\n  result in a freshly loaded copy: ${expected?.format() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`,
+        );
     }
   }
 }
-
-const hiddenStateError = (
-  spec: string,
-  label: string,
-  state: string,
-  staleResult: SampledResult | undefined,
-  freshResult: SampledResult | undefined,
-): ModelError =>
-  new ModelError(
-    `${spec}: ${label} depends on earlier calls of the model.\n` +
-      `  state: ${state}\n  result after the search: ${staleResult?.format() ?? 'none'}\n  result in a freshly loaded copy: ${freshResult?.format() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`,
-  );

@@ -18,16 +18,13 @@ const WORK_DESCRIPTIONS: Readonly<Record<string, string>> = {
 
 const timers: object[] = [];
 
+/** Node.js queues ticks of its own, for example in console.log. */
+const isTickQueuedByNode = (): boolean =>
+  formatCallSites(process.nextTick, 1, ([call]) => call?.getFileName() ?? '').startsWith('node:');
+
 const hook = createHook({
   init(_, type, __, resource) {
-    // Node.js queues ticks of its own, for example in console.log.
-    if (
-      type === 'TickObject' &&
-      formatCallSites(process.nextTick, 1, ([call]) => call?.getFileName() ?? '').startsWith(
-        'node:',
-      )
-    )
-      return;
+    if (type === 'TickObject' && isTickQueuedByNode()) return;
     if (type === 'Timeout') timers.push(resource);
     pending ??= WORK_DESCRIPTIONS[type];
   },

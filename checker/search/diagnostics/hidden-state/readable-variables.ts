@@ -133,8 +133,5 @@ function hasPrivateFields(constructorClass: unknown): boolean {
 const isGenerator = (value: object): boolean =>
   Object.prototype.toString.call(value) === '[object Generator]';
 
-/** The variables in a scope. The functions of a module need not belong to the model. */
-function variablesIn(scope: object): readonly Variable[] {
-  const all = Object.entries(scope).map(([name, value]) => [value, name] as const);
-  return isCallScope(scope) ? all : all.filter(([value]) => typeof value !== 'function');
-}
+const variablesIn = (scope: object): readonly Variable[] =>
+  Object.entries(scope).map(([name, value]) => [value, name]);

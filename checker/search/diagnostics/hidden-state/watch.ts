@@ -28,11 +28,8 @@ export function watchHiddenState(
   isRound: boolean,
 ): (exploration: Exploration, deadline: Deadline) => Promise<readonly Finding[]> {
   return async ({ stopped, samples = [] }, deadline) => {
-    const changed = new Map(
-      changes()
-        .toReversed()
-        .map((variable) => [variable.name, variable]),
-    );
+    const variables = changes().toReversed();
+    const changed = new Map(variables.map((variable) => [variable.name, variable]));
     const isExpectedStop =
       stopped === 'continuations exhausted' ||
       (isRound && (stopped === 'states' || stopped === 'partial search exhausted'));

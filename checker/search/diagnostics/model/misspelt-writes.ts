@@ -16,12 +16,8 @@ import { type ModelSample, objectsIn } from './sample.ts';
  * Finds writes such as `{ ...lock, helt: false }`, which the compiler accepts. A field that nothing reads may exist only to be shown in traces,
  * so it is reported only if it is added to an object that has a field with almost the same name.
  */
-export function findMisspeltWrites({
-  configuration,
-  functions,
-  states,
-  objects,
-}: ModelSample): Finding[] {
+export function findMisspeltWrites(sample: ModelSample): Finding[] {
+  const { configuration, functions, states, objects } = sample;
   const uses = functions.flatMap((fn) => usesIn(syntaxOf(fn)?.node));
   const isUnread = (field: string) => {
     const ownUses = uses.filter(({ name }) => name === field);

@@ -32,10 +32,7 @@ export function findUnhandledMessages(
   const kindsOf = new Map(
     model.processes.map(({ roleName, role }) => [roleName, Object.keys(role.on ?? {})]),
   );
-  const evidenceFor = ([kind, receivers]: readonly [
-    string,
-    readonly string[],
-  ]): DiagnosticEvidence => {
+  const evidence = [...sent].sort().map(([kind, receivers]): DiagnosticEvidence => {
     const handlers = [...kindsOf].flatMap(([role, kinds]) => (kinds.includes(kind) ? role : []));
     const isHandled = receivers.some((role) => handlers.includes(role));
     if (!isHandled && handlers.length > 0 && !isComplete) return {};
@@ -49,6 +46,6 @@ export function findUnhandledMessages(
           ? `Add a handler.${suggestion(kind, [...kindsOf.values()].flat())}`
           : 'Check the receiver, or add a handler.',
     });
-  };
-  return mergeEvidence([...sent].sort().map(evidenceFor));
+  });
+  return mergeEvidence(evidence);
 }

@@ -41,10 +41,7 @@ function untakenActions(
 }
 
 /** The functions of a model, by the names under which their transitions are counted. */
-function functionsByAction({
-  actions,
-  roles,
-}: ModelInstance): readonly (readonly [string, object | undefined])[] {
+function functionsByAction({ actions, roles }: ModelInstance) {
   const byName = (functions: object = {}, nameOf: (name: string) => string) =>
     Object.entries(functions).map(([name, fn]) => [nameOf(name), fn] as const);
   return [

@@ -18,17 +18,13 @@ export interface Premise {
 const always = (): boolean => true;
 
 /** The premises of a property. The search looks for their witnesses together with the property. */
-export function premisesOf({
-  kind,
-  name,
-  predicate,
-  trigger,
-}: Property<Subject>): readonly Premise[] {
+export function premisesOf(property: Property<Subject>): readonly Premise[] {
+  const { kind, name, predicate, trigger } = property;
   if (isWitness(kind)) return [];
   const premises: Premise[] = [];
   const vacuityReason = whyNeverEvaluated(predicate);
   if (vacuityReason !== undefined && 'holds' in predicate) {
-    const isStepPredicate = predicate.over === 'step' || predicate.over === 'states';
+    const isStepPredicate = predicate.type === 'step' || predicate.type === 'transition';
     const witness = { ...predicate, holds: always };
     premises.push({
       witness: { kind: isStepPredicate ? 'reachable-step' : 'reachable', name, predicate: witness },
@@ -66,7 +62,7 @@ function conjunction(first: Predicate, second: Predicate): Predicate {
     const isSame = (a: string, b: string) => a === b || a === '' || b === '';
     return trueCases(first).some((a) => trueCases(second).some((b) => isSame(a, b)));
   };
-  return { over: 'state', holds };
+  return { type: 'state', holds };
 }
 
 /** The negation of a predicate. An exception counts as false before negation, since a predicate for final states may not expect others. */
@@ -87,14 +83,14 @@ const negation = (predicate: Predicate): Predicate =>
  * every state.
  */
 function whyNeverEvaluated(predicate: Predicate): string | undefined {
-  switch (predicate.over) {
+  switch (predicate.type) {
     case 'each':
       return `role ${predicate.role} has no process`;
     case 'pair':
       return `role ${predicate.role} has fewer than two processes`;
     case 'step':
       return `no process of role ${predicate.role} ever changes its state`;
-    case 'states':
+    case 'transition':
       return 'no transition changes the state';
     default:
       return undefined;

@@ -6,20 +6,16 @@ import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidenc
 
 /** The properties that hold vacuously in every scope, for the reason in `untested`. */
 export const vacuousProperties = ({ properties }: CheckResult): readonly Finding[] =>
-  properties.flatMap(({ name, status, untested }): readonly Finding[] =>
-    status !== 'holds' || untested === undefined
-      ? []
-      : [
-          {
-            code: 'vacuous-property',
-            subject: name,
-            property: name,
-            seen: `"${name}" holds vacuously: ${untested}.`,
-            why: 'The search could not have violated it.',
-            remedy: 'Check what it reads, or add a scope in which it can fail.',
-          },
-        ],
-  );
+  properties
+    .filter(({ status, untested }) => status === 'holds' && untested !== undefined)
+    .map(({ name, untested }) => ({
+      code: 'vacuous-property',
+      subject: name,
+      property: name,
+      seen: `"${name}" holds vacuously: ${untested}.`,
+      why: 'The search could not have violated it.',
+      remedy: 'Check what it reads, or add a scope in which it can fail.',
+    }));
 
 /** Finds the witnesses that need no step. */
 export const trivialWitnesses = (properties: readonly PropertyResult[]): DiagnosticEvidence =>

@@ -12,10 +12,8 @@ import { isRising } from '../../../language/values/rising.ts';
 
 /** Whether the key of a fact changes with each part of the fact, so that no other fact has the same key. */
 export function isInjectiveKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {
-  const tryKeyOf = (candidate: unknown): string | undefined => {
-    // Facts have the type that `keyOf` takes; a changed part may have another type, for which it fails.
-    return ignoringErrors(() => canonicalKey(keyOf(candidate as never)));
-  };
+  // Facts have the type that `keyOf` takes; a changed part may have another type, for which it fails.
+  const tryKeyOf = (value: unknown) => ignoringErrors(() => canonicalKey(keyOf(value as never)));
   const originalKey = tryKeyOf(fact);
   for (const mutant of mutantsOf(fact)) if (tryKeyOf(mutant) === originalKey) return false;
   return true;

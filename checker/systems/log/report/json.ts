@@ -13,43 +13,28 @@ import { isValidLog, notExercised } from './report.ts';
  */
 export function logResultToJson(log: ValidatedLog): object {
   const { configuration, result, monitor, source } = log;
-  const {
-    lines,
-    matched,
-    skipped,
-    notCompared,
-    neverReceived,
-    isAmbiguous,
-    tallies,
-    differenceGroups,
-  } = result;
   const [first] = result.differences;
   return {
     spec: configuration.spec,
     parameters: configuration.parameters,
     outcome: first ? 'differs' : isValidLog(log) ? 'explained' : 'violated',
-    lines,
-    explained: matched,
-    skipped,
-    notCompared,
-    neverReceived,
-    isUnclear: isAmbiguous,
+    lines: result.lines,
+    explained: result.matched,
+    skipped: result.skipped,
+    notCompared: result.notCompared,
+    neverReceived: result.neverReceived,
+    isUnclear: result.isAmbiguous,
     first: first && serializeDifference(log, first),
-    steps: tallies,
-    differences: differenceGroups.map((group) => serializeGroup(log, group)),
+    steps: result.tallies.map(({ name, steps, matched }) => ({ name, steps, explained: matched })),
+    differences: result.differenceGroups.map((group) => serializeGroup(log, group)),
     properties: configuration.properties.map(({ name, kind }) => {
       const propertyResult = monitor.results.get(name);
       const status = isWitness(kind) ? ['reached', 'not reached'] : ['violated', 'holds'];
       if (propertyResult === undefined) return { name, kind, status: status[1] };
-      return 'line' in propertyResult
-        ? {
-            name,
-            kind,
-            status: status[0],
-            place: source.locationOf(propertyResult.line),
-            reason: propertyResult.reason,
-          }
-        : { name, kind, status: 'not judged', reason: propertyResult.unchecked };
+      if ('unchecked' in propertyResult)
+        return { name, kind, status: 'not judged', reason: propertyResult.unchecked };
+      const { line, reason } = propertyResult;
+      return { name, kind, status: status[0], place: source.locationOf(line), reason };
     }),
     judgedStates: monitor.checkedChanges,
     // After a difference, they may be in the lines that were not checked.

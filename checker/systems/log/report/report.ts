@@ -5,8 +5,8 @@
 
 import { joinNames } from '../../../language/values/format.ts';
 import type { Colours } from '../../../output/report/colours.ts';
-import { clip, hanging, section } from '../../../output/report/layout.ts';
-import { count, counted } from '../../../output/report/numbers.ts';
+import { clip, section, wrapAfter } from '../../../output/report/layout.ts';
+import { count, pluralise } from '../../../output/report/numbers.ts';
 import { actionNames } from '../../../search/semantics/action-names.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { ENVIRONMENT_TRANSITIONS } from '../../../search/semantics/transition-text.ts';
@@ -32,7 +32,7 @@ export function differenceTrace(log: ValidatedLog): Trace | undefined {
     ...(enabledActions.length === 0
       ? []
       : [`Actions possible in this state: ${enabledActions.join(', ')}.`]),
-    ...(omitted === 0 ? [] : [`${counted(omitted, 'step')} omitted from the trace.`]),
+    ...(omitted === 0 ? [] : [`${pluralise(omitted, 'step')} omitted from the trace.`]),
   ];
   return traceToDifference(log, first, [`${log.source.locationOf(line)}:`, ...lines].join('\n'));
 }
@@ -69,7 +69,7 @@ export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?:
       : [`    ${clip(JSON.stringify(first.text) ?? '', MAX_QUOTE_LENGTH)}`]),
     ...(traceText === undefined ? [] : ['', traceText.trimEnd()]),
     '',
-    ...[formatCounts(result), ...source.notes].flatMap((text) => hanging('  ', text)),
+    ...[formatCounts(result), ...source.notes].flatMap((text) => wrapAfter('  ', text)),
     ...formatStatistics(log, colours),
     ...section(
       `Properties, checked in ${describeCheckedStates(log)} of the log`,
@@ -78,7 +78,7 @@ export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?:
     ),
     // After a difference, they may be in the lines that were not compared.
     ...(first === undefined
-      ? section('Not in this log', hanging('  ', notExercised(log).join(', ')), colours)
+      ? section('Not in this log', wrapAfter('  ', notExercised(log).join(', ')), colours)
       : []),
     '',
     '',
@@ -88,9 +88,9 @@ export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?:
 function formatCounts(result: ValidationResult): string {
   const { lines, matched, skipped, notCompared, isAmbiguous, neverReceived } = result;
   const parts = [
-    `${count(matched)} of ${counted(lines, 'line')} matched`,
+    `${count(matched)} of ${pluralise(lines, 'line')} matched`,
     ...(skipped > 0 ? [`${count(skipped)} skipped`] : []),
-    ...(neverReceived > 0 ? [`${counted(neverReceived, 'message')} never received`] : []),
+    ...(neverReceived > 0 ? [`${pluralise(neverReceived, 'message')} never received`] : []),
     ...(notCompared > 0 ? [`${count(notCompared)} not compared`] : []),
   ];
   const ambiguityNote = isAmbiguous
@@ -111,9 +111,7 @@ export const isValidLog = (log: ValidatedLog): boolean =>
 const violatedProperties = ({ configuration, monitor }: ValidatedLog): readonly string[] =>
   configuration.properties.flatMap(({ name, kind }) => {
     const propertyResult = monitor.results.get(name);
-    return !isWitness(kind) && propertyResult !== undefined && 'line' in propertyResult
-      ? [name]
-      : [];
+    return !isWitness(kind) && propertyResult && 'line' in propertyResult ? [name] : [];
   });
 
 function formatProperties(
@@ -127,14 +125,12 @@ function formatProperties(
       return [`  ? unchecked   ${name}: ${propertyResult.unchecked}`];
     if (isWitness(kind))
       return propertyResult === undefined ? [] : [`  ${colours.green('✓ reached')}     ${name}`];
-    return propertyResult === undefined
-      ? [`  ${colours.green('✓ holds')}       ${name}`]
-      : [
-          `  ${colours.red('✗ violated')}    ${name}`,
-          ...`${source.locationOf(propertyResult.line)}: ${propertyResult.reason}`
-            .split('\n')
-            .flatMap((line) => hanging('      ', line)),
-        ];
+    if (propertyResult === undefined) return [`  ${colours.green('✓ holds')}       ${name}`];
+    const lines = `${source.locationOf(propertyResult.line)}: ${propertyResult.reason}`.split('\n');
+    return [
+      `  ${colours.red('✗ violated')}    ${name}`,
+      ...lines.flatMap((line) => wrapAfter('      ', line)),
+    ];
   });
 }
 

@@ -10,7 +10,7 @@ import { describeDifference, TITLES } from './difference.ts';
 const MAX_GROUPS = 3;
 const MAX_FIELDS = 3;
 
-/** The statistics in a trace validation report: the most frequent differences, and how often each step matches (`explained`). */
+/** The statistics in a trace validation report: the most frequent differences, and how often each step matches. */
 export function formatStatistics(
   { result, source }: ValidatedLog,
   colours: Colours,
@@ -33,7 +33,7 @@ export function formatStatistics(
     ...section(
       'Matched steps',
       alignColumns(
-        tallies.map(({ name, steps, explained: matched }) => [
+        tallies.map(({ name, steps, matched }) => [
           name,
           matched < steps ? `${count(matched)} of ${count(steps)}` : count(steps),
         ]),
