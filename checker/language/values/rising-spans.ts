@@ -7,7 +7,7 @@ import { replaceOpaqueValues } from './replace-opaque.ts';
 import { Rising } from './rising.ts';
 
 /** The minimum and the maximum of a family of rising numbers. */
-interface RisingSpan {
+export interface RisingSpan {
   readonly least: number;
   readonly greatest: number;
 }

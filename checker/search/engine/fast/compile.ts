@@ -1,6 +1,7 @@
 import { runAttributed } from '../limits/running-call.ts';
 import type { SearchOptions } from '../result.ts';
-import type { CompiledModel, EngineConfiguration } from './compiled-model.ts';
+import type { CompiledModel } from './compiled-model.ts';
+import type { EngineConfiguration } from './engine-configuration.ts';
 import { compileProtocol } from './protocol/compile-protocol.ts';
 import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
 import { startAfterPrefix } from './search/start-after-prefix.ts';

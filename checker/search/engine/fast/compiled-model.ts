@@ -4,10 +4,8 @@
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';
-import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
 import type { StateJson } from '../../semantics/transition.ts';
-import type { CoverageFunction } from '../coverage-items.ts';
 import type { StateParts } from './guided/state-parts.ts';
 import type { KernelMemory } from './kernel/kernel-memory.ts';
 import type { ModelCalls } from './memo/model-calls.ts';
@@ -25,7 +23,7 @@ import type { ProtocolSymmetry } from './reduction/symmetry/protocol-symmetry.ts
 import type { Symmetry } from './reduction/symmetry/symmetry.ts';
 import type { TransformedStates } from './reduction/symmetry-check.ts';
 import type { Transformations } from './reduction/transformations.ts';
-import type { SlotLayout, Slots } from './slots/slots.ts';
+import type { Slots } from './slots/slots.ts';
 import type { StepLabels } from './steps/step-labels.ts';
 import type { Steps } from './steps/steps.ts';
 
@@ -49,17 +47,6 @@ export interface ProtocolParts {
   readonly symmetry: ProtocolSymmetry | undefined;
   /** The permuted and shifted states on which functions are tested. The symmetry comes first, if there is one. */
   readonly transformed: readonly TransformedStates[];
-}
-
-/** A configuration with the choices that the engine has made for it. */
-export interface EngineConfiguration extends Configuration {
-  readonly layout?: SlotLayout;
-  /** Whether symmetry is tested in every state rather than in a sample. */
-  readonly provesSymmetry?: boolean;
-  /** Names the coverage items of each transition, for test generation. */
-  readonly covers?: CoverageFunction | undefined;
-  /** Whether the search only looks for counterexamples, and proves nothing. */
-  readonly isPartial?: boolean | undefined;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { addTo, getOrCreate } from '../../../../language/collections.ts';
 import type { ProtocolState } from '../../../semantics/protocol-state.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
 import { UP } from '../protocol/runtime-states.ts';
@@ -15,7 +16,7 @@ export function coverageTest(
   const stateOf = (node: number) => values.stateOf(graph.localOf(node));
   const byHistory = new Map<number, (readonly number[])[]>();
   for (const { history, sets: product } of store.states)
-    if (product) byHistory.get(history)?.push(product) ?? byHistory.set(history, [product]);
+    if (product) addTo(byHistory, history, product);
   return ({ processes, history: value }) => {
     const { history, permutations } = group.minimalImageOf(histories.idOfValue(value));
     const nodes = processes.map(({ local }, index) => graph.node(index, values.localId(local, UP)));
@@ -26,14 +27,10 @@ export function coverageTest(
       );
       const results = new Map<number, boolean>();
       // A set has the nodes of only one process.
-      const hasTarget = (set: number, process: number) => {
-        if (!results.has(set))
-          results.set(
-            set,
-            sets.nodesOf(set).some((node) => stateOf(node) === targets[process]),
-          );
-        return results.get(set);
-      };
+      const hasTarget = (set: number, process: number) =>
+        getOrCreate(results, set, () =>
+          sets.nodesOf(set).some((node) => stateOf(node) === targets[process]),
+        );
       return products.some((product) => product.every(hasTarget));
     });
   };

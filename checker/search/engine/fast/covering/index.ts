@@ -4,6 +4,7 @@
  * it can decide, runs it, and builds the result. A move is a step of one process, and a walk is a path of state vectors.
  */
 
+import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Subject } from '../../../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
@@ -28,7 +29,7 @@ function whyUndecidable({ kind, predicate }: Property<Subject>): string | undefi
   if (isLiveness(kind)) return 'it is a liveness property';
   if (kind === 'deadlock-free') return 'it is about deadlocks';
   if (kind === 'refinement') return 'it is a refinement';
-  return predicate.over === 'states' ? 'it compares two whole states' : undefined;
+  return predicate.type === 'transition' ? 'it compares two whole states' : undefined;
 }
 
 /**
@@ -112,7 +113,6 @@ export function buildExploration(
     whyUnreduced: whyUnreduced(configuration, options),
     ...countMoves(search, compiled, configuration),
     ...(isComplete && {
-      // Fields that a handler reads from a message, but that no sender sets.
       unsentFields: compiled.unsentFields(),
       isCovered: coverageTest(search, parts),
     }),
@@ -151,9 +151,7 @@ function collectFindings(
 ): Pick<Exploration, 'decisions' | 'failure' | 'samples'> {
   const { found, stopped, isComplete, properties } = search;
   const graph = new LazyGraph(compiled);
-  let failure:
-    | { error: NonNullable<Exploration['failure']>['error']; walk: VectorTrace }
-    | undefined;
+  let failure: { error: FunctionFailed; walk: VectorTrace } | undefined;
   /** Undefined if a function throws along the path, because no trace can pass such a state. */
   const walkOf = ({ start, labels }: ConcreteExecution): VectorTrace | undefined => {
     const walk = { start: compiled.initial[start]!, steps: [] as VectorTrace['steps'][number][] };
@@ -174,14 +172,12 @@ function collectFindings(
   if (failureWalk) failure ??= { error: search.failure!.error, walk: failureWalk };
   const last = isComplete && search.executionTo({ state: search.store.states.at(-1)! });
   const sample = last && walkOf(last);
-  const decided = Array.from(found.keys(), (property) => ({ property }));
-  const paths = new ShortPaths(
-    { compiled, stopped, found: decided },
-    configuration,
-    options,
-    elapsed,
-    shouldShorten,
-  );
+  const finished = {
+    compiled,
+    stopped,
+    found: Array.from(found.keys(), (property) => ({ property })),
+  };
+  const paths = new ShortPaths(finished, configuration, options, elapsed, shouldShorten);
   return {
     samples: sample ? [traceToPath(compiled, sample)] : [],
     ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.walk) } }),

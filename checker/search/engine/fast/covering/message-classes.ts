@@ -4,6 +4,7 @@
  * from one node to another.
  */
 
+import { getOrCreate } from '../../../../language/collections.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { type Condensation, condense } from './condensation.ts';
 import type { LocalGraph, MoveEffect } from './local-graph.ts';
@@ -154,14 +155,12 @@ function partitionsOf(
   sent: Representatives,
 ): ReadonlyMap<ProcessGraph, readonly Partition[]> {
   const outputs = new Map<MoveEffect, string>();
-  const outputOf = (effect: MoveEffect): string => {
-    if (!outputs.has(effect)) {
+  const outputOf = (effect: MoveEffect): string =>
+    getOrCreate(outputs, effect, () => {
       const sends = new Set(effect.sends.map((message) => sent[message] ?? message));
       sends.delete(DEAD);
-      outputs.set(effect, `${[...sends].sort()}${effect.event < 0 ? '' : `!${effect.event}`}`);
-    }
-    return outputs.get(effect)!;
-  };
+      return `${[...sends].sort()}${effect.event < 0 ? '' : `!${effect.event}`}`;
+    });
   const reactionsAt = (node: number, messages: readonly number[]): Partition => {
     checkDeadline();
     const numbers = new Map([['', 0]]);
@@ -207,9 +206,7 @@ function refine(left: Partition, right: Partition): Partition {
 /** Lets the message with the lowest number in each class stand for the others. */
 function merge(partition: Partition, { messages }: AnalysedProcess, into: Representatives) {
   const representatives = new Map([[0, DEAD]]);
-  for (const [message, column] of messages) {
-    if (!representatives.has(partition[column]!)) representatives.set(partition[column]!, message);
-    into[message] = representatives.get(partition[column]!)!;
-  }
+  for (const [message, column] of messages)
+    into[message] = getOrCreate(representatives, partition[column]!, () => message);
   return into;
 }

@@ -96,7 +96,7 @@ export class ProductProperties {
     const view = this.#viewWithoutNetwork();
     this.#bounds = new StateBounds(values.name, configuration.bounds, calls, view, transformed);
     this.#instances = configuration.properties.flatMap(({ kind, name, predicate }, property) => {
-      if (predicate.over === 'step') return [];
+      if (predicate.type === 'step') return [];
       const location = `${values.name}: property "${name}"`;
       const shared = memoisedPredicate(location, predicate, isWitness(kind), view, calls);
       this.#trees.set(property, shared.tree);
@@ -145,17 +145,15 @@ export class ProductProperties {
   boundOn({ anchors, history }: CoveringContents): number {
     for (let index = 0; index < this.#bounds.count; index++) {
       try {
-        const bound = this.#bounds.boundOn(
-          index,
-          this.#fill(this.#histories.vectorOf(history), anchors),
-        );
+        const state = this.#fill(this.#histories.vectorOf(history), anchors);
+        const bound = this.#bounds.boundOn(index, state);
         if (bound >= 0 && this.#unsupportedRead === undefined) return bound;
       } catch (error) {
         if (this.#unsupportedRead === undefined) throw error;
       }
       if (this.#unsupportedRead === undefined) continue;
       const { spec, bounds } = this.#configuration;
-      const { name } = bounds.filter(({ measure }) => measure.over === 'state')[index]!;
+      const { name } = bounds.filter(({ measure }) => measure.type === 'state')[index]!;
       throw new ModelError(
         `${spec}: bound "${name}" reads ${this.#unsupportedRead}, which a search with network=any does not represent. Bound only local states and the history, or use another network.`,
       );

@@ -306,12 +306,8 @@ export class CoveringSearch implements Stoppable {
   *#analyse(): Generator<void, void, void> {
     if (this.#analysedCount === this.#discoveryCount || this.stopped !== undefined) return;
     const maxPairs = Math.min(MAX_PAIRS, PAIRS_PER_STATE * this.#stopCondition.maxStates);
-    const analysis = MessageClasses.analyse(
-      this.graph,
-      this.group,
-      this.closures.discoveries,
-      maxPairs,
-    );
+    const { graph, group, closures } = this;
+    const analysis = MessageClasses.analyse(graph, group, closures.discoveries, maxPairs);
     let step = analysis.next();
     for (; !step.done; step = analysis.next()) {
       yield;

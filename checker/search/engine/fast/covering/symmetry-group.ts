@@ -3,7 +3,7 @@
  * of local states (nodes), messages and histories under them.
  */
 
-import { range } from '../../../../language/collections.ts';
+import { getOrCreate, range } from '../../../../language/collections.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
 import { findPair, pairTable, setPair } from '../memo/pair-table.ts';
 import type { Histories } from './histories.ts';
@@ -116,17 +116,12 @@ export class SymmetryGroup {
 
   /** The minimal image of a history, and the permutations that give it. */
   minimalImageOf(history: number): { history: number; permutations: readonly number[] } {
-    let minimal = this.#minimalImages.get(history);
-    if (minimal === undefined) {
+    return getOrCreate(this.#minimalImages, history, () => {
       const orbit = this.histories.orbitOf(history);
       const image = Math.min(...orbit);
-      minimal = {
-        history: image,
-        permutations: [...orbit.keys()].filter((index) => orbit[index] === image),
-      };
-      this.#minimalImages.set(history, minimal);
-    }
-    return minimal;
+      const permutations = [...orbit.keys()].filter((index) => orbit[index] === image);
+      return { history: image, permutations };
+    });
   }
 
   #generate({ permutations, images }: NonNullable<ProtocolParts['symmetry']>): void {
@@ -143,13 +138,8 @@ export class SymmetryGroup {
         if (keys.has(members.join())) continue;
         keys.add(members.join());
         const to = element.to.map((process) => images.process(process, generator));
-        this.elements.push({
-          parent,
-          generator,
-          members,
-          to,
-          from: to.map((_, index) => to.indexOf(index)),
-        });
+        const from = to.map((_, index) => to.indexOf(index));
+        this.elements.push({ parent, generator, members, to, from });
       }
   }
 }

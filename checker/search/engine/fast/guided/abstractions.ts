@@ -3,6 +3,7 @@
  * whether a state is of a new kind or resembles many that it has expanded.
  */
 
+import { getOrCreate } from '../../../../language/collections.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
 import { hashOfString, mix } from './hash.ts';
 import type { GuidedPart } from './state-parts.ts';
@@ -56,17 +57,12 @@ export class Abstractions {
   #abstractionOf(part: GuidedPart, state: Int32Array): Abstraction {
     let [content, coarseHash] = [0, 0];
     const fields = part.fieldsIn(state).map(([name, json]) => {
-      const column = this.#columnOf(`${part.role}.${name}`);
+      const column = getOrCreate(this.#columns, `${part.role}.${name}`, () => this.#columns.size);
       content += mix(hashOf(json, hashNumber, part.id), column);
       coarseHash += mix(hashOf(json, isPositive, part.id), column);
       return this.#fieldValue(column, json);
     });
     return { content: mix(content, 0), coarseHash: mix(coarseHash, 0), fields };
-  }
-
-  #columnOf(name: string): number {
-    if (!this.#columns.has(name)) this.#columns.set(name, this.#columns.size);
-    return this.#columns.get(name)!;
   }
 
   #fieldValue(column: number, json: Json): FieldValue {

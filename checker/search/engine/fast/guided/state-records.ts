@@ -113,10 +113,8 @@ export class StateRecords {
   contextOf(number: number): number {
     const { data } = this.#ints;
     const index = number * this.#width;
-    return mix(
-      this.#abstractions.all[data[index + HISTORY]!]!.coarseHash,
-      data[index + HAS_CRASHED]!,
-    );
+    const history = this.#abstractions.all[data[index + HISTORY]!]!;
+    return mix(history.coarseHash, data[index + HAS_CRASHED]!);
   }
 
   /** The next call overwrites the result. */

@@ -14,8 +14,7 @@ import {
 import { beginFinalWork } from '../../limits/running-call.ts';
 import { RESULT_NOT_NEEDED, type SearchOptions } from '../../result.ts';
 import type { Search } from '../search/search.ts';
-import type { LivenessDecision } from './decide-liveness.ts';
-import { decideLiveness, isDecided } from './decide-liveness.ts';
+import { decideLiveness, isDecided, type LivenessDecision } from './decide-liveness.ts';
 
 /** The number of states that an early check covers first, and the factor by which it grows in each pass. */
 const FIRST_PREFIX = 1000;

@@ -63,10 +63,8 @@ function checkWalk(
     const decision = decide(graph, constraints, obligationOf(predicate, kind, states));
     if (decision.verdict !== 'violated') continue;
     const { source, stem, cycle } = decision.lasso;
-    const prefix = recording.steps.slice(
-      0,
-      recording.states.findIndex(({ state }) => state === states[source]),
-    );
+    const position = recording.states.findIndex(({ state }) => state === states[source]);
+    const prefix = recording.steps.slice(0, position);
     const steps = [...prefix, ...[...stem, ...cycle].map((edge) => edges[edge]!)];
     const start = recording.states[0]!.state;
     const path = traceToPath(compiled, { start, steps });

@@ -89,7 +89,7 @@ function* evaluateObligations(
 ): Generator<void, readonly EvaluatedObligation[], void> {
   const obligations = search.compiled.propertyChecker.obligations.map(
     (predicate) =>
-      new EvaluatedObligation(predicate, operatorOf(properties, predicate.property), states),
+      new EvaluatedObligation(predicate, operatorOf(properties[predicate.property]!), states),
   );
   for (let state = 0; state < states; state++) {
     const vector = search.moveTo(state, 2 * states - state);
@@ -129,12 +129,8 @@ class EvaluatedObligation implements Obligation {
   }
 }
 
-function operatorOf(
-  properties: Configuration['properties'],
-  number: LivenessPredicate['property'],
-): Obligation['operator'] {
-  const kind = properties[number]?.kind;
-  if (kind === undefined || !isLiveness(kind) || kind === 'formula')
+function operatorOf({ kind }: Configuration['properties'][number]): Obligation['operator'] {
+  if (!isLiveness(kind) || kind === 'formula')
     throw new Error('only liveness properties have obligations');
   return kind;
 }
@@ -168,7 +164,7 @@ function explainUndecided(
   const { pruned } = expander;
   const pruningBounds = bounds.filter((_, bound) => (pruned[bound] ?? 0) > 0);
   const names = pruningBounds.map(({ name }) => name).join(' or ');
-  const hasGuard = pruningBounds.some(({ measure }) => ['each', 'state'].includes(measure.over));
+  const hasGuard = pruningBounds.some(({ measure }) => ['each', 'state'].includes(measure.type));
   const cause = `an execution can reach a state in which a bound (${names}) prunes a transition, so its continuation is unknown${hasGuard ? GUARD_ADVICE : ''}`;
   return {
     reason: isEverTriggered

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../../../language/collections.ts';
 import type { Fairness } from '../../../../language/property/fairness.ts';
 import type { FairnessConstraints as FairClasses } from '../../../liveness/graph.ts';
 import type { FairTerms } from '../../../semantics/fairness-class.ts';
@@ -17,13 +18,11 @@ export function fairClasses(
   const ids = new Map<string, number>();
   const isStrongByClass: boolean[] = [];
   const families: number[] = [];
-  const idOf = (key: string, isStrong: boolean, familyMask: number): number => {
-    const existingId = ids.get(key);
-    if (existingId !== undefined) return existingId;
-    ids.set(key, isStrongByClass.length);
-    families.push(familyMask);
-    return isStrongByClass.push(isStrong) - 1;
-  };
+  const idOf = (key: string, isStrong: boolean, familyMask: number): number =>
+    getOrCreate(ids, key, () => {
+      families.push(familyMask);
+      return isStrongByClass.push(isStrong) - 1;
+    });
   const classesOf: (readonly number[])[] = [];
   for (const label of labels) {
     const transition = compiled.labels.transitionOf(label);

@@ -6,21 +6,10 @@
 import { getOrCreate } from '../../../../language/collections.ts';
 import { ModelError } from '../../../../language/errors.ts';
 import { type Environment, FAULTS } from '../../../../language/spec/faults.ts';
-import type { StepLabels } from '../steps/step-labels.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
-import type { FaultStates } from './fault-states.ts';
 import { MAX_PROCESSES } from './partitions.ts';
-import type { ProcessStates } from './process-states.ts';
-import type { ProtocolValues } from './protocol-values.ts';
-import type { Tick, Ticks } from './ticks.ts';
-
-interface Parts {
-  readonly values: ProtocolValues;
-  readonly processStates: readonly ProcessStates[];
-  readonly faultStates: FaultStates;
-  readonly ticks: Ticks;
-  readonly labels: StepLabels;
-}
+import type { ProtocolTables } from './protocol-tables.ts';
+import type { Tick } from './ticks.ts';
 
 /**
  * A state here is a vector with the id of each process's state, followed by the id of the fault state (the fault counts and the partition).
@@ -30,7 +19,7 @@ export class EnvironmentSteps {
   readonly hasSteps: boolean;
   /** Whether the last state passed to `from` had a step that is not a fault, and so is no deadlock. */
   isAlive = false;
-  readonly #parts: Parts;
+  readonly #tables: ProtocolTables;
   readonly #environment: Environment;
   readonly #isTimed: boolean;
   readonly #processes: number;
@@ -45,13 +34,13 @@ export class EnvironmentSteps {
   readonly #nonFaults: ReadonlySet<number>;
 
   /** @throws ModelError if the network is synchronous and there are too many processes */
-  constructor(environment: Environment, parts: Parts) {
+  constructor(environment: Environment, tables: ProtocolTables) {
     const { synchronous, budget, drift } = environment;
-    const { values, faultStates, labels } = parts;
+    const { values, faultStates, labels } = tables;
     const { processes } = values;
     const hasClocks = processes.some(({ role }) => role.clock);
     this.#environment = environment;
-    this.#parts = parts;
+    this.#tables = tables;
     this.#processes = processes.length;
     this.#isTimed = (hasClocks && drift === 0) || processes.some(({ role }) => role.timers);
     if (this.#isTimed && synchronous && this.#processes > MAX_PROCESSES)
@@ -74,7 +63,7 @@ export class EnvironmentSteps {
   }
 
   #partitionSteps() {
-    const { faultStates, labels } = this.#parts;
+    const { faultStates, labels } = this.#tables;
     const byName = new Map<string, number>();
     return Array.from({ length: faultStates.size }, (_, id) =>
       faultStates.partitionSteps(id).map(({ to, partition }) => {
@@ -104,7 +93,7 @@ export class EnvironmentSteps {
   /** Each independent clock can tick unless it is too far ahead of the slowest. */
   #tickClocks(state: Int32Array): readonly VectorSuccessor[] {
     const clocks = this.#clocks.map(
-      (_, process) => this.#parts.ticks.of(process, state[process]!).clock,
+      (_, process) => this.#tables.ticks.of(process, state[process]!).clock,
     );
     const slowest = Math.min(...clocks.flatMap((clock) => clock?.reading ?? []));
     return clocks.flatMap((clock, process) =>
@@ -116,7 +105,7 @@ export class EnvironmentSteps {
 
   /** The global tick, if time can pass. On a synchronous network, a tick that overtakes deliverable messages is a `late` fault. */
   #passTime(state: Int32Array): VectorSuccessor | undefined {
-    const { ticks, faultStates } = this.#parts;
+    const { ticks, faultStates } = this.#tables;
     const faults = state[this.#processes]!;
     const { synchronous } = this.#environment;
     const processTicks: Tick[] = [];
@@ -154,7 +143,7 @@ export class EnvironmentSteps {
   /** Drops the messages of the senders in a bit mask from a process state. */
   #dropMessagesFrom(process: number, stateId: number, senders: number): number {
     if (senders === 0) return stateId;
-    const { values, processStates } = this.#parts;
+    const { values, processStates } = this.#tables;
     const states = processStates[process]!;
     return states.idOf(
       states.localOf(stateId),

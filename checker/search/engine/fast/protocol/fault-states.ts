@@ -40,10 +40,8 @@ export class FaultStates {
     // The set of Byzantine processes implies the count of this fault.
     this.#counts = new FaultCounts({ ...environment.budget, byzantine: 0 });
     this.#partitions = partitionsOf(instance, environment);
-    this.#byzantineSets = subsetsUpTo(
-      byzantineCandidates(instance, environment),
-      environment.budget.byzantine,
-    );
+    const candidates = byzantineCandidates(instance, environment);
+    this.#byzantineSets = subsetsUpTo(candidates, environment.budget.byzantine);
     this.#processes = processes;
     this.size = this.#counts.size * (1 + this.#partitions.length) * this.#byzantineSets.length;
     const drift = FAULTS.length;
@@ -122,11 +120,8 @@ export class FaultStates {
     const index = this.#partitions.findIndex(({ from }) =>
       senders?.every((bits, process) => from[images[process]!] === bits),
     );
-    return this.#idOf(
-      counts,
-      index + 1,
-      this.#byzantineSets.indexOf(permuteMask(this.#byzantineSets[set]!)),
-    );
+    const byzantine = this.#byzantineSets.indexOf(permuteMask(this.#byzantineSets[set]!));
+    return this.#idOf(counts, index + 1, byzantine);
   }
 
   #applyChange(change: number, id: number): number {
@@ -143,10 +138,8 @@ export class FaultStates {
       return nextSet < 0 ? -1 : this.#idOf(counts, partition, nextSet);
     }
     if (change < link) return (byzantineSet & (1 << (change - forge))) === 0 ? -1 : id;
-    const [from, to] = [
-      Math.floor((change - link) / this.#processes),
-      (change - link) % this.#processes,
-    ];
+    const from = Math.floor((change - link) / this.#processes);
+    const to = (change - link) % this.#processes;
     return (this.blockedSenders(id, to) & (1 << from)) === 0 ? id : -1;
   }
 

@@ -76,7 +76,7 @@ export class HandlerRunner implements Handlers {
 
   initial(process: number): readonly HandlerResult[] {
     const { initialTimers = {}, clock } = this.#role(process);
-    const changes = Object.entries(initialTimers).flatMap(([timer, ticks = null]) => ({
+    const changes = Object.entries(initialTimers).map(([timer, ticks = null]) => ({
       timer,
       ticks,
     }));
@@ -226,14 +226,13 @@ export class HandlerRunner implements Handlers {
     { next, sends, timers }: Step<unknown>,
   ): HandlerResult {
     this.#validateTimerChanges(location, process, timers);
+    // An unchanged runtime state is interned by identity, which is faster.
+    const runtime =
+      timers.length === 0
+        ? before
+        : { ...before, timers: afterTimerChanges(before.timers, timers) };
     return {
-      // An unchanged runtime state is interned by identity, which is faster.
-      local: this.#values.localId(
-        next,
-        timers.length === 0
-          ? before
-          : { ...before, timers: afterTimerChanges(before.timers, timers) },
-      ),
+      local: this.#values.localId(next, runtime),
       batches: this.#values.batchesOf(location, process, sends),
     };
   }
@@ -242,9 +241,8 @@ export class HandlerRunner implements Handlers {
     const values = this.#values;
     const { timers } = values.runtimeOf(local);
     const running = Object.entries(timers).map(([timer, ticks]) => `timer ${timer} ${ticks}`);
-    return [canonicalKey(values.local(local)), ...running, ...values.describeSends(batches)].join(
-      ', ',
-    );
+    const sends = values.describeSends(batches);
+    return [canonicalKey(values.local(local)), ...running, ...sends].join(', ');
   }
 
   /** @throws ModelError if a step uses an undeclared timer, or starts one with an invalid number of ticks */

@@ -91,19 +91,16 @@ export class HistorySlots {
         location,
         keyOf: String,
         textOf: (writes) => formatWrites(slots, writes),
-        checksItself: history.checksItself,
+        isBuiltIn: history.isBuiltIn,
       };
       this.#record = new Memo(this.#events, (reader) => {
         const event = reader.read(0);
+        // Component 0 is the event.
+        const record = () =>
+          history.record(this.value(new RenumberedReader(reader, 1)), events.inputOf(event));
         const writes = calls.call(
           modelFunction,
-          () =>
-            this.#writesOf(
-              location,
-              slots,
-              // Component 0 is the event.
-              history.record(this.value(new RenumberedReader(reader, 1)), events.inputOf(event)),
-            ),
+          () => this.#writesOf(location, slots, record()),
           () => `a history and ${canonicalKey(events.valueOf(event))}`,
         );
         return this.#writes.push(writes) - 1;
@@ -130,7 +127,6 @@ export class HistorySlots {
     return this.#slots?.fields ?? [];
   }
 
-  /** See `Slots.hasKeyContaining`. */
   hasKeyContaining(parts: readonly string[]): boolean {
     return this.#slots?.hasKeyContaining(parts) ?? false;
   }

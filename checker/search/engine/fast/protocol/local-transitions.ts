@@ -4,6 +4,7 @@
  * envelope is a message with its sender, and a step *decides* the properties that it violates or witnesses.
  */
 
+import { getOrCreate } from '../../../../language/collections.ts';
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { StepKind } from '../../../../language/property/property.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
@@ -11,7 +12,6 @@ import { combinationsOf } from '../../../../language/values/combinations.ts';
 import { afterTicks } from '../../../semantics/fault-transitions.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import { nameOfAction } from '../../../semantics/transition-text.ts';
-import type { ModelCalls } from '../memo/model-calls.ts';
 import { secondOf } from '../memo/pair-interner.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
 import { CheckedHandlers } from '../reduction/checked-handlers.ts';
@@ -20,6 +20,7 @@ import type { StepLabels } from '../steps/step-labels.ts';
 import { CheckedEvaluator } from './checked-evaluator.ts';
 import { type HandlerResult, HandlerRunner, type Handlers } from './handler-runner.ts';
 import type { ProtocolComponents } from './protocol-components.ts';
+import type { ProtocolTables } from './protocol-tables.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 import { type EvaluatesSteps, StepEvaluator } from './step-evaluator.ts';
 
@@ -36,12 +37,6 @@ export interface LocalTransition {
   readonly event: number;
   /** The bound that prunes the transition, or -1. One past the last bound means that a function threw. */
   readonly prunedBy: number;
-}
-
-interface Parts {
-  readonly values: ProtocolValues;
-  readonly calls: ModelCalls;
-  readonly labels: StepLabels;
 }
 
 const NONE: readonly LocalTransition[] = [];
@@ -71,7 +66,7 @@ export class LocalTransitions {
   constructor(
     configuration: Configuration,
     { history }: ProtocolInstance,
-    { values, calls, labels }: Parts,
+    { values, calls, labels }: ProtocolTables,
     components: ProtocolComponents,
     transforms: readonly ProtocolTransformations[],
   ) {
@@ -193,78 +188,52 @@ export class LocalTransitions {
     local: number,
     envelope: number,
   ): LocalTransition {
-    return this.#fault(
-      kind,
-      process,
-      local,
-      envelope,
-      () => local,
-      this.#describeMessage(kind, process, envelope),
-      this.#messageIn(envelope),
-    );
+    const describe = this.#describeMessage(kind, process, envelope);
+    const message = this.#messageIn(envelope);
+    return this.#fault(kind, process, local, envelope, () => local, describe, message);
   }
 
   pauseOrResume(kind: 'pause' | 'resume', process: number, local: number): LocalTransition {
     const status = kind === 'pause' ? 'paused' : 'up';
-    return this.#fault(
-      kind,
-      process,
-      local,
-      0,
-      () => this.#values.withRuntime(local, { ...this.#values.runtimeOf(local), status }),
-      () => ({ kind, process: this.#name(process) }),
-    );
+    const after = () =>
+      this.#values.withRuntime(local, { ...this.#values.runtimeOf(local), status });
+    const describe = (): Transition => ({ kind, process: this.#name(process) });
+    return this.#fault(kind, process, local, 0, after, describe);
   }
 
   /** A clock jumps forward by some ticks, or drifts by one tick in either direction. */
   moveClock(kind: 'jump' | 'drift', process: number, local: number, by: number): LocalTransition {
-    return this.#fault(
-      kind,
-      process,
-      local,
-      by + 1,
-      () => {
-        const { timers, skew, ...rest } = this.#values.runtimeOf(local);
-        return this.#values.withRuntime(local, {
-          ...rest,
-          timers: afterTicks(timers, by),
-          skew: kind === 'drift' ? skew + by : skew,
-        });
-      },
-      () => ({ kind, process: this.#name(process), by }),
-    );
+    const after = () => {
+      const { timers, skew, ...rest } = this.#values.runtimeOf(local);
+      return this.#values.withRuntime(local, {
+        ...rest,
+        timers: afterTicks(timers, by),
+        skew: kind === 'drift' ? skew + by : skew,
+      });
+    };
+    const describe = (): Transition => ({ kind, process: this.#name(process), by });
+    return this.#fault(kind, process, local, by + 1, after, describe);
   }
 
   becomeByzantine(process: number, local: number): LocalTransition {
-    return this.#fault(
-      'byzantine',
-      process,
-      local,
-      0,
-      () => this.#handlers.byzantineState(process),
-      () => ({ kind: 'byzantine', process: this.#name(process) }),
-    );
+    const after = () => this.#handlers.byzantineState(process);
+    const describe = (): Transition => ({ kind: 'byzantine', process: this.#name(process) });
+    return this.#fault('byzantine', process, local, 0, after, describe);
   }
 
   alphabet(process: number): readonly number[] {
     return this.#handlers.alphabet(process);
   }
 
-  /** A Byzantine process puts a forged message into the inbox of `process`. Traces call this transition a `forgeMessage`. */
+  /** A Byzantine process puts a forged message into the inbox of `process`. In a trace, this transition has the kind `lie`. */
   forgeMessage(process: number, local: number, envelope: number): LocalTransition {
-    return this.#fault(
-      'lie',
-      process,
-      local,
-      envelope,
-      () => local,
-      () => ({
-        kind: 'lie',
-        process: this.#name(this.#values.senderOf(envelope)),
-        to: this.#name(process),
-        content: this.#values.messageJson(envelope),
-      }),
-    );
+    const describe = (): Transition => ({
+      kind: 'lie',
+      process: this.#name(this.#values.senderOf(envelope)),
+      to: this.#name(process),
+      content: this.#values.messageJson(envelope),
+    });
+    return this.#fault('lie', process, local, envelope, () => local, describe);
   }
 
   /** A transition that runs no handler and sends nothing. */
@@ -351,19 +320,14 @@ export class LocalTransitions {
     detail: number,
     compute: () => readonly LocalTransition[],
   ): readonly LocalTransition[] {
-    const indices = this.#indices.get(kind) ?? pairTable();
-    this.#indices.set(kind, indices);
-    const actor = this.#actorId(process, local);
+    const indices = getOrCreate(this.#indices, kind, pairTable);
+    // The process and its local state share one integer. Both stay far below 2^26.
+    const actor = local * this.#values.processes.length + process;
     const cached = findPair(indices, actor, detail);
     if (cached >= 0) return this.#lists[cached]!;
     const transitions = compute();
     setPair(indices, actor, detail, this.#lists.push(transitions) - 1);
     return transitions;
-  }
-
-  /** Packs a process and its local state into one integer. Both stay far below 2^26. */
-  #actorId(process: number, local: number): number {
-    return local * this.#values.processes.length + process;
   }
 
   #name(process: number): string {
@@ -376,18 +340,13 @@ export class LocalTransitions {
     process: number,
     envelope: number,
   ): () => Transition {
-    const cache = this.#messageTransitions[kind];
     const id = envelope * this.#values.processes.length + process;
-    const cached = cache.get(id);
-    if (cached !== undefined) return cached;
-    const describe = () => ({
+    return getOrCreate(this.#messageTransitions[kind], id, () => () => ({
       kind,
       process: this.#name(process),
       from: this.#name(this.#values.senderOf(envelope)),
       message: this.#values.messageJson(envelope),
-    });
-    cache.set(id, describe);
-    return describe;
+    }));
   }
 
   #messageIn(envelope: number): number {

@@ -1,17 +1,11 @@
-import {
-  firstOf,
-  internPair,
-  type PairInterner,
-  pairInterner,
-  secondOf,
-} from '../memo/pair-interner.ts';
+import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 
 /**
  * Interns the states of a process as pairs of ids: a local state and an inbox. Each process thus takes one integer in the state vector of a
  * protocol. Symmetric processes share an interner, so that their states can be exchanged.
  */
 export class ProcessStates {
-  readonly #pairs: PairInterner = pairInterner();
+  readonly #pairs = pairInterner();
 
   idOf(local: number, inbox: number): number {
     return internPair(this.#pairs, local, inbox);

@@ -158,18 +158,14 @@ export class ProtocolComponents implements Components {
   }
 
   #envelopes(reader: Reader): readonly Envelope[] {
-    const envelopes: Envelope[] = [];
-    for (let to = 0; to < this.#processes; to++) envelopes.push(...this.#inbox(reader, to));
-    return envelopes;
-  }
-
-  #inbox(reader: Reader, to: number): readonly Envelope[] {
     const values = this.#values;
-    return values.inboxes.envelopesOf(reader.read(this.inboxOf(to))).map((envelope) => ({
-      from: values.process(values.senderOf(envelope)).id,
-      to: values.process(to).id,
-      message: values.messageInput(envelope),
-    }));
+    return values.processes.flatMap(({ id: to }, process) =>
+      values.inboxes.envelopesOf(reader.read(this.inboxOf(process))).map((envelope) => ({
+        from: values.process(values.senderOf(envelope)).id,
+        to,
+        message: values.messageInput(envelope),
+      })),
+    );
   }
 }
 

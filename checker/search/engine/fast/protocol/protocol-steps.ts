@@ -7,22 +7,13 @@
 import { getOrCreate } from '../../../../language/collections.ts';
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { HistoryCheck } from '../reduction/history-check.ts';
-import type { StepGuards } from '../steps/step-guards.ts';
 import { StepResults } from '../steps/step-results.ts';
 import type { Steps } from '../steps/steps.ts';
-import type { FaultStates } from './fault-states.ts';
-import type { HistorySlots } from './history-slots.ts';
 import type { LocalTransition } from './local-transitions.ts';
-import type { ProcessStates } from './process-states.ts';
-import type { ProtocolValues } from './protocol-values.ts';
+import type { ProtocolTables } from './protocol-tables.ts';
 import type { TransitionLists } from './transition-lists.ts';
 
-interface Parts {
-  readonly values: ProtocolValues;
-  readonly processStates: readonly ProcessStates[];
-  readonly faultStates: FaultStates;
-  readonly history: HistorySlots;
-  readonly guards: StepGuards;
+interface StepTables extends ProtocolTables {
   readonly transitionLists: TransitionLists;
   /** The checks that the history is equivariant under the reductions. */
   readonly historyChecks: readonly HistoryCheck[];
@@ -40,7 +31,7 @@ const UNLIMITED = 2 ** 30;
 export class ProtocolSteps implements Steps {
   readonly results: StepResults;
   readonly #memory: KernelMemory;
-  readonly #parts: Parts;
+  readonly #shared: StepTables;
   readonly #processes: number;
   readonly #width: number;
   /** For each memo table, the function that computes its result on a miss. */
@@ -59,22 +50,22 @@ export class ProtocolSteps implements Steps {
   /** The number of guards that the kernel's evaluated arrays cover. */
   #guardCount = -1;
 
-  constructor(memory: KernelMemory, parts: Parts) {
+  constructor(memory: KernelMemory, shared: StepTables) {
     this.results = new StepResults(memory);
     this.#memory = memory;
-    this.#parts = parts;
+    this.#shared = shared;
     const { kernel } = memory;
-    const processes = parts.values.processes.length;
+    const processes = shared.values.processes.length;
     this.#processes = processes;
     this.#latest = new Int32Array(3 * processes).fill(-1);
-    this.#width = processes + 1 + parts.history.count;
+    this.#width = processes + 1 + shared.history.count;
     for (let process = 0; process < processes; process++)
       this.#newMemoTable([1 + process, 1 + processes + process], (table, row) =>
         this.#findSteps(process, table, row),
       );
     kernel.firstStepTable.value = 0;
     kernel.endStepTable.value = processes;
-    kernel.maxInFlight.value = Math.min(UNLIMITED, parts.maxInFlight);
+    kernel.maxInFlight.value = Math.min(UNLIMITED, shared.maxInFlight);
   }
 
   #newMemoTable(slots: Iterable<number>, onMiss: (table: number, row: number) => number): number {
@@ -93,7 +84,7 @@ export class ProtocolSteps implements Steps {
 
   read(row: number, state = new Int32Array(this.#width)): Int32Array {
     const { slots } = this.#memory;
-    const { processStates } = this.#parts;
+    const { processStates } = this.#shared;
     const latest = this.#latest;
     const count = this.#processes;
     const first = this.#memory.firstSlot(row);
@@ -120,7 +111,7 @@ export class ProtocolSteps implements Steps {
     const count = this.#processes;
     const first = memory.firstSlot(row);
     for (let process = 0; process < count; process++) {
-      const states = this.#parts.processStates[process]!;
+      const states = this.#shared.processStates[process]!;
       slots[first + 1 + process] = memory.checkedId(states.localOf(state[process]!));
       slots[first + 1 + count + process] = memory.checkedId(states.inboxOf(state[process]!));
     }
@@ -135,7 +126,7 @@ export class ProtocolSteps implements Steps {
     if (component < count) return 1 + component;
     if (component === count) return 0;
     const inHistory = component - count - 1;
-    const { history } = this.#parts;
+    const { history } = this.#shared;
     return inHistory < history.count
       ? this.#firstOfHistory + inHistory
       : this.#inbox(inHistory - history.count);
@@ -147,7 +138,7 @@ export class ProtocolSteps implements Steps {
 
   #findSteps(process: number, table: number, row: number): number {
     const memory = this.#memory;
-    const { transitionLists, values } = this.#parts;
+    const { transitionLists, values } = this.#shared;
     const index = memory.firstSlot(row) + 1 + process;
     const inbox = memory.slots[index + this.#processes]!;
     const groups = transitionLists.of(process, memory.slots[index]!, inbox, (transition, after) =>
@@ -176,9 +167,8 @@ export class ProtocolSteps implements Steps {
   }
 
   #sendTable(to: number, batch: number): number {
-    const name = `${to} ${batch}`;
-    return getOrCreate(this.#sendTables, name, () => {
-      const { inboxes, batches } = this.#parts.values;
+    return getOrCreate(this.#sendTables, `${to} ${batch}`, () => {
+      const { inboxes, batches } = this.#shared.values;
       const slot = this.#inbox(to);
       return this.#newMemoTable([slot], (table, row) => {
         const inbox = this.#memory.slots[this.#memory.firstSlot(row) + slot]!;
@@ -195,7 +185,7 @@ export class ProtocolSteps implements Steps {
   }
 
   #record(event: number, table: number, row: number): number {
-    const { history, historyChecks } = this.#parts;
+    const { history, historyChecks } = this.#shared;
     const state = this.read(row);
     for (const check of historyChecks) check.test(state, event);
     const first = this.#firstOfHistory;
@@ -217,21 +207,21 @@ export class ProtocolSteps implements Steps {
 
   /** Discards the kernel's evaluated guards if new guards have been interned. */
   #invalidateGuards(): void {
-    const { guards, faultStates } = this.#parts;
+    const { guards, faultStates } = this.#shared;
     if (guards.count === this.#guardCount) return;
     this.#guardCount = guards.count;
     const { kernel } = this.#memory;
     kernel.maxHeadroom.value = guards.maxAdded;
     const size = WORD * faultStates.size * (guards.maxAdded + 1);
-    kernel.conditions.value = this.#memory.reserve(size);
+    kernel.guards.value = this.#memory.reserve(size);
   }
 
   /** Evaluates all guards for a fault state and the number of messages that still fit into the network (`headroom`). */
-  evaluateConditions(faults: number, headroom: number): number {
+  evaluateGuards(faults: number, headroom: number): number {
     if (headroom < 0) throw new Error('a state exceeds the bound on messages in flight');
     const memory = this.#memory;
     const { conditions, maxHeadroom } = memory.kernel;
-    const row = memory.storeInts(this.#parts.guards.entriesFor(faults, headroom));
+    const row = memory.storeInts(this.#shared.guards.entriesFor(faults, headroom));
     const index = faults * (maxHeadroom.value + 1) + Math.min(headroom, maxHeadroom.value);
     memory.ints[(conditions.value >>> 0) / WORD + index] = row;
     return row;

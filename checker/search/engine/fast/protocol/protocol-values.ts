@@ -4,6 +4,7 @@
  * during a purity test.
  */
 
+import { addTo } from '../../../../language/collections.ts';
 import { ModelError } from '../../../../language/errors.ts';
 import type { Finding } from '../../../../language/findings/finding.ts';
 import type { Message, Send } from '../../../../language/model/effects.ts';
@@ -218,9 +219,7 @@ export class ProtocolValues {
         envelope = this.envelopeOf(location, sender, send.message);
       message = send.message;
       this.sent.add(message.kind, this.process(to).roleName);
-      const others = byReceiver.get(to);
-      if (others === undefined) byReceiver.set(to, [envelope]);
-      else others.push(envelope);
+      addTo(byReceiver, to, envelope);
     }
     return [...byReceiver]
       .sort(([a], [b]) => a - b)

@@ -3,6 +3,7 @@
  * These depend only on the local states before and after, so the result is memoised with the step.
  */
 
+import { getOrCreate } from '../../../../language/collections.ts';
 import { FunctionFailed } from '../../../../language/errors.ts';
 import type { HistoryVariable } from '../../../../language/model/instance.ts';
 import type { StepKind } from '../../../../language/property/property.ts';
@@ -64,12 +65,8 @@ export class StepEvaluator implements EvaluatesSteps {
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
       if (prunedBy >= 0) return { decides: [], event: -1, prunedBy };
-      return {
-        decides: [],
-        event: -1,
-        prunedBy: this.#configuration.bounds.length,
-        failure: error,
-      };
+      const { bounds } = this.#configuration;
+      return { decides: [], event: -1, prunedBy: bounds.length, failure: error };
     }
   }
 
@@ -77,15 +74,18 @@ export class StepEvaluator implements EvaluatesSteps {
   #exceededBound(process: number, local: number): number {
     const { roleName } = this.#values.process(process);
     const key = `${roleName} ${this.#values.stateOf(local)}`;
-    const cached = this.#exceededBounds.get(key);
-    if (cached !== undefined) return cached;
-    const prunedBy = this.#configuration.bounds.findIndex(({ name, limit, measure }) => {
-      if (measure.over !== 'each' || measure.role !== roleName) return false;
-      const size = this.#call(`bound "${name}"`, [local], ([value]) => measure.of(value), String);
-      return size > limit;
-    });
-    this.#exceededBounds.set(key, prunedBy);
-    return prunedBy;
+    return getOrCreate(this.#exceededBounds, key, () =>
+      this.#configuration.bounds.findIndex(({ name, limit, measure }) => {
+        if (measure.type !== 'each' || measure.role !== roleName) return false;
+        const size = this.#call(
+          `bound "${name}"`,
+          [local],
+          ([value]) => measure.compute(value),
+          String,
+        );
+        return size > limit;
+      }),
+    );
   }
 
   /** The id of the event that the history variable's `note` function derives from a step, or -1. */

@@ -77,12 +77,8 @@ export class CheckedHandlers implements Handlers {
   }
 
   act(process: number, local: number, action: string): readonly HandlerResult[] {
-    return this.#results(
-      `action "${action}"`,
-      (self, state) => this.#handlers.act(self, state, action),
-      process,
-      local,
-    );
+    const act = (self: number, state: number) => this.#handlers.act(self, state, action);
+    return this.#results(`action "${action}"`, act, process, local);
   }
 
   fireTimer(process: number, local: number, timer: string): readonly HandlerResult[] {
@@ -92,13 +88,7 @@ export class CheckedHandlers implements Handlers {
 
   receive(process: number, local: number, envelope: number): Results {
     const functionName = `handler "${this.#values.message(envelope).kind}"`;
-    return this.#checked.evaluate({
-      functionName,
-      run: this.#receive,
-      process,
-      local,
-      envelope,
-    });
+    return this.#checked.evaluate({ functionName, run: this.#receive, process, local, envelope });
   }
 
   crash(process: number, local: number): readonly HandlerResult[] {

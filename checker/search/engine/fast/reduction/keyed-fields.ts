@@ -13,10 +13,7 @@ export const imagesBySlot = <Images>(
   fields: readonly Field[],
   imagesOf: (values: Interner) => Images,
 ): readonly Images[] =>
-  fields.flatMap((field) => {
-    const images = imagesOf(field.values);
-    return Array.from({ length: widthOf(field) }, () => images);
-  });
+  fields.flatMap((field) => Array<Images>(widthOf(field)).fill(imagesOf(field.values)));
 
 /** The slots that are keyed by an id. */
 export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly number[] =>

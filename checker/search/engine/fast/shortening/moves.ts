@@ -3,8 +3,9 @@
  * enabled.
  */
 
+import { getOrCreate } from '../../../../language/collections.ts';
 import { stringifyJson } from '../../../../language/values/canonical.ts';
-import { signatureOf } from '../search/path.ts';
+import { areEqual, signatureOf } from '../search/path.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
@@ -43,8 +44,7 @@ export class MoveMatcher {
     if (candidates.length <= 1) return candidates[0];
     // The alternatives of an action may differ in nothing but their order.
     const rank = this.#withSignatureOf(move, this.#graph.expand(move.before).steps).findIndex(
-      (step) =>
-        step.label === move.label && step.state.every((id, slot) => id === move.state[slot]),
+      (step) => step.label === move.label && areEqual(step.state, move.state),
     );
     const scores = candidates.map(
       (step, index) => this.#similarity(move, moveOf(state, step)) + (index === rank ? 0.5 : 0),
@@ -76,20 +76,16 @@ export class MoveMatcher {
   }
 
   #signatureOf(label: number): string {
-    const cached = this.#signatures.get(label);
-    if (cached !== undefined) return cached;
-    const signature = signatureOf(this.#graph.compiled.labels.transitionOf(label));
-    this.#signatures.set(label, signature);
-    return signature;
+    const { labels } = this.#graph.compiled;
+    return getOrCreate(this.#signatures, label, () => signatureOf(labels.transitionOf(label)));
   }
 
   #contentOf(label: number): readonly string[] {
-    const cached = this.#contents.get(label);
-    if (cached !== undefined) return cached;
-    const transition = this.#graph.compiled.labels.transitionOf(label);
-    const fields = transition && 'message' in transition ? Object.entries(transition.message) : [];
-    const content = fields.map((field) => stringifyJson(field));
-    this.#contents.set(label, content);
-    return content;
+    return getOrCreate(this.#contents, label, () => {
+      const transition = this.#graph.compiled.labels.transitionOf(label);
+      const fields =
+        transition && 'message' in transition ? Object.entries(transition.message) : [];
+      return fields.map((field) => stringifyJson(field));
+    });
   }
 }

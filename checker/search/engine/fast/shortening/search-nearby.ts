@@ -71,9 +71,7 @@ class Queue {
   readonly #onTrace: ReadonlySet<string>;
 
   constructor({ graph, start, steps }: BestTrace) {
-    this.#onTrace = new Set(
-      [start, ...steps.map(({ state }) => state)].map((vector) => vector.join()),
-    );
+    this.#onTrace = new Set([start.join(), ...steps.map(({ state }) => state.join())]);
     for (const state of [start, ...graph.compiled.initial]) this.add(state);
     graph.effort += this.nodes.length;
   }

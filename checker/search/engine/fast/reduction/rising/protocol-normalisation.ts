@@ -7,6 +7,7 @@
 import { getOrCreate } from '../../../../../language/collections.ts';
 import type { NetworkOrder } from '../../../../../language/spec/faults.ts';
 import { Rising } from '../../../../../language/values/rising.ts';
+import type { RisingSpan } from '../../../../../language/values/rising-spans.ts';
 import { secondOf } from '../../memo/pair-interner.ts';
 import type { HistorySlots } from '../../protocol/history-slots.ts';
 import type { ProcessStates } from '../../protocol/process-states.ts';
@@ -33,9 +34,9 @@ export class ProtocolNormalisation extends Normalisation implements ProtocolTran
   ) {
     const images = new ShiftedProtocol(families, values, order);
     const cache = new Map<ProcessStates, ShiftedValues>();
-    const shiftedStates = processStates.map((states) => {
-      return getOrCreate(cache, states, () => images.processStates(states));
-    });
+    const shiftedStates = processStates.map((states) =>
+      getOrCreate(cache, states, () => images.processStates(states)),
+    );
     super(
       families,
       new Normaliser(families.length, [
@@ -82,8 +83,8 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
     const { clock } = runtime;
     const family = this.#names[familyOf(transform, this.#families)];
     if (clock === undefined || clock.family !== family) return image;
-    const by = offsetOf(transform, this.#families);
-    return this.values.withRuntime(image, { ...runtime, clock: shiftClock(clock, by) });
+    const shifted = Rising.at(family, Rising.numberOf(clock) + offsetOf(transform, this.#families));
+    return this.values.withRuntime(image, { ...runtime, clock: shifted });
   }
 
   /** The image table for the states of one process, or of all processes in a symmetry class. */
@@ -100,7 +101,7 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
     });
   }
 
-  #spanOfClock(local: number, family: number): Span {
+  #spanOfClock(local: number, family: number): RisingSpan {
     const { clock } = this.values.runtimeOf(local);
     if (clock === undefined || clock.family !== this.#names[family]) return NO_SPAN;
     const number = Rising.numberOf(clock);
@@ -116,23 +117,15 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
   }
 }
 
-interface Span {
-  readonly least: number;
-  readonly greatest: number;
-}
+const NO_SPAN: RisingSpan = { least: ABSENT, greatest: -1 };
 
-const NO_SPAN: Span = { least: ABSENT, greatest: -1 };
-
-const shiftClock = (clock: Rising, by: number): Rising =>
-  Rising.at(clock.family, Rising.numberOf(clock) + by);
-
-const spanIn = (values: ShiftedValues, id: number, family: number): Span => ({
+const spanIn = (values: ShiftedValues, id: number, family: number): RisingSpan => ({
   least: values.least(id, family),
   greatest: values.greatest(id, family),
 });
 
 /** The smallest span that covers all spans, or undefined if they are all empty. */
-function union(spans: readonly Span[]): Span | undefined {
+function union(spans: readonly RisingSpan[]): RisingSpan | undefined {
   const least = Math.min(ABSENT, ...spans.map((span) => span.least));
   return least === ABSENT
     ? undefined

@@ -4,6 +4,7 @@
  * image).
  */
 
+import type { RisingSpan } from '../../../../../language/values/rising-spans.ts';
 import { enlarged } from '../../memo/growing-ints.ts';
 import { findPair, pairTable, setPair } from '../../memo/pair-table.ts';
 
@@ -22,10 +23,7 @@ export function offsetOf(shift: number, families: number): number {
 /** The computations that `ShiftedValues` memoises. */
 interface Shiftable {
   /** The minimum and maximum of a family in the value, or undefined if the family does not occur. */
-  spanOf(
-    id: number,
-    family: number,
-  ): { readonly least: number; readonly greatest: number } | undefined;
+  spanOf(id: number, family: number): RisingSpan | undefined;
   /** The id of the value with `by` added to all numbers of a family. */
   shifted(id: number, family: number, by: number): number;
 }

@@ -13,17 +13,10 @@ import { Normalisation, shiftedInterner } from './normalisation.ts';
 import { Normaliser } from './normaliser.ts';
 import { familyOf, offsetOf, shiftOf } from './shifted-values.ts';
 
-export const systemNormalisation = (
-  families: readonly string[],
-  { fields }: Slots,
-): Normalisation =>
-  new Normalisation(
-    families,
-    new Normaliser(
-      families.length,
-      imagesBySlot(fields, (values) => shiftedInterner(families, values)),
-    ),
-  );
+export function systemNormalisation(families: readonly string[], { fields }: Slots): Normalisation {
+  const images = imagesBySlot(fields, (values) => shiftedInterner(families, values));
+  return new Normalisation(families, new Normaliser(families.length, images));
+}
 
 /** Builds, for each action, the check that it is equivariant under shifts. */
 export const shiftChecks = (

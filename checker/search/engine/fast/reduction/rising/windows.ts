@@ -17,20 +17,12 @@ export interface Window {
 
 /** The families of rising numbers whose spread is bounded, in the order of the bounds. */
 export const familiesOf = ({ bounds }: Configuration): readonly string[] =>
-  bounds.flatMap(({ measure }) => (measure.over === 'spread' ? [measure.family] : []));
+  bounds.flatMap(({ measure }) => (measure.type === 'range' ? [measure.family] : []));
 
 export const windowsOf = (configuration: Configuration): readonly Window[] => {
   const families = familiesOf(configuration);
-  return configuration.bounds.flatMap(({ measure, limit }, bound) =>
-    measure.over === 'spread'
-      ? [
-          {
-            bound,
-            limit,
-            family: families.indexOf(measure.family),
-            fromFirst: measure.fromFirst,
-          },
-        ]
-      : [],
-  );
+  return configuration.bounds.flatMap(({ measure, limit }, bound) => {
+    if (measure.type !== 'range') return [];
+    return { bound, limit, family: families.indexOf(measure.family), fromFirst: measure.fromFirst };
+  });
 };

@@ -81,9 +81,7 @@ export class Permutations {
   /** The adjacent transpositions within each class, which generate the group. */
   get #generators(): readonly number[] {
     return this.members.ranges.flatMap(({ start, end }) =>
-      Array.from({ length: end - start - 1 }, (_, index) =>
-        this.exchange(start + index, start + index + 1),
-      ),
+      range(start + 1, end).map((member) => this.exchange(member - 1, member)),
     );
   }
 

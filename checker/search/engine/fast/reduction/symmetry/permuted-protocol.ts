@@ -84,8 +84,7 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
         const channels = new Map<number, number[]>();
         for (const envelope of inboxes.envelopesOf(inbox)) {
           const from = this.values.senderOf(envelope);
-          const sent = this.messages.signature(secondOf(envelopes, envelope), member);
-          addTo(channels, from, sent);
+          addTo(channels, from, this.messages.signature(secondOf(envelopes, envelope), member));
         }
         const parts = [...channels].map(([from, sent]) =>
           signatures.idOf([

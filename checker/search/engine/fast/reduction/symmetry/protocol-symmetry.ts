@@ -51,9 +51,7 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolTransformation
         ...imagesBySlot(history.fields, (interner) => permutedInterner(interner, permutations)),
       ],
       columns: members.ids.map((id) => {
-        const process = values.processes.findIndex(
-          (candidate) => String(candidate.id) === String(id),
-        );
+        const process = values.processes.findIndex((other) => String(other.id) === String(id));
         const processSlots = process < 0 ? [] : [process];
         return [...processSlots, ...slotsOf(id, history.fields).map((slot) => firstSlot + slot)];
       }),

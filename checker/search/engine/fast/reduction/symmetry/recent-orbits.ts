@@ -54,10 +54,8 @@ export class RecentOrbits {
 
   /** Sets the state whose successors `add` receives. */
   moveTo(parent: Int32Array): void {
-    if (
-      Int32Array.BYTES_PER_ELEMENT * (this.#termInts + this.#hashes.size) >
-      sizeLimits.tableBytes
-    ) {
+    const bytes = Int32Array.BYTES_PER_ELEMENT * (this.#termInts + this.#hashes.size);
+    if (bytes > sizeLimits.tableBytes) {
       for (const terms of this.#terms) terms.length = 0;
       this.#termInts = 0;
       this.#hashes.clear();

@@ -11,7 +11,7 @@ import { describeAction } from '../../../../semantics/state-machine.ts';
 import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';
 import { checkedAction } from '../checked-action.ts';
-import { checkEquivariance } from '../equivariance.ts';
+import { checkEquivariance, type Equivariant } from '../equivariance.ts';
 import { imagesBySlot, requireWholeClasses, slotsOf } from '../keyed-fields.ts';
 import type { SymmetryCheck, TransformedStates } from '../symmetry-check.ts';
 import { permutedInterner } from './permuted-interner.ts';
@@ -48,16 +48,16 @@ export function testInitial(
     symmetry.states.imageOf(vector, permutation, image);
     return image.join();
   };
-  const fn = {
-    evaluate: (permutation: number) =>
+  const fn: Equivariant<number, string> = {
+    evaluate: (permutation) =>
       [...new Set(vectors.map((vector) => imageOf(vector, permutation)))].sort().join(' '),
-    transformInput: (_: number, permutation: number) => permutation,
-    transformResult: (states: string) => states,
-    areEqual: (a: string, b: string) => a === b,
+    transformInput: (_, permutation) => permutation,
+    transformResult: (states) => states,
+    areEqual: (a, b) => a === b,
     locationOf: () => `${name}: initial`,
-    formatInput: (permutation: number) =>
+    formatInput: (permutation) =>
       permutation === 0 ? 'the initial states' : 'the initial states, renamed',
-    formatResult: (_: string, permutation: number) =>
+    formatResult: (_, permutation) =>
       permutation === 0 ? initial.map(canonicalKey).join(' and ') : 'not among them',
   };
   checkEquivariance(symmetry, fn, 0);

@@ -54,11 +54,9 @@ export class Ties {
     this.#bestCount = 0;
     this.#try(state, order, ties, 0);
     state.set(this.#best);
-    this.#states.stabilizer =
-      this.#bestCount *
-      ties
-        .flatMap(({ groups }) => groups)
-        .reduce((product, { length }) => product * factorial(length), 1);
+    const groups = ties.flatMap((tie) => tie.groups);
+    const swaps = groups.reduce((product, { length }) => product * factorial(length), 1);
+    this.#states.stabilizer = this.#bestCount * swaps;
   }
 
   #tiesOf(state: Int32Array, order: Int32Array): readonly Tie[] {

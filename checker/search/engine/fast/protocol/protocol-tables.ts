@@ -1,0 +1,66 @@
+/** Creates the interners and memo tables that map the values of a protocol to integer ids. All classes of a compiled protocol share them. */
+
+import { type ProtocolInstance, symmetricClasses } from '../../../../language/model/instance.ts';
+import { constantsOf } from '../../../diagnostics/hidden-state/constants-in-scope.ts';
+import type { EngineConfiguration } from '../engine-configuration.ts';
+import { allowanceFor } from '../memo/check-budget.ts';
+import { FieldIds } from '../memo/fields.ts';
+import { ModelCalls } from '../memo/model-calls.ts';
+import { PermutedProtocol } from '../reduction/symmetry/permuted-protocol.ts';
+import { ProtocolSymmetry } from '../reduction/symmetry/protocol-symmetry.ts';
+import { permutationsOf } from '../reduction/symmetry/symmetry.ts';
+import { CoverageTargets } from '../steps/coverage-targets.ts';
+import { StepGuards } from '../steps/step-guards.ts';
+import { StepLabels } from '../steps/step-labels.ts';
+import { FaultStates } from './fault-states.ts';
+import { HistorySlots } from './history-slots.ts';
+import { ProcessStates } from './process-states.ts';
+import { ProtocolValues } from './protocol-values.ts';
+import { Ticks } from './ticks.ts';
+
+export type ProtocolTables = ReturnType<typeof createTables>;
+
+export function createTables(
+  instance: ProtocolInstance,
+  configuration: EngineConfiguration,
+  symmetric: boolean,
+) {
+  const { environment, bounds, layout, properties, covers } = configuration;
+  const permutations = symmetric ? permutationsOf(symmetricClasses(instance)) : undefined;
+  const calls = new ModelCalls(
+    constantsOf(configuration),
+    allowanceFor('protocol', configuration.isPartial),
+  );
+  const values = new ProtocolValues(instance, environment);
+  const processStates = processStatesOf(instance, permutations !== undefined);
+  const history = new HistorySlots(instance, values.events, calls, layout);
+  const permuted = permutations && new PermutedProtocol(values, permutations, environment.network);
+  const faultStates = new FaultStates(instance, environment);
+  const inFlightBound = bounds.findIndex(({ measure }) => measure.type === 'in-flight');
+  return {
+    calls,
+    labels: new StepLabels(covers && new CoverageTargets(covers, properties.length)),
+    values,
+    processStates,
+    faultStates,
+    ticks: new Ticks(values, processStates, environment),
+    guards: new StepGuards(faultStates, inFlightBound),
+    fields: new FieldIds(values.locals),
+    history,
+    symmetry:
+      permuted && new ProtocolSymmetry(values, processStates, faultStates, history, permuted),
+  };
+}
+
+/** The interner of process states for each process. The symmetric processes of a role share one. */
+function processStatesOf(
+  { processes }: ProtocolInstance,
+  symmetric: boolean,
+): readonly ProcessStates[] {
+  const shared = new Map<string, ProcessStates>();
+  return processes.map((process) => {
+    const states = shared.get(process.roleName) ?? new ProcessStates();
+    if (symmetric && process.symmetric) shared.set(process.roleName, states);
+    return states;
+  });
+}
