@@ -8,7 +8,7 @@ import type {
 import type { Server } from './servers/server.ts';
 import type { TaskFault } from './tasks/settings.ts';
 import type { TaskStatusOf } from './tasks/status.ts';
-import type { PropertyData } from './tasks/values/snapshot.ts';
+import type { PropertyData } from './tasks/values/property-data.ts';
 
 /**
  * The client that a task receives for a fake: the methods of the fake and of its parts (nested objects with methods), each of which returns

@@ -1,7 +1,8 @@
+import { addCount, getOrCreate } from '../../language/collections.ts';
 import { userFrames } from '../../language/findings/stack.ts';
-import { blockedMessage } from '../runtime/real-operations.ts';
-import { abortSearch, currentRuntime, runAsChecker } from '../runtime/runtime.ts';
+import { currentRuntime, rejectUse, runAsChecker } from '../runtime/runtime.ts';
 import { shared } from '../runtime/shared.ts';
+import { prototypeChain } from '../tasks/values/members.ts';
 
 // `freshModules` makes a new copy of each class in every replay, while a fake holds instances of the spec's copy or of an earlier one. In the
 // real program all of these are one class, so `instanceof` must treat them as one.
@@ -31,11 +32,9 @@ export class FreshClasses {
     const counts = new Map<string, number>();
     return (candidate, name) => {
       if (!isClass(candidate)) return;
-      const index = counts.get(name) ?? 0;
-      counts.set(name, index + 1);
-      const sameName = this.#byName.get(name) ?? [];
+      const index = addCount(counts, name) - 1;
+      const sameName = getOrCreate(this.#byName, name, () => []);
       sameName[index] ??= { bundle: this, name };
-      this.#byName.set(name, sameName);
       declarations.set(candidate, sameName[index]);
       if ([ordinaryInstanceOf, Error[Symbol.hasInstance]].includes(candidate[Symbol.hasInstance]))
         Reflect.defineProperty(candidate, Symbol.hasInstance, {
@@ -54,13 +53,9 @@ export class FreshClasses {
     const file = other === undefined ? runAsChecker(() => fileOf(type)) : undefined;
     if (file !== undefined && !this.#hasFile(file)) return false;
     if (file !== undefined && this.#byName.get(name)?.length === 1) return true;
-    return abortSearch(
-      runAsChecker(() =>
-        blockedMessage(
-          `instanceof ${name} on an instance of a class of the same name from outside freshModules`,
-          "Share one copy of the class by passing its module to freshModules, as in { './errors.ts': errors }.",
-        ),
-      ),
+    return rejectUse(
+      `instanceof ${name} on an instance of a class of the same name from outside freshModules`,
+      "Share one copy of the class by passing its module to freshModules, as in { './errors.ts': errors }.",
     );
   }
 }
@@ -78,16 +73,8 @@ function hasInstance(this: Class, value: unknown): boolean {
   const declaration = declarations.get(this);
   if (declaration === undefined || currentRuntime() === undefined || Object(value) !== value)
     return false;
-  for (
-    let prototype = Object.getPrototypeOf(value);
-    prototype !== null;
-    prototype = Object.getPrototypeOf(prototype)
-  )
-    if (
-      isClass(prototype.constructor) &&
-      declaration.bundle.isCopy(prototype.constructor, declaration)
-    )
-      return true;
+  for (const { constructor } of prototypeChain(Object.getPrototypeOf(value)))
+    if (isClass(constructor) && declaration.bundle.isCopy(constructor, declaration)) return true;
   return false;
 }
 

@@ -37,12 +37,8 @@ export function freshModules<Exports>(url: URL, instead: Modules = {}): Exports 
   validateArguments('freshModules', FRESH_MODULES, { url, instead });
   const names = Object.keys(instead);
   const key = [url.href, ...names].join('\n');
-  const instantiate =
-    compiledBundles.get(key) ??
-    compiledBundles.set(
-      key,
-      abortOnModelError(() => runAsChecker(() => compileBundle(url, names))),
-    );
+  const compile = () => abortOnModelError(() => runAsChecker(() => compileBundle(url, names)));
+  const instantiate = compiledBundles.get(key) ?? compiledBundles.set(key, compile());
   // The caller gives the type of the module.
   return instantiate(instead) as Exports;
 }
@@ -89,11 +85,8 @@ function compileBundle(url: URL, names: readonly string[]): Instantiate {
   const { moduleContexts } = load('../../loading/modules/module-context.cjs');
   const { resolve } = builtIn('node:path');
   const path = builtIn('node:url').fileURLToPath(url.href);
-  const { code, map, files } = build(
-    load.resolve('../../loading/modules/fresh-bundle.mjs'),
-    path,
-    names,
-  );
+  const bundler = load.resolve('../../loading/modules/fresh-bundle.mjs');
+  const { code, map, files } = build(bundler, path, names);
   const filename = `${path} (fresh modules ${++count})`;
   const run = builtIn('node:vm').compileFunction(code, PARAMETERS, { filename });
   useSourceMapOf(filename, locatorOf(map));

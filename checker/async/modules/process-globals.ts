@@ -11,10 +11,7 @@ const { names, values } = shared('holds.processGlobals', () => ({
   values: new WeakMap<object, Map<PropertyKey, unknown>>(),
 }));
 
-function ownValues(): Map<PropertyKey, unknown> {
-  const owner = currentRuntime()?.host ?? globalThis;
-  return getOrCreate(values, owner, () => new Map());
-}
+const ownValues = () => getOrCreate(values, currentRuntime()?.host ?? globalThis, () => new Map());
 
 /** The accessor is on the real global object, so that the bare name of the variable works, too. */
 function declare(name: PropertyKey): void {

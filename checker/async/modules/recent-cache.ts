@@ -1,15 +1,12 @@
+const GENERATION_SIZE = 1 << 16;
+
 /**
  * A cache of bounded size for replays and bundles. It approximates LRU with two generations, and drops the older one when the younger is
  * full.
  */
 export class RecentCache<Value> {
-  readonly #generationSize: number;
   #young = new Map<string, Value>();
   #old = new Map<string, Value>();
-
-  constructor(generationSize = 1 << 16) {
-    this.#generationSize = generationSize;
-  }
 
   get(key: string): Value | undefined {
     const young = this.#young.get(key);
@@ -20,7 +17,7 @@ export class RecentCache<Value> {
 
   /** Stores a value and returns it. */
   set(key: string, value: Value): Value {
-    if (this.#young.size >= this.#generationSize) {
+    if (this.#young.size >= GENERATION_SIZE) {
       this.#old = this.#young;
       this.#young = new Map();
     }

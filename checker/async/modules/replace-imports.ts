@@ -99,12 +99,9 @@ function methodFor(object: object, name: string, original: unknown): PropertyDes
   return { value, writable: true };
 }
 
-function fieldFor(
-  object: object,
-  name: string,
-  { get, set, value }: PropertyDescriptor,
-): PropertyDescriptor {
-  let original: unknown = value;
+function fieldFor(object: object, name: string, field: PropertyDescriptor): PropertyDescriptor {
+  const { get, set } = field;
+  let original: unknown = field.value;
   const getter = function (this: unknown): unknown {
     const client = replacementOf(object);
     if (client !== undefined) return Reflect.get(client, name);
@@ -113,9 +110,9 @@ function fieldFor(
   replacements.add(getter);
   return {
     get: getter,
-    set(this: unknown, args: unknown) {
-      if (set) Reflect.apply(set, this, [args]);
-      else original = args;
+    set(this: unknown, value: unknown) {
+      if (set) Reflect.apply(set, this, [value]);
+      else original = value;
     },
   };
 }

@@ -5,7 +5,7 @@
 
 import { type Patch, type Patches, replaceIn, wrapMethod } from './patch.ts';
 import { blockedMessage } from './real-operations.ts';
-import { abortSearch, noteRealOperation, runAsChecker } from './runtime.ts';
+import { noteRealOperation, rejectUse, runAsChecker } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
 /** Replaces the functions that reach files, the network, other processes and the console. */
@@ -51,18 +51,16 @@ function silence(object: object, name: string, stub: Patch): void {
 
 /** Rejects `fetch`, except in re-executed code, whose requests go to the scheduler. */
 export function replaceFetch(): void {
-  wrapMethod(globalThis, 'fetch', (runtime, { args, original }) => {
-    const { live } = runtime;
-    if (live === undefined) return blockedFunction('fetch', REPLACE_FETCH)(runtime);
+  wrapMethod(globalThis, 'fetch', ({ live }, { args, original }) => {
+    if (live === undefined) return rejectUse('fetch', REPLACE_FETCH);
     return (async () => live.fetch(Reflect.construct(Request, args), original))();
   });
 }
 
 /** Replaces a function that the code may not use. */
-const blockedFunction =
-  (description: string, remedy?: string): Patch =>
-  () =>
-    abortSearch(runAsChecker(() => blockedMessage(description, remedy)));
+function blockedFunction(description: string): Patch {
+  return () => rejectUse(description);
+}
 
 /** Synchronous reads give the same result each time, and Node.js loads modules with them. */
 const SYNC_READS = /^(read|l?stat|fstat|exists|access|realpath|open|close)\w*Sync$/;
@@ -78,10 +76,10 @@ const blockModule = (module: object, moduleName: string): Patches =>
   );
 
 /** Loggers write to the descriptors 1 and 2. */
-const writeSync: Patch = (runtime, descriptor, data) =>
+const writeSync: Patch = (_, descriptor, data) =>
   descriptor === 1 || descriptor === 2
     ? Buffer.byteLength(String(data))
-    : blockedFunction('fs.writeSync')(runtime);
+    : rejectUse('fs.writeSync');
 
 const writeNothing: Patch = (_, ...args) => {
   const callback = args.at(-1);

@@ -6,8 +6,7 @@
 import type { EventEmitter } from 'node:events';
 import { callerLocation } from '../../language/findings/stack.ts';
 import { replaceIn, wrapMethod } from './patch.ts';
-import { blockedMessage } from './real-operations.ts';
-import { abortSearch, type Runtime, runAsChecker } from './runtime.ts';
+import { type Runtime, rejectUse } from './runtime.ts';
 import { builtIn, shared } from './shared.ts';
 
 const events = shared('holds.processEvents', () => ({
@@ -86,10 +85,7 @@ function emit(runtime: Runtime, event: unknown, ...args: readonly unknown[]): bo
 /** A listener that logs an error and exits lets the process die of that error. */
 function exit(runtime: Runtime): never {
   const handled = events.handling.get(runtime);
-  if (handled === undefined)
-    abortSearch(
-      runAsChecker(() => blockedMessage('process.exit', 'Return or throw an error instead.')),
-    );
+  if (handled === undefined) rejectUse('process.exit', 'Return or throw an error instead.');
   runtime.uncaught(handled.error);
   throw handled.error;
 }

@@ -16,10 +16,9 @@ import {
 } from './async-resources.ts';
 import { HOLDS, liveRuntime, runAs } from './live-context.ts';
 import { withDrainablePromises } from './microtasks.ts';
+import { blockedMessage } from './real-operations.ts';
 import { shared } from './shared.ts';
 import type { VirtualHost } from './virtual-host.ts';
-
-export { shared };
 
 /** The ambient environment of user code: timers, the clock, random numbers, and the imported objects that fakes replace. */
 export interface Runtime {
@@ -116,6 +115,11 @@ export function abortSearch(message: string): never {
   if (current.runtime) current.fatalError = error;
   else liveRuntime<Runtime>()?.live?.abortSearch(error);
   throw error;
+}
+
+/** Ends the search because the running code uses something that Holds cannot control. */
+export function rejectUse(description: string, remedy?: string): never {
+  return abortSearch(runAsChecker(() => blockedMessage(description, remedy)));
 }
 
 /** Runs a part of the checker that the code has called. A ModelError there ends the search. */

@@ -1,7 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 import { wrapMethod } from './patch.ts';
-import { blockedMessage } from './real-operations.ts';
-import { abortSearch, runAsChecker } from './runtime.ts';
+import { abortSearch, rejectUse, runAsChecker } from './runtime.ts';
 import { builtIn } from './shared.ts';
 
 // Makes `crypto.subtle` usable in the code under test. Web Crypto works in the thread pool, but Holds runs code synchronously and cannot
@@ -53,10 +52,7 @@ export function replaceWebCrypto(): void {
   for (const [method, algorithmIndex] of Object.entries(METHODS))
     wrapMethod(crypto.subtle, method, (_, { args }) => {
       const operation = `${method} ${Object(args[algorithmIndex]).name ?? args[algorithmIndex]}`;
-      if (RANDOMISED.test(operation))
-        abortSearch(
-          runAsChecker(() => blockedMessage(`crypto.subtle with ${operation}`, RANDOM_REMEDY)),
-        );
+      if (RANDOMISED.test(operation)) rejectUse(`crypto.subtle with ${operation}`, RANDOM_REMEDY);
       return resultOf(method, args);
     });
 }

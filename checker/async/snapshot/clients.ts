@@ -8,7 +8,7 @@ import type { ReplacedImports } from '../modules/replace-imports.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 import { IMPLICIT_MEMBERS } from '../tasks/client-findings.ts';
 import { driverOf, type SendRequest } from '../tasks/driver.ts';
-import { memberAt } from '../tasks/values/members.ts';
+import { memberAt, prototypeChain } from '../tasks/values/members.ts';
 import type { Fake } from './fakes/fake.ts';
 import { withGenerators } from './fakes/generators.ts';
 import type { CallFake, Connect } from './replay/process-replay.ts';
@@ -62,13 +62,8 @@ function connectedClient(fake: Fake, callFake: CallFake, isReplacing: boolean): 
       const sendToPart = connect(part, (method, args) => send(`${field}.${method}`, args));
       return [field, clientOf(part, infoOf(`${name}.${field}`, part), names, sendToPart)];
     });
-    return clientOf(
-      instance,
-      infoOf(name, instance),
-      methods,
-      send,
-      Object.fromEntries(partClients),
-    );
+    const nested = Object.fromEntries(partClients);
+    return clientOf(instance, infoOf(name, instance), methods, send, nested);
   }
   return clientWith(connect(instance, (method, args) => callFake(name, method, args)));
 }
@@ -113,8 +108,8 @@ function guardFields(fake: object, { label, onMissing }: ClientInfo, members: ob
 }
 
 function isGetter(object: object, name: string): boolean {
-  for (let holder = object; holder !== null; holder = Object.getPrototypeOf(holder)) {
-    const descriptor = Reflect.getOwnPropertyDescriptor(holder, name);
+  for (const owner of prototypeChain(object)) {
+    const descriptor = Reflect.getOwnPropertyDescriptor(owner, name);
     if (descriptor !== undefined) return descriptor.get !== undefined;
   }
   return false;

@@ -43,9 +43,7 @@ export class ConnectionReset extends Error {
 
 /** Classifies an error that a task or a request has thrown to its caller. */
 export function classifyFailure(error: unknown, source: ErrorSource | undefined): Failure {
-  const isReset = [error, Object(error).cause].some(
-    (candidate) => candidate instanceof ConnectionReset,
-  );
+  const isReset = [error, Object(error).cause].some((cause) => cause instanceof ConnectionReset);
   if (source?.isFault || isReset) return { kind: 'fault', error, source };
   const { name, code, matcherResult } = Object(error);
   if (name === 'AssertionError' || code === 'ERR_ASSERTION' || matcherResult !== undefined)

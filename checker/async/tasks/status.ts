@@ -72,13 +72,10 @@ export function liveStatus(
 }
 
 /** The results that stay visible after a crash, because the task's callers have seen them. */
-export const visibleResults = ({
-  '': taskStatus,
-  ...calls
-}: CallStatuses): Pick<TaskStatus, 'result'> => ({
-  ...calls,
-  ...resultOf(taskStatus),
-});
+export function visibleResults(statuses: CallStatuses): Pick<TaskStatus, 'result'> {
+  const { '': task, ...calls } = statuses;
+  return { ...calls, ...resultOf(task) };
+}
 
 const resultOf = (status: TaskStatus | undefined): Pick<TaskStatus, 'result'> =>
   status?.result === undefined ? {} : { result: status.result };

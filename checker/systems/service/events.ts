@@ -68,12 +68,8 @@ export function createEventHandler(
     if ('restarts' in event) return processSteps.restart(from, 0);
     if ('receives' in event) {
       const message = parseMessage(event.receives);
-      return processSteps.receive(
-        from,
-        { from: processSteps.idOf(event.from), to, message },
-        undefined,
-        0,
-      );
+      const envelope = { from: processSteps.idOf(event.from), to, message };
+      return processSteps.receive(from, envelope, undefined, 0);
     }
     const { act, input } = event;
     const timers = Object.hasOwn(actions, act) ? from.timers : { ...from.timers, [act]: 0 };

@@ -200,12 +200,8 @@ class FakeExecution {
     const { kind, wait } = first;
     const due = events[0]!.time + first.due;
     const keepAlive = this.runtime.firstTimer((item) => item.hasRef && item.kind !== 'interval');
-    const timer = {
-      wait,
-      due,
-      isInterval: kind === 'interval',
-      outlivesTasks: keepAlive !== undefined,
-    };
+    const isInterval = kind === 'interval';
+    const timer = { wait, due, isInterval, outlivesTasks: keepAlive !== undefined };
     return { state: { snapshot: state.snapshot, events, timer }, data };
   }
 }

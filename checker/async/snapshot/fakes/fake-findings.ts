@@ -31,10 +31,8 @@ export function fakeFindings(
   ]);
 }
 
-function dateFindings(
-  { name, recentDates, hasReadDate }: Fake,
-  readsClock: boolean,
-): readonly Finding[] {
+function dateFindings(fake: Fake, readsClock: boolean): readonly Finding[] {
+  const { name, recentDates, hasReadDate } = fake;
   const [date] = readsClock || hasReadDate ? recentDates : [];
   if (date === undefined) return [];
   return [
@@ -61,12 +59,9 @@ export function bypassFindings(
     ...direct,
     ...[...new Set(direct.map(({ value }) => value))].flatMap(variablesOf),
   ];
-  const reachable = variables.map(({ name, value }) => ({
-    name,
-    parts: reachableValues(value, true),
-  }));
+  const reachable = variables.map(({ value }) => reachableValues(value, true));
   return [...fakes].flatMap(([name, { instance }]): readonly Finding[] => {
-    const variable = reachable.find(({ parts }) => parts.includes(instance));
+    const variable = variables.find((_, index) => reachable[index]!.includes(instance));
     if (variable === undefined) return [];
     return [
       {

@@ -66,7 +66,7 @@ export class Fake {
   #hasReadDate = false;
 
   /** @param others the objects of the other fakes, each with the name of its fake */
-  constructor(name: string, instance: object, others: ReadonlyMap<object, string> = new Map()) {
+  constructor(name: string, instance: object, others: ReadonlyMap<object, string>) {
     this.name = name;
     this.instance = instance;
     this.field = `${HIDDEN_FIELD} ${name}`;
@@ -84,10 +84,7 @@ export class Fake {
     const tree = atVirtualTime(instance, JSON.parse(this.#data.original));
     const snapshot = JSON.stringify(tree);
     this.recentDates = snapshot === this.#data.original ? recentDatesIn(tree, name) : [];
-    this.initial = {
-      [name]: this.#data.dataFrom(tree),
-      [this.field]: { snapshot },
-    };
+    this.initial = { [name]: this.#data.dataFrom(tree), [this.field]: { snapshot } };
   }
 
   /** The classes in the arguments and results of its methods. */
@@ -112,26 +109,18 @@ export class Fake {
   /** Whether a method has returned objects that the fake also holds. The built-in fakes rely on their results being copied. */
   sharesResult(method: string): boolean {
     const [part = ''] = method.split('.');
-    if (
-      driverOf(this.instance) ??
-      (part in this.parts && driverOf(Reflect.get(this.instance, part)))
-    )
-      return false;
-    return this.#data.sharingCalls.has(`${this.name}.${method}`);
+    const isBuiltIn =
+      driverOf(this.instance) ?? (part in this.parts && driverOf(Reflect.get(this.instance, part)));
+    return !isBuiltIn && this.#data.sharingCalls.has(`${this.name}.${method}`);
   }
 
   /** Calls a method; `waiting` is set if the call has already begun to sleep. Returns undefined if the call is blocked. */
-  after(
-    state: Fields,
-    { method, given: args, waiting }: Call,
-    context: CallContext,
-  ): CallEffect | undefined {
-    const run = (fields: Fields, age?: number) =>
-      this.#execute(
-        this.stateIn(fields),
-        { method, given: args, ...(age !== undefined && { age }) },
-        context,
-      );
+  after(state: Fields, call: Call, context: CallContext): CallEffect | undefined {
+    const { method, given: args, waiting } = call;
+    const run = (fields: Fields, age?: number) => {
+      const event = { method, given: args, ...(age !== undefined && { age }) };
+      return this.#execute(this.stateIn(fields), event, context);
+    };
     return effectOfCall(waiting, {
       run: (age) => run(state, age),
       runInInitialState: () => run(this.initial),

@@ -2,7 +2,7 @@
 
 import { LATENCY } from '../../tasks/time.ts';
 import type { Fields } from '../../tasks/values/property-data.ts';
-import type { CallOutcome, FakeRequest, Waiting } from '../replay/event-log.ts';
+import type { CallOutcome, Waiting } from '../replay/event-log.ts';
 import type { FakeEventResult } from './fake-state.ts';
 
 /** The effect of a call on the state, and its outcome. */
@@ -36,7 +36,7 @@ interface CallRunner {
  * @returns undefined if the call is blocked
  */
 export function effectOfCall(
-  waiting: FakeRequest['waiting'],
+  waiting: Waiting | undefined,
   runner: CallRunner,
 ): CallEffect | undefined {
   if (waiting?.until !== undefined && runner.time() < waiting.until) return undefined;
@@ -56,17 +56,15 @@ export function effectOfCall(
 }
 
 /** A poll that watches the clock never ends while the clock stands still. One that counts fails, and sleeps less in the initial state. */
-function isPollWithDeadline(
-  { outcome, next, sleeps, hasReadDate }: FakeEventResult,
-  runner: CallRunner,
-): boolean {
+function isPollWithDeadline(result: FakeEventResult, runner: CallRunner): boolean {
+  const { outcome, next, sleeps, hasReadDate } = result;
   if (outcome === undefined) return sleeps > 0 && hasReadDate;
   const hasFailed = next === undefined && ('threw' in outcome || !outcome.returned);
   return hasFailed && sleeps >= MIN_POLLS && runner.runInInitialState().sleeps < sleeps;
 }
 
 /** A poll first notes when it began, and gives up once it has waited long enough. */
-function effectOfPoll(waiting: FakeRequest['waiting'], runner: CallRunner): CallEffect | undefined {
+function effectOfPoll(waiting: Waiting | undefined, runner: CallRunner): CallEffect | undefined {
   const age = waiting ? runner.time() - waiting.since : 0;
   const { outcome, next, slept } = runner.run(age);
   // A poll that would succeed later is simply blocked until then.

@@ -47,10 +47,8 @@ function changesEffects(process: Process, live: LiveProcess): boolean {
     const [request, delayedRequest] = [snapshot.requests.get(id), requests.get(id)];
     if (effect === undefined || request === undefined || request.waiting) return false;
     if (!snapshot.hasReadDate && !fakes.get(request.of)?.hasReadDate) return false;
-    const [now, then] = [
-      effectOf(live, id, request),
-      delayedRequest && effectOf(delayed(live), id, delayedRequest),
-    ];
+    const now = effectOf(live, id, request);
+    const then = delayedRequest && effectOf(delayed(live), id, delayedRequest);
     return (
       now?.isRead !== then?.isRead ||
       formatWithoutTimestamps(now?.outcome) !== formatWithoutTimestamps(then?.outcome)
@@ -61,14 +59,11 @@ function changesEffects(process: Process, live: LiveProcess): boolean {
 /** Whether the code would take another branch if its next event came later, as after a deadline. */
 function changesControlFlow(process: Process, live: LiveProcess): boolean {
   if (!process.readsClock) return false;
-  const ready = live.ready.filter(({ isQueued }) => !isQueued);
-  return [...withoutPreemption(ready, live.snapshot.current)].some(({ event }) => {
+  return [...withoutPreemption(live)].some(({ event }) => {
     const { snapshot } = process.after(live, event);
     if (!snapshot.hasReadDate || !snapshot.hasReadClock) return false;
-    return (
-      describeControlFlow(snapshot) !==
-      describeControlFlow(process.after(delayed(live), event).snapshot)
-    );
+    const later = process.after(delayed(live), event).snapshot;
+    return describeControlFlow(snapshot) !== describeControlFlow(later);
   });
 }
 

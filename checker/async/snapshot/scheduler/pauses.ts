@@ -49,11 +49,8 @@ function lateStarts(
   return pauseLengths(processes, state, STALL).map((length) => {
     const time = state[HIDDEN_FIELD].time + length;
     const words = () => `starts ${pauseText(length)} late`;
-    return withShared(
-      state,
-      { words, changes: { [process.name]: startedTask({ ...progress, began: time }) } },
-      { time },
-    );
+    const changes = { [process.name]: startedTask({ ...progress, began: time }) };
+    return withShared(state, { words, changes }, { time });
   });
 }
 

@@ -9,7 +9,7 @@ import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import { type Failure, isViolation } from '../../tasks/failures.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
-import type { Fields } from '../../tasks/values/snapshot.ts';
+import type { Fields } from '../../tasks/values/property-data.ts';
 import type { Fake } from '../fakes/fake.ts';
 import { type EventLog, type ProcessSnapshot, START, type TaskEvent } from '../replay/event-log.ts';
 import type { Replayer } from '../replay/replayer.ts';
@@ -22,6 +22,8 @@ import { type Progress, startedTask, type TaskState, taskAfter } from './task-st
 
 /** More pending requests than this are rejected, unless the bound `maxSteps` allows for them. */
 const MAX_PENDING = 100;
+
+type Replayed = Pick<LiveProcess, 'progress' | 'snapshot'>;
 
 /** A task or a server, and the steps that it can take in each state. */
 export class Process {
@@ -57,7 +59,7 @@ export class Process {
   taskIn = (state: State): TaskState => state[this.name] as TaskState;
 
   /** The event log and what it leads to; undefined if the process has finished, has crashed or has not begun. */
-  replayedIn(state: State): Pick<LiveProcess, 'progress' | 'snapshot'> | undefined {
+  replayedIn(state: State): Replayed | undefined {
     const progress = this.taskIn(state)[HIDDEN_FIELD];
     if (progress === undefined || !('events' in progress)) return undefined;
     return { progress, snapshot: this.#code.after(progress) };
@@ -76,9 +78,9 @@ export class Process {
       throw new ModelError(
         `${name} has ${snapshot.requests.size} requests pending at once, which have too many interleavings to explore. Check the code with a small input: two or three parallel requests show the same races.`,
       );
-    const { life = 0 } = progress;
-    const ready = readyEvents({ name, incarnation: life, fakes, state, time }, progress, snapshot);
-    return { name, incarnation: life, fakes, state, time, progress, snapshot, ready };
+    const incarnation = progress.life ?? 0;
+    const ready = readyEvents({ name, incarnation, fakes, state, time }, progress, snapshot);
+    return { name, incarnation, fakes, state, time, progress, snapshot, ready };
   }
 
   /** The steps of its code. If no process can continue, time passes until one can. */
@@ -99,14 +101,11 @@ export class Process {
   }
 
   #stepsOf(live: LiveProcess): readonly TaskStep[] {
-    const { state, progress, snapshot, ready } = live;
+    const { state, progress, ready } = live;
     const { maxSteps, preemptions: bound } = this.#settings;
     if (progress.events.length >= maxSteps) return [prunedStep(state, 'maxSteps')];
     const spent = Math.max(progress.preemptions ?? 0, forfeitedBy(live, bound));
-    const free = withoutPreemption(
-      ready.filter(({ isQueued }) => !isQueued),
-      snapshot.current,
-    );
+    const free = withoutPreemption(live);
     let isPruned = false;
     const steps = ready.flatMap((event) => {
       const preemptions = spent + (free.has(event) || event.isQueued ? 0 : 1);
@@ -149,11 +148,7 @@ export class Process {
    * The process after an event. `life` counts its restarts, `began` is its start time, and `earlier` has its results before a crash. The
    * log records the time only if the code reads the clock.
    */
-  after(
-    live: LiveProcess,
-    event: TaskEvent,
-    preemptions = 0,
-  ): Pick<LiveProcess, 'progress' | 'snapshot'> {
+  after(live: LiveProcess, event: TaskEvent, preemptions = 0): Replayed {
     const { events, life, began, earlier, usesClock } = live.progress;
     const delayed =
       live.progress.delayed?.filter((candidate) => candidate.event[0] !== event[0]) ?? [];

@@ -7,7 +7,7 @@ import { readyTimers } from '../../runtime/virtual-timers.ts';
 import { driverOf } from '../../tasks/driver.ts';
 import { inCall } from '../../tasks/step-text.ts';
 import { memberAt } from '../../tasks/values/members.ts';
-import type { Fields } from '../../tasks/values/snapshot.ts';
+import type { Fields } from '../../tasks/values/property-data.ts';
 import type { Fake } from '../fakes/fake.ts';
 import {
   type FakeRequest,
@@ -19,16 +19,14 @@ import type { State, TaskStep } from './state.ts';
 import { progressText, requestText, responseText } from './step-text.ts';
 import type { Progress } from './task-state.ts';
 
-/** An event that a process can receive next. */
-export interface EventCandidate {
+type PendingRequest = readonly [id: number, request: FakeRequest];
+
+/** An event that a process can receive now: a call begins, a timer fires, a request takes effect, or a delayed response arrives. */
+export interface ReadyEvent {
   /** The server request to which it belongs. */
   readonly call: string;
   /** Lower for events that have waited longer. */
   readonly age: number;
-}
-
-/** An event that a process can receive now: a call begins, a timer fires, a request takes effect, or a delayed response arrives. */
-export interface ReadyEvent extends EventCandidate {
   readonly event: TaskEvent;
   readonly words: () => string;
   /** For a request: the new data of the fake that it changes. */
@@ -59,11 +57,8 @@ export interface LiveProcess extends Caller {
 }
 
 /** The effect that a request would have now; undefined if it has to wait. */
-export function effectOf(
-  { name, incarnation, fakes, state, time }: Caller,
-  id: number,
-  request: FakeRequest,
-) {
+export function effectOf(caller: Caller, id: number, request: FakeRequest) {
+  const { name, incarnation, fakes, state, time } = caller;
   const context = { caller: name, id: `${incarnation} ${id}`, now: () => START + time() };
   return fakes.get(request.of)?.after(state, request, context);
 }
@@ -76,7 +71,7 @@ export function readyEvents(
   const { requests, timers, calls, ended, died } = snapshot;
   // Code that ends before it waits for anything takes one step, so that traces show its result.
   if (events.length === 0 && (ended.size > 0 || died !== undefined)) {
-    const words = () => ['starts', ...progressText(snapshot, undefined)].join(', ');
+    const words = () => ['starts', ...progressText(snapshot)].join(', ');
     return [{ call: '', age: 0, event: [''], words }];
   }
   const unprocessed = [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
@@ -110,7 +105,7 @@ export function readyEvents(
 }
 
 /** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
-function connectionIn({ fakes }: Pick<Caller, 'fakes'>, { of, method }: FakeRequest) {
+function connectionIn({ fakes }: Caller, { of, method }: FakeRequest) {
   const path = method.split('.').slice(0, -1);
   return driverOf(memberAt(fakes.get(of)?.instance, path))?.keepsOrder
     ? [of, ...path].join('.')
@@ -118,13 +113,11 @@ function connectionIn({ fakes }: Pick<Caller, 'fakes'>, { of, method }: FakeRequ
 }
 
 /** How many requests can overtake each other. Those on one connection count as one. */
-export const parallelismOf = (
-  caller: Pick<Caller, 'fakes'>,
-  requests: ProcessSnapshot['requests'],
-): number =>
-  requests.size < 2
-    ? requests.size
-    : new Set(Array.from(requests, ([id, request]) => connectionIn(caller, request) ?? id)).size;
+export function parallelismOf(live: LiveProcess): number {
+  const { requests } = live.snapshot;
+  if (requests.size < 2) return requests.size;
+  return new Set(Array.from(requests, ([id, request]) => connectionIn(live, request) ?? id)).size;
+}
 
 /**
  * The requests that can take effect. On a connection only the oldest can, but a blocked one holds back no others, because real code gives
@@ -133,17 +126,16 @@ export const parallelismOf = (
  */
 function eventsInOrder(
   caller: Caller,
-  pending: readonly (readonly [id: number, request: FakeRequest])[],
+  pending: readonly PendingRequest[],
   busyConnections: readonly (string | undefined)[],
 ): readonly ReadyEvent[] {
   const usedConnections = new Set<string | undefined>();
   return pending.flatMap(([id, request]) => {
     const connection = connectionIn(caller, request);
     if (connection !== undefined && usedConnections.has(connection)) return [];
-    const [events = [], ...others] = variantsOf(
-      caller.fakes.get(request.of)?.instance,
-      request,
-    ).map((variant) => requestEvents(caller, id, variant));
+    const [events = [], ...others] = variantsOf(caller, request).map((choice) =>
+      requestEvents(caller, id, choice),
+    );
     if (events.length > 0) usedConnections.add(connection);
     const isQueued = connection !== undefined && busyConnections.includes(connection);
     if (!isQueued && others.length === 0) return events;
@@ -166,10 +158,7 @@ function requestEvents(caller: Caller, id: number, request: FakeRequest): readon
  * The synchronous calls that must wait for an earlier one to the same fake. A call is taken to be synchronous, as to a logger or a cache,
  * if the method returns no promise and the code waits for none.
  */
-export function heldBackCalls<Entry extends readonly [id: number, request: FakeRequest]>(
-  caller: Caller,
-  requests: readonly Entry[],
-): readonly Entry[] {
+export function heldBackCalls(caller: Caller, requests: readonly PendingRequest[]) {
   const calls = requests.filter(
     ([id, request]) => request.isIgnored && effectOf(caller, id, request)?.returnsPromise === false,
   );
@@ -179,7 +168,8 @@ export function heldBackCalls<Entry extends readonly [id: number, request: FakeR
 }
 
 /** The request itself, followed by those that select the other behaviours of its fake. */
-function variantsOf(fake: object | undefined, request: FakeRequest): readonly FakeRequest[] {
+function variantsOf({ fakes }: Caller, request: FakeRequest): readonly FakeRequest[] {
+  const fake = fakes.get(request.of)?.instance;
   const alternatives = driverOf(fake)?.alternatives?.(request.method, request.given) ?? [];
   return [request, ...alternatives.map((args) => ({ ...request, given: args }))];
 }

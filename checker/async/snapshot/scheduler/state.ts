@@ -5,7 +5,7 @@
 
 import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import type { TaskBound, TaskFault } from '../../tasks/settings.ts';
-import type { Fields } from '../../tasks/values/snapshot.ts';
+import type { Fields } from '../../tasks/values/property-data.ts';
 import type { FakeRequest } from '../replay/event-log.ts';
 
 /** A request that has timed out for its task, but may still take effect. */
@@ -54,9 +54,7 @@ export function withShared(state: State, step: TaskStep, change: Partial<SharedS
 }
 
 /** A step that a bound prunes. The search counts it, but does not continue there. */
-export const prunedStep = (state: State, beyond: TaskBound): TaskStep =>
-  withShared(
-    state,
-    { words: () => `more than the bound ${beyond} allows`, changes: {} },
-    { beyond },
-  );
+export function prunedStep(state: State, beyond: TaskBound): TaskStep {
+  const words = () => `more than the bound ${beyond} allows`;
+  return withShared(state, { words, changes: {} }, { beyond });
+}

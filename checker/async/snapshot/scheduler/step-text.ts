@@ -15,10 +15,8 @@ const MAX_ARGUMENT_LENGTH = 70;
 export function requestText({ of, method, given: rawArgs }: FakeRequest): string {
   const { name, args } = originalCall(of, method, rawArgs);
   const last = args.findLastIndex((arg) => arg !== undefined);
-  return `${name}(${args
-    .slice(0, last + 1)
-    .map((arg) => clip(formatValue(arg), MAX_ARGUMENT_LENGTH))
-    .join(', ')})`;
+  const texts = args.slice(0, last + 1).map((arg) => clip(formatValue(arg), MAX_ARGUMENT_LENGTH));
+  return `${name}(${texts.join(', ')})`;
 }
 
 /** @param isRead whether the request changed nothing, in which case even `undefined` is shown */
@@ -35,10 +33,7 @@ export function responseText(outcome: CallOutcome, isRead: boolean): string {
  * Describes what the code did after an event, apart from its requests (`exposed` has a server's fields, `died` an uncaught error): `returns
  * 'booked'`, `throws Error('taken')`, `size 0 → 1`.
  */
-export function progressText(
-  now: Pick<ProcessSnapshot, 'ended' | 'exposed' | 'died' | 'current'>,
-  before: Pick<ProcessSnapshot, 'ended' | 'exposed'> | undefined,
-): readonly string[] {
+export function progressText(now: ProcessSnapshot, before?: ProcessSnapshot): readonly string[] {
   const ended = [...now.ended].filter(([call]) => !before?.ended.has(call));
   const { exposed = {}, died } = now;
   const old = before?.exposed ?? exposed;

@@ -30,10 +30,9 @@ export function unexploredIn(
     live.progress.events.length >= maxSteps &&
     (timers.size > 0 || live.ready.length > 0) &&
     processes.some((other) => other.taskIn(state).at === 'running');
-  const boundReduction = forfeitedBy(live, preemptions);
-  const timerWarnings = lateTimerFindings(task, timers, () => state[HIDDEN_FIELD].time, [
-    ...requests.values(),
-  ]);
+  const reduction = forfeitedBy(live, preemptions);
+  const time = () => state[HIDDEN_FIELD].time;
+  const timerWarnings = lateTimerFindings(task, timers, time, [...requests.values()]);
   const hasLateTimer =
     pause === 0 && timerWarnings.length > 0 && processes.some((other) => hasRequest(other, state));
   const needsDelay =
@@ -42,9 +41,7 @@ export function unexploredIn(
     ...(needsDelay ? [clockStandsStill(task)] : []),
     ...heldBackCalls(live, [...requests]).map(([, { of: fakeName }]) => synchronousCalls(fakeName)),
     ...(exceedsBound ? [taskCutOff(task, settings)] : []),
-    ...(boundReduction > 0
-      ? [manyRequests(task, requests.size, preemptions - boundReduction)]
-      : []),
+    ...(reduction > 0 ? [manyRequests(task, requests.size, preemptions - reduction)] : []),
     ...(hasLateTimer ? timerWarnings : []),
   ];
 }

@@ -53,12 +53,8 @@ export class ClassTable {
     if (global !== undefined) return global;
     const replay = currentRuntime() ?? this;
     const argumentsByKey = this.#byReplay.get(replay) ?? new Map<string, Identity>();
-    const key =
-      this.#keys.get(identity) ??
-      this.#keyLike(
-        identity,
-        (candidate) => (argumentsByKey.get(candidate) ?? identity) === identity,
-      );
+    const canShare = (key: string) => (argumentsByKey.get(key) ?? identity) === identity;
+    const key = this.#keys.get(identity) ?? this.#keyLike(identity, canShare);
     if (!this.#byKey.has(key)) this.#assign(key, identity);
     this.#byReplay.set(replay, argumentsByKey.set(key, identity));
     if (typeof identity === 'symbol') return key;

@@ -1,16 +1,18 @@
 // Reflection on the members of fakes and of the objects that they replace.
 import { kindOf } from './built-in-objects.ts';
 
+/** An object, followed by its prototypes. */
+export function* prototypeChain(object: object | null): Generator<object> {
+  for (let next = object; next !== null; next = Object.getPrototypeOf(next)) yield next;
+}
+
 /** The own and inherited members of an object, nearest first, without constructors and the members of `Object.prototype`. */
 export function* membersOf(object: object): Generator<readonly [string, PropertyDescriptor]> {
-  for (
-    let holder = object;
-    holder !== Object.prototype && holder !== null;
-    holder = Object.getPrototypeOf(holder)
-  )
-    yield* Object.entries(Object.getOwnPropertyDescriptors(holder)).filter(
-      ([name]) => name !== 'constructor',
-    );
+  for (const owner of prototypeChain(object)) {
+    if (owner === Object.prototype) return;
+    const members = Object.entries(Object.getOwnPropertyDescriptors(owner));
+    yield* members.filter(([name]) => name !== 'constructor');
+  }
 }
 
 /** The methods of an object, including inherited ones. */

@@ -50,10 +50,8 @@ export function rebuild(
     // Contents that cannot be filled in later are primitives, so they take no numbers.
     const object = kind?.create(kind.fill ? [] : (tree.contents ?? []).map(valueFrom)) ?? {};
     if (tree.class === undefined) return object;
-    return Object.setPrototypeOf(
-      object,
-      tree.class === null ? null : Object(classes.get(tree.class)),
-    );
+    const prototype = tree.class === null ? null : Object(classes.get(tree.class));
+    return Object.setPrototypeOf(object, prototype);
   }
 
   function define(object: object, [name, tree, attributes]: TreeProperty): void {

@@ -4,6 +4,7 @@ import { currentInspector } from '../../../language/inspector.ts';
 import { runAsChecker } from '../../runtime/runtime.ts';
 import { KINDS, type KindName, keysOf } from './built-in-objects.ts';
 import type { ClassTable } from './class-table.ts';
+import { prototypeChain } from './members.ts';
 
 /**
  * Tests whether an instance survives a snapshot, once for each class. A copy has the same prototype, contents and properties by construction,
@@ -55,13 +56,9 @@ const isComplete = (original: object, prototype: object): boolean =>
 /** The getters that an object inherits, by name. */
 export function gettersOf(object: object): ReadonlyMap<string, () => unknown> {
   const getters = new Map<string, () => unknown>();
-  let holder: object | null = Object.getPrototypeOf(object);
-  for (
-    ;
-    holder !== null && Object.getPrototypeOf(holder) !== null;
-    holder = Object.getPrototypeOf(holder)
-  )
-    for (const [name, { get }] of Object.entries(Object.getOwnPropertyDescriptors(holder)))
+  // The chain starts with the object itself, and ends with `Object.prototype`.
+  for (const prototype of [...prototypeChain(object)].slice(1, -1))
+    for (const [name, { get }] of Object.entries(Object.getOwnPropertyDescriptors(prototype)))
       if (get !== undefined && !getters.has(name)) getters.set(name, get);
   return getters;
 }

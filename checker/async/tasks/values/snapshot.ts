@@ -13,8 +13,6 @@ import { rebuild } from './rebuild.ts';
 import { gettersOf, lossInCopy } from './round-trip.ts';
 import { flaws, isLeaf, type Tree } from './tree.ts';
 
-export type { Fields, PropertyData } from './property-data.ts';
-
 const JSON_FIELD = `${HIDDEN_FIELD} snapshot`;
 const KEY_FIELD = `${HIDDEN_FIELD} key`;
 

@@ -121,9 +121,7 @@ export class FakeDatabase {
 
   /** A transaction begins with its first statement, when PostgreSQL takes the snapshot. */
   #transactionOf(session: TransactionSession): Transaction {
-    const existing = this.#open.find(
-      (other) => transactionName(other) === transactionName(session),
-    );
+    const existing = this.#find(transactionName(session));
     if (existing !== undefined) return existing;
     const hasSnapshot = session.isolation !== null && session.isolation !== 'ReadCommitted';
     const tables = Object.entries(this.#tables).map(([name, table]) => {
@@ -156,15 +154,13 @@ export class FakeDatabase {
       (inner, other) => () => this.#statementOn(other, tx).run(inner),
       () => statement.run(() => Reflect.apply(Reflect.get(table, method), table, args), method),
     );
-    const before = Object.values(tx.tables).map(
-      (tableAccess) => [tableAccess, tableAccess.writes] as const,
-    );
+    const before = Object.values(tx.tables).map((access) => [access, access.writes] as const);
     try {
       const result = await run();
       noteRead();
       return result;
     } catch (error) {
-      for (const [tableAccess, writes] of before) tableAccess.writes = writes;
+      for (const [access, writes] of before) access.writes = writes;
       const { code } = Object(error);
       // A statement that finds no row has read, too.
       if (code === 'P2025') noteRead();
@@ -176,6 +172,10 @@ export class FakeDatabase {
     }
   }
 
+  #find(name: string | null | undefined): Transaction | undefined {
+    return this.#open.find((other) => transactionName(other) === name);
+  }
+
   #statementOn(name: string, tx: Transaction): Statement {
     const others = this.#open
       .filter((other) => other !== tx && !other.isAborted)
@@ -184,11 +184,10 @@ export class FakeDatabase {
   }
 
   #isDeadlocked(tx: Transaction): boolean {
-    let member: Transaction | undefined = tx;
+    let waiter: Transaction | undefined = tx;
     for (const _ of this.#open) {
-      const holder: string | null | undefined = member?.waitsFor;
-      member = this.#open.find((other) => transactionName(other) === holder);
-      if (member === tx) return true;
+      waiter = this.#find(waiter?.waitsFor);
+      if (waiter === tx) return true;
     }
     return false;
   }

@@ -18,9 +18,7 @@ export function scan<Row extends object>(heap: Heap<Row>): readonly Row[] {
   const order: readonly number[] | undefined = Reflect.get(heap, SCAN_ORDER);
   if (order === undefined) return heap.rows;
   // A subclass may have added or removed rows directly.
-  return [...new Set([...order, ...heap.rows.keys()])].flatMap(
-    (position) => heap.rows[position] ?? [],
-  );
+  return [...new Set([...order, ...heap.rows.keys()])].flatMap((index) => heap.rows[index] ?? []);
 }
 
 /** @param scanned the same rows in the order of a scan */
@@ -32,11 +30,8 @@ export function store<Row extends object>(
   const indices = new Map(rows.map((row, position) => [row, position]));
   const order = scanned.map((row) => indices.get(row));
   heap.rows = rows;
-  setHidden(
-    heap,
-    SCAN_ORDER,
-    order.every((index, position) => index === position) ? undefined : order,
-  );
+  const isInOrder = order.every((index, position) => index === position);
+  setHidden(heap, SCAN_ORDER, isInOrder ? undefined : order);
 }
 
 export const uniqueKeysOf = ({ unique = [] }: Heap): UniqueKeys => [

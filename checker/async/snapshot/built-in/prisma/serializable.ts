@@ -9,6 +9,7 @@ import { type Heap, uniqueKeysOf } from './heap.ts';
 import type { ReadWriteSets, TableAccess, Transaction } from './transaction.ts';
 
 type Heaps = Readonly<Record<string, Heap>>;
+type ByTable = ReadWriteSets['rows'];
 
 /** The footprint (read and write sets) that a transaction would leave if it committed now. */
 export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps): ReadWriteSets {
@@ -22,11 +23,7 @@ export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps):
   return { reads, rows, hasStaleRead, hasOverlapped: overlapping.length > 0 };
 }
 
-const conflicts = (
-  reads: ReadWriteSets['reads'],
-  rows: ReadWriteSets['rows'],
-  heaps: Heaps,
-): boolean =>
+const conflicts = (reads: ByTable, rows: ByTable, heaps: Heaps): boolean =>
   Object.entries(reads).some(([name, filters]) =>
     filters.some((where) => rows[name]?.some(compileFilter(where, uniqueKeysOf(heaps[name]!)))),
   );

@@ -19,6 +19,9 @@ import {
 } from './transaction.ts';
 import { columnOf, copyOf, sqlValue, toJsonb } from './values.ts';
 
+/** The other open transactions, with their accesses to the statement's table. */
+type OtherTransactions = readonly (readonly [Transaction, TableAccess])[];
+
 /** Thrown to interrupt a statement that has to wait. It runs again when the holder of the lock has ended. */
 export class LockWait {
   readonly holder: Transaction;
@@ -43,7 +46,7 @@ export class Statement implements Observer {
   duplicate: object | undefined;
   readonly #table: Heap;
   readonly #access: TableAccess;
-  readonly #others: readonly (readonly [Transaction, TableAccess])[];
+  readonly #others: OtherTransactions;
   readonly #committed: readonly Version[];
   readonly #visible: readonly Version[];
   /** The version from which each row descends; undefined for a new row. */
@@ -53,12 +56,7 @@ export class Statement implements Observer {
   #keepsCandidates = false;
   #wait: LockWait | undefined;
 
-  /** @param others the other open transactions, with their accesses to this table */
-  constructor(
-    table: Heap,
-    access: TableAccess,
-    others: readonly (readonly [Transaction, TableAccess])[],
-  ) {
+  constructor(table: Heap, access: TableAccess, others: OtherTransactions) {
     this.#table = table;
     this.#access = access;
     this.#others = others;
@@ -107,9 +105,7 @@ export class Statement implements Observer {
     // A snapshot is the same after a wait, and its rows are locked in order until one turns out to be stale.
     const stale = versions.findIndex((version) => version !== undefined && isStale(version));
     const first =
-      stale < 0
-        ? candidates
-        : versions.slice(0, stale).flatMap((candidate) => candidate?.slot ?? []);
+      stale < 0 ? candidates : versions.slice(0, stale).flatMap((version) => version?.slot ?? []);
     for (const slot of first) this.#lockSlot(slot);
     if (stale >= 0) throw writeConflict();
     const locked = new Set<Slot | null>([null, ...candidates]);
@@ -124,8 +120,8 @@ export class Statement implements Observer {
   /** A unique index holds the latest rows, whatever the snapshot, and also those that are not committed yet. */
   checkUnique(key: readonly string[], row: object, others: Iterable<object>): void {
     const collides = (other: object | null) => other !== null && collide(key, row, other);
-    const conflict = overlay(this.#committed, this.#writesIn(others)).find((candidate) =>
-      collides(candidate.row),
+    const conflict = overlay(this.#committed, this.#writesIn(others)).find((version) =>
+      collides(version.row),
     );
     const conflictSlot = conflict && !conflict.isOwn ? conflict.slot : undefined;
     const [writer] =

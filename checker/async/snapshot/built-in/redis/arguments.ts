@@ -98,12 +98,7 @@ function rejectSetOption(name: string): never {
   );
 }
 
-interface SetOptions {
-  readonly condition: string | undefined;
-  readonly lifetime: number | undefined;
-}
-
-export function parseSetOptions(options: readonly string[]): SetOptions {
+export function parseSetOptions(options: readonly string[]) {
   const tokens = options.map((option) => option.toUpperCase());
   let condition: string | undefined;
   let expiry: readonly [text: string, unit: 'EX' | 'PX'] | undefined;

@@ -1,7 +1,7 @@
 /** The client side of `FakeRedis`, which runs inside a task and imitates ioredis: ordered commands, callbacks, and `multi` queues. */
 
 import { abortSearch } from '../../../runtime/runtime.ts';
-import type { FakeDriver, SendRequest } from '../../../tasks/driver.ts';
+import type { FakeDriver } from '../../../tasks/driver.ts';
 import { isCommand } from './arguments.ts';
 
 export type QueuedCommands = readonly (readonly [name: string, ...args: unknown[]])[];
@@ -70,10 +70,7 @@ export function createMulti<Redis extends { exec(commands: QueuedCommands): Prom
   return multi;
 }
 
-function withCallback<Reply extends ReturnType<SendRequest>>(
-  reply: Reply,
-  callback: unknown,
-): Reply {
+function withCallback<Reply extends PromiseLike<unknown>>(reply: Reply, callback: unknown): Reply {
   if (typeof callback === 'function')
     reply.then(
       (result) => void callback(null, result),
@@ -88,10 +85,8 @@ export const REDIS_DRIVER: FakeDriver = {
     ({ send }) =>
     (method, args) => {
       const last = args.at(-1);
-      return withCallback(
-        send(method, typeof last === 'function' ? args.slice(0, -1) : args),
-        last,
-      );
+      const reply = send(method, typeof last === 'function' ? args.slice(0, -1) : args);
+      return withCallback(reply, last);
     },
   takesCallback: isCommand,
   keepsOrder: true,
