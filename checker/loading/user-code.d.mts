@@ -21,7 +21,7 @@ export interface Guard {
   readonly location: SourceLocation;
   /** The name of the enclosing function. */
   readonly name: string | undefined;
-  /** The probes of the functions from whose arguments the guard is computed. */
+  /** The probes of the functions from whose arguments the condition is computed. */
   readonly inputs: readonly number[];
   /** Whether the branch tests nothing. In a property it then gives a fixed verdict, or describes a violation. */
   readonly isVerdict: boolean;

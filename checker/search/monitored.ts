@@ -1,6 +1,6 @@
 /**
- * Makes an unhandled failure of an async task a violation, unless a property of the spec expects it. A model of async code has a monitor,
- * whose probes (predicates) mark the states in which a task has failed; this file searches for those states along with the properties.
+ * Makes an unhandled failure of an async task a violation, unless a property of the spec expects it. The model's run-time monitor supplies
+ * predicates that detect such failures, and this file checks them along with the properties.
  */
 
 import { type Finding, findingKey } from '../language/findings/finding.ts';
@@ -24,9 +24,9 @@ export interface MonitorResult {
   readonly findings: readonly Finding[];
   /** The keys of the findings of other searches that this one disproves. */
   readonly refuted?: readonly string[];
-  /** Whether the search has reached a state that the monitor marks. */
+  /** Whether the search has reached a state in which a task has failed. */
   readonly isMarked: boolean;
-  /** For the audit: a witness of each probe that has marked no state. */
+  /** For the audit: a witness for each predicate of the monitor that was never true. */
   readonly unreached?: readonly Property<Subject>[];
 }
 
@@ -36,7 +36,7 @@ type MonitoredExploration = readonly [Exploration, MonitorResult];
 const LOOKAHEAD = 10_000;
 
 /**
- * Explores a model together with its monitor, if it has one. The first state that the monitor marks stops the search. If the spec has
+ * Explores a model together with its monitor, if it has one. The first failure of a task stops the search. If the spec has
  * properties, a later state may show that one of them expects the failure, so the search is then repeated with a lookahead.
  * @param declared the properties of the spec, which come first in the configuration
  */
@@ -73,7 +73,7 @@ export async function exploreMonitored(
   return result.isMarked || first[1].violations.length === 0 ? [exploration, result] : first;
 }
 
-/** @param stopsSearch whether a state that the monitor marks stops the search */
+/** @param stopsSearch whether the failure of a task stops the search */
 async function exploreOnce(
   engine: Engine,
   configuration: Configuration,
@@ -141,11 +141,11 @@ function withObserver(action: SystemAction, monitor: Monitor): SystemAction {
   return { ...action, act: thenObserve(act), ...(choices && { choices: thenObserve(choices) }) };
 }
 
-/** A probe is searched for as an invariant if it should stop the search, and otherwise as a witness. */
+/** A predicate of the monitor is checked as an invariant if it should stop the search, and otherwise as a witness. */
 const toProperty = (probe: (state: never) => boolean, stopsSearch: boolean): Property<Subject> => ({
   kind: stopsSearch ? 'invariant' : 'reachable',
   name: NO_TASK_FAILURE,
-  // The engine passes states of the probe's own model.
+  // The engine passes states of the monitor's own model.
   predicate: {
     type: 'state',
     holds: (state) => probe(state as never) !== stopsSearch,

@@ -1,5 +1,5 @@
 /**
- * `holds replay` for code that runs against real servers or live fakes. Its traces have no states to compare, so the saved schedule (the order of the steps) is run
+ * `holds replay` for code that runs against real servers or live fakes. Its traces have no states to compare, so the saved schedule is run
  * again.
  */
 

@@ -8,7 +8,7 @@ import { type CommandRequest, REQUESTS } from './request.ts';
 
 /**
  * Parses a command and its arguments.
- * @param npmOptions the options that npm consumed, see `optionsTakenByNpm`
+ * @param npmOptions the options that npm consumed, see `optionsConsumedByNpm`
  * @throws UsageError in one line, with the most similar valid choice if there is one
  */
 export function parseCommandLine(

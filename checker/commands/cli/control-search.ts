@@ -1,4 +1,5 @@
-// A variant is a deliberate bug that must violate a property. These checks detect a variant whose violation has another cause.
+// A variant is a deliberate bug that must violate a property. As in a control experiment, these checks detect a variant whose violation has
+// another cause.
 
 import { supports } from '../../language/model/capabilities.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';

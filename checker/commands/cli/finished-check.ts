@@ -98,7 +98,7 @@ export function formatReport(
   });
 }
 
-/** Formats traces. The reason of a single counterexample follows the verdict, so that the violation is announced once. */
+/** Formats traces. The reason of a single counterexample follows the verdict, so that the violation is stated once. */
 function formatTraces(
   traces: readonly Trace[],
   options: { readonly isWhole: boolean },
@@ -165,7 +165,7 @@ export async function finishCheck(
     originalFails: await interruptible(io, (signal) =>
       originalAlsoFails(spec, initial, request, context, signal),
     ),
-    // With --for, the larger and the guided searches follow anyway.
+    // With --for, the larger and the guided searches follow automatically.
     guidedOptions:
       request.time === undefined && supports(spec.model, 'strategies')
         ? guidedSearchAdvice(initial.result, request)

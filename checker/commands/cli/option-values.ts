@@ -160,7 +160,7 @@ function parseRange(part: string): { readonly size: number; values(): readonly s
   return { size: end - start, values: () => range(start, end).map(String) };
 }
 
-/** One part of the work, numbered from 1, so that several machines can share it. */
+/** One of several shares of the work, numbered from 1, so that it can be spread over machines. */
 export interface Shard {
   readonly part: number;
   readonly of: number;

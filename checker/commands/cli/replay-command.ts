@@ -20,8 +20,7 @@ import { specNamed } from './load-specs.ts';
 import { interruptible } from './search-scopes.ts';
 
 /**
- * `holds replay`: replays a saved trace with the reference semantics, or runs its schedule (a recorded interleaving),
- * and reports whether the current model confirms
+ * `holds replay`: replays a saved trace with the reference semantics, or runs its schedule, and reports whether the current model confirms
  * it.
  */
 export async function runReplay(file: string, specs: readonly Spec[], io: Io): Promise<ExitCode> {

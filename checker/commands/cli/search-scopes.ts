@@ -76,7 +76,7 @@ export async function searchScopes(
       }),
       onProgress: (progress) => display.show(progress),
     };
-    // Guided search consists of independent searches (rounds), which can run in parallel.
+    // The rounds of a guided search are independent, so they can run in parallel.
     const hasRounds =
       options.strategy === 'guided' &&
       supports(configuration, 'strategies') &&

@@ -40,6 +40,6 @@ export interface Io {
   bundle(modules: readonly string[]): Promise<Bundle>;
   /** Serves pages to browsers on this machine until the program ends. Returns the address. */
   serve(respond: Respond, port?: number): Promise<string>;
-  /** The options that npm took because they do not follow `--`, see `optionsTakenByNpm`. */
+  /** The options that npm consumed because they do not follow `--`, see `optionsConsumedByNpm`. */
   readonly takenByNpm: readonly string[];
 }

@@ -27,8 +27,8 @@ const RENEWAL_INTERVAL = 5000;
 /** How often a search on disk is submitted again after `MAX_ATTEMPTS` workers have died in it. */
 const MAX_RESUBMISSIONS = 20;
 
-/** The lifetimes of keys in Redis after the last renewal, in seconds. A command whose `run` key has expired counts as ended. */
-const EXPIRY = { run: 30, program: 3600, response: 600 };
+/** The lifetimes of keys in Redis after the last renewal, in seconds. A command whose key has expired counts as ended. */
+const EXPIRY = { command: 30, program: 3600, response: 600 };
 
 /**
  * The maximum number of events in Redis. Each response is in one, and they never expire; a command that has missed one fetches the response
@@ -75,7 +75,7 @@ export class Submission {
    * Connects to the queue on a Redis server.
    * @param script the program of this command, which the workers run
    * @param warn receives a line if the server may lose searches
-   * @param identity equal for a command and its repetition after a kill, which then gets the responses of the first; random by default
+   * @param resumeKey equal for a command and its repetition after a kill, which then gets the responses of the first; random by default
    * @throws UsageError in one line if there is no such queue
    */
   static async connect(
@@ -235,7 +235,7 @@ export class Submission {
   /** Renews the keys of this command, and submits again the searches that a restarted server has lost. */
   async #renew(): Promise<void> {
     const { redis } = this.#server;
-    await redis.set(commandKey(this.#commandId), '', 'EX', EXPIRY.run);
+    await redis.set(commandKey(this.#commandId), '', 'EX', EXPIRY.command);
     const program = programKey(this.#program);
     if ((await redis.expire(program, EXPIRY.program)) === 0)
       await redis.set(program, this.#script, 'EX', EXPIRY.program);

@@ -102,7 +102,7 @@ export async function readCommittedTrace(spec: string, variant: string, files: F
 /**
  * The counterexample files that no check writes any more: of removed or renamed variants, and of `--show`. Only files that Holds has
  * written are returned: traces whose content matches their path, and their diagrams.
- * @param known `all`: whether there are no other specs, so that the files of unknown specs are returned, too; `holding`: the names of the
+ * @param known `hasAllSpecs`: whether there are no other specs, so that the files of unknown specs are returned, too; `passing`: the names of the
  * specs that hold. The others need the diagrams of their violated properties
  */
 export async function findObsoleteFiles(

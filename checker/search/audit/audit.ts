@@ -24,10 +24,7 @@ import {
 } from './audited-graph.ts';
 import { auditCoveringSearch } from './covering-walks.ts';
 
-/**
- * The audit's budget: a fixed amount of work (an estimate of time), plus some for each transition of the search. It never depends on the
- * clock.
- */
+/** The audit's budget, in estimated cost: a fixed amount, plus some for each transition of the search. It never depends on the clock. */
 const BASE_WORK = 300_000;
 const WORK_PER_TRANSITION = 0.1;
 const WORK_PER_COVERING_TRANSITION = 3;
@@ -121,7 +118,7 @@ function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
 function walkRandomly(graph: AuditedGraph, budget: number, length: number): void {
   const random = randomNumbers(1);
   const canContinue = () => graph.work < budget && graph.missed === undefined;
-  // A random walk through known states does no work, so the number of walks is limited too.
+  // A random walk through known states costs nothing, so the number of walks is limited too.
   for (let walks = 0; walks < budget / WORK_OF_TRANSITION && canContinue(); walks++) {
     let choices: readonly AuditNode[] = graph.initial;
     for (let step = 0; step < length && choices.length > 0 && canContinue(); step++) {

@@ -14,10 +14,7 @@ import type { StateJson } from '../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../semantics/transition-system.ts';
 import { executionTo, type ModelExecution, type SearchTreeNode } from '../trace/execution.ts';
 
-/**
- * The cost (work) of a transition, which the audit's budget limits, is this plus the length of its target's canonical key, which predicts
- * its time well.
- */
+/** The estimated cost of a transition is this plus the length of the next state's canonical key, which predicts its time well. */
 export const WORK_OF_TRANSITION = 200;
 
 export interface AuditNode extends SearchTreeNode {
@@ -91,7 +88,9 @@ export class AuditedGraph {
     return true;
   }
 
-  /** Checks the transitions of a state and their targets. Returns undefined if the work exceeds `limit` before all are checked. */
+  /**
+   * Checks the transitions of a state and the states that they reach. Returns undefined if the cost exceeds `limit` before all are checked.
+   */
   expand(from: AuditNode, limit: number): readonly AuditNode[] | undefined {
     if (from.next !== undefined) return from.next;
     const successors = this.catchFailure(from, () => this.#system.successors(from.state));

@@ -10,8 +10,8 @@ import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
 
 /**
  * Audits a covering search, which over-approximates all contents of an unbounded network. The reference semantics has infinitely many
- * states there, so this takes seeded random walks, and checks that the search covered each combination of local states and history. The
- * budget limits `work`, an estimate of time.
+ * states there, so this takes seeded random walks, and checks that some covering state subsumes each combination of local states and
+ * history.
  * @returns the number of distinct states that were checked
  */
 export function auditCoveringSearch(

@@ -1,4 +1,7 @@
-/** `check --from` searches onward from the end of a saved trace, the prefix. This file joins the prefix and the engine's results for the properties (its decisions). */
+/**
+ * `check --from` searches onward from the end of a saved trace, the prefix. This file joins the prefix and the engine's results for the
+ * properties.
+ */
 
 import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';

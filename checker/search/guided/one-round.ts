@@ -1,4 +1,4 @@
-/** Guided search looks for deep bugs in a series of independent, bounded searches, called rounds. This file runs one of them. */
+/** Runs one round of a guided search, which looks for deep bugs in a series of independent, bounded searches. */
 
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';

@@ -1,6 +1,6 @@
 /**
- * `--strategy guided` looks for bugs that are too deep for breadth-first search. It runs the independent, bounded searches (rounds) of
- * `schedule.ts`.
+ * `--strategy guided` looks for bugs that are too deep for breadth-first search. This file runs the bounded searches of `portfolio.ts`, one
+ * in each round.
  */
 
 import { sumOf } from '../../language/collections.ts';

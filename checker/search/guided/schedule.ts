@@ -1,5 +1,5 @@
 /**
- * The fixed sequence of independent searches (rounds) that make up `--strategy guided`: breadth-first searches, random walks, and heuristic
+ * The fixed portfolio of searches that `--strategy guided` runs in successive rounds: breadth-first searches, random walks, and heuristic
  * searches that expand the rarest states first.
  */
 

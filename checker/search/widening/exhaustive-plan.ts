@@ -13,7 +13,7 @@ import {
 
 /** Everything on which the choice of the next exhaustive search depends. */
 export interface ExhaustiveSearches {
-  /** The settings that may be raised by one (an increment): bounds, and numbers of processes (of kind `size`). */
+  /** The bounds and process counts that may be incremented. */
   readonly raisable: readonly RaisableSetting[];
   /** The results of the scopes, all complete. */
   readonly scopes: readonly ExhaustiveSummary[];
@@ -28,7 +28,7 @@ export interface ExhaustiveSearches {
 /** A larger search that is not complete. */
 interface OpenSearch {
   readonly parameters: ParameterValues;
-  /** The number of increments that lead to it from a scope. */
+  /** The number of increments from a scope to these parameters. */
   readonly distance: number;
   /** Whether the last increment added a process. */
   readonly addsProcess: boolean;
@@ -172,7 +172,7 @@ const incrementsOf = (
   raisable: readonly RaisableSetting[],
 ): readonly Pick<OpenSearch, 'parameters' | 'addsProcess'>[] =>
   raisable.flatMap((setting) => {
-    const addsProcess = setting.kind === 'size';
+    const addsProcess = setting.kind === 'process count';
     const parameters = increment(base.parameters, setting);
     return parameters === undefined || (!addsProcess && prunesNothing(base, setting.name))
       ? []

@@ -26,7 +26,7 @@ export interface SettingExtent {
   readonly isAll: boolean;
 }
 
-/** How far each setting was raised above each scope. Bounds and numbers of processes (of kind `size`) are raisable. */
+/** How far each setting was raised above each scope. */
 export const searchedExtents = (
   state: ExhaustiveSearches,
 ): readonly (readonly SettingExtent[])[] => {
@@ -76,7 +76,7 @@ const boundsAbove = (
   Object.fromEntries(
     raisable.flatMap(({ name, kind }) => {
       const value = parameters[name];
-      return kind === 'size' || value === undefined || value === scope.parameters[name]
+      return kind === 'process count' || value === undefined || value === scope.parameters[name]
         ? []
         : [[name, value]];
     }),

@@ -1,6 +1,5 @@
 /**
- * The guided part of `check --for`. It decides which configuration (target) gets the next round (one bounded search) of guided search, and tracks the progress
- * for `--keep`.
+ * The guided part of `check --for`. It decides which settings get the next round of guided search, and tracks the progress for `--keep`.
  */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
@@ -10,13 +9,15 @@ import type { GuidedTarget } from './guided-targets.ts';
 import type { PlannedOutcome, PlannedSearch } from './planned-search.ts';
 import { parametersKey } from './summaries.ts';
 
-/** The time for which guided search stays with one target, in seconds. A deep bug typically takes 10 to 30. */
+/** The time for which guided search stays with one configuration, in seconds. A deep bug typically takes 10 to 30. */
 const SLICE_SECONDS = 40;
 
 /** The time charged for a round that is still running, in seconds. */
 const TYPICAL_ROUND_SECONDS = 10;
 
-/** A target is abandoned when its first round has run out of memory this often. An earlier search's memory may not be free at once. */
+/**
+ * A configuration is abandoned when its first round has run out of memory this often. An earlier search's memory may not be free at once.
+ */
 const MEMORY_ATTEMPTS = 3;
 
 /** The guided search of one configuration so far, including that of earlier runs with the same `--keep` file. */
@@ -37,26 +38,26 @@ export interface GuidedProgress {
 
 type PlannedRound = PlannedSearch & Required<Pick<PlannedSearch, 'guided'>>;
 
-/** Distributes the rounds of guided search among the targets, and records their results. */
+/** Distributes the rounds of guided search among the configurations, and records their results. */
 export class GuidedPlan {
   readonly #targets: readonly GuidedTarget[];
   readonly #seed: number;
   readonly #isCovered: (parameters: ParameterValues) => boolean;
   readonly #progress: Map<string, GuidedProgress>;
   readonly #running = new Set<PlannedRound>();
-  /** The targets in which further rounds would be pointless. */
+  /** The configurations in which further rounds would be pointless. */
   readonly #abandoned = new Set<string>();
-  /** The targets in which an earlier run found a violation, until that round has been repeated. */
+  /** The configurations in which an earlier run found a violation, until that round has been repeated. */
   readonly #rechecks: Set<string>;
-  /** How often the first round of each target has run out of memory. */
+  /** How often the first round of each configuration has run out of memory. */
   readonly #failures = new Map<string, number>();
-  /** The combined result of the rounds that this run has made in each target. */
+  /** The combined result of the rounds that this run has made in each configuration. */
   readonly #results = new Map<string, CheckResult>();
   #seconds = 0;
 
   /**
    * @param saved the progress of earlier runs
-   * @param isCovered whether an exhaustive search has visited every state of a configuration
+   * @param isSubsumed whether an exhaustive search has visited every state of a configuration
    */
   constructor(
     targets: readonly GuidedTarget[],
@@ -98,14 +99,14 @@ export class GuidedPlan {
     return [...this.#progress.values()];
   }
 
-  /** The targets that were searched, except those that an exhaustive search has covered since. */
+  /** The configurations that were searched, except those that an exhaustive search has since subsumed. */
   get searched(): readonly (GuidedTarget & GuidedProgress)[] {
     return this.#targets
       .map((target) => ({ ...this.#progressOf(target), ...target }))
       .filter(({ rounds, parameters }) => rounds > 0 && !this.#isCovered(parameters));
   }
 
-  /** Chooses the next round, which then counts as running. Returns undefined if no target is left. */
+  /** Chooses the next round, which then counts as running. Returns undefined if no configuration is left. */
   start(seconds: number): PlannedRound | undefined {
     const recheck = this.#nextRecheck();
     const target =
@@ -151,7 +152,7 @@ export class GuidedPlan {
     });
   }
 
-  /** The combined result of this run's rounds in a target; undefined if none has had a result. */
+  /** The combined result of this run's rounds in a configuration; undefined if none has had a result. */
   resultIn({ parameters }: Pick<GuidedTarget, 'parameters'>): CheckResult | undefined {
     return this.#results.get(parametersKey(parameters));
   }
@@ -173,7 +174,7 @@ export class GuidedPlan {
     return this.#targets.find(({ parameters }) => this.#rechecks.has(parametersKey(parameters)));
   }
 
-  /** A target of rank n gets every nth slice that one of rank 1 gets. Ties go to the target with fewer slices. */
+  /** A configuration of rank n gets every nth time slice that one of rank 1 gets. Ties go to the one with fewer slices. */
   #compare(left: GuidedTarget, right: GuidedTarget): number {
     const slice = (target: GuidedTarget) =>
       1 + Math.floor(this.#progressOf(target).seconds / SLICE_SECONDS);

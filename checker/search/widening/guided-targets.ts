@@ -8,7 +8,7 @@ import { parametersKey } from './summaries.ts';
 
 /** A configuration for guided search. */
 export interface GuidedTarget extends SearchSettings {
-  /** From 1. The target's share of the time is inversely proportional to this. */
+  /** From 1. The configuration's share of the time is inversely proportional to this. */
   readonly rank: number;
 }
 
@@ -31,7 +31,7 @@ export const unfinishedTargets = (scopes: readonly SearchSettings[]): readonly G
 /**
  * Configurations well above the scopes, best first. A deep bug often needs several bounds raised together, so each scope gets all its
  * bounds raised by one, then by two, and then more processes as well.
- * @param raisable the bounds, and the numbers of processes (of kind `size`)
+ * @param settings the bounds and process counts that may be raised
  * @param isValid whether the spec's `assume` and the model accept some parameters
  */
 export function largerTargets(
@@ -40,7 +40,7 @@ export function largerTargets(
   isValid: IsValid,
 ): readonly GuidedTarget[] {
   const bounds = raisable.filter(({ kind }) => kind === 'bound');
-  const sizes = raisable.filter(({ kind }) => kind === 'size');
+  const sizes = raisable.filter(({ kind }) => kind === 'process count');
   const targets = orderByDiversity(scopes, bounds).flatMap((scope, index) => {
     const once = raiseTogether(scope.parameters, bounds, isValid);
     const twice = raiseTogether(once, bounds, isValid);

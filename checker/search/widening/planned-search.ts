@@ -33,7 +33,7 @@ export interface SearchSettings extends Pick<Selection, 'scope' | 'set'> {
   readonly parameters: ParameterValues;
 }
 
-/** A search with its time limit. It is breadth-first unless it names a round (one bounded search) of guided search. */
+/** A search with its time limit. It is breadth-first unless it names a round of guided search. */
 export interface PlannedSearch extends SearchSettings {
   readonly seconds: number;
   readonly guided?: { readonly seed: number; readonly round: number };

@@ -9,16 +9,16 @@ import { FAULTS } from '../../language/spec/faults.ts';
 import { type Spec, spreadName } from '../../language/spec/spec.ts';
 
 /**
- * A setting that may be raised above the scopes. Raising a `bound` only adds executions. A `size` is the number of processes of a role, and
- * raising it makes a different system, with other majorities for example. Fault budgets are assumptions of the protocol, so they stay.
+ * A setting that may be raised above the scopes. Raising a bound only adds executions, whereas more processes make a different system, with
+ * other majorities for example. Fault budgets are assumptions of the protocol, so they stay.
  */
 export interface RaisableSetting {
   readonly name: string;
-  readonly kind: 'bound' | 'size';
+  readonly kind: 'bound' | 'process count';
   readonly max: number;
 }
 
-/** The settings of a spec that may be raised, sizes first. @param scopes the parameters of its scopes */
+/** The settings of a spec that may be raised, process counts first. @param scopes the parameters of its scopes */
 export function raisableSettings(
   spec: Spec,
   scopes: readonly ParameterValues[],
@@ -29,7 +29,7 @@ export function raisableSettings(
     scopes.some((scope) => isSize(spec, name, scope)),
   );
   const kinds = [
-    ...sizes.map((name) => ({ name, kind: 'size' }) as const),
+    ...sizes.map((name) => ({ name, kind: 'process count' }) as const),
     ...bounds.map((name) => ({ name, kind: 'bound' }) as const),
   ];
   return kinds.flatMap((setting) => {

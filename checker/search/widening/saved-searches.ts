@@ -109,7 +109,7 @@ export class SavedSearches {
   }
 }
 
-/** The entries of another program that are still useful. Of its guided searches, these are only the rounds (single bounded searches) that found a violation. */
+/** The entries of another program that are still useful. Of its guided searches, these are only the rounds that found a violation. */
 const asOutdated = ({ searches, earlier, guided }: Entries): Entries => ({
   searches: [],
   earlier: [...earlier, ...searches],

@@ -41,7 +41,7 @@ const HEAD_START = { share: 0.1, seconds: 10 };
 /** A round of guided search is not started with less time than this, in seconds. */
 const MIN_SECONDS = 1;
 
-/** Divides a time budget between exhaustive searches and rounds (single bounded searches) of guided search, until one of them finds a violation. */
+/** Divides a time budget between exhaustive searches and rounds of guided search, until one of them finds a violation. */
 export class SearchScheduler {
   /** The reasons why the model cannot be checked with some settings. */
   readonly errors = new Set<string>();

@@ -55,8 +55,8 @@ export async function shrinkViolation(
   return smallest;
 }
 
-/** The lowest value to try: the fewest processes of any scope for a process count (`size`), or the default of another setting. */
+/** The lowest value to try: the fewest processes of any scope for a process count, or the default of another setting. */
 const minValue = (name: string, spec: Spec, { scopes, raisable }: ExhaustiveSearches): number =>
-  raisable.some((setting) => setting.name === name && setting.kind === 'size')
+  raisable.some((setting) => setting.name === name && setting.kind === 'process count')
     ? Math.min(...scopes.map(({ parameters }) => Number(parameters[name])))
     : Number(spec.parameters[name]?.default);

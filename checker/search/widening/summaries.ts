@@ -1,4 +1,4 @@
-/** Records which settings `check --for` has searched exhaustively, so that it does not search what a larger search has already covered. */
+/** Records which settings `check --for` has searched exhaustively, so that it skips any search that a larger one subsumes. */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { type RaisableSetting, subsumes } from './raisable.ts';
@@ -33,7 +33,7 @@ export class SummaryIndex {
 
   /**
    * @param all if several have the same parameters, the last one counts
-   * @param raisable the settings that may be raised: bounds, and numbers of processes (of kind `size`)
+   * @param settings those that may be raised
    */
   constructor(all: readonly ExhaustiveSummary[], raisable: readonly RaisableSetting[]) {
     this.#byKey = new Map(all.map((summary) => [parametersKey(summary.parameters), summary]));
@@ -63,7 +63,8 @@ export const isOverconstrained = (
 ): boolean =>
   summary.states < scope.states &&
   raisable.some(
-    ({ name, kind }) => kind === 'size' && summary.parameters[name] !== scope.parameters[name],
+    ({ name, kind }) =>
+      kind === 'process count' && summary.parameters[name] !== scope.parameters[name],
   );
 
 /** Whether one of the complete searches has visited every state of a configuration. A bound that pruned nothing might as well be infinite. */

@@ -44,7 +44,7 @@ export interface WideningResult {
   /** The reasons why the model cannot be checked with some settings. */
   readonly errors: readonly string[];
   readonly seconds: number;
-  /** The numbers of exhaustive searches and of rounds (single bounded searches) of guided search that earlier runs saved with `--keep`. */
+  /** The numbers of exhaustive searches and of guided rounds that earlier runs saved with `--keep`. */
   readonly resumed: { readonly searches: number; readonly rounds: number };
   /** Whether the saved searches were discarded, because the program has changed. */
   readonly isOutdated: boolean;

@@ -14,7 +14,7 @@ import {
 import type { ExhaustiveSummary } from '../../../checker/search/widening/summaries.ts';
 
 const raisable: readonly RaisableSetting[] = [
-  { name: 'servers', kind: 'size', max: 5 },
+  { name: 'servers', kind: 'process count', max: 5 },
   { name: 'term', kind: 'bound', max: 9 },
   { name: 'inFlight', kind: 'bound', max: 9 },
 ];
