@@ -34,7 +34,7 @@ export async function checkSpec(
   { hasTimeBudget, isParallel, ...options }: SpecCheckOptions,
   runSearch: SearchRunner = checkConfiguration,
 ): Promise<CheckReport> {
-  const { model, mutation, violates: target, search: declaredSearch = {} } = configurations[0]!;
+  const { model, mutation, violates: expected, search: declaredSearch = {} } = configurations[0]!;
   const { strategy = declaredSearch.strategy ?? 'bfs', seed = declaredSearch.seed ?? 1 } = options;
   const { keepGoing, signal } = options;
   const hasUserLimit = hasTimeBudget || options.limits.states !== undefined;
@@ -54,13 +54,13 @@ export async function checkSpec(
     });
   // The original model is searched in every scope. Without a shared limit, these searches do not depend on each other.
   const isUnlimited = limits.states === undefined && limits.seconds === undefined;
-  const startsAll = isParallel && isUnlimited && strategy !== 'guided' && target === undefined;
+  const startsAll = isParallel && isUnlimited && strategy !== 'guided' && expected === undefined;
   const jobs = startsAll ? startAll(configurations, search) : [];
   for (const [index, configuration] of configurations.entries()) {
     const result = await (jobs[index] ?? search(configuration));
     results.push(result);
     const isCutShort = !result.complete && result.outcome === 'inconclusive';
-    if (isCutShort || (!keepGoing && violates(result, target))) break;
+    if (isCutShort || (!keepGoing && violates(result, expected))) break;
   }
   const deadline = new Deadline(remainingLimits(limits, results).seconds, signal);
   const combined = await combineScopeResults(configurations, results, keepGoing, deadline);
@@ -68,7 +68,7 @@ export async function checkSpec(
   return {
     ...combined,
     kind: model.kind,
-    violates: target,
+    violates: expected,
     hasDeclaredSettings: configurations.every((scope) => scope.hasDeclaredSettings),
     limits,
     declaredLimit,

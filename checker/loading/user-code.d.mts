@@ -10,7 +10,7 @@ export interface Span extends SourceLocation {
 }
 
 /** The construct that decides whether a branch runs. */
-export interface Guard {
+export interface BranchCondition {
   /**
    * The branch needs a condition to be `true` or `false`, is a `case` of a switch, the body of a `loop` over a collection, a `callback`, or the
    * `rest` of a block after a statement that may exit.
@@ -24,7 +24,7 @@ export interface Guard {
   /** The probes of the functions from whose arguments the condition is computed. */
   readonly inputs: readonly number[];
   /** Whether the branch tests nothing. In a property it then gives a fixed verdict, or describes a violation. */
-  readonly isVerdict: boolean;
+  readonly testsNothing: boolean;
 }
 
 /** A coverage probe: a call that is inserted at the start of a function or a branch. */
@@ -35,13 +35,13 @@ export interface Probe {
   /** A `callback` is a function that is written as an argument of a call. */
   readonly kind: 'function' | 'callback' | 'branch';
   /** The id of the enclosing probe, or -1. */
-  readonly within: number;
+  readonly parent: number;
   /** The id of the last probe that must run before it, or -1. */
   readonly after: number;
   /** Undefined for code that the bundler generated. */
   span(): Span | undefined;
   /** Undefined if the code is not expected to run: it is a default, reports a failure, or is a function other than a callback. */
-  guard(): Guard | undefined;
+  condition(): BranchCondition | undefined;
 }
 
 /** The user's modules in the running bundle. They are parsed, and their source map is decoded, only when needed. */
@@ -53,5 +53,5 @@ export class UserCode {
   /** The lines of a file that have code. */
   linesWithCode(file: string): readonly number[];
   /** All probes of the modules that contain one of these ids, in ascending order. */
-  probesAround(ids: readonly number[]): readonly Probe[];
+  moduleProbes(ids: readonly number[]): readonly Probe[];
 }

@@ -25,7 +25,7 @@ export interface MonitorResult {
   /** The keys of the findings of other searches that this one disproves. */
   readonly refuted?: readonly string[];
   /** Whether the search has reached a state in which a task has failed. */
-  readonly isMarked: boolean;
+  readonly hasFailure: boolean;
   /** For the audit: a witness for each predicate of the monitor that was never true. */
   readonly unreached?: readonly Property<Subject>[];
 }
@@ -53,7 +53,7 @@ export async function exploreMonitored(
   if (options.disk !== undefined || options.keepGoing) return explore(false);
   const elapsed = startStopwatch();
   const first = await explore(true);
-  if (!first[1].isMarked) return first;
+  if (!first[1].hasFailure) return first;
   const { states = Infinity, seconds } = options.limits;
   const remainingLimits = () => ({
     ...options.limits,
@@ -70,7 +70,7 @@ export async function exploreMonitored(
     return [{ ...exploration, stopped: undefined }, result];
   if (isLookahead) return explore(false, remainingLimits());
   // A limit of the user may have ended the repetition before it came back to the failure.
-  return result.isMarked || first[1].violations.length === 0 ? [exploration, result] : first;
+  return result.hasFailure || first[1].violations.length === 0 ? [exploration, result] : first;
 }
 
 /** @param stopsSearch whether the failure of a task stops the search */
@@ -86,14 +86,17 @@ async function exploreOnce(
   if (!monitor)
     return [
       await engine.explore(configuration, options),
-      { violations: [], findings: [], isMarked: false },
+      { violations: [], findings: [], hasFailure: false },
     ];
-  const withProbes = {
+  const instrumented = {
     ...configuration,
     model: { ...model, actions: model.actions.map((action) => withObserver(action, monitor)) },
-    properties: [...properties, ...monitor.probes.map((probe) => toProperty(probe, stopsSearch))],
+    properties: [
+      ...properties,
+      ...monitor.probes.map((hasFailed) => toProperty(hasFailed, stopsSearch)),
+    ],
   };
-  const { decisions, ...statistics } = await engine.explore(withProbes, options);
+  const { decisions, ...statistics } = await engine.explore(instrumented, options);
   const { complete, restored, failure } = statistics;
   const found = declared.map(({ kind }, index) => ({
     kind,
@@ -121,9 +124,9 @@ async function exploreOnce(
     const refuted = monitor.refuted.map(findingKey);
     const unreached = monitor.probes
       .filter((_, index) => decisions[properties.length + index]?.kind === 'nothing')
-      .map((probe) => toProperty(probe, false));
-    const isMarked = paths.length > 0;
-    return { violations: violations.slice(0, 1), findings, refuted, isMarked, unreached };
+      .map((hasFailed) => toProperty(hasFailed, false));
+    const hasFailure = paths.length > 0;
+    return { violations: violations.slice(0, 1), findings, refuted, hasFailure, unreached };
   });
   return [{ ...statistics, decisions: decisions.slice(0, properties.length) }, result];
 }
@@ -142,13 +145,16 @@ function withObserver(action: SystemAction, monitor: Monitor): SystemAction {
 }
 
 /** A predicate of the monitor is checked as an invariant if it should stop the search, and otherwise as a witness. */
-const toProperty = (probe: (state: never) => boolean, stopsSearch: boolean): Property<Subject> => ({
+const toProperty = (
+  hasFailed: (state: never) => boolean,
+  stopsSearch: boolean,
+): Property<Subject> => ({
   kind: stopsSearch ? 'invariant' : 'reachable',
   name: NO_TASK_FAILURE,
   // The engine passes states of the monitor's own model.
   predicate: {
     type: 'state',
-    holds: (state) => probe(state as never) !== stopsSearch,
+    holds: (state) => hasFailed(state as never) !== stopsSearch,
     isBuiltIn: true,
   },
 });

@@ -42,7 +42,7 @@ export async function main(
   runSearch: SearchRunner = checkConfiguration,
 ): Promise<ExitCode> {
   try {
-    const request = parseCommandLine(args, io.takenByNpm);
+    const request = parseCommandLine(args, io.npmOptions);
     for (const [option, line] of Object.entries(OBSOLETE_OPTIONS))
       if (args.includes(option)) io.err.write(`${line}\n`);
     if ('spec' in request) rejectMissingFile(request.spec, io);

@@ -151,8 +151,8 @@ export function parseSweep(
 }
 
 /** The values in a part of a list: `1..3`, as some write `1-3`, or a single one. An empty part has none. */
-function parseRange(part: string): { readonly size: number; values(): readonly string[] } {
-  const text = unquote(part);
+function parseRange(item: string): { readonly size: number; values(): readonly string[] } {
+  const text = unquote(item);
   const [, first, last] = /^(\d+) *(?:\.{2,3}|…|-|–) *(\d+)$/.exec(text) ?? [];
   if (first === undefined || last === undefined)
     return { size: text === '' ? 0 : 1, values: () => [text] };

@@ -41,5 +41,5 @@ export interface Io {
   /** Serves pages to browsers on this machine until the program ends. Returns the address. */
   serve(respond: Respond, port?: number): Promise<string>;
   /** The options that npm consumed because they do not follow `--`, see `optionsConsumedByNpm`. */
-  readonly takenByNpm: readonly string[];
+  readonly npmOptions: readonly string[];
 }

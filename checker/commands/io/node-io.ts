@@ -122,7 +122,7 @@ export function createNodeIo(npmOptions: readonly string[]): Io {
       return address;
     },
     setTimeLimit: (seconds) => parentPort?.postMessage({ seconds }),
-    takenByNpm: npmOptions,
+    npmOptions,
     script,
     diskOptions: (folder) => ({
       folder: resolve(folder),

@@ -83,9 +83,9 @@ export class Submission {
     script: string,
     onChange: (counts: QueueCounts) => void,
     warn: (line: string) => void,
-    identity?: string,
+    resumeKey?: string,
   ): Promise<Submission> {
-    const submission = new Submission(await connect(url, warn), script, onChange, identity);
+    const submission = new Submission(await connect(url, warn), script, onChange, resumeKey);
     await submission.#events.waitUntilReady();
     await submission.#renew();
     void submission.#keepAlive();
@@ -96,12 +96,12 @@ export class Submission {
     server: QueueConnection,
     script: string,
     onChange: (counts: QueueCounts) => void,
-    identity: string | undefined,
+    resumeKey: string | undefined,
   ) {
     this.#server = server;
     this.#script = script;
     this.#program = digestOf(script);
-    this.#commandId = identity === undefined ? randomUUID() : digestOf(identity + script);
+    this.#commandId = resumeKey === undefined ? randomUUID() : digestOf(resumeKey + script);
     this.#onChange = onChange;
     const { bullmq, options } = server;
     this.#queue = new bullmq.Queue(QUEUE, {

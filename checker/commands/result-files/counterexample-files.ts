@@ -107,7 +107,7 @@ export async function readCommittedTrace(spec: string, variant: string, files: F
  */
 export async function findObsoleteFiles(
   specs: readonly Spec[],
-  known: { readonly all: boolean; readonly holding: readonly string[] },
+  known: { readonly hasAllSpecs: boolean; readonly holding: readonly string[] },
   files: Files,
 ): Promise<readonly string[]> {
   const expected = new Set(
@@ -128,7 +128,7 @@ export async function findObsoleteFiles(
     try {
       const { spec, variant, property } = traceFromJson(files.read(path) ?? '');
       const basePath = pathOf(spec, variant ?? property.name);
-      const isSelected = known.all || specs.some(({ name }) => name === spec);
+      const isSelected = known.hasAllSpecs || specs.some(({ name }) => name === spec);
       return isSelected && path === `${basePath}.json`
         ? EXTENSIONS.map((extension) => `${basePath}.${extension}`).filter((file) =>
             all.includes(file),

@@ -122,7 +122,7 @@ export const largerScopeHeading = (ansi: Colours): string =>
 export function largerScopeLine(
   spec: Spec,
   { subject, within, by }: Mutant,
-  { exhaustive, violated, failsAnyway }: WideningResult,
+  { exhaustive, violated, originalFails: failsAnyway }: WideningResult,
   ansi: Colours,
 ): string {
   const property = violated?.properties.find(({ status }) => status === 'violated');

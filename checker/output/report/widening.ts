@@ -31,7 +31,7 @@ const MAX_GUIDED_LINES = 4;
 export function wideningReport(spec: Spec, widening: WideningResult, ansi: Colours): string {
   const { scopes, exhaustive, errors, isOutdated, violated } = widening;
   const isWithinScopes = scopes.unfinished.length > 0;
-  if (!isWithinScopes && exhaustive.raisable.length === 0)
+  if (!isWithinScopes && exhaustive.settings.length === 0)
     return '  There are no larger configurations to try: the spec has no bounds, and no parameter sets a\n  number of processes.\n\n';
   const heading = [
     ...(isWithinScopes ? wrapAfter('', scopesText(widening)) : [largerTitle(widening)]).map(
@@ -104,7 +104,7 @@ const resumedText = (resumed: number): string =>
 const extentTable = (spec: Spec, { exhaustive }: WideningResult): readonly string[] => [
   '',
   ...table([
-    ['', ...exhaustive.raisable.map(({ name }) => settingName(spec, name))],
+    ['', ...exhaustive.settings.map(({ name }) => settingName(spec, name))],
     ...searchedExtents(exhaustive).map((extents, index) => [
       clip(exhaustive.scopes[index]?.scope ?? DEFAULT_SCOPE, MAX_NAME_WIDTH),
       ...extents.map((extent) => extentCell(spec, extent)),

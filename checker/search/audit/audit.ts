@@ -20,14 +20,14 @@ import {
   AuditedGraph,
   type AuditNode,
   type MissedViolation,
-  WORK_OF_TRANSITION,
+  TRANSITION_COST,
 } from './audited-graph.ts';
 import { auditCoveringSearch } from './covering-walks.ts';
 
 /** The audit's budget, in estimated cost: a fixed amount, plus some for each transition of the search. It never depends on the clock. */
-const BASE_WORK = 300_000;
-const WORK_PER_TRANSITION = 0.1;
-const WORK_PER_COVERING_TRANSITION = 3;
+const BASE_BUDGET = 300_000;
+const BUDGET_PER_TRANSITION = 0.1;
+const BUDGET_PER_COVERING_TRANSITION = 3;
 /** If the whole search does not fit the budget, these shares of it are spent breadth-first and on random walks. */
 const BREADTH_FIRST_SHARE = 0.2;
 const RANDOM_WALK_SHARE = 0.55;
@@ -64,12 +64,13 @@ export function auditSearch(
     const graph = new AuditedGraph(configuration, system, [...withoutTrace, ...unreached]);
     // A breadth-first search goes first, because it finds the shorter counterexample.
     const audit = hasNoViolation ? explore(configuration, graph, exploration) : undefined;
-    for (const execution of samples) graph.follow(execution);
+    for (const execution of samples) graph.checkExecution(execution);
     const { missed, disagreement } = graph;
     // An impure function is the more likely cause, and this names it.
     const failure = missed ?? disagreement;
     if (failure !== undefined) assertPureAlong(configuration, [failure.execution]);
-    if (missed !== undefined) return { corrected: corrected(exploration, properties, missed) };
+    if (missed !== undefined)
+      return { corrected: addMissedViolation(exploration, properties, missed) };
     if (disagreement !== undefined)
       throw auditFailure(spec, disagreement.description, disagreement.execution);
     const counts = audit?.isWhole && compareCounts(graph, exploration);
@@ -88,7 +89,7 @@ function explore(
     const isWhole = searchGraph(graph, exploration);
     return { states: graph.nodes.size, isWhole };
   }
-  const budget = BASE_WORK + WORK_PER_COVERING_TRANSITION * transitions;
+  const budget = BASE_BUDGET + BUDGET_PER_COVERING_TRANSITION * transitions;
   // A covering state also stands for the steps that follow it without changing a local state.
   const states = auditCoveringSearch(configuration, graph, isCovered, budget, 20 + 3 * depth);
   return { states, isWhole: false };
@@ -97,18 +98,18 @@ function explore(
 /** Searches breadth-first, and takes random walks if that cannot finish. Returns whether it has expanded every reachable state. */
 function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
   const { states, transitions, depth, symmetry, searched: engineInitialStates } = exploration;
-  const budget = BASE_WORK + WORK_PER_TRANSITION * transitions;
+  const budget = BASE_BUDGET + BUDGET_PER_TRANSITION * transitions;
   const hasAllInitial = graph.start(engineInitialStates?.(), budget / 2);
   const breadthFirst = (until: number) => {
     for (const node of graph.nodes.values()) {
       if (node.next !== undefined) continue;
-      if (graph.missed || graph.work >= until || !graph.expand(node, SLACK * budget)) return false;
+      if (graph.missed || graph.cost >= until || !graph.expand(node, SLACK * budget)) return false;
     }
     return hasAllInitial;
   };
   if (breadthFirst(BREADTH_FIRST_SHARE * budget)) return true;
   const unreduced = transitions * (symmetry ? symmetry.unreduced / states : 1);
-  const estimate = (graph.work / Math.max(1, graph.transitions)) * unreduced;
+  const estimate = (graph.cost / Math.max(1, graph.transitions)) * unreduced;
   if (estimate <= budget && breadthFirst(SLACK * budget)) return true;
   walkRandomly(graph, (BREADTH_FIRST_SHARE + RANDOM_WALK_SHARE) * budget, 2 * depth + 1);
   return false;
@@ -117,9 +118,9 @@ function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
 /** Takes seeded random walks of some length, which prefer states that have not been expanded. */
 function walkRandomly(graph: AuditedGraph, budget: number, length: number): void {
   const random = randomNumbers(1);
-  const canContinue = () => graph.work < budget && graph.missed === undefined;
+  const canContinue = () => graph.cost < budget && graph.missed === undefined;
   // A random walk through known states costs nothing, so the number of walks is limited too.
-  for (let walks = 0; walks < budget / WORK_OF_TRANSITION && canContinue(); walks++) {
+  for (let walks = 0; walks < budget / TRANSITION_COST && canContinue(); walks++) {
     let choices: readonly AuditNode[] = graph.initial;
     for (let step = 0; step < length && choices.length > 0 && canContinue(); step++) {
       const unexpanded = choices.filter(({ next }) => next === undefined);
@@ -133,8 +134,8 @@ function walkRandomly(graph: AuditedGraph, budget: number, length: number): void
 function compareCounts(graph: AuditedGraph, exploration: Exploration): string | undefined {
   const { states, transitions, symmetry, rising } = exploration;
   if (rising) return undefined;
-  const counted = symmetry ? symmetry.unreduced : states;
-  if (graph.nodes.size !== counted) return `${graph.nodes.size} states, not ${counted}`;
+  const engineCount = symmetry ? symmetry.unreduced : states;
+  if (graph.nodes.size !== engineCount) return `${graph.nodes.size} states, not ${engineCount}`;
   if (symmetry || graph.transitions === transitions) return undefined;
   return `${graph.transitions} transitions, not ${transitions}`;
 }
@@ -143,7 +144,7 @@ function compareCounts(graph: AuditedGraph, exploration: Exploration): string | 
  * Adds a missed violation to an exploration. The other properties that held become undecided, since the engine is known to be wrong about
  * this model.
  */
-function corrected(
+function addMissedViolation(
   exploration: Exploration,
   properties: Configuration['properties'],
   { execution, cause }: MissedViolation,
@@ -161,7 +162,7 @@ function corrected(
 }
 
 /** Marks the violations that only the corrected exploration has. */
-export const markMissed = (
+export const markFoundByAudit = (
   corrected: readonly PropertyResult[],
   original: readonly PropertyResult[],
 ): readonly PropertyResult[] =>

@@ -15,7 +15,7 @@ import type { ModelState, Successor, TransitionSystem } from '../semantics/trans
 import { executionTo, type ModelExecution, type SearchTreeNode } from '../trace/execution.ts';
 
 /** The estimated cost of a transition is this plus the length of the next state's canonical key, which predicts its time well. */
-export const WORK_OF_TRANSITION = 200;
+export const TRANSITION_COST = 200;
 
 export interface AuditNode extends SearchTreeNode {
   /** The same state in the engine; undefined if the engine cannot represent it. */
@@ -43,7 +43,7 @@ export class AuditedGraph {
   /** By canonical key, in order of discovery. */
   readonly nodes = new Map<string, AuditNode>();
   transitions = 0;
-  work = 0;
+  cost = 0;
   missed: MissedViolation | undefined;
   disagreement: Disagreement | undefined;
   readonly #configuration: Configuration;
@@ -62,12 +62,12 @@ export class AuditedGraph {
   }
 
   /** Checks the properties along an execution that the engine has sampled. Its states are not stored, since the engine chose them. */
-  follow({ start, steps }: ModelExecution): void {
+  checkExecution({ start, steps }: ModelExecution): void {
     let from: SearchTreeNode = { state: start, view: this.#system.view(start) };
     this.#check('state', from, { state: from.view });
     for (const successor of steps) {
       checkDeadline();
-      const to = this.#reach(from, successor);
+      const to = this.#childOf(from, successor);
       this.#check('state', to, { state: to.view });
       if (this.#system.key(to.state) !== this.#system.key(from.state)) this.#checkStep(to);
       from = to;
@@ -78,7 +78,7 @@ export class AuditedGraph {
   start(engineStates: readonly SearchedState[] | undefined, budget: number): boolean {
     const engineIndex = engineStates && new EngineStateIndex(engineStates);
     for (const [index, state] of this.#system.initial.entries()) {
-      if (this.work >= budget) return false;
+      if (this.cost >= budget) return false;
       const key = this.#keyOf(state);
       if (this.nodes.has(key)) continue;
       const node = this.#add(key, { state, view: this.#system.view(state) }, engineIndex, index);
@@ -100,18 +100,21 @@ export class AuditedGraph {
     const engineIndex = engineStates && new EngineStateIndex(engineStates);
     const next: AuditNode[] = [];
     for (const successor of successors) {
-      if (this.work >= limit) return undefined;
+      if (this.cost >= limit) return undefined;
       const key = this.#keyOf(successor.target);
       const known = this.nodes.get(key);
       // A step property gets the target itself and not an equal state, so that it shares the parts that did not change.
-      const to = this.#reach(from, successor);
+      const to = this.#childOf(from, successor);
       if (known === undefined && exceededBound(this.#configuration, to.state, to.view)) continue;
       next.push(known ?? this.#add(key, to, engineIndex, next.length));
       if (known !== from) this.#checkStep(to);
     }
     this.transitions += next.length;
     if (engineStates !== undefined && engineStates.length !== next.length)
-      this.#disagree(from, `a state with ${next.length} transitions, not ${engineStates.length}`);
+      this.#recordMismatch(
+        from,
+        `a state with ${next.length} transitions, not ${engineStates.length}`,
+      );
     from.next = next.filter((node) => node !== from);
     return from.next;
   }
@@ -119,11 +122,11 @@ export class AuditedGraph {
   #keyOf(state: ModelState): string {
     checkDeadline();
     const key = this.#system.key(state);
-    this.work += WORK_OF_TRANSITION + key.length;
+    this.cost += TRANSITION_COST + key.length;
     return key;
   }
 
-  #reach(from: SearchTreeNode, successor: Successor): SearchTreeNode {
+  #childOf(from: SearchTreeNode, successor: Successor): SearchTreeNode {
     const state = successor.target;
     return { state, view: this.#system.view(state), incoming: { from, successor } };
   }
@@ -138,8 +141,9 @@ export class AuditedGraph {
     this.#check('state', to, { state: to.view });
     const engineState = engineIndex?.find(this.#system.jsonOf(to.state), position);
     if (engineIndex !== undefined && engineState === undefined)
-      this.#disagree(to, 'a transition that the engine lacks');
-    if (engineState?.wasMissed()) this.#disagree(to, 'a state that the engine has not visited');
+      this.#recordMismatch(to, 'a transition that the engine lacks');
+    if (engineState?.wasMissed())
+      this.#recordMismatch(to, 'a state that the engine has not visited');
     const node = { ...to, engineState };
     this.nodes.set(key, node);
     return node;
@@ -161,7 +165,8 @@ export class AuditedGraph {
         callNamed(describe, () => reasonOf(property, input)),
       );
       if (reason === undefined) continue;
-      if (isWitness(kind)) this.#disagree(node, `a witness of "${name}", which the engine missed`);
+      if (isWitness(kind))
+        this.#recordMismatch(node, `a witness of "${name}", which the engine missed`);
       else this.missed ??= { execution: executionTo(this.#system, node), cause: property };
     }
   }
@@ -183,7 +188,7 @@ export class AuditedGraph {
     }
   }
 
-  #disagree(node: SearchTreeNode, description: string): void {
+  #recordMismatch(node: SearchTreeNode, description: string): void {
     this.disagreement ??= { execution: executionTo(this.#system, node), description };
   }
 }

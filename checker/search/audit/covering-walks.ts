@@ -6,7 +6,7 @@ import { exceededBound, transitionSystemOf } from '../semantics/configured-syste
 import type { ProtocolState } from '../semantics/protocol-state.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
 import { statesOf } from '../trace/execution.ts';
-import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
+import { type AuditedGraph, TRANSITION_COST } from './audited-graph.ts';
 
 /**
  * Audits a covering search, which over-approximates all contents of an unbounded network. The reference semantics has infinitely many
@@ -17,7 +17,7 @@ import { type AuditedGraph, WORK_OF_TRANSITION } from './audited-graph.ts';
 export function auditCoveringSearch(
   configuration: Configuration,
   graph: AuditedGraph,
-  isCovered: (state: ProtocolState) => boolean,
+  isSubsumed: (state: ProtocolState) => boolean,
   budget: number,
   length: number,
 ): number {
@@ -27,11 +27,11 @@ export function auditCoveringSearch(
   const system = transitionSystemOf({ ...configuration, environment: lossless });
   const random = randomNumbers(1);
   const checkedKeys = new Set<string>();
-  let work = 0;
-  const stepFrom = (state: ModelState): Successor | undefined => {
+  let cost = 0;
+  const randomStep = (state: ModelState): Successor | undefined => {
     checkDeadline();
     const successors = system.successors(state);
-    work += WORK_OF_TRANSITION * (1 + successors.length);
+    cost += TRANSITION_COST * (1 + successors.length);
     const inFlight = new Set(system.view(state).inFlight.map(canonicalKey));
     const effective = successors.filter(
       ({ transition: { kind }, step, sent = [] }) =>
@@ -50,22 +50,26 @@ export function auditCoveringSearch(
       ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
     );
   };
-  while (work < budget && graph.missed === undefined) {
+  while (cost < budget && graph.missed === undefined) {
     const execution = {
       system,
       start: system.initial[random(system.initial.length)]!,
       steps: [] as Successor[],
     };
     graph.catchFailure(execution, () => {
-      for (let step = stepFrom(execution.start); step !== undefined; step = stepFrom(step.target))
+      for (
+        let step = randomStep(execution.start);
+        step !== undefined;
+        step = randomStep(step.target)
+      )
         if (execution.steps.push(step) >= length) break;
     });
-    graph.follow(execution);
+    graph.checkExecution(execution);
     for (const [index, state] of statesOf(execution).entries()) {
-      work += system.key(state).length;
+      cost += system.key(state).length;
       checkedKeys.add(system.key(state));
       // Only a protocol has a network.
-      if (!isCovered(state as ProtocolState))
+      if (!isSubsumed(state as ProtocolState))
         graph.disagreement ??= {
           execution: { ...execution, steps: execution.steps.slice(0, index) },
           description: 'local states that no covering state stands for',

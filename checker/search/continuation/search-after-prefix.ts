@@ -71,8 +71,8 @@ async function exploreAfter(
   const joined = prependPrefix(prefix, found);
   const decisions = await runInMacrotask(() =>
     configuration.properties.map((property, position) => {
-      const decided = joined.decisions.filter((_, index) => properties[index]!.index === position);
-      return prefixDecision(position) ?? combineDecisions(configuration, property, decided);
+      const results = joined.decisions.filter((_, index) => properties[index]!.index === position);
+      return prefixDecision(position) ?? combineDecisions(configuration, property, results);
     }),
   );
   return { ...joined, decisions };

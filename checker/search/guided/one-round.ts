@@ -27,8 +27,8 @@ export async function runRound(
   const isExhausted = first.stopped === 'partial search exhausted' || first.stopped === 'depth';
   if (!roundOptions.isPartial || !isExhausted) {
     // Liveness is decided after the round has reached its size, which is no limit that the user set.
-    const isDecided = !options.keepGoing && violates(first, configuration.violates);
-    const endsAtViolation = isDecided && first.stopped === 'states';
+    const isViolated = !options.keepGoing && violates(first, configuration.violates);
+    const endsAtViolation = isViolated && first.stopped === 'states';
     return { ...first, strategy: 'guided', ...(endsAtViolation && ENDED_BY_VIOLATION) };
   }
   const { limits } = roundOptions;

@@ -29,7 +29,7 @@ const DISAGREEMENTS: Heuristic = {
 };
 
 /** Looks for processes that act on an outdated view of the others, by delaying one random process in each dive (`isolates`). */
-const STALE_VIEWS: Heuristic = { ...DISAGREEMENTS, perFault: 6, dive: 15, isolates: true };
+const STALE_KNOWLEDGE: Heuristic = { ...DISAGREEMENTS, perFault: 6, dive: 15, isolates: true };
 
 /** Looks for processes that have forgotten something in a crash. */
 const RESTARTS: Heuristic = { ...DISAGREEMENTS, perInput: 3, perMessage: 2, favoursCrashes: true };
@@ -48,11 +48,11 @@ const COMBINATIONS: Heuristic = {
  * dead end is slow to try it again, so repeating a heuristic helps, too. `npm run bench -- --only deep` measures the effect of a change.
  */
 const EPISODES: readonly Episode[] = [
-  { heuristic: STALE_VIEWS, states: 180_000 },
+  { heuristic: STALE_KNOWLEDGE, states: 180_000 },
   { heuristic: DISAGREEMENTS, states: 200_000 },
   { heuristic: COMBINATIONS, states: 240_000 },
   { heuristic: RESTARTS, states: 200_000 },
-  { heuristic: STALE_VIEWS, states: 180_000 },
+  { heuristic: STALE_KNOWLEDGE, states: 180_000 },
   { heuristic: DISAGREEMENTS, states: 200_000 },
 ];
 
@@ -67,7 +67,7 @@ const FIRST_ROUND: RoundPlan = { strategy: 'bfs', states: 1_000 };
 /** Cycles 2, 4, 8 and so on end with a breadth-first search of this many states per cycle, so that every finite model is finished. */
 const EXHAUSTIVE_STATES = 1_000_000;
 
-function* schedule(): Generator<RoundPlan, never, void> {
+function* roundPlans(): Generator<RoundPlan, never, void> {
   yield FIRST_ROUND;
   for (let cycle = 1; ; cycle++) {
     const growth = GROWTH_FACTORS[(cycle - 1) % GROWTH_FACTORS.length]!;
@@ -92,7 +92,7 @@ function* rarestFirst(growth: number): Generator<RoundPlan, void, void> {
 }
 
 export function roundAt(index: number): RoundPlan {
-  const rounds = schedule();
+  const rounds = roundPlans();
   for (let skipped = 0; skipped < index; skipped++) rounds.next();
   return rounds.next().value;
 }

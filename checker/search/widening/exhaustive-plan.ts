@@ -1,7 +1,7 @@
 /** The exhaustive part of `check --for`: chooses the settings and the time limit of the next search above the declared scopes. */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import { increment, type RaisableSetting } from './raisable.ts';
+import { type IntegerSetting, increment } from './raisable.ts';
 import {
   type ExhaustiveSummary,
   isOverconstrained,
@@ -14,7 +14,7 @@ import {
 /** Everything on which the choice of the next exhaustive search depends. */
 export interface ExhaustiveSearches {
   /** The bounds and process counts that may be incremented. */
-  readonly raisable: readonly RaisableSetting[];
+  readonly settings: readonly IntegerSetting[];
   /** The results of the scopes, all complete. */
   readonly scopes: readonly ExhaustiveSummary[];
   /** The results of larger searches. */
@@ -26,7 +26,7 @@ export interface ExhaustiveSearches {
 }
 
 /** A larger search that is not complete. */
-interface OpenSearch {
+interface Candidate {
   readonly parameters: ParameterValues;
   /** The number of increments from a scope to these parameters. */
   readonly distance: number;
@@ -42,7 +42,7 @@ interface OpenSearch {
 const GROWTH = 5;
 
 /** The time is divided into at least this many parts, even if there are fewer searches at one distance. */
-const MIN_PARTS = 8;
+const MIN_SHARES = 8;
 
 /** The minimum time limit of a search, in seconds. */
 const MIN_SECONDS = 2;
@@ -86,66 +86,68 @@ export function chooseNextSearch(
       parameters: violated.parameters,
       seconds: Math.min(seconds, Math.max(MIN_RECHECK_SECONDS, 4 * violated.seconds)),
     };
-  const open = openSearches(state);
-  const shareOf = (parts: number) => Math.min(seconds, (seconds * concurrency) / parts);
-  const distances = open.map((search) => search.distance).toSorted((left, right) => left - right);
+  const candidates = findCandidates(state);
+  const shareOf = (shares: number) => Math.min(seconds, (seconds * concurrency) / shares);
+  const distances = candidates
+    .map((search) => search.distance)
+    .toSorted((left, right) => left - right);
   for (const distance of new Set(distances)) {
-    const all = open.filter((search) => search.distance === distance);
+    const all = candidates.filter((search) => search.distance === distance);
     // The running searches need their share of the time, too.
     const untried = all.filter(({ unfinished }) => unfinished === undefined);
-    const [next] = untried.filter(isPending).toSorted(byOrder);
+    const [next] = untried.filter(isPending).toSorted(byPriority);
     if (next !== undefined) {
-      const share = Math.max(MIN_SECONDS, shareOf(Math.max(MIN_PARTS, untried.length)));
+      const share = Math.max(MIN_SECONDS, shareOf(Math.max(MIN_SHARES, untried.length)));
       return { parameters: next.parameters, seconds: Math.min(seconds, share) };
     }
     const retry = nextRetry(all.filter(isPending), shareOf(all.length));
     if (retry !== undefined) return retry;
   }
-  return nextRetry(open.filter(isPending), seconds);
+  return nextRetry(candidates.filter(isPending), seconds);
 }
 
 /** The first of some unfinished searches, unless it would not get much more time than before. */
-function nextRetry(searches: readonly OpenSearch[], seconds: number): NextSearch | undefined {
-  const [first] = searches.toSorted(byOrder);
+function nextRetry(searches: readonly Candidate[], seconds: number): NextSearch | undefined {
+  const [first] = searches.toSorted(byPriority);
   return first?.unfinished !== undefined && seconds > RETRY_FACTOR * first.unfinished.seconds
     ? { parameters: first.parameters, seconds }
     : undefined;
 }
 
-const byOrder = (left: OpenSearch, right: OpenSearch): number =>
+const byPriority = (left: Candidate, right: Candidate): number =>
   Number(right.addsProcess) - Number(left.addsProcess) || left.estimate - right.estimate;
 
 /** The searches that are one increment above a complete one, and not complete themselves. */
-export function openSearches(state: ExhaustiveSearches): readonly OpenSearch[] {
-  const results = new SummaryIndex([...state.scopes, ...state.searched], state.raisable);
+export function findCandidates(state: ExhaustiveSearches): readonly Candidate[] {
+  const results = new SummaryIndex([...state.scopes, ...state.searched], state.settings);
   const earlier = new SummaryIndex(state.earlier, []);
-  const open = new Map<string, OpenSearch>();
+  const candidates = new Map<string, Candidate>();
   for (const scope of state.scopes)
-    for (const search of openAbove(scope, state.raisable, results)) {
+    for (const search of candidatesAbove(scope, state.settings, results)) {
       const key = parametersKey(search.parameters);
-      const known = open.get(key);
+      const known = candidates.get(key);
       const estimate = earlier.get(search.parameters)?.states ?? search.estimate;
       if (known === undefined || known.distance > search.distance)
-        open.set(key, { ...search, estimate });
+        candidates.set(key, { ...search, estimate });
     }
-  return [...open.values()];
+  return [...candidates.values()];
 }
 
-function openAbove(
+function candidatesAbove(
   scope: ExhaustiveSummary,
-  raisable: readonly RaisableSetting[],
+  settings: readonly IntegerSetting[],
   results: SummaryIndex,
-): readonly OpenSearch[] {
+): readonly Candidate[] {
   const first = { parameters: scope.parameters, distance: 0, addsProcess: false, estimate: 0 };
-  const all: (Omit<OpenSearch, 'unfinished'> & {
+  const all: (Omit<Candidate, 'unfinished'> & {
     readonly result: ExhaustiveSummary | undefined;
   })[] = [{ ...first, result: scope }];
   const visited = new Set<string>();
   // The list grows while it is read.
   for (const { result: lower, distance } of all) {
     if (lower?.end !== 'complete') continue;
-    const isLowerOverconstrained = isOverconstrained(lower, scope, raisable);
-    for (const { parameters, addsProcess } of incrementsOf(lower, raisable)) {
+    const isLowerOverconstrained = isOverconstrained(lower, scope, settings);
+    for (const { parameters, addsProcess } of incrementsOf(lower, settings)) {
       const key = parametersKey(parameters);
       // The bounds are too low for this many processes (they overconstrain the system), and would be for more.
       if (visited.has(key) || (isLowerOverconstrained && addsProcess)) continue;
@@ -169,9 +171,9 @@ function openAbove(
 /** The parameters that are one increment above a complete search. Bounds that pruned nothing are not raised. */
 const incrementsOf = (
   base: ExhaustiveSummary,
-  raisable: readonly RaisableSetting[],
-): readonly Pick<OpenSearch, 'parameters' | 'addsProcess'>[] =>
-  raisable.flatMap((setting) => {
+  settings: readonly IntegerSetting[],
+): readonly Pick<Candidate, 'parameters' | 'addsProcess'>[] =>
+  settings.flatMap((setting) => {
     const addsProcess = setting.kind === 'process count';
     const parameters = increment(base.parameters, setting);
     return parameters === undefined || (!addsProcess && prunesNothing(base, setting.name))

@@ -1,8 +1,8 @@
 /** Summarises for the report how far `--for` has searched exhaustively with settings larger than those of the declared scopes. */
 
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
-import { type ExhaustiveSearches, openSearches } from './exhaustive-plan.ts';
-import { increment, type RaisableSetting, subsumes } from './raisable.ts';
+import { type ExhaustiveSearches, findCandidates } from './exhaustive-plan.ts';
+import { type IntegerSetting, increment, subsumes } from './raisable.ts';
 import {
   type ExhaustiveSummary,
   isOverconstrained,
@@ -30,16 +30,16 @@ export interface SettingExtent {
 export const searchedExtents = (
   state: ExhaustiveSearches,
 ): readonly (readonly SettingExtent[])[] => {
-  const { scopes, searched, raisable } = state;
-  const results = new SummaryIndex([...scopes, ...searched], raisable);
-  return scopes.map((scope) => raisable.map((setting) => extentOf(scope, setting, results, state)));
+  const { scopes, searched, settings } = state;
+  const results = new SummaryIndex([...scopes, ...searched], settings);
+  return scopes.map((scope) => settings.map((setting) => extentOf(scope, setting, results, state)));
 };
 
 function extentOf(
   scope: ExhaustiveSummary,
-  setting: RaisableSetting,
+  setting: IntegerSetting,
   results: SummaryIndex,
-  { raisable, searched }: ExhaustiveSearches,
+  { settings, searched }: ExhaustiveSearches,
 ): SettingExtent {
   const { name, kind } = setting;
   let { parameters } = scope;
@@ -49,9 +49,9 @@ function extentOf(
     const next = increment(parameters, setting);
     const result = next && results.get(next);
     const needsHigherBounds =
-      result?.end === 'complete' && isOverconstrained(result, scope, raisable);
+      result?.end === 'complete' && isOverconstrained(result, scope, settings);
     const found =
-      next && needsHigherBounds ? findWithHigherBounds(next, scope, searched, raisable) : result;
+      next && needsHigherBounds ? findWithHigherBounds(next, scope, searched, settings) : result;
     if (next === undefined || found?.end !== 'complete')
       return {
         setting: name,
@@ -61,7 +61,7 @@ function extentOf(
         isBegun: isUnfinished(result),
         isAll: kind === 'bound' && prunesNothing(last, name),
       };
-    raisedBounds = needsHigherBounds ? boundsAbove(scope, found, raisable) : {};
+    raisedBounds = needsHigherBounds ? boundsAbove(scope, found, settings) : {};
     parameters = next;
     last = found;
   }
@@ -71,10 +71,10 @@ function extentOf(
 const boundsAbove = (
   scope: ExhaustiveSummary,
   { parameters }: ExhaustiveSummary,
-  raisable: readonly RaisableSetting[],
+  settings: readonly IntegerSetting[],
 ): ParameterValues =>
   Object.fromEntries(
-    raisable.flatMap(({ name, kind }) => {
+    settings.flatMap(({ name, kind }) => {
       const value = parameters[name];
       return kind === 'process count' || value === undefined || value === scope.parameters[name]
         ? []
@@ -87,19 +87,19 @@ const findWithHigherBounds = (
   parameters: ParameterValues,
   scope: ExhaustiveSummary,
   searched: readonly ExhaustiveSummary[],
-  raisable: readonly RaisableSetting[],
+  settings: readonly IntegerSetting[],
 ): ExhaustiveSummary | undefined =>
   searched
     .filter(
       (summary) =>
         summary.end === 'complete' &&
-        subsumes(raisable, summary.parameters, parameters) &&
-        !isOverconstrained(summary, scope, raisable),
+        subsumes(settings, summary.parameters, parameters) &&
+        !isOverconstrained(summary, scope, settings),
     )
     .toSorted((left, right) => left.states - right.states)[0];
 
 /** The smallest search that a limit stopped, which the user may want to run on its own. */
 export const smallestUnfinished = (state: ExhaustiveSearches): ExhaustiveSummary | undefined =>
-  openSearches(state)
+  findCandidates(state)
     .toSorted((left, right) => left.estimate - right.estimate)
     .find(({ unfinished }) => unfinished !== undefined && unfinished.states > 0)?.unfinished;

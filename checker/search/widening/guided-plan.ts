@@ -5,7 +5,7 @@
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { CheckResult } from '../engine/result.ts';
 import { combineRounds } from '../guided/combine-rounds.ts';
-import type { GuidedTarget } from './guided-targets.ts';
+import type { RankedSettings } from './guided-targets.ts';
 import type { PlannedOutcome, PlannedSearch } from './planned-search.ts';
 import { parametersKey } from './summaries.ts';
 
@@ -40,9 +40,9 @@ type PlannedRound = PlannedSearch & Required<Pick<PlannedSearch, 'guided'>>;
 
 /** Distributes the rounds of guided search among the configurations, and records their results. */
 export class GuidedPlan {
-  readonly #targets: readonly GuidedTarget[];
+  readonly #ranked: readonly RankedSettings[];
   readonly #seed: number;
-  readonly #isCovered: (parameters: ParameterValues) => boolean;
+  readonly #isSubsumed: (parameters: ParameterValues) => boolean;
   readonly #progress: Map<string, GuidedProgress>;
   readonly #running = new Set<PlannedRound>();
   /** The configurations in which further rounds would be pointless. */
@@ -60,14 +60,14 @@ export class GuidedPlan {
    * @param isSubsumed whether an exhaustive search has visited every state of a configuration
    */
   constructor(
-    targets: readonly GuidedTarget[],
+    ranked: readonly RankedSettings[],
     saved: readonly GuidedProgress[],
     seed: number,
-    isCovered: (parameters: ParameterValues) => boolean,
+    isSubsumed: (parameters: ParameterValues) => boolean,
   ) {
-    this.#targets = targets;
+    this.#ranked = ranked;
     this.#seed = seed;
-    this.#isCovered = isCovered;
+    this.#isSubsumed = isSubsumed;
     this.#progress = new Map(
       saved.map((progress) => [parametersKey(progress.parameters), progress]),
     );
@@ -86,7 +86,7 @@ export class GuidedPlan {
   }
 
   get hasWork(): boolean {
-    return this.#openTargets().length > 0;
+    return this.#candidates().length > 0;
   }
 
   /** Whether the next round is one that found a violation in an earlier run. */
@@ -100,24 +100,24 @@ export class GuidedPlan {
   }
 
   /** The configurations that were searched, except those that an exhaustive search has since subsumed. */
-  get searched(): readonly (GuidedTarget & GuidedProgress)[] {
-    return this.#targets
-      .map((target) => ({ ...this.#progressOf(target), ...target }))
-      .filter(({ rounds, parameters }) => rounds > 0 && !this.#isCovered(parameters));
+  get searched(): readonly (RankedSettings & GuidedProgress)[] {
+    return this.#ranked
+      .map((settings) => ({ ...this.#progressOf(settings), ...settings }))
+      .filter(({ rounds, parameters }) => rounds > 0 && !this.#isSubsumed(parameters));
   }
 
   /** Chooses the next round, which then counts as running. Returns undefined if no configuration is left. */
   start(seconds: number): PlannedRound | undefined {
     const recheck = this.#nextRecheck();
-    const target =
-      recheck ?? this.#openTargets().toSorted((left, right) => this.#compare(left, right))[0];
-    if (target === undefined) return undefined;
-    const key = parametersKey(target.parameters);
-    const progress = this.#progressOf(target);
+    const settings =
+      recheck ?? this.#candidates().toSorted((left, right) => this.#compare(left, right))[0];
+    if (settings === undefined) return undefined;
+    const key = parametersKey(settings.parameters);
+    const progress = this.#progressOf(settings);
     const { seed, round, violatedIn } = progress;
     if (recheck === undefined) this.#progress.set(key, { ...progress, round: round + 1 });
     this.#rechecks.delete(key);
-    const next = { ...target, seconds, guided: (recheck && violatedIn) ?? { seed, round } };
+    const next = { ...settings, seconds, guided: (recheck && violatedIn) ?? { seed, round } };
     this.#running.add(next);
     return next;
   }
@@ -153,31 +153,31 @@ export class GuidedPlan {
   }
 
   /** The combined result of this run's rounds in a configuration; undefined if none has had a result. */
-  resultIn({ parameters }: Pick<GuidedTarget, 'parameters'>): CheckResult | undefined {
+  resultIn({ parameters }: Pick<RankedSettings, 'parameters'>): CheckResult | undefined {
     return this.#results.get(parametersKey(parameters));
   }
 
-  #progressOf({ parameters }: Pick<GuidedTarget, 'parameters'>): GuidedProgress {
+  #progressOf({ parameters }: Pick<RankedSettings, 'parameters'>): GuidedProgress {
     return this.#progress.get(parametersKey(parameters)) ?? initialProgress(parameters, this.#seed);
   }
 
-  #openTargets(): readonly GuidedTarget[] {
-    return this.#targets.filter(
-      (target) =>
-        !this.#abandoned.has(parametersKey(target.parameters)) &&
-        !this.#progressOf(target).isComplete &&
-        !this.#isCovered(target.parameters),
+  #candidates(): readonly RankedSettings[] {
+    return this.#ranked.filter(
+      (settings) =>
+        !this.#abandoned.has(parametersKey(settings.parameters)) &&
+        !this.#progressOf(settings).isComplete &&
+        !this.#isSubsumed(settings.parameters),
     );
   }
 
-  #nextRecheck(): GuidedTarget | undefined {
-    return this.#targets.find(({ parameters }) => this.#rechecks.has(parametersKey(parameters)));
+  #nextRecheck(): RankedSettings | undefined {
+    return this.#ranked.find(({ parameters }) => this.#rechecks.has(parametersKey(parameters)));
   }
 
   /** A configuration of rank n gets every nth time slice that one of rank 1 gets. Ties go to the one with fewer slices. */
-  #compare(left: GuidedTarget, right: GuidedTarget): number {
-    const slice = (target: GuidedTarget) =>
-      1 + Math.floor(this.#progressOf(target).seconds / SLICE_SECONDS);
+  #compare(left: RankedSettings, right: RankedSettings): number {
+    const slice = (settings: RankedSettings) =>
+      1 + Math.floor(this.#progressOf(settings).seconds / SLICE_SECONDS);
     return slice(left) * left.rank - slice(right) * right.rank || slice(left) - slice(right);
   }
 }

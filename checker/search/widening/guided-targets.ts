@@ -3,11 +3,11 @@
 import { filterEntries } from '../../language/collections.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { SearchSettings } from './planned-search.ts';
-import { increment, isFault, type RaisableSetting } from './raisable.ts';
+import { type IntegerSetting, increment, isFault } from './raisable.ts';
 import { parametersKey } from './summaries.ts';
 
 /** A configuration for guided search. */
-export interface GuidedTarget extends SearchSettings {
+export interface RankedSettings extends SearchSettings {
   /** From 1. The configuration's share of the time is inversely proportional to this. */
   readonly rank: number;
 }
@@ -20,7 +20,7 @@ interface Scope extends SearchSettings {
 type IsValid = (parameters: ParameterValues) => boolean;
 
 /** The scopes themselves, if their exhaustive search did not finish. The first is the one in which it stopped. */
-export const unfinishedTargets = (scopes: readonly SearchSettings[]): readonly GuidedTarget[] =>
+export const rankUnfinished = (scopes: readonly SearchSettings[]): readonly RankedSettings[] =>
   scopes.map(({ scope, set = {}, parameters }, index) => ({
     scope,
     set,
@@ -34,17 +34,17 @@ export const unfinishedTargets = (scopes: readonly SearchSettings[]): readonly G
  * @param settings the bounds and process counts that may be raised
  * @param isValid whether the spec's `assume` and the model accept some parameters
  */
-export function largerTargets(
+export function rankLarger(
   scopes: readonly Scope[],
-  raisable: readonly RaisableSetting[],
+  settings: readonly IntegerSetting[],
   isValid: IsValid,
-): readonly GuidedTarget[] {
-  const bounds = raisable.filter(({ kind }) => kind === 'bound');
-  const sizes = raisable.filter(({ kind }) => kind === 'process count');
-  const targets = orderByDiversity(scopes, bounds).flatMap((scope, index) => {
+): readonly RankedSettings[] {
+  const bounds = settings.filter(({ kind }) => kind === 'bound');
+  const processCounts = settings.filter(({ kind }) => kind === 'process count');
+  const ranked = orderByDiversity(scopes, bounds).flatMap((scope, index) => {
     const once = raiseTogether(scope.parameters, bounds, isValid);
     const twice = raiseTogether(once, bounds, isValid);
-    return [once, twice, raiseTogether(twice, sizes, isValid)].map((parameters, level) => ({
+    return [once, twice, raiseTogether(twice, processCounts, isValid)].map((parameters, level) => ({
       scope: scope.scope,
       set: { ...scope.set, ...changedParameters(scope.parameters, parameters) },
       parameters,
@@ -52,7 +52,7 @@ export function largerTargets(
     }));
   });
   const keys = new Set(scopes.map(({ parameters }) => parametersKey(parameters)));
-  return targets
+  return ranked
     .toSorted((left, right) => left.rank - right.rank)
     .filter(
       ({ parameters }) =>
@@ -69,7 +69,7 @@ export const changedParameters = (
 /** Raises all the settings by one or, if that is not valid, as many of them as possible. */
 function raiseTogether(
   parameters: ParameterValues,
-  settings: readonly RaisableSetting[],
+  settings: readonly IntegerSetting[],
   isValid: IsValid,
 ): ParameterValues {
   const all = settings.reduce((lower, setting) => increment(lower, setting) ?? lower, parameters);
@@ -88,7 +88,7 @@ function raiseTogether(
  */
 function orderByDiversity(
   scopes: readonly Scope[],
-  bounds: readonly RaisableSetting[],
+  bounds: readonly IntegerSetting[],
 ): readonly Scope[] {
   const faultKindCount = ({ parameters }: Scope) =>
     Object.entries(parameters).filter(([name, value]) => isFault(name) && value !== 0).length;

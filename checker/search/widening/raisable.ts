@@ -12,24 +12,24 @@ import { type Spec, spreadName } from '../../language/spec/spec.ts';
  * A setting that may be raised above the scopes. Raising a bound only adds executions, whereas more processes make a different system, with
  * other majorities for example. Fault budgets are assumptions of the protocol, so they stay.
  */
-export interface RaisableSetting {
+export interface IntegerSetting {
   readonly name: string;
   readonly kind: 'bound' | 'process count';
   readonly max: number;
 }
 
 /** The settings of a spec that may be raised, process counts first. @param scopes the parameters of its scopes */
-export function raisableSettings(
+export function settingsToWiden(
   spec: Spec,
   scopes: readonly ParameterValues[],
-): readonly RaisableSetting[] {
+): readonly IntegerSetting[] {
   // Each family of rising numbers has a bound on the difference between its values (its spread).
   const bounds = [...Object.keys(spec.bounds), ...spec.rising.map(spreadName)];
-  const sizes = Object.keys(spec.model.parameters).filter((name) =>
-    scopes.some((scope) => isSize(spec, name, scope)),
+  const processCounts = Object.keys(spec.model.parameters).filter((name) =>
+    scopes.some((scope) => isProcessCount(spec, name, scope)),
   );
   const kinds = [
-    ...sizes.map((name) => ({ name, kind: 'process count' }) as const),
+    ...processCounts.map((name) => ({ name, kind: 'process count' }) as const),
     ...bounds.map((name) => ({ name, kind: 'bound' }) as const),
   ];
   return kinds.flatMap((setting) => {
@@ -46,7 +46,7 @@ export function largerSettingsOption(
   const hasStates = supports(spec.model, 'states');
   if (
     hasStates &&
-    raisableSettings(spec, scopes).length > 0 &&
+    settingsToWiden(spec, scopes).length > 0 &&
     !scopes.every((scope) => hasAnyNetwork(spec, scope))
   )
     return '--for 10m';
@@ -58,7 +58,7 @@ export function largerSettingsOption(
 }
 
 /** Whether a larger value makes a model with more processes. */
-function isSize(spec: Spec, name: string, scope: ParameterValues): boolean {
+function isProcessCount(spec: Spec, name: string, scope: ParameterValues): boolean {
   const processes = (parameters: ParameterValues): number =>
     spec.model.instantiate(parameters).processes.length;
   const larger = increment(scope, { name, max: maxOf(spec.parameters[name]) });
@@ -74,7 +74,7 @@ const maxOf = (parameter: Parameter | undefined): number =>
 /** The parameters with one of them higher by one; undefined if it is at its maximum. */
 export function increment(
   parameters: ParameterValues,
-  { name, max }: Pick<RaisableSetting, 'name' | 'max'>,
+  { name, max }: Pick<IntegerSetting, 'name' | 'max'>,
 ): ParameterValues | undefined {
   const value = parameters[name];
   return typeof value === 'number' && value < max
@@ -89,16 +89,16 @@ export const isFault = (name: string): boolean => FAULTS.some((fault) => fault =
  * lower in the larger.
  */
 export const subsumes = (
-  raisable: readonly RaisableSetting[],
+  settings: readonly IntegerSetting[],
   larger: ParameterValues,
   smaller: ParameterValues,
 ): boolean =>
   Object.entries(smaller).every(([name, value]) => {
     const other = larger[name];
     if (value === other) return true;
-    const onlyAdds =
+    const isMonotonic =
       isFault(name) ||
-      raisable.some((setting) => setting.name === name && setting.kind === 'bound');
+      settings.some((setting) => setting.name === name && setting.kind === 'bound');
     // `unlimited` exceeds every number.
-    return onlyAdds && (typeof other !== 'number' || Number(value) < other);
+    return isMonotonic && (typeof other !== 'number' || Number(value) < other);
   });

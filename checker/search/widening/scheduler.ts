@@ -74,7 +74,7 @@ export class SearchScheduler {
   async run(): Promise<void> {
     const running = new Set<Promise<void>>();
     try {
-      while (!this.#isDecided) {
+      while (!this.#hasExpectedViolation) {
         const search = running.size < this.#budget.concurrency.max ? this.#start() : undefined;
         if (search !== undefined) {
           const tracked: Promise<void> = search.then(() => void running.delete(tracked));
@@ -87,7 +87,7 @@ export class SearchScheduler {
     }
   }
 
-  get #isDecided(): boolean {
+  get #hasExpectedViolation(): boolean {
     return this.violation !== undefined && violates(this.violation.result, this.#expected);
   }
 
@@ -146,7 +146,7 @@ export class SearchScheduler {
    * @param record returns the result to report, which for a round includes the earlier rounds
    */
   #finish({ error }: PlannedOutcome, seed: number, record: () => CheckResult | undefined): void {
-    if (this.#isDecided || this.#done.signal.aborted) return;
+    if (this.#hasExpectedViolation || this.#done.signal.aborted) return;
     const result = record();
     if (error !== undefined) this.errors.add(error);
     if (result?.outcome === 'violated' && (!this.violation || violates(result, this.#expected)))

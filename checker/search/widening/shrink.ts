@@ -17,8 +17,8 @@ const MIN_SECONDS = 10;
  * A violation that guided search found is usually out of the reach of breadth-first search. These limits, in seconds, apply to each attempt
  * and to all of them together, until one succeeds.
  */
-const SHORT_ATTEMPT = 2;
-const ALL_SHORT_ATTEMPTS = 8;
+const SHORT_ATTEMPT_SECONDS = 2;
+const SHORT_ATTEMPT_BUDGET = 8;
 
 /**
  * Lowers the settings of a violation one at a time, as far as a breadth-first search still finds it. Only process counts, bounds and fault
@@ -33,12 +33,12 @@ export async function shrinkViolation(
   expected?: string,
 ): Promise<CheckResult> {
   let smallest = first;
-  let shortAttemptSecondsLeft = ALL_SHORT_ATTEMPTS;
+  let shortAttemptSecondsLeft = SHORT_ATTEMPT_BUDGET;
   const attempt = async (parameters: ParameterValues): Promise<boolean> => {
-    const isDeep = smallest.strategy === 'guided';
-    if (context.options.signal?.aborted || (isDeep && shortAttemptSecondsLeft <= 0)) return false;
+    const isGuided = smallest.strategy === 'guided';
+    if (context.options.signal?.aborted || (isGuided && shortAttemptSecondsLeft <= 0)) return false;
     const firstSeconds = first.strategy === 'guided' ? 0 : first.seconds;
-    const seconds = isDeep ? SHORT_ATTEMPT : Math.max(MIN_SECONDS, 2 * firstSeconds);
+    const seconds = isGuided ? SHORT_ATTEMPT_SECONDS : Math.max(MIN_SECONDS, 2 * firstSeconds);
     const { result, summary } = await runPlannedSearch(context, { parameters, seconds });
     shortAttemptSecondsLeft -= summary.seconds;
     if (result === undefined || !violates(result, expected)) return false;
@@ -47,7 +47,7 @@ export async function shrinkViolation(
   };
   // Breadth-first search would give a shortest counterexample.
   if (first.strategy === 'guided') await attempt(first.parameters);
-  for (const name of [...FAULTS, ...state.raisable.map((setting) => setting.name)]) {
+  for (const name of [...FAULTS, ...state.settings.map((setting) => setting.name)]) {
     const min = minValue(name, context.spec, state);
     for (let value = min; value < Number(smallest.parameters[name]); value++)
       if (await attempt({ ...smallest.parameters, [name]: value })) break;
@@ -56,7 +56,7 @@ export async function shrinkViolation(
 }
 
 /** The lowest value to try: the fewest processes of any scope for a process count, or the default of another setting. */
-const minValue = (name: string, spec: Spec, { scopes, raisable }: ExhaustiveSearches): number =>
-  raisable.some((setting) => setting.name === name && setting.kind === 'process count')
+const minValue = (name: string, spec: Spec, { scopes, settings }: ExhaustiveSearches): number =>
+  settings.some((setting) => setting.name === name && setting.kind === 'process count')
     ? Math.min(...scopes.map(({ parameters }) => Number(parameters[name])))
     : Number(spec.parameters[name]?.default);

@@ -1,7 +1,7 @@
 /** Records which settings `check --for` has searched exhaustively, so that it skips any search that a larger one subsumes. */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import { type RaisableSetting, subsumes } from './raisable.ts';
+import { type IntegerSetting, subsumes } from './raisable.ts';
 
 /** The summary of an exhaustive search. `--keep` files and the JSON report have these fields. */
 export interface ExhaustiveSummary {
@@ -29,16 +29,16 @@ export const prunesNothing = ({ cuts }: ExhaustiveSummary, bound: string): boole
 export class SummaryIndex {
   readonly #byKey: ReadonlyMap<string, ExhaustiveSummary>;
   readonly #complete: readonly ExhaustiveSummary[];
-  readonly #raisable: readonly RaisableSetting[];
+  readonly #settings: readonly IntegerSetting[];
 
   /**
    * @param all if several have the same parameters, the last one counts
    * @param settings those that may be raised
    */
-  constructor(all: readonly ExhaustiveSummary[], raisable: readonly RaisableSetting[]) {
+  constructor(all: readonly ExhaustiveSummary[], settings: readonly IntegerSetting[]) {
     this.#byKey = new Map(all.map((summary) => [parametersKey(summary.parameters), summary]));
     this.#complete = [...this.#byKey.values()].filter(({ end }) => end === 'complete');
-    this.#raisable = raisable;
+    this.#settings = settings;
   }
 
   /** The result for these parameters, or that of a complete search that includes all their executions. */
@@ -46,7 +46,7 @@ export class SummaryIndex {
     const exact = this.#byKey.get(parametersKey(parameters));
     if (exact !== undefined && !isUnfinished(exact)) return exact;
     const larger = this.#complete.find((summary) =>
-      subsumes(this.#raisable, summary.parameters, parameters),
+      subsumes(this.#settings, summary.parameters, parameters),
     );
     return larger ?? exact;
   }
@@ -59,25 +59,25 @@ export class SummaryIndex {
 export const isOverconstrained = (
   summary: ExhaustiveSummary,
   scope: ExhaustiveSummary,
-  raisable: readonly RaisableSetting[],
+  settings: readonly IntegerSetting[],
 ): boolean =>
   summary.states < scope.states &&
-  raisable.some(
+  settings.some(
     ({ name, kind }) =>
       kind === 'process count' && summary.parameters[name] !== scope.parameters[name],
   );
 
 /** Whether one of the complete searches has visited every state of a configuration. A bound that pruned nothing might as well be infinite. */
-export const isCovered = (
+export const isSubsumed = (
   parameters: ParameterValues,
   searches: readonly ExhaustiveSummary[],
-  raisable: readonly RaisableSetting[],
+  settings: readonly IntegerSetting[],
 ): boolean =>
   searches.some(({ end, parameters: exact, cuts: prunedCounts }) => {
     if (end !== 'complete') return false;
-    const nonPruning = raisable.filter(
+    const nonPruning = settings.filter(
       ({ name, kind }) => kind === 'bound' && prunedCounts[name] === 0,
     );
     const unlimited = Object.fromEntries(nonPruning.map(({ name }) => [name, Infinity]));
-    return subsumes(raisable, { ...exact, ...unlimited }, parameters);
+    return subsumes(settings, { ...exact, ...unlimited }, parameters);
   });

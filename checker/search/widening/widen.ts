@@ -10,7 +10,7 @@ import { violates } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 import type { ExhaustiveSearches } from './exhaustive-plan.ts';
 import { GuidedPlan, type GuidedProgress } from './guided-plan.ts';
-import { type GuidedTarget, largerTargets, unfinishedTargets } from './guided-targets.ts';
+import { type RankedSettings, rankLarger, rankUnfinished } from './guided-targets.ts';
 import {
   runPlannedSearch,
   type SearchContext,
@@ -19,11 +19,11 @@ import {
   summariseSearch,
   tryConfigure,
 } from './planned-search.ts';
-import { raisableSettings } from './raisable.ts';
+import { settingsToWiden } from './raisable.ts';
 import type { SavedSearches } from './saved-searches.ts';
 import { SearchScheduler, type TimeBudget } from './scheduler.ts';
 import { shrinkViolation } from './shrink.ts';
-import { isCovered } from './summaries.ts';
+import { isSubsumed } from './summaries.ts';
 
 /** The outcome of the exhaustive search of the declared scopes. */
 export interface ScopeProgress {
@@ -40,7 +40,7 @@ export interface WideningResult {
   readonly scopes: ScopeProgress;
   /** The exhaustive searches with larger settings. */
   readonly exhaustive: ExhaustiveSearches;
-  readonly guided: readonly (GuidedTarget & GuidedProgress)[];
+  readonly guided: readonly (RankedSettings & GuidedProgress)[];
   /** The reasons why the model cannot be checked with some settings. */
   readonly errors: readonly string[];
   readonly seconds: number;
@@ -53,7 +53,7 @@ export interface WideningResult {
   /** The seed of the search that found it. */
   readonly seed: number;
   /** For a mutant, whether the original model is violated with the same settings. */
-  readonly failsAnyway?: boolean;
+  readonly originalFails?: boolean;
 }
 
 /**
@@ -81,7 +81,7 @@ export async function widen(
   );
   const context = { ...initial, breaksAssumption };
   const { exhaustive, guided } = createPlans(context, scopes, saved);
-  const rounds = sumOf(guided.searched, (target) => target.rounds);
+  const rounds = sumOf(guided.searched, (progress) => progress.rounds);
   const resumed = { searches: exhaustive.searched.length, rounds };
   const expected = variant === undefined ? undefined : spec.variants[variant]?.violates;
   const onResult = () => saved?.save(exhaustive.searched, guided.progress);
@@ -110,7 +110,7 @@ export async function widen(
   if (context.mutation === undefined) return { ...common, violated };
   const repetition = { parameters: violated.parameters, seconds: 2 * violated.seconds + 10 };
   const original = await runPlannedSearch({ ...context, mutation: undefined }, repetition);
-  return { ...common, violated, failsAnyway: original.summary.end === 'violated' };
+  return { ...common, violated, originalFails: original.summary.end === 'violated' };
 }
 
 function createPlans(
@@ -120,13 +120,13 @@ function createPlans(
 ) {
   const isWithinScopes = unfinished.length > 0;
   const scopes = isWithinScopes ? [] : complete;
-  const raisable = raisableSettings(
+  const settings = settingsToWiden(
     context.spec,
     scopes.map(({ parameters }) => parameters),
   );
   const exhaustive = {
     scopes: scopes.map((result) => ({ ...summariseSearch(result), end: 'complete' }) as const),
-    raisable,
+    raisable: settings,
     searched: [...(saved?.searched ?? [])],
     earlier: isWithinScopes ? [] : (saved?.earlier ?? []),
     running: [],
@@ -134,14 +134,14 @@ function createPlans(
   const isValid = (parameters: ParameterValues) =>
     tryConfigure(context, { parameters }) !== undefined;
   // Mutation testing looks for a scope to add to the spec, which an exhaustive search must be able to finish.
-  const larger = context.mutation === undefined ? largerTargets(scopes, raisable, isValid) : [];
+  const larger = context.mutation === undefined ? rankLarger(scopes, settings, isValid) : [];
   const guided = new GuidedPlan(
-    [...unfinishedTargets(unfinished), ...larger],
+    [...rankUnfinished(unfinished), ...larger],
     saved?.guided ?? [],
     context.options.seed,
     (parameters) =>
       !isWithinScopes &&
-      isCovered(parameters, [...exhaustive.scopes, ...exhaustive.searched], raisable),
+      isSubsumed(parameters, [...exhaustive.scopes, ...exhaustive.searched], settings),
   );
   return { exhaustive, guided };
 }

@@ -9,7 +9,7 @@ import { graphviz } from '../../output/render/graphviz.ts';
 export interface Outside {
   readonly files?: Map<string, string>;
   readonly isTerminal?: boolean;
-  readonly takenByNpm?: readonly string[];
+  readonly npmOptions?: readonly string[];
   readonly check?: typeof checkConfiguration;
   /** The digest of the program. */
   readonly program?: string;
@@ -37,7 +37,7 @@ export async function run(
   specs: SpecSource,
   outside: Outside = {},
 ): Promise<Ran> {
-  const { files = new Map<string, string>(), isTerminal = false, takenByNpm = [] } = outside;
+  const { files = new Map<string, string>(), isTerminal = false, npmOptions = [] } = outside;
   const written = { out: '', err: '' };
   const events: string[] = [];
   const output = (to: 'out' | 'err') => ({
@@ -80,7 +80,7 @@ export async function run(
       return () => {};
     },
     setTimeLimit() {},
-    takenByNpm,
+    npmOptions,
   };
   const code = await main(line, specs, io, outside.check);
   return { code, ...written, files, events };

@@ -3,7 +3,7 @@ import {
   buildCommand,
   COMMANDS,
   type CommandName,
-  optionsTakenByNpm,
+  optionsConsumedByNpm,
 } from '../../../checker/commands/cli/options.ts';
 import { managerOf, withPackageCommands } from '../../../checker/loading/package-commands.mjs';
 
@@ -16,12 +16,16 @@ test('finds options of a check in what npm leaves in the environment', () => {
     npm_config_cache: '/somewhere',
     PATH: '/bin',
   };
-  expect(optionsTakenByNpm(environment)).toEqual(['--variant=no-quorum', '--all', '--max-states']);
+  expect(optionsConsumedByNpm(environment)).toEqual([
+    '--variant=no-quorum',
+    '--all',
+    '--max-states',
+  ]);
 });
 
 test('a setting in .npmrc is no option: the scope of a company, and all that npx passes on', () => {
-  expect(optionsTakenByNpm({ npm_config_scope: '@company' })).toEqual([]);
-  expect(optionsTakenByNpm({ npm_config_all: 'true', npm_command: 'exec' })).toEqual([]);
+  expect(optionsConsumedByNpm({ npm_config_scope: '@company' })).toEqual([]);
+  expect(optionsConsumedByNpm({ npm_config_all: 'true', npm_command: 'exec' })).toEqual([]);
 });
 
 test.each([

@@ -153,7 +153,7 @@ test.each(['toString', 'constructor', '__proto__'])(
 
 test('an option that npm has taken is reported', async () => {
   const { code, err } = await run(['check', 'room'], smallSpecs, {
-    takenByNpm: ['--variant=unlocked'],
+    npmOptions: ['--variant=unlocked'],
   });
   expect(code).toBe(2);
   expect(err).toBe(

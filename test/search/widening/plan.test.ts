@@ -8,12 +8,12 @@ import {
 } from '../../../checker/search/widening/exhaustive-plan.ts';
 import { searchedExtents, smallestUnfinished } from '../../../checker/search/widening/extent.ts';
 import {
+  type IntegerSetting,
   largerSettingsOption,
-  type RaisableSetting,
 } from '../../../checker/search/widening/raisable.ts';
 import type { ExhaustiveSummary } from '../../../checker/search/widening/summaries.ts';
 
-const raisable: readonly RaisableSetting[] = [
+const settings: readonly IntegerSetting[] = [
   { name: 'servers', kind: 'process count', max: 5 },
   { name: 'term', kind: 'bound', max: 9 },
   { name: 'inFlight', kind: 'bound', max: 9 },
@@ -38,7 +38,7 @@ const scope = (name: string, parameters: ParameterValues) => ({
 });
 
 const start: ExhaustiveSearches = {
-  raisable,
+  settings,
   scopes: [
     scope('small', { servers: 3, term: 1, inFlight: 3, crash: 0 }),
     scope('a crash', { servers: 3, term: 1, inFlight: 4, crash: 1 }),

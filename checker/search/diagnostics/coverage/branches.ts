@@ -4,7 +4,7 @@
  */
 
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
-import type { Guard, Probe } from '../../../loading/user-code.mjs';
+import type { BranchCondition, Probe } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
 import { isWitness } from '../../semantics/evaluate-predicate.ts';
 import { instrumentation } from './instrumentation.ts';
@@ -12,7 +12,7 @@ import { instrumentation } from './instrumentation.ts';
 /** A branch that never ran, although the code before it did. */
 export interface UnreachedBranch {
   readonly location: SourceLocation;
-  readonly guard: Guard;
+  readonly guard: BranchCondition;
   /** The property that should have evaluated it; undefined for a branch of the model. */
   readonly property?: string;
 }
@@ -28,7 +28,7 @@ export const hitsIn = (results: readonly CheckResult[]): readonly number[] => [
 
 /** All probes of the modules that contain these probes. */
 export const probesOfModules = (hits: readonly number[]): readonly Probe[] =>
-  instrumentation()?.code.probesAround(hits) ?? [];
+  instrumentation()?.code.moduleProbes(hits) ?? [];
 
 /**
  * Finds the outermost branches that ran in none of the searches, and whose guards depend on the state. Each property must run its own
@@ -40,13 +40,15 @@ export function findUnreachedBranches(results: readonly CheckResult[]): readonly
   const allHits = new Set(hits);
   const probes = probesOfModules(hits);
   const helperIds = new Set<number>();
-  for (const { id, within, kind } of probes)
+  for (const { id, parent: within, kind } of probes)
     if (helperIds.has(within) || (kind === 'function' && allHits.has(id))) helperIds.add(id);
   const missedBy = (ids: readonly number[], isShared: (id: number) => boolean) => {
     const ownHits = new Set(ids);
     const hasRun = (id: number) => ownHits.has(id) || (isShared(id) && allHits.has(id));
     return probes
-      .filter(({ id, within, after }) => !hasRun(id) && ownHits.has(within) && ownHits.has(after))
+      .filter(
+        ({ id, parent: within, after }) => !hasRun(id) && ownHits.has(within) && ownHits.has(after),
+      )
       .flatMap((probe) => toUnreachedBranch(probe, allHits) ?? []);
   };
   const properties = results.flatMap((result) => result.properties);
@@ -54,7 +56,7 @@ export function findUnreachedBranches(results: readonly CheckResult[]): readonly
   const propertyBranches = [...names].flatMap((property) => {
     const ownHits = results.flatMap(({ coverage }) => coverage?.properties[property] ?? []);
     const missed = missedBy(ownHits, (id) => helperIds.has(id));
-    return missed.flatMap((branch) => (branch.guard.isVerdict ? [] : { ...branch, property }));
+    return missed.flatMap((branch) => (branch.guard.testsNothing ? [] : { ...branch, property }));
   });
   const modelHits = results.flatMap(({ coverage }) => coverage?.model ?? []);
   return [...missedBy(modelHits, () => true), ...propertyBranches];
@@ -62,7 +64,7 @@ export function findUnreachedBranches(results: readonly CheckResult[]): readonly
 
 /** Undefined if the branch is not expected to run, for example because only parameters and constants decide it. */
 function toUnreachedBranch(probe: Probe, hits: ReadonlySet<number>): UnreachedBranch | undefined {
-  const guard = probe.guard();
+  const guard = probe.condition();
   const span = guard?.inputs.some((id) => hits.has(id)) ? probe.span() : undefined;
   return guard && span && { location: { file: span.file, line: span.line }, guard };
 }

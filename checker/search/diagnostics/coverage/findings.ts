@@ -5,7 +5,7 @@ import { formatLocation } from '../../../language/findings/source-location.ts';
 import { supports } from '../../../language/model/capabilities.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { joinNames } from '../../../language/values/format.ts';
-import type { Guard } from '../../../loading/user-code.mjs';
+import type { BranchCondition } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
 import {
   findUnreachedBranches,
@@ -86,7 +86,7 @@ function notMeasured(results: readonly CheckResult[]): Finding {
   };
 }
 
-function causeOf({ kind, text }: Guard): string {
+function causeOf({ kind, text }: BranchCondition): string {
   const quoted = `\`${truncateGuard(text)}\``;
   switch (kind) {
     case 'true':
@@ -105,7 +105,7 @@ function causeOf({ kind, text }: Guard): string {
 }
 
 /** The subject by which a spec accepts the warning. It has no line number, so that it survives edits elsewhere in the file. */
-const subjectOf = ({ kind, text, name }: Guard): string =>
+const subjectOf = ({ kind, text, name }: BranchCondition): string =>
   `${kind === 'case' ? 'case ' : ''}${truncateGuard(text)}${name === undefined ? '' : ` in ${name}`}`;
 
 const MAX_GUARD_LENGTH = 60;
