@@ -35,7 +35,7 @@ import {
   type PrunedExecution,
 } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { largerSettingsOption } from '../../search/widening/raisable.ts';
+import { largerSettingsOption } from '../../search/widening/settings.ts';
 import type { WideningResult } from '../../search/widening/widen.ts';
 import type { Io } from '../io/io.ts';
 import {

@@ -12,7 +12,7 @@ import {
   searchedExtents,
   smallestUnfinished,
 } from '../../search/widening/extent.ts';
-import { changedParameters } from '../../search/widening/guided-targets.ts';
+import { changedParameters } from '../../search/widening/ranked-settings.ts';
 import type { ExhaustiveSummary } from '../../search/widening/summaries.ts';
 import type { WideningResult } from '../../search/widening/widen.ts';
 import { checkCommand } from './check-command.ts';

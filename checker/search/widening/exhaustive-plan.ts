@@ -1,7 +1,7 @@
 /** The exhaustive part of `check --for`: chooses the settings and the time limit of the next search above the declared scopes. */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import { type IntegerSetting, increment } from './raisable.ts';
+import { type IntegerSetting, increment } from './settings.ts';
 import {
   type ExhaustiveSummary,
   isOverconstrained,

@@ -2,7 +2,7 @@
 
 import type { ParameterValue, ParameterValues } from '../../language/model/parameters.ts';
 import { type ExhaustiveSearches, findCandidates } from './exhaustive-plan.ts';
-import { type IntegerSetting, increment, subsumes } from './raisable.ts';
+import { type IntegerSetting, increment, subsumes } from './settings.ts';
 import {
   type ExhaustiveSummary,
   isOverconstrained,

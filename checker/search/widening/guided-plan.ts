@@ -5,8 +5,8 @@
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { CheckResult } from '../engine/result.ts';
 import { combineRounds } from '../guided/combine-rounds.ts';
-import type { RankedSettings } from './guided-targets.ts';
 import type { PlannedOutcome, PlannedSearch } from './planned-search.ts';
+import type { RankedSettings } from './ranked-settings.ts';
 import { parametersKey } from './summaries.ts';
 
 /** The time for which guided search stays with one configuration, in seconds. A deep bug typically takes 10 to 30. */

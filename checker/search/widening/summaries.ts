@@ -1,7 +1,7 @@
 /** Records which settings `check --for` has searched exhaustively, so that it skips any search that a larger one subsumes. */
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import { type IntegerSetting, subsumes } from './raisable.ts';
+import { type IntegerSetting, subsumes } from './settings.ts';
 
 /** The summary of an exhaustive search. `--keep` files and the JSON report have these fields. */
 export interface ExhaustiveSummary {

@@ -10,7 +10,6 @@ import { violates } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 import type { ExhaustiveSearches } from './exhaustive-plan.ts';
 import { GuidedPlan, type GuidedProgress } from './guided-plan.ts';
-import { type RankedSettings, rankLarger, rankUnfinished } from './guided-targets.ts';
 import {
   runPlannedSearch,
   type SearchContext,
@@ -19,9 +18,10 @@ import {
   summariseSearch,
   tryConfigure,
 } from './planned-search.ts';
-import { settingsToWiden } from './raisable.ts';
+import { type RankedSettings, rankLarger, rankUnfinished } from './ranked-settings.ts';
 import type { SavedSearches } from './saved-searches.ts';
 import { SearchScheduler, type TimeBudget } from './scheduler.ts';
+import { settingsToWiden } from './settings.ts';
 import { shrinkViolation } from './shrink.ts';
 import { isSubsumed } from './summaries.ts';
 

@@ -10,7 +10,7 @@ import { searchedExtents, smallestUnfinished } from '../../../checker/search/wid
 import {
   type IntegerSetting,
   largerSettingsOption,
-} from '../../../checker/search/widening/raisable.ts';
+} from '../../../checker/search/widening/settings.ts';
 import type { ExhaustiveSummary } from '../../../checker/search/widening/summaries.ts';
 
 const settings: readonly IntegerSetting[] = [

@@ -3,7 +3,7 @@
 import { filterEntries } from '../../language/collections.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { SearchSettings } from './planned-search.ts';
-import { type IntegerSetting, increment, isFault } from './raisable.ts';
+import { type IntegerSetting, increment, isFault } from './settings.ts';
 import { parametersKey } from './summaries.ts';
 
 /** A configuration for guided search. */
