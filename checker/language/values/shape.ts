@@ -11,7 +11,7 @@ export type Json =
   | readonly Json[]
   | { readonly [key: string]: Json };
 
-/** The shape of a value: its kind (`is`) and its parts. An atom is a value without parts, already formatted. */
+/** A decoded value: its kind and its contents. A scalar is already formatted. */
 export type Shape =
   | { readonly is: 'atom'; readonly text: string }
   | { readonly is: 'list'; readonly items: readonly Json[] }

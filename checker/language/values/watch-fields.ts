@@ -75,7 +75,7 @@ function createProxy<Value extends object>(
     if (name in target || name === PROXY_TARGET) onRead?.(value, name);
     if (name === PROXY_TARGET) return value;
     if (name in target)
-      return readMember(target, name, watch, (field) => report({ ...field, of: value }));
+      return readMember(target, name, watch, (field) => report({ ...field, owner: value }));
     // Lists may be compared as strings, as `sort` does.
     if (name === Symbol.toPrimitive && isCollection(target) && !isOrdered(target))
       return function convert(hint: string) {
@@ -102,7 +102,7 @@ function readMember(
   target: object,
   key: string | symbol,
   watch: (part: unknown) => unknown,
-  report: (field: Omit<UnknownField, 'of'>) => void,
+  report: (field: Omit<UnknownField, 'owner'>) => void,
 ): unknown {
   const member: unknown = Reflect.get(target, key);
   if (typeof member !== 'function' || key === 'constructor') return member;
