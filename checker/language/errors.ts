@@ -17,7 +17,7 @@ export class ModelError extends Error {
 export class Asymmetry extends ModelError {}
 
 /** A function has tried to change its frozen input. */
-export class Mutation extends ModelError {}
+export class InputMutated extends ModelError {}
 
 /** A state or a message contains a class instance or a native collection. */
 export class NotImmutable extends ModelError {}
@@ -49,7 +49,7 @@ export function wrapFailure(functionName: string, error: unknown, input = ''): M
   const mutationPattern =
     /read only|only a getter|not extensible|immutable record|Cannot assign|Cannot delete|Cannot define/;
   return mutationPattern.test(description)
-    ? new Mutation(
+    ? new InputMutated(
         `${functionName} mutates its input (${description}). Return a new value instead.`,
         {
           cause: error,

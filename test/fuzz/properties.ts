@@ -15,10 +15,10 @@ import {
 } from '../../checker/index.ts';
 import type { Subject } from '../../checker/language/model/subject.ts';
 import type { FairTerm } from '../../checker/language/property/fairness.ts';
-import type { Declared, OverState } from '../../checker/language/property/property.ts';
+import type { DeclaredProperty, StatePredicate } from '../../checker/language/property/property.ts';
 import { allOf, type Condition, not, type RandomSource, times } from './random-source.ts';
 
-export type Properties<S extends Subject> = readonly Declared<S, unknown>[];
+export type Properties<S extends Subject> = readonly DeclaredProperty<S, unknown>[];
 
 /** A random model with its bounds and its environment, for which a family draws properties. */
 export interface TinyModel<S extends Subject> {
@@ -61,7 +61,7 @@ export const livenessProperties = <S extends Subject>(
   random: RandomSource,
   { atom }: TinyModel<S>,
   terms: readonly FairTerm[],
-  overProcesses?: () => OverState<S>,
+  overProcesses?: () => StatePredicate<S>,
 ): Properties<S> =>
   times(3 + random.below(3), (index): Properties<S> => {
     const name = `liveness ${index}`;
@@ -70,7 +70,7 @@ export const livenessProperties = <S extends Subject>(
       .filter(() => !random.oneIn(6))
       .map((term) => random.pick(...strengths)(term));
     const kind = random.below(4);
-    const declared = (trigger: OverState<S>, goal: OverState<S>) =>
+    const declared = (trigger: StatePredicate<S>, goal: StatePredicate<S>) =>
       [eventually, alwaysEventually, eventuallyAlways][kind]?.<S>(name, goal, { fairness }) ??
       leadsTo<S>(name, trigger, goal, { fairness });
     const trigger = atom();

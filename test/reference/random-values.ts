@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { List, Map, OrderedMap, OrderedSet, Record, Set } from 'immutable';
 import { ProcessId } from '../../checker/language/values/process-id.ts';
 
-export const ids = ProcessId.family('server', 3);
+export const ids = ProcessId.forRole('server', 3);
 
 /** Few values, so that two random ones are often equal. Without -0, which states replace by 0. */
 const ATOMS: readonly unknown[] = [

@@ -96,7 +96,7 @@ export class ExecutionEnvironment {
           this.#isUserTimer.set(this.#timers, isCalledByUser(timerFunctions()));
         return [this.#timers++, callOf()];
       },
-      ...(choices && { onChoice: choices.note }),
+      ...(choices && { onChoice: choices.record }),
     };
     const host = new VirtualHost(options);
     this.#hosts.push(host);

@@ -32,7 +32,7 @@ export class UserRandomChoices {
   readonly note = (source: string): void => {
     if (this.#examined++ >= MAX_EXAMINED) return;
     const draw = source === 'Math.random' ? Math.random : builtIn?.('node:crypto').randomInt;
-    if (isCalledByUser([draw])()) this.#choices.note(source);
+    if (isCalledByUser([draw])()) this.#choices.record(source);
   };
 
   findings = (): ReturnType<RandomChoices['findings']> => this.#choices.findings();

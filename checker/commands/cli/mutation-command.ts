@@ -171,7 +171,7 @@ async function startMutants(
 /** Searches a mutant in all scopes of its spec. */
 async function checkMutant(
   spec: Spec,
-  { subject, mutation, changes: isEffective }: Mutant,
+  { subject, mutation, isEffective }: Mutant,
   request: MutationRequest,
   context: CommandContext,
   signal: AbortSignal,

@@ -46,7 +46,7 @@ export class Step<Local, M extends Message = Message> {
    */
   withChoice(choice: unknown): Step<Local, M> {
     const labelled = new Step(this.next, this.sends, this.timers, choice);
-    createdEffects.note?.(labelled, this.withChoice);
+    createdEffects.onCreate?.(labelled, this.withChoice);
     return labelled;
   }
 }
@@ -55,8 +55,8 @@ export class Step<Local, M extends Message = Message> {
 export const createdEffects: {
   count: number;
   /** Called with each new step or message. @param creator the API function that created it, such as `step` */
-  note: ((effect: Step<unknown> | Send, creator: object) => void) | undefined;
-} = { count: 0, note: undefined };
+  onCreate: ((effect: Step<unknown> | Send, creator: object) => void) | undefined;
+} = { count: 0, onCreate: undefined };
 
 /** Registers a new step or message with `createdEffects`, and returns it. */
 export function recordEffect<Effect extends Step<unknown> | Send>(
@@ -64,7 +64,7 @@ export function recordEffect<Effect extends Step<unknown> | Send>(
   creator: object,
 ): Effect {
   createdEffects.count++;
-  createdEffects.note?.(effect, creator);
+  createdEffects.onCreate?.(effect, creator);
   return effect;
 }
 

@@ -306,4 +306,4 @@ const createProcesses = ({
   symmetric = false,
   role,
 }: NamedPopulation): readonly ProtocolProcess[] =>
-  ProcessId.family(name, count).map((id) => ({ id, roleName: name, symmetric, role }));
+  ProcessId.forRole(name, count).map((id) => ({ id, roleName: name, symmetric, role }));

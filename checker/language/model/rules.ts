@@ -28,7 +28,7 @@ export type RuleReplacements<R extends Rules> = {
 interface RuleContext {
   readonly replaced: ReadonlyMap<Rule, Rule>;
   /** Called with the result and the arguments of each call. */
-  readonly note?: ((rule: Rule, result: unknown, input: readonly unknown[]) => void) | undefined;
+  readonly onCall?: ((rule: Rule, result: unknown, input: readonly unknown[]) => void) | undefined;
 }
 
 /** Undefined while no function of a model runs, as in properties. Then rules are not replaced. */
@@ -61,7 +61,7 @@ export const rulesOf = <R extends Rules>(rules: R | undefined): R => rules ?? ({
 function makeReplaceable(name: string, original: Rule): Rule {
   const rule: Rule = (...input) => {
     if (context === undefined) return original(...input);
-    const { replaced, note } = context;
+    const { replaced, onCall: note } = context;
     if (note !== undefined) abortSpeculation();
     const replacement = replaced.get(rule);
     const result =
@@ -194,7 +194,7 @@ export class RuleRecorder {
   }
 
   /** @param caller the name of the function of the model that called the rule */
-  note(caller: string, rule: Rule, result: unknown, input: readonly unknown[]): void {
+  record(caller: string, rule: Rule, result: unknown, input: readonly unknown[]): void {
     const name = this.#names.get(rule);
     if (name === undefined) return;
     const callers = getOrCreate(this.#results, name, () => new Map<string, RecordedResults>());
@@ -275,7 +275,7 @@ export const withRuleRecorder = (instance: ModelInstance, recorder: RuleRecorder
   recorder.hasRules
     ? wrapInContexts(instance, (caller) => ({
         replaced: new Map(),
-        note: (rule, result, input) => recorder.note(caller, rule, result, input),
+        onCall: (rule, result, input) => recorder.record(caller, rule, result, input),
       }))
     : instance;
 
@@ -287,7 +287,7 @@ function wrapInContexts(
   const wrap: Wrap = (caller, run) => {
     const callerContext = contextOf(caller);
     const wrapper = (...args: never[]) =>
-      withContext({ note: context?.note, ...callerContext }, () => run(...args));
+      withContext({ onCall: context?.onCall, ...callerContext }, () => run(...args));
     // The wrapper has the type of `run`.
     return markAsWrapper(wrapper, run) as unknown as typeof run;
   };

@@ -41,7 +41,7 @@ export function withoutDurableFields(
   if (Object.keys(lostFields).length === 0) return instance;
   const unknown = Object.keys(lostFields).find((name) => !Object.hasOwn(instance.roles, name));
   if (unknown !== undefined) throw new ModelError(`forgets: there is no role named ${unknown}.`);
-  return mapRoles({ ...instance, forgets: lostFields }, (role, name) => {
+  return mapRoles({ ...instance, lostFields }, (role, name) => {
     const fields = lostFields[name] ?? [];
     if (fields.length === 0) return role;
     const durable = durableFields(instance, role, name);

@@ -39,23 +39,23 @@ export function because(reason: string): Because {
  * `every`, `some`, `&&` and `!` a reason counts as true, because it is an object, and the property would wrongly hold.
  * @throws ModelError when the wrapped predicate is called
  */
-export const withVerdictCheck = <Arguments extends readonly unknown[]>(
+export const withResultCheck = <Arguments extends readonly unknown[]>(
   predicate: (...args: Arguments) => Verdict,
 ) =>
   markAsWrapper((...args: Arguments): Verdict => {
     const callsBefore = calls;
-    const verdict = predicate(...args);
-    if (typeof verdict !== 'boolean' && !(verdict instanceof Because))
-      throw new ModelError(describeInvalidVerdict(verdict));
-    if (verdict === true && calls !== callsBefore)
+    const result = predicate(...args);
+    if (typeof result !== 'boolean' && !(result instanceof Because))
+      throw new ModelError(describeInvalidResult(result));
+    if (result === true && calls !== callsBefore)
       throw new ModelError(
         `the predicate returned true although it called because(${JSON.stringify(lastReason)}). Inside every, some, && and !, the result of because counts as true. Return it directly from the predicate (if (…) return because(…)), and use true or false elsewhere.`,
       );
-    return verdict;
+    return result;
   }, predicate);
 
 /** The error message for a result that is not a verdict. */
-function describeInvalidVerdict(result: unknown): string {
+function describeInvalidResult(result: unknown): string {
   if (result === undefined)
     return 'the predicate returned undefined. Return true, false or because(…); a function body in braces needs a return statement.';
   if (typeof result === 'function')

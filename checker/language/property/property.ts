@@ -20,7 +20,7 @@ import {
 } from '../validators.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import { markAsWrapper } from '../values/wrappers.ts';
-import { because, type Verdict, withVerdictCheck } from './because.ts';
+import { because, type Verdict, withResultCheck } from './because.ts';
 import type { CallsJson } from './calls-json.ts';
 import type { Fairness } from './fairness.ts';
 import { type Formula, predicatesIn, type StepAtom } from './formula.ts';
@@ -47,32 +47,32 @@ export interface AboutStep {
 }
 
 /** Carries the type of the model that a predicate is about. */
-interface OfSubject<S extends Subject> {
+interface TypedBy<S extends Subject> {
   /** Never set. */
   readonly subject?: (subject: S) => void;
 }
 
 /** A predicate over each process of a role; in `reachable`, over some process. Made by `each`. */
-export interface EachProcess<S extends Subject> extends OfSubject<S> {
+export interface EachProcess<S extends Subject> extends TypedBy<S> {
   readonly type: 'each';
   readonly role: string;
   readonly holds: (local: unknown, about: About<unknown>) => Verdict;
 }
 
 /** A predicate that some process of a role must satisfy. Made by `some`. */
-export interface SomeProcess<S extends Subject> extends OfSubject<S> {
+export interface SomeProcess<S extends Subject> extends TypedBy<S> {
   (view: unknown, world: unknown): Verdict;
 }
 
 /** A predicate over each ordered pair of different processes of a role. Made by `eachPair`. */
-export interface EachPair<S extends Subject> extends OfSubject<S> {
+export interface EachPair<S extends Subject> extends TypedBy<S> {
   readonly type: 'pair';
   readonly role: string;
   readonly holds: (first: unknown, second: unknown, about: AboutPair<unknown>) => Verdict;
 }
 
 /** A predicate over each step of each process of a role. Made by `eachStep`. */
-export interface EachStep<S extends Subject> extends OfSubject<S> {
+export interface EachStep<S extends Subject> extends TypedBy<S> {
   readonly type: 'step';
   readonly role: string;
   readonly holds: (before: unknown, after: unknown, about: AboutStep) => Verdict;
@@ -90,15 +90,17 @@ export interface Refinement {
 }
 
 /** A predicate over states: a function of the whole state, `each` or `eachPair`. */
-export type OverState<S extends Subject> =
+export type StatePredicate<S extends Subject> =
   | ((view: S['view'], world: S['world']) => Verdict)
   | EachProcess<S>
   | EachPair<S>;
 
-type OverStep<S extends Subject> = ((before: S['view'], after: S['view']) => Verdict) | EachStep<S>;
+type StepPredicate<S extends Subject> =
+  | ((before: S['view'], after: S['view']) => Verdict)
+  | EachStep<S>;
 
 /** A property of a model, for the `properties` of a spec: it must hold, or a witness must be reachable. */
-export interface Property<S extends Subject> extends OfSubject<S> {
+export interface Property<S extends Subject> extends TypedBy<S> {
   readonly kind: SafetyKind | LivenessKind;
   readonly name: string;
   readonly predicate: Predicate;
@@ -137,7 +139,7 @@ export const isLiveness = (kind: SafetyKind | LivenessKind): kind is LivenessKin
   LIVENESS.some((known) => known === kind);
 
 /** A property that depends on the parameters of its model. */
-export interface ParameterisedProperty<S extends Subject, Parameters> extends OfSubject<S> {
+export interface ParameterisedProperty<S extends Subject, Parameters> extends TypedBy<S> {
   readonly kind: Property<S>['kind'];
   readonly name: string;
   /** Makes the property for chosen parameters, and the model that has them. */
@@ -147,7 +149,7 @@ export interface ParameterisedProperty<S extends Subject, Parameters> extends Of
 }
 
 /** An element of the `properties` of a spec. */
-export type Declared<S extends Subject, Parameters> =
+export type DeclaredProperty<S extends Subject, Parameters> =
   | Property<S>
   | ParameterisedProperty<S, Parameters>;
 
@@ -164,10 +166,10 @@ export interface ProcessStep {
 export interface ProcessTrace {
   /** The initial local states of a role's processes. */
   start(role: string): readonly (readonly [ProcessId, unknown])[];
-  readonly steps: readonly PastStep[];
+  readonly steps: readonly NumberedStep[];
 }
 
-interface PastStep extends ProcessStep {
+interface NumberedStep extends ProcessStep {
   /** The number of the step in its trace, from 1. */
   readonly number: number;
 }
@@ -180,9 +182,9 @@ export type Predicate =
       /** Whether `holds` belongs to the checker and itself checks the purity of the spec functions that it calls. */
       readonly isBuiltIn?: boolean;
       /** The reason why the predicate does not hold after a trace, if the last state alone does not explain it. */
-      readonly explain?: (past: ProcessTrace) => string;
+      readonly explain?: (trace: ProcessTrace) => string;
       /** Of a predicate over the calls of a shared object: the calls in a trace. */
-      readonly calls?: (past: ProcessTrace) => CallsJson;
+      readonly calls?: (trace: ProcessTrace) => CallsJson;
     }
   | Pick<StepAtom, 'type' | 'holds'>
   | EachProcess<Subject>
@@ -220,7 +222,7 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachProcess<S> => {
   validateArguments('each', ROLE_ARGUMENTS, { role, holds, others });
-  return { type: 'each', role, holds: erase(withVerdictCheck(holds)) };
+  return { type: 'each', role, holds: erase(withResultCheck(holds)) };
 };
 
 /** For each predicate that `some` has made, its equivalent in `reachable`, where the report can name the process. */
@@ -260,7 +262,7 @@ export const eachPair = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachPair<S> => {
   validateArguments('eachPair', ROLE_ARGUMENTS, { role, holds, others });
-  return { type: 'pair', role, holds: erase(withVerdictCheck(holds)) };
+  return { type: 'pair', role, holds: erase(withResultCheck(holds)) };
 };
 
 /**
@@ -273,7 +275,7 @@ export const eachStep = <S extends Subject, R extends RoleOf<S>>(
   ...others: readonly never[]
 ): EachStep<S> => {
   validateArguments('eachStep', ROLE_ARGUMENTS, { role, holds, others });
-  return { type: 'step', role, holds: erase(withVerdictCheck(holds)) };
+  return { type: 'step', role, holds: erase(withResultCheck(holds)) };
 };
 
 const ROLE_ARGUMENTS = { role: aString, holds: aFunction, others: noExtraArguments };
@@ -308,9 +310,9 @@ export const reachableStep = stepPropertyFunction('reachable-step');
  */
 export const deadlockFree = <S extends Subject>(
   name: string,
-  options: { readonly final?: Exclude<OverState<S>, EachPair<S>> } = {},
+  options: { readonly final?: Exclude<StatePredicate<S>, EachPair<S>> } = {},
 ): Property<S> => {
-  const expected = { options: fields({ final: optional(OVER_STATE) }) };
+  const expected = { options: fields({ final: optional(STATE_PREDICATE) }) };
   validateArguments(describeProperty('deadlock-free', name), expected, { options });
   const { final = () => because('no state is declared final') } = options;
   return createProperty('deadlock-free', name, 'state', final);
@@ -336,8 +338,8 @@ export const eventuallyAlways = livenessPropertyFunction('eventually-always');
 /** In every fair execution, each state in which `trigger` holds is, or is followed by, a state in which `predicate` holds. */
 export const leadsTo = <S extends Subject>(
   name: string,
-  trigger: OverState<S>,
-  predicate: OverState<S>,
+  trigger: StatePredicate<S>,
+  predicate: StatePredicate<S>,
   options: LivenessOptions = {},
 ): Property<S> => ({
   ...livenessPropertyFunction('leads-to')(name, predicate, options),
@@ -348,7 +350,7 @@ export const leadsTo = <S extends Subject>(
 function statePropertyFunction(kind: SafetyKind) {
   return <S extends Subject>(
     name: string,
-    predicate: OverState<S>,
+    predicate: StatePredicate<S>,
     ...others: readonly never[]
   ): Property<S> => createProperty(kind, name, 'state', predicate, others);
 }
@@ -356,7 +358,7 @@ function statePropertyFunction(kind: SafetyKind) {
 function stepPropertyFunction(kind: SafetyKind) {
   return <S extends Subject>(
     name: string,
-    predicate: OverStep<S>,
+    predicate: StepPredicate<S>,
     ...others: readonly never[]
   ): Property<S> => createProperty(kind, name, 'transition', predicate, others);
 }
@@ -364,7 +366,7 @@ function stepPropertyFunction(kind: SafetyKind) {
 function livenessPropertyFunction(kind: LivenessKind) {
   return <S extends Subject>(
     name: string,
-    predicate: OverState<S>,
+    predicate: StatePredicate<S>,
     options: LivenessOptions = {},
   ): Property<S> => ({
     ...createProperty(kind, name, 'state', predicate),
@@ -402,8 +404,12 @@ const predicateOver = (description: string, ...types: readonly unknown[]): Valid
     (value) => typeof value === 'function' || types.includes(Reflect.get(Object(value), 'type')),
   );
 
-const OVER_STATE = predicateOver('a function of the state, each(…) or eachPair(…)', 'each', 'pair');
-const OVER_STEP = predicateOver(
+const STATE_PREDICATE = predicateOver(
+  'a function of the state, each(…) or eachPair(…)',
+  'each',
+  'pair',
+);
+const STEP_PREDICATE = predicateOver(
   'a function of the states before and after a step, or eachStep(…)',
   'step',
 );
@@ -416,12 +422,12 @@ function createProperty(
   predicate: ((...args: never[]) => Verdict) | { readonly type: Predicate['type'] },
   others: readonly never[] = [],
 ): Pick<Property<Subject>, 'kind' | 'name' | 'predicate' | 'declaration'> {
-  const validator = type === 'state' ? OVER_STATE : OVER_STEP;
+  const validator = type === 'state' ? STATE_PREDICATE : STEP_PREDICATE;
   const expected = { name: aString, predicate: validator, others: noExtraArguments };
   validateArguments(describeProperty(kind, name), expected, { name, predicate, others });
   const declared = (kind === 'reachable' && witnessPredicates.get(predicate)) || predicate;
   const checked =
-    typeof declared === 'function' ? { type, holds: withVerdictCheck(declared) } : declared;
+    typeof declared === 'function' ? { type, holds: withResultCheck(declared) } : declared;
   return { kind, name, predicate: erase(checked), declaration: new Declaration() };
 }
 

@@ -13,7 +13,7 @@ import {
   validateArguments,
 } from '../validators.ts';
 import type { ProcessId } from '../values/process-id.ts';
-import { type Verdict, withVerdictCheck } from './because.ts';
+import { type Verdict, withResultCheck } from './because.ts';
 import { type Formula, negate, type StateAtom } from './formula.ts';
 import { fairnessOf, type LivenessOptions, type ParameterisedProperty } from './property.ts';
 
@@ -91,7 +91,7 @@ const atoms = new WeakMap<object, StateAtom>();
  */
 function toFormula<S extends Subject>(part: Operand<S>): Formula {
   if (typeof part !== 'function') return part;
-  const holds = withVerdictCheck(part) as ErasedPredicate;
+  const holds = withResultCheck(part) as ErasedPredicate;
   const predicate = atoms.get(part) ?? { type: 'state', name: part.name, holds };
   atoms.set(part, predicate);
   return { operator: 'atom', predicate, expected: true };
@@ -108,7 +108,7 @@ function createOperators<S extends Subject>(model: ModelInstance): Operators<S> 
     toFormulas(operator, [part])[0]!;
   const toStepAtom = (operator: string, is: StepPredicate<S>) => {
     validateArguments(operator, { is: aFunction }, { is });
-    const holds = withVerdictCheck(is) as ErasedPredicate;
+    const holds = withResultCheck(is) as ErasedPredicate;
     return { predicate: { type: 'transition', name: is.name, holds }, expected: true } as const;
   };
   return {

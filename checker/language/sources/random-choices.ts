@@ -9,7 +9,7 @@ export class RandomChoices {
   readonly #firstUses = new Map<string, ReturnType<typeof callerLocation>>();
 
   /** Must be called from within the function, so that the stack shows its caller. */
-  readonly note = (source: string): void => {
+  readonly record = (source: string): void => {
     if (!this.#firstUses.has(source)) this.#firstUses.set(source, callerLocation());
   };
 

@@ -31,7 +31,7 @@ import {
 } from './variant.ts';
 
 /** A bound with its chosen limit. */
-export interface Limit {
+export interface ConfiguredBound {
   readonly name: string;
   /** The name for messages. */
   readonly label: string;
@@ -64,7 +64,7 @@ export interface Configuration extends Selection {
   /** The names of the rules that any variant of the spec replaces. */
   readonly variedRules?: readonly string[];
   readonly environment: Environment;
-  readonly bounds: readonly Limit[];
+  readonly bounds: readonly ConfiguredBound[];
   /** Whether states are normalised, so that states that differ only by a shift of rising numbers are merged. */
   readonly rising: boolean;
   readonly properties: readonly Property<Subject>[];
@@ -225,7 +225,7 @@ const isRising = ({ rising }: Spec, values: ParameterValues): boolean =>
   rising.length > 0 && values['rising'] === true;
 
 /** The bounds with their limits. Last come those on the range (`spread`) of each family of rising numbers. */
-function boundsOf(spec: Spec, values: ParameterValues): readonly Limit[] {
+function boundsOf(spec: Spec, values: ParameterValues): readonly ConfiguredBound[] {
   const fromFirst = !isRising(spec, values);
   const measures = [
     ...Object.entries(spec.bounds).map(([name, { measure, describe }]) => ({
@@ -278,7 +278,7 @@ function modelOf(
 ): ModelInstance {
   const { rules } = model;
   const base = withoutActions(model.instantiate(values), omitted);
-  const changedModel = change === undefined ? base : withoutDurableFields(base, change.forgets);
+  const changedModel = change === undefined ? base : withoutDurableFields(base, change.lostFields);
   if (Object.keys(rules).length === 0) return changedModel;
   const byRule = (byName: Readonly<Record<string, Rule>> = {}): ReadonlyMap<Rule, Rule> =>
     new Map(Object.entries(byName).map(([name, other]) => [lookUp('rule', name, rules), other]));

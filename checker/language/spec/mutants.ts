@@ -14,11 +14,11 @@ export interface Mutant {
   /** The only function of the model for which the rule is replaced; undefined for all. */
   readonly within: string | undefined;
   /** A description of the replacement. */
-  readonly by: string;
+  readonly description: string;
   /** The change to the model. */
   readonly mutation: ModelMutation;
   /** Whether the rule's result ever differed from that of its replacement. Otherwise the mutant is equivalent in these scopes. */
-  readonly changes: boolean;
+  readonly isEffective: boolean;
 }
 
 /**
@@ -95,7 +95,8 @@ function primitiveOf(json: Json): unknown {
 /** Expresses a mutation as a variant would: as replaced rules, or as durable fields that a crash erases (`forgets`). */
 export function toModelChange(mutation: ModelMutation): ModelChange {
   const unchanged = { set: {}, replaces: {}, forgets: {} };
-  if ('field' in mutation) return { ...unchanged, forgets: { [mutation.role]: [mutation.field] } };
+  if ('field' in mutation)
+    return { ...unchanged, lostFields: { [mutation.role]: [mutation.field] } };
   const { rule, within, replacement } = mutation;
   return { ...unchanged, replaces: { [rule]: ruleOf(replacement) }, within };
 }

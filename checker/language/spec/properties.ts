@@ -5,17 +5,17 @@ import type { Model } from '../model/model.ts';
 import { parameterOf } from '../model/parameters.ts';
 import type { Rules } from '../model/rules.ts';
 import type { Subject } from '../model/subject.ts';
-import type { Declared } from '../property/property.ts';
+import type { DeclaredProperty } from '../property/property.ts';
 import { validateArguments } from '../validators.ts';
 import { PROPERTIES } from './validate-fields.ts';
 
 /** An element may be an array: one made with `map` keeps its types there, but not after `...`. */
 export type DeclaredProperties<S extends Subject, Parameters> = readonly (
-  | Declared<S, Parameters>
-  | readonly Declared<S, Parameters>[]
+  | DeclaredProperty<S, Parameters>
+  | readonly DeclaredProperty<S, Parameters>[]
 )[];
 
-type PropertyList<S extends Subject, Parameters> = readonly Declared<S, Parameters>[];
+type PropertyList<S extends Subject, Parameters> = readonly DeclaredProperty<S, Parameters>[];
 
 /**
  * The properties of a spec. If a function returns them, it is called with the default parameters for their names, and again for each

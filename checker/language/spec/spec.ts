@@ -16,7 +16,7 @@ import {
 import type { Rule, RuleReplacements, Rules } from '../model/rules.ts';
 import type { Subject } from '../model/subject.ts';
 import type { Bound } from '../property/bound.ts';
-import type { Declared, Property } from '../property/property.ts';
+import type { DeclaredProperty, Property } from '../property/property.ts';
 import { suggestion, unknownName } from '../suggestions.ts';
 import { a, isObject, validateArguments } from '../validators.ts';
 import { type Accepted, validateAccept } from './accept.ts';
@@ -126,7 +126,7 @@ export interface Spec {
   readonly about: string;
   readonly section: string | undefined;
   readonly model: Model<Subject, unknown>;
-  readonly properties: readonly Declared<Subject, ParameterValues>[];
+  readonly properties: readonly DeclaredProperty<Subject, ParameterValues>[];
   /** The standard names of properties, by their own names. */
   readonly labels: Readonly<Record<string, string>>;
   /** Whether the properties are meant for these parameters; see `SpecDefinition`. */

@@ -1,7 +1,7 @@
 /** Storyboards: a spec's description of the key frames that summarise a long trace at the top of its diagram. */
 
 import type { Subject } from '../model/subject.ts';
-import type { About, EachStep, OverState, Predicate } from '../property/property.ts';
+import type { About, EachStep, Predicate, StatePredicate } from '../property/property.ts';
 import { a, validateArguments } from '../validators.ts';
 import { formatModelValue } from '../values/format.ts';
 
@@ -11,7 +11,7 @@ export interface StoryboardDefinition<S extends Subject> {
    * The events that get a frame, by name. The name of an event of one process is a predicate: `'becomes leader': each('server', …)`. The
    * frame shows the state in which the predicate becomes true, or the step for `eachStep`.
    */
-  readonly milestones: { readonly [name: string]: OverState<S> | EachStep<S> };
+  readonly milestones: { readonly [name: string]: StatePredicate<S> | EachStep<S> };
   /** The displayed parts of each process of a role, by name. A missing role is not shown. */
   readonly shows: {
     readonly [Role in keyof S['locals']]?: (

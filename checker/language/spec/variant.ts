@@ -20,7 +20,7 @@ export interface ModelChange {
   /** The only function of the model for which rules are replaced, such as `server voteReply`. Default: all. */
   readonly within?: string | undefined;
   /** The durable fields that a crash erases nevertheless. */
-  readonly forgets: LostFields;
+  readonly lostFields: LostFields;
 }
 
 export const STRATEGY_NAMES = ['bfs', 'dfs', 'guided', 'random'] as const;
@@ -104,5 +104,5 @@ export const replacementsOf = (declared: object): Readonly<Record<string, Rule>>
   );
 
 /** Whether a variant changes functions of the model, not only parameters and faults. */
-export const changesModel = ({ replaces, forgets }: ModelChange): boolean =>
+export const changesModel = ({ replaces, lostFields: forgets }: ModelChange): boolean =>
   Object.keys({ ...replaces, ...forgets }).length > 0;

@@ -1,9 +1,9 @@
-/** Formats large values within a width, for diagrams. A value arrives as canonical JSON, whose kind and parts `shapeOf` decodes. */
+/** Formats large values within a width, for diagrams. A value arrives as canonical JSON, whose kind and parts `decodeJson` decodes. */
 
 import { sumOf } from '../collections.ts';
 import type { Json } from './canonical.ts';
 import { formatJson } from './format.ts';
-import { type JsonObject, shapeOf } from './shape.ts';
+import { decodeJson, type JsonObject } from './shape.ts';
 
 /** The minimum width of a part, in characters. */
 const MIN_WIDTH = 24;
@@ -19,8 +19,8 @@ export function formatAbbreviated(json: Json, width: number): string {
   const whole = formatJson(json);
   const maxWidth = Math.max(width, MIN_WIDTH);
   if (whole.length <= maxWidth) return whole;
-  const node = shapeOf(json);
-  switch (node.is) {
+  const node = decodeJson(json);
+  switch (node.kind) {
     case 'atom':
       return truncate(whole, maxWidth);
     case 'list':

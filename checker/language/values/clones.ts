@@ -7,7 +7,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, Record } from 'immutable';
 import type { Impurity } from '../errors.ts';
 import { canonicalKey, isMarkedFrozen, isPlain, markFrozenAs } from './canonical-key.ts';
 import { withLookupCheck } from './forbidden-calls.ts';
-import { mapParts, type Reorder } from './map-parts.ts';
+import { mapChildren, type Reorder } from './map-parts.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
 import { ownFieldCount } from './value.ts';
@@ -59,13 +59,13 @@ export class Cloner {
   }
 
   #clone(value: object): object {
-    // `mapParts` returns the same record if none of its fields change. The new one lacks the private fields of its class, which are not in
+    // `mapChildren` returns the same record if none of its fields change. The new one lacks the private fields of its class, which are not in
     // its key, so a function that reads them fails.
     const source =
       Record.isRecord(value) && ownFieldCount(value) === 0
         ? value.asMutable().asImmutable()
         : value;
-    const copy = mapParts(source, this.copyOf, this.reorder);
+    const copy = mapChildren(source, this.copyOf, this.reorder);
     if (Array.isArray(copy) || isPlain(copy)) Object.freeze(copy);
     // All parts are already frozen; `toStateValue` would visit them once more.
     if (copy !== value) markFrozenAs(copy, value);

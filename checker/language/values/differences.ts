@@ -1,8 +1,8 @@
-/** Describes how a value has changed, for traces and error messages. Values are canonical JSON, whose kind and parts `shapeOf` decodes. */
+/** Describes how a value has changed, for traces and error messages. Values are canonical JSON, whose kind and parts `decodeJson` decodes. */
 
 import { type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
-import { type JsonObject, shapeOf } from './shape.ts';
+import { decodeJson, type JsonObject } from './shape.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared part by part. */
 const MAX_ELEMENT_LENGTH = 48;
@@ -14,20 +14,22 @@ const MAX_LIST_LENGTH = 24;
  * The changes from one value to another, one short line each: `term 0 → 1`, `votes + server-1`,
  * `log [1] → [1, 2]`, `nextIndex server-2: 2 → 1`. Empty if the values are equal.
  */
-export function differences(before: Json, after: Json, path = ''): readonly string[] {
+export function describeChanges(before: Json, after: Json, path = ''): readonly string[] {
   if (stringifyJson(before) === stringifyJson(after)) return [];
-  const old = shapeOf(before);
-  const current = shapeOf(after);
-  if (old.is === 'record' && current.is === 'record')
+  const old = decodeJson(before);
+  const current = decodeJson(after);
+  if (old.kind === 'record' && current.kind === 'record')
     return diffRecords(old.fields, current.fields, path);
-  if (old.is === 'map' && current.is === 'map') return diffMaps(old.entries, current.entries, path);
-  if (old.is === 'set' && current.is === 'set')
+  if (old.kind === 'map' && current.kind === 'map')
+    return diffMaps(old.entries, current.entries, path);
+  if (old.kind === 'set' && current.kind === 'set')
     return formatMembership(
       path,
       without(old.items, current.items),
       without(current.items, old.items),
     );
-  if (old.is === 'list' && current.is === 'list') return diffLists(old.items, current.items, path);
+  if (old.kind === 'list' && current.kind === 'list')
+    return diffLists(old.items, current.items, path);
   return [formatChange(path, before, after)];
 }
 
@@ -37,9 +39,9 @@ function diffRecords(before: JsonObject, after: JsonObject, path: string): reado
     const [old, current] = [before[name], after[name]];
     const childPath = fieldPath(path, name);
     if (old === undefined)
-      return current === undefined ? [] : [joinParts(childPath, '+', formatJson(current))];
-    if (current === undefined) return [joinParts(childPath, '−', formatJson(old))];
-    return differences(old, current, childPath);
+      return current === undefined ? [] : [joinWithSpaces(childPath, '+', formatJson(current))];
+    if (current === undefined) return [joinWithSpaces(childPath, '−', formatJson(old))];
+    return describeChanges(old, current, childPath);
   });
 }
 
@@ -56,9 +58,9 @@ function diffMaps(before: Entries, after: Entries, path: string): readonly strin
     .map(([key, value]) => `${formatJson(key)}: ${formatJson(value)}`);
   const changed = before.flatMap(([key, value]) => {
     const next = current.get(stringifyJson(key));
-    return next === undefined ? [] : differences(value, next, keyPath(path, key));
+    return next === undefined ? [] : describeChanges(value, next, keyPath(path, key));
   });
-  return [...line(path, '−', removed), ...line(path, '+', added), ...changed];
+  return [...formatItems(path, '−', removed), ...formatItems(path, '+', added), ...changed];
 }
 
 /** Short lists are printed in full. Of longer lists, only the part between the common prefix and suffix is printed. */
@@ -68,7 +70,7 @@ function diffLists(
   path: string,
 ): readonly string[] {
   const whole = formatChange('', before, after);
-  if (whole.length <= MAX_LIST_LENGTH) return [joinParts(path, whole)];
+  if (whole.length <= MAX_LIST_LENGTH) return [joinWithSpaces(path, whole)];
   const minLength = Math.min(before.length, after.length);
   let start = 0;
   while (start < minLength && areEqual(before[start], after[start])) start++;
@@ -83,25 +85,27 @@ function diffLists(
 }
 
 function diffElement(before: Json, after: Json, path: string): readonly string[] {
-  const line = formatChange(path, before, after);
-  return line.length <= MAX_ELEMENT_LENGTH ? [line] : differences(before, after, path);
+  const formatItems = formatChange(path, before, after);
+  return formatItems.length <= MAX_ELEMENT_LENGTH
+    ? [formatItems]
+    : describeChanges(before, after, path);
 }
 
 const formatChange = (path: string, before: Json, after: Json): string =>
-  joinParts(path, formatJson(before), '→', formatJson(after));
+  joinWithSpaces(path, formatJson(before), '→', formatJson(after));
 
 const formatMembership = (
   path: string,
   removed: readonly Json[],
   added: readonly Json[],
 ): readonly string[] => [
-  ...line(path, '−', removed.map(formatJson)),
-  ...line(path, '+', added.map(formatJson)),
+  ...formatItems(path, '−', removed.map(formatJson)),
+  ...formatItems(path, '+', added.map(formatJson)),
 ];
 
 /** The removed or added items in one line; no line if there are none. */
-const line = (path: string, sign: string, items: readonly string[]): readonly string[] =>
-  items.length === 0 ? [] : [joinParts(path, sign, items.join(', '))];
+const formatItems = (path: string, sign: string, items: readonly string[]): readonly string[] =>
+  items.length === 0 ? [] : [joinWithSpaces(path, sign, items.join(', '))];
 
 function without(items: readonly Json[], others: readonly Json[]): readonly Json[] {
   const keys = new Set(others.map(stringifyJson));
@@ -114,9 +118,9 @@ const areEqual = (a: Json | undefined, b: Json | undefined): boolean =>
 const fieldPath = (path: string, name: string): string =>
   path === '' ? name : path.endsWith(':') ? `${path} ${name}` : `${path}.${name}`;
 
-const keyPath = (path: string, key: Json): string => `${joinParts(path, formatJson(key))}:`;
+const keyPath = (path: string, key: Json): string => `${joinWithSpaces(path, formatJson(key))}:`;
 
-const joinParts = (...parts: readonly string[]): string =>
+const joinWithSpaces = (...parts: readonly string[]): string =>
   parts.filter((part) => part !== '').join(' ');
 
 /** The names of the fields that do not have the same value in all of some objects. */

@@ -78,13 +78,13 @@ function rejectJsonCopy(json: string): void {
 export function forbidCalls(ownerName: string, owner: object, names: readonly string[]): void {
   for (const name of names) {
     // A proxy preserves the function's own properties.
-    const guarded = new Proxy(Reflect.get(owner, name) as () => unknown, {
+    const proxy = new Proxy(Reflect.get(owner, name) as () => unknown, {
       apply(original, self, args) {
         rejectCall(`${ownerName}.${name}`);
         return Reflect.apply(original, self, args);
       },
     });
-    Reflect.set(owner, name, guarded);
+    Reflect.set(owner, name, proxy);
   }
 }
 
@@ -124,7 +124,7 @@ let patchCount = 0;
 let restore = (): void => {};
 
 /** Patches the built-in functions until the returned function is called. Searches may overlap. */
-export function guardBuiltIns(): () => void {
+export function patchBuiltIns(): () => void {
   if (patchCount++ === 0) restore = replaceBuiltIns();
   return () => {
     if (--patchCount === 0) restore();
@@ -195,7 +195,11 @@ function replaceBuiltIns(): () => void {
   };
 }
 
-type Method = (this: Iterable<unknown>, needle: unknown, ...others: readonly unknown[]) => unknown;
+type Method = (
+  this: Iterable<unknown>,
+  searched: unknown,
+  ...others: readonly unknown[]
+) => unknown;
 
 /** The methods that look for an item, by the prototypes that have them. */
 const LOOKUP_METHODS: readonly (readonly [object, readonly string[]])[] = [
@@ -234,10 +238,10 @@ export function withLookupCheck<Result>(run: () => Result): Result {
 }
 
 function checkLookups(name: string, original: Method): Method {
-  return function (needle, ...others) {
-    const found = Reflect.apply(original, this, [needle, ...others]);
+  return function (searched, ...others) {
+    const found = Reflect.apply(original, this, [searched, ...others]);
     if (!isCheckingLookups || (found !== false && found !== -1)) return found;
-    if (isNew(needle) && hasEqual(this, needle))
+    if (isNew(searched) && hasEqual(this, searched))
       throw new ModelError(
         `searches for a new object with ${name}, which compares by identity and so misses equal objects. Compare fields with some((one) => one.kind === …), or use a List of objects created with value({ … }).`,
       );
@@ -245,18 +249,18 @@ function checkLookups(name: string, original: Method): Method {
   };
 }
 
-const isNew = (needle: unknown): needle is object =>
-  typeof needle === 'object' &&
-  needle !== null &&
-  !(needle instanceof ProcessId) &&
-  !isMarkedFrozen(needle);
+const isNew = (searched: unknown): searched is object =>
+  typeof searched === 'object' &&
+  searched !== null &&
+  !(searched instanceof ProcessId) &&
+  !isMarkedFrozen(searched);
 
 /**
  * Whether one of the items is an equal part of the state. A function may distinguish its own new objects by identity, but a new object is
  * never part of the state.
  */
-function hasEqual(items: Iterable<unknown>, needle: object): boolean {
-  const key = keyOf(needle);
+function hasEqual(items: Iterable<unknown>, searched: object): boolean {
+  const key = keyOf(searched);
   const all = isKeyed(items) ? items.valueSeq() : items;
   return (
     key !== undefined &&

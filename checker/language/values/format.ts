@@ -1,7 +1,7 @@
 /** Formats the values of a model for reports and diagrams. */
 
 import { canonicalJson, type Json } from './canonical.ts';
-import { isHiddenField, type JsonObject, shapeOf } from './shape.ts';
+import { decodeJson, isHiddenField, type JsonObject } from './shape.ts';
 
 /** A longer string, such as the contents of a file, is abbreviated. */
 const MAX_STRING_LENGTH = 1000;
@@ -9,10 +9,10 @@ const MAX_STRING_LENGTH = 1000;
 const abbreviate = (text: string): string =>
   `${text.slice(0, 60).replace(/\p{Cs}$/u, '')}… (${text.length} characters)`;
 
-/** Formats canonical JSON, whose kind and parts `shapeOf` decodes, in one line: `{term 1, leader server-2, log [a, b]}`. */
+/** Formats canonical JSON, whose kind and parts `decodeJson` decodes, in one line: `{term 1, leader server-2, log [a, b]}`. */
 export function formatJson(json: Json): string {
-  const node = shapeOf(json);
-  switch (node.is) {
+  const node = decodeJson(json);
+  switch (node.kind) {
     case 'atom':
       return node.text.length > MAX_STRING_LENGTH ? abbreviate(node.text) : node.text;
     case 'list':

@@ -15,9 +15,9 @@ export type Reorder = <Item>(items: readonly Item[], areFields?: boolean) => rea
  * the same order, because Immutable.js keeps a `-0` that is set to `0`.
  * @param value an object or a collection, but neither a process id nor a rising number
  */
-export function mapParts(
+export function mapChildren(
   value: object,
-  transform: (part: unknown) => unknown,
+  transform: (child: unknown) => unknown,
   reorder = keepOrder,
 ): object {
   // `map` alone would make an array of the same class and realm.
@@ -39,10 +39,10 @@ const keepOrder: Reorder = (items) => items;
 
 const mapEntries = (
   entries: readonly (readonly [unknown, unknown])[],
-  transform: (part: unknown) => unknown,
+  transform: (child: unknown) => unknown,
 ): [unknown, unknown][] => entries.map(([key, item]) => [transform(key), transform(item)]);
 
-function mapObject(value: object, transform: (part: unknown) => unknown, reorder: Reorder) {
+function mapObject(value: object, transform: (child: unknown) => unknown, reorder: Reorder) {
   let copy: { [name: string]: unknown } = {};
   for (const name of reorder(Object.keys(value), true)) {
     const item = transform(Reflect.get(value, name));
@@ -53,7 +53,7 @@ function mapObject(value: object, transform: (part: unknown) => unknown, reorder
   return copy;
 }
 
-const mapRecord = (record: Record<object>, transform: (part: unknown) => unknown): object =>
+const mapRecord = (record: Record<object>, transform: (child: unknown) => unknown): object =>
   recordTypeOf(record).fields.reduce(
     (changed, name) => {
       const item = fieldOfRecord(record, name);

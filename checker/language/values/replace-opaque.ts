@@ -1,4 +1,4 @@
-import { mapParts } from './map-parts.ts';
+import { mapChildren } from './map-parts.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising, type Rising } from './rising.ts';
 
@@ -11,5 +11,5 @@ type Replacer = (opaque: ProcessId | Rising) => unknown;
 export function replaceOpaqueValues(value: unknown, replacer: Replacer): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof ProcessId || isRising(value)) return replacer(value);
-  return mapParts(value, (part) => replaceOpaqueValues(part, replacer));
+  return mapChildren(value, (part) => replaceOpaqueValues(part, replacer));
 }

@@ -12,12 +12,12 @@ export type Json =
   | { readonly [key: string]: Json };
 
 /** A decoded value: its kind and its contents. A scalar is already formatted. */
-export type Shape =
-  | { readonly is: 'atom'; readonly text: string }
-  | { readonly is: 'list'; readonly items: readonly Json[] }
-  | { readonly is: 'set'; readonly items: readonly Json[] }
-  | { readonly is: 'map'; readonly entries: readonly (readonly [Json, Json])[] }
-  | { readonly is: 'record'; readonly fields: JsonObject };
+export type DecodedJson =
+  | { readonly kind: 'atom'; readonly text: string }
+  | { readonly kind: 'list'; readonly items: readonly Json[] }
+  | { readonly kind: 'set'; readonly items: readonly Json[] }
+  | { readonly kind: 'map'; readonly entries: readonly (readonly [Json, Json])[] }
+  | { readonly kind: 'record'; readonly fields: JsonObject };
 
 export type JsonObject = { readonly [key: string]: Json };
 
@@ -27,35 +27,35 @@ export const isObject = (json: Json | undefined): json is JsonObject =>
   typeof json === 'object' && json !== null && !Array.isArray(json);
 
 /** Reads the tags of canonical JSON. An object with unknown or malformed tags is treated as a record. */
-export function shapeOf(json: Json): Shape {
-  if (isList(json)) return { is: 'list', items: json };
-  if (!isObject(json)) return { is: 'atom', text: formatAtom(json) };
+export function decodeJson(json: Json): DecodedJson {
+  if (isList(json)) return { kind: 'list', items: json };
+  if (!isObject(json)) return { kind: 'atom', text: formatScalar(json) };
   const [tag, content] = Object.entries(json)[0] ?? ['', null];
   switch (tag) {
     case '#id':
     case '#bigint':
     case '#number':
-      return { is: 'atom', text: String(content) };
+      return { kind: 'atom', text: String(content) };
     case '#undefined':
-      return { is: 'atom', text: 'undefined' };
+      return { kind: 'atom', text: 'undefined' };
     case '#array':
     case '#stack':
-      return isList(content) ? { is: 'list', items: content } : { is: 'record', fields: json };
+      return isList(content) ? { kind: 'list', items: content } : { kind: 'record', fields: json };
     case '#set':
     case '#ordered-set':
-      return isList(content) ? { is: 'set', items: content } : { is: 'record', fields: json };
+      return isList(content) ? { kind: 'set', items: content } : { kind: 'record', fields: json };
     case '#map':
     case '#ordered-map':
-      return mapShape(content) ?? { is: 'record', fields: json };
+      return decodeMap(content) ?? { kind: 'record', fields: json };
     default:
-      return { is: 'record', fields: withoutTag(json) };
+      return { kind: 'record', fields: withoutTag(json) };
   }
 }
 
 /** Strings that are printed without quotes. This excludes `1` and `true`, which would look like a number or a boolean. */
 const UNQUOTED = /^(?!(true|false|-?\d+(\.\d+)?)$)[\w.:-]+$/;
 
-function formatAtom(json: null | boolean | number | string): string {
+function formatScalar(json: null | boolean | number | string): string {
   if (json === null) return 'none';
   if (typeof json !== 'string') return String(json);
   return UNQUOTED.test(json) ? json : quoteString(json);
@@ -65,14 +65,14 @@ function formatAtom(json: null | boolean | number | string): string {
 const quoteString = (text: string): string =>
   text.includes('"') && !/['\\\p{Cc}]/u.test(text) ? `'${text}'` : JSON.stringify(text);
 
-function mapShape(content: Json): Shape | undefined {
+function decodeMap(content: Json): DecodedJson | undefined {
   if (!isList(content)) return undefined;
   const entries = content.flatMap((entry) => {
     if (!isList(entry)) return [];
     const [key, value] = entry;
     return key === undefined || value === undefined ? [] : [[key, value] as const];
   });
-  return entries.length === content.length ? { is: 'map', entries } : undefined;
+  return entries.length === content.length ? { kind: 'map', entries } : undefined;
 }
 
 /** The name of a field that only the search needs, and that reports omit. */

@@ -3,7 +3,7 @@
 import { isCollection, Record } from 'immutable';
 import { canonicalKey, isPlain, markFrozen, unmarkFrozen } from './canonical-key.ts';
 import { isLiteral } from './malformed-values.ts';
-import { mapParts } from './map-parts.ts';
+import { mapChildren } from './map-parts.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
@@ -58,7 +58,7 @@ function normalise(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return 0;
   const target: unknown = Reflect.get(value, PROXY_TARGET);
   if (target !== undefined) return normalise(target);
-  const copy = mapParts(value, normalise);
+  const copy = mapChildren(value, normalise);
   // Freezes the copy.
   tryFreeze(copy);
   return copy;

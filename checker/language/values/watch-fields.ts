@@ -6,7 +6,7 @@
 import { isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
 import { describeValue } from '../errors.ts';
 import { isCalledByUser } from '../findings/stack.ts';
-import { mapParts } from './map-parts.ts';
+import { mapChildren } from './map-parts.ts';
 import { describeMisuse, MUST_BE_CALLED } from './misused-methods.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
@@ -16,9 +16,9 @@ import { PROXY_TARGET } from './state-value.ts';
 export interface UnknownField {
   readonly name: string;
   /** The object that is accessed. */
-  readonly of: object;
+  readonly owner: object;
   /** Whether the function only asks if there is such a field: `'term' in state`. */
-  readonly isAsked?: boolean;
+  readonly isExistenceTest?: boolean;
   /** Whether the function sets the field of a Record, which ignores it. */
   readonly isWritten?: boolean;
   /** Whether the user's own code does it. Immutable.js and other libraries read any field to find out what a value is. */
@@ -41,7 +41,7 @@ const PROBED_ON_OBJECTS = /^(size|length)$/;
  */
 export function createFieldWatcher(
   report: (field: UnknownField) => unknown,
-  onRead?: (of: object, name: string | symbol) => void,
+  onRead?: (owner: object, name: string | symbol) => void,
 ): (value: unknown) => unknown {
   const proxies = new WeakMap<object, object>();
   const watch = (value: unknown): unknown => {
@@ -61,15 +61,15 @@ export const watchOwnFields = <Value extends object>(
 ): Value =>
   createProxy(
     value,
-    (part) => part,
-    (field) => void (field.isAsked || report(field)),
+    (child) => child,
+    (field) => void (field.isExistenceTest || report(field)),
   );
 
 function createProxy<Value extends object>(
   value: Value,
-  watch: (part: unknown) => unknown,
+  watch: (child: unknown) => unknown,
   report: (field: UnknownField) => unknown,
-  onRead?: (of: object, name: string | symbol) => void,
+  onRead?: (owner: object, name: string | symbol) => void,
 ): Value {
   const get = (target: Value, name: string | symbol): unknown => {
     if (name in target || name === PROXY_TARGET) onRead?.(value, name);
@@ -81,27 +81,27 @@ function createProxy<Value extends object>(
       return function convert(hint: string) {
         const misuse = () => `${describeValue(value)} as a number. Use its size instead.`;
         if (hint === 'number')
-          report({ name: hint, of: value, misuse, isByUser: isCalledByUser(convert) });
+          report({ name: hint, owner: value, misuse, isByUser: isCalledByUser(convert) });
         return String(value);
       };
     if (typeof name !== 'string' || isHarmless(target, name)) return undefined;
-    return report({ name, of: value, isByUser: isCalledByUser(get) });
+    return report({ name, owner: value, isByUser: isCalledByUser(get) });
   };
   const has = (target: Value, name: string | symbol): boolean => {
     if (name in target) return true;
     if (typeof name === 'string' && !isHarmless(target, name))
-      report({ name, of: value, isAsked: true, isByUser: isCalledByUser(has) });
+      report({ name, owner: value, isExistenceTest: true, isByUser: isCalledByUser(has) });
     return false;
   };
   // The parts are replaced with equal ones, so the value keeps its type.
-  return new Proxy(mapParts(value, watch) as Value, { get, has });
+  return new Proxy(mapChildren(value, watch) as Value, { get, has });
 }
 
 /** Reads a field or a method. Methods run on the target, because those of Immutable.js read internal fields. */
 function readMember(
   target: object,
   key: string | symbol,
-  watch: (part: unknown) => unknown,
+  watch: (child: unknown) => unknown,
   report: (field: Omit<UnknownField, 'owner'>) => void,
 ): unknown {
   const member: unknown = Reflect.get(target, key);
@@ -138,7 +138,7 @@ function fieldsSetBy(method: string, first: unknown): readonly string[] {
   return method === 'merge' && !isImmutable(first) ? Object.keys(Object(first)) : [];
 }
 
-function* watchItems(items: Iterable<unknown>, watch: (part: unknown) => unknown) {
+function* watchItems(items: Iterable<unknown>, watch: (child: unknown) => unknown) {
   for (const item of items) yield watch(item);
 }
 

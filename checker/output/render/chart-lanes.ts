@@ -1,12 +1,12 @@
 /**
  * Chooses the lanes of a sequence diagram, one for each process that takes part, and builds their headers, which show the initial state.
- * `Trace.starts` lists the fields in which the initial states differ; the members of a state-machine model are its processes; `shapeOf`
+ * `Trace.starts` lists the fields in which the initial states differ; the members of a state-machine model are its processes; `decodeJson`
  * decodes a value's JSON.
  */
 
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { HIDDEN_FIELD, shapeOf } from '../../language/values/shape.ts';
+import { decodeJson, HIDDEN_FIELD } from '../../language/values/shape.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
 import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
@@ -107,9 +107,9 @@ const SEVERAL_INITIAL = 'one of several initial states';
 /** The initial state of a process, with as many fields on a line as fit. */
 function processStateText(json: Json | undefined, width: number): readonly Paragraph[] {
   const { local, timers } = decodeProcess(json);
-  const shape = shapeOf(local);
+  const shape = decodeJson(local);
   const entries =
-    shape.is === 'record'
+    shape.kind === 'record'
       ? Object.entries(shape.fields).map(
           ([name, value]) => `${name} = ${formatAbbreviated(value, 60)}`,
         )
@@ -126,8 +126,8 @@ function processStateText(json: Json | undefined, width: number): readonly Parag
 const fieldLines = (fields: StateJson, width: number): readonly Paragraph[] =>
   Object.entries(fields)
     .flatMap(([name, json]) => {
-      const shape = shapeOf(json);
-      const entries = shape.is === 'record' ? Object.entries(shape.fields) : [];
+      const shape = decodeJson(json);
+      const entries = shape.kind === 'record' ? Object.entries(shape.fields) : [];
       return entries.length === 0
         ? [[name, json] as const]
         : entries.map(([entry, value]) => [`${name}.${entry}`, value] as const);

@@ -3,7 +3,7 @@
  * cause. A column is a field of one process (its owner); `isRead` says that the property reads it.
  */
 
-import { differences } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/differences.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { isFault } from '../../search/semantics/configured-system.ts';
 import {
@@ -194,7 +194,7 @@ function cellOf({ values, changes, isRead }: FieldHistory, step: number): readon
   if (!changes.has(step) && !isFinalRead)
     return [paragraph(clip(text, MAX_VALUE_LENGTH), UNCHANGED, Infinity)];
   const fitsInFull = text.length <= (isFinalRead ? 3 : 1) * MAX_VALUE_LENGTH || !changes.has(step);
-  const label = fitsInFull ? text : differences(before, value ?? null).join(', ');
+  const label = fitsInFull ? text : describeChanges(before, value ?? null).join(', ');
   return [
     paragraph(clip(label, 3 * MAX_VALUE_LENGTH), isFinalRead ? TABLE_NAME : CHANGE, CELL_WIDTH),
   ];

@@ -1,7 +1,7 @@
 /** Measures which parts of the state have the most values and which keep growing, so that a report can explain a state-space explosion. */
 
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
-import { shapeOf } from '../../language/values/shape.ts';
+import { decodeJson } from '../../language/values/shape.ts';
 import type { StateJson } from '../semantics/transition.ts';
 
 /** A part of the states of a search, such as a field, the members of a collection or the messages in flight. */
@@ -48,13 +48,13 @@ interface Part {
 }
 
 function flattenParts(name: string, json: Json): readonly Part[] {
-  const shape = shapeOf(json);
+  const shape = decodeJson(json);
   const collection = (members: readonly Json[]) => [
     { name, json, size: members.length },
     // Messages in flight are only counted.
     ...(name === 'network' ? [] : members.flatMap((member) => flattenParts(`${name}[]`, member))),
   ];
-  switch (shape.is) {
+  switch (shape.kind) {
     case 'atom':
       return [{ name, json, size: typeof json === 'number' ? json : 0 }];
     case 'list':

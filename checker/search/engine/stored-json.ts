@@ -8,7 +8,7 @@ import { ownValue } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { exactJson, type Json } from '../../language/values/canonical.ts';
-import { mapParts } from '../../language/values/map-parts.ts';
+import { mapChildren } from '../../language/values/map-parts.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising, Rising } from '../../language/values/rising.ts';
 import { unescapeFieldName } from '../../language/values/shape.ts';
@@ -135,7 +135,7 @@ export function forEachObject(value: unknown, visit: (part: object) => void): vo
   if (!isObject(value)) return;
   visit(value);
   if (value instanceof ProcessId || isRising(value)) return;
-  mapParts(value, (part) => {
+  mapChildren(value, (part) => {
     forEachObject(part, visit);
     return part;
   });

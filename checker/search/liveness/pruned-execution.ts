@@ -2,7 +2,7 @@
 
 import type { Subject } from '../../language/model/subject.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
-import type { Configuration, Limit } from '../../language/spec/configuration.ts';
+import type { Configuration, ConfiguredBound } from '../../language/spec/configuration.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { exceededBound, transitionSystemOf } from '../semantics/configured-system.ts';
 import { casesOf } from '../semantics/evaluate-predicate.ts';
@@ -19,7 +19,7 @@ const MAX_BREADTH_FIRST = 20_000;
 /** An execution whose next step a bound prunes. */
 export interface PrunedExecution {
   readonly trace: Trace;
-  readonly bound: Limit;
+  readonly bound: ConfiguredBound;
   readonly isShortest: boolean;
 }
 
@@ -78,7 +78,7 @@ export function findPrunedExecution(
 export const prunedConclusion = (
   { name, kind }: Property<Subject>,
   { transition }: Successor,
-  bound: Limit,
+  bound: ConfiguredBound,
 ): TraceConclusion => ({
   name,
   kind,

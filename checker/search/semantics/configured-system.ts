@@ -2,7 +2,7 @@
 
 import { callNamed, ModelError } from '../../language/errors.ts';
 import { requireFeature } from '../../language/model/capabilities.ts';
-import type { Configuration, Limit } from '../../language/spec/configuration.ts';
+import type { Configuration, ConfiguredBound } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { risingSpans } from '../../language/values/rising-spans.ts';
@@ -42,7 +42,7 @@ export const exceededBound = (
   { spec, bounds }: Configuration,
   state: ModelState,
   view: StateView,
-): Limit | undefined =>
+): ConfiguredBound | undefined =>
   (['each', 'in-flight', 'state', 'range'] as const)
     .flatMap((type) => bounds.filter(({ measure }) => measure.type === type))
     .find((bound) =>
@@ -52,7 +52,7 @@ export const exceededBound = (
       ),
     );
 
-function exceeds({ limit, measure }: Limit, state: ModelState, view: StateView): boolean {
+function exceeds({ limit, measure }: ConfiguredBound, state: ModelState, view: StateView): boolean {
   switch (measure.type) {
     case 'each':
       return view.locals(measure.role).some(([, local]) => measure.compute(local) > limit);

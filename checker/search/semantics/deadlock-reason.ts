@@ -1,15 +1,15 @@
 import { List } from 'immutable';
 import { joinNames } from '../../language/values/format.ts';
-import type { Listener, StateView } from './state-view.ts';
+import type { ProcessSummary, StateView } from './state-view.ts';
 
 /** Describes what each process waits for, to explain a deadlock: `client-1, client-2: waiting for granted`, `server: down`. */
-export const describeWaiting = ({ listeners }: StateView): readonly string[] =>
+export const describeWaiting = ({ processSummaries: listeners }: StateView): readonly string[] =>
   Array.from(
     List(listeners()).groupBy(describeListener),
     ([wait, group]) => `${group.map(({ process }) => `${process}`).join(', ')}: ${wait}`,
   );
 
-function describeListener({ status, kinds }: Listener): string {
+function describeListener({ status, messageKinds: kinds }: ProcessSummary): string {
   if (status !== 'up') return status;
   return kinds.length === 0
     ? 'nothing left to do'

@@ -18,7 +18,7 @@ import type {
   Verdict,
 } from '../../language/property/property.ts';
 import { canonicalJson } from '../../language/values/canonical.ts';
-import { differences } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/differences.ts';
 import { checkInitialRefinement, checkStepRefinement } from './abstract-step.ts';
 import { describeWaiting } from './deadlock-reason.ts';
 import { formatReads } from './read-tracker.ts';
@@ -36,7 +36,7 @@ export interface PredicateInput {
   /** The step, if it changed the local state of a process. */
   readonly step?: ProcessStep | undefined;
   /** The whole execution, if it is known. */
-  readonly past?: ProcessTrace;
+  readonly trace?: ProcessTrace;
 }
 
 /** Why a predicate does not hold, naming the processes; undefined if it does. */
@@ -145,7 +145,11 @@ export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<P
           get detail() {
             return formatReads(state, predicate.holds).join(', ');
           },
-          verdict: withExplanation(predicate.holds(state.view, state.world), predicate, input.past),
+          verdict: withExplanation(
+            predicate.holds(state.view, state.world),
+            predicate,
+            input.trace,
+          ),
         },
       ];
     case 'transition':
@@ -241,7 +245,7 @@ function caseOfStep(
     label: `${self}`,
     // Lazy, because it is slow.
     get detail() {
-      const changes = differences(canonicalJson(before), canonicalJson(after)).join(', ');
+      const changes = describeChanges(canonicalJson(before), canonicalJson(after)).join(', ');
       return `${self}: ${changes}`;
     },
     verdict: holds(before, after, { self, kind }),

@@ -81,7 +81,7 @@ export function crash(context: TransitionContext): Successors {
     return {
       transition,
       ...takeStep(context, 'crash', down, new Step(next, [])),
-      ...(lostFields.length > 0 && { overruled: lostFields }),
+      ...(lostFields.length > 0 && { overriddenCalls: lostFields }),
     };
   });
 }
@@ -106,7 +106,7 @@ const lostDurableFields = (
   { processState, process, protocol }: TransitionContext,
   next: unknown,
 ): readonly OverriddenCall[] =>
-  (protocol.forgets?.[process.roleName] ?? []).flatMap((rule) => {
+  (protocol.lostFields?.[process.roleName] ?? []).flatMap((rule) => {
     const [original, replacement] = [fieldOf(processState.local, rule), fieldOf(next, rule)];
     return canonicalKey(original) === canonicalKey(replacement)
       ? []

@@ -117,7 +117,7 @@ export const takeSteps = (
       return stepsOf(context, returned).map((step) => ({
         transition,
         ...takeStep(context, kind, from, step),
-        ...(overruled.length > 0 && { overruled }),
+        ...(overruled.length > 0 && { overriddenCalls: overruled }),
       }));
     },
   );

@@ -57,7 +57,9 @@ function delivery(context: TransitionContext, consumed: Envelope): Successors {
     inbox: processState.inbox.filter((envelope) => envelope !== consumed),
   });
   if (processState.status !== 'up')
-    return [{ transition: messageTransition('discard', consumed), target: rest, taken: consumed }];
+    return [
+      { transition: messageTransition('discard', consumed), target: rest, envelope: consumed },
+    ];
   const { from, message } = consumed;
   const handler = process.role.on?.[message.kind];
   const invoke = () =>

@@ -15,7 +15,7 @@ import { canonicalJson, type Json, stringifyJson } from '../../language/values/c
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { Rising } from '../../language/values/rising.ts';
 import { sortedBy } from '../../language/values/sort-by-key.ts';
-import type { Listener, StateView } from './state-view.ts';
+import type { ProcessSummary, StateView } from './state-view.ts';
 import type { MessageJson, NetworkPartition, StateJson } from './transition.ts';
 
 /** A state of a protocol. */
@@ -32,7 +32,7 @@ export interface ProtocolState {
 /** The state of one process, and the messages in flight to it. */
 export interface ProcessState {
   readonly local: unknown;
-  readonly status: Listener['status'];
+  readonly status: ProcessSummary['status'];
   /** For each running timer the ticks that are left; 0 if it is due. */
   readonly timers: RunningTimers;
   /** By how many ticks its clock is ahead of true time. Traces store it as `ahead`. */
@@ -107,7 +107,7 @@ export function viewOfProtocolState(
       status: state.processes[index]!.status,
       kinds: Object.keys(role.on ?? {}),
     }));
-  return { view, world, inFlight, locals, listeners };
+  return { view, world, inFlight, locals, processSummaries: listeners };
 }
 
 /** The state as plain data: see `StateJson`. */

@@ -3,7 +3,7 @@
 import { mapValues } from '../../language/collections.ts';
 import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
 import { toAlternatives } from '../../language/model/effects.ts';
-import type { MemberChanges, SystemAction, SystemInstance } from '../../language/model/instance.ts';
+import type { ActionChoice, SystemAction, SystemInstance } from '../../language/model/instance.ts';
 import { collectOverriddenCalls, type OverriddenCall } from '../../language/model/rules.ts';
 import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
@@ -25,7 +25,7 @@ export const stateMachineSystem = (system: SystemInstance): TransitionSystem<Sys
     world: undefined,
     inFlight: [],
     locals: () => [],
-    listeners: () => [],
+    processSummaries: () => [],
   }),
   jsonOf: jsonOfSystemState,
   // The clone of a plain object is a plain object with the same fields.
@@ -82,7 +82,7 @@ function alternativesOf(
     () => descriptionOf(transitionOf(action)),
     () =>
       collectOverriddenCalls(
-        (): readonly MemberChanges[] =>
+        (): readonly ActionChoice[] =>
           action.choices?.(typedState) ?? [
             { argument: undefined, changes: action.act(typedState) },
           ],

@@ -10,12 +10,12 @@ export interface StateView {
   /** The processes of a role and their local states, in order; none in a state-machine model. */
   locals(role: string): readonly (readonly [ProcessId, unknown])[];
   /** The status of each process and the messages that it handles, to explain deadlocks; empty for a state-machine model. */
-  listeners(): readonly Listener[];
+  processSummaries(): readonly ProcessSummary[];
 }
 
 /** A process, and the messages that it handles. */
-export interface Listener {
+export interface ProcessSummary {
   readonly process: ProcessId;
   readonly status: 'up' | 'paused' | 'down' | 'byzantine';
-  readonly kinds: readonly string[];
+  readonly messageKinds: readonly string[];
 }

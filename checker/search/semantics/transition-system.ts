@@ -33,15 +33,15 @@ export interface Successor<State = ModelState> {
   /** The messages that it sent, in the order of sending. */
   readonly sent?: readonly Envelope[];
   /** The message that was received, lost or duplicated. */
-  readonly taken?: Envelope;
+  readonly envelope?: Envelope;
   /** The fields that an action of a state-machine model returned, with their values. */
-  readonly written?: object;
+  readonly writes?: object;
   /** The field that an action declares that it only reads. */
   readonly reads?: string;
   /** The model's label for the alternative that it chose among several steps. */
   readonly choice?: unknown;
   /** The rules for which the variant returned a different result than the original model would have. */
-  readonly overruled?: readonly OverriddenCall[];
+  readonly overriddenCalls?: readonly OverriddenCall[];
 }
 
 /** The state of a state-machine model: its fields. */

@@ -16,7 +16,7 @@ import {
   stringifyJson,
 } from '../../language/values/canonical.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { shapeOf } from '../../language/values/shape.ts';
+import { decodeJson } from '../../language/values/shape.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { abstractJson, changedSlots, findAbstractStep } from '../semantics/abstract-step.ts';
@@ -243,11 +243,11 @@ export function traceStep(
     transition,
     target,
     sent = [],
-    taken: consumed,
+    envelope: consumed,
     choice,
-    written,
+    writes: written,
     reads,
-    overruled,
+    overriddenCalls: overruled,
   } = steps[index]!;
   const before = steps[index - 1]?.target ?? start;
   const endsConnections = transition.kind === 'crash' || transition.kind === 'restart';
@@ -285,7 +285,7 @@ function rewrittenFields(written: object, before: StateJson): readonly string[] 
   const fields = Object.entries(written);
   const same = fields.flatMap(([name, value]) => {
     const old = before[name] ?? null;
-    const isSame = shapeOf(old).is === 'atom' && areEqualJson(canonicalJson(value), old);
+    const isSame = decodeJson(old).kind === 'atom' && areEqualJson(canonicalJson(value), old);
     return isSame && old !== null ? [name] : [];
   });
   return same.length > 1 && fields.length === Object.keys(before).length ? [] : same;
@@ -319,13 +319,13 @@ function findSendingStep(
  * The distinct calls of rules that a variant overrides (`overruled`), with the original result (`answer`) and the variant's (`instead`).
  * Short arguments of a rule are added to its name.
  */
-function overrideJsons(all: NonNullable<Successor['overruled']>): readonly OverrideJson[] {
+function overrideJsons(all: NonNullable<Successor['overriddenCalls']>): readonly OverrideJson[] {
   const jsons = all.map(({ rule, input, result: original, replacement }) => {
     const argumentJsons = input.map((argument) => jsonOfAnything(argument));
     const isShort =
       argumentJsons.length > 0 &&
       input.every((argument) => argument !== undefined) &&
-      argumentJsons.every((json) => shapeOf(json).is === 'atom');
+      argumentJsons.every((json) => decodeJson(json).kind === 'atom');
     return {
       rule: isShort ? `${rule}(${argumentJsons.map(formatJson).join(', ')})` : rule,
       answer: jsonOfAnything(original),

@@ -66,7 +66,7 @@ export function checkFairness(
         keysIn(changes.map(({ transition }) => transition)),
       );
       const temporaryKeys = new Set(
-        enabledSteps.flat().flatMap(({ transition, taken: envelope }) => {
+        enabledSteps.flat().flatMap(({ transition, envelope }) => {
           const found = fairTerms.classOf(term, transition);
           const hasRisingNumber = [...risingSpans(envelope?.message).keys()].some((family) =>
             risingFamilies.has(family),

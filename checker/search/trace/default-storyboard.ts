@@ -5,8 +5,8 @@
 
 import { filterEntries, fromKeys } from '../../language/collections.ts';
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
-import { differences } from '../../language/values/differences.ts';
-import { type JsonObject, shapeOf } from '../../language/values/shape.ts';
+import { describeChanges } from '../../language/values/differences.ts';
+import { decodeJson, type JsonObject } from '../../language/values/shape.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import type { DisplayStep } from './display-steps.ts';
@@ -68,7 +68,7 @@ export const changesIn = (
   histories
     .filter(({ changes }) => changes.has(number))
     .flatMap(({ owner, field, values }) =>
-      differences(
+      describeChanges(
         values[number - 1] ?? null,
         values[number] ?? null,
         owner === lane || owner === SHARED ? field : `${owner}.${field}`.replace(/\.$/, ''),
@@ -107,7 +107,7 @@ function ownersOf(trace: Trace): readonly FieldOwner[] {
     ];
   const actors = actorsOf(trace);
   const shared = Object.keys(sharedFields(initial, actors));
-  const records = shared.filter((name) => shapeOf(initial[name] ?? null).is === 'record');
+  const records = shared.filter((name) => decodeJson(initial[name] ?? null).kind === 'record');
   const others = shared.filter((name) => !records.includes(name));
   return [
     createOwner(SHARED, (state) => fromKeys(others, (name) => state[name] ?? null)),
@@ -116,10 +116,10 @@ function ownersOf(trace: Trace): readonly FieldOwner[] {
   ];
 }
 
-/** The fields of a value. `shapeOf` classifies JSON as a record, a collection or a scalar. */
+/** The fields of a value. `decodeJson` classifies JSON as a record, a collection or a scalar. */
 function fieldsOf(json: Json): JsonObject {
-  const shape = shapeOf(json);
-  return shape.is === 'record' ? shape.fields : { '': json };
+  const shape = decodeJson(json);
+  return shape.kind === 'record' ? shape.fields : { '': json };
 }
 
 /** The fields that the environment maintains for a process: its status, timers and clock. */

@@ -5,7 +5,7 @@
 
 import { addTo, filterEntries, groupBy } from '../../language/collections.ts';
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
-import { differences } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/differences.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
@@ -206,7 +206,7 @@ function abstractDisplaySteps({
         ? { kind: 'unmatched', title: 'no action allows this' }
         : { kind: 'acts', title: briefDescriptionOf(transition) }),
       changes: Object.entries(step.changed).flatMap(([field, after]) =>
-        differences(before[field] ?? null, after, field),
+        describeChanges(before[field] ?? null, after, field),
       ),
     };
   });
@@ -232,7 +232,7 @@ function changesOf(
 }
 
 const describeHistoryChanges = (before: StateJson, { history }: StateJson): readonly string[] =>
-  history === undefined ? [] : differences(before['history'] ?? null, history, 'history');
+  history === undefined ? [] : describeChanges(before['history'] ?? null, history, 'history');
 
 function changesOfProcess(
   before: Json | undefined,
@@ -242,7 +242,8 @@ function changesOfProcess(
 ): readonly string[] {
   const [old, now] = [decodeProcess(before), decodeProcess(after)];
   const [from, to] = [withSymbolFields(old.local), withSymbolFields(now.local)];
-  const local = transition.kind === 'crash' ? differences(from, to) : localChanges(from, to, reads);
+  const local =
+    transition.kind === 'crash' ? describeChanges(from, to) : localChanges(from, to, reads);
   // A mutable role (one written as a class) may change what its view omits, and such a step must not be omitted as having no effect.
   if (
     transition.kind === 'deliver' &&

@@ -1,7 +1,7 @@
 import { filterEntries } from '../../language/collections.ts';
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
-import { differences } from '../../language/values/differences.ts';
-import { isObject, type Shape, shapeOf } from '../../language/values/shape.ts';
+import { describeChanges } from '../../language/values/differences.ts';
+import { type DecodedJson, decodeJson, isObject } from '../../language/values/shape.ts';
 
 /**
  * Describes the changes of a local state for a trace, one per line. If a string field changes, the process is taken to enter another phase,
@@ -13,24 +13,25 @@ export function localChanges(
   after: Json,
   reads: readonly string[] = [],
 ): readonly string[] {
-  if (!isObject(before) || !isObject(after)) return differences(before, after);
+  if (!isObject(before) || !isObject(after)) return describeChanges(before, after);
   const changed = Object.keys(after).filter(
     (name) => !areEqualJson(before[name] ?? null, after[name] ?? null),
   );
   const isCleared = (name: string) =>
-    isEmpty(shapeOf(after[name] ?? null)) && !reads.some((path) => path.split('.').includes(name));
+    isEmpty(decodeJson(after[name] ?? null)) &&
+    !reads.some((path) => path.split('.').includes(name));
   const isPhaseField = (name: string) =>
     typeof before[name] === 'string' && typeof after[name] === 'string';
-  if (!changed.some(isPhaseField)) return differences(before, after);
+  if (!changed.some(isPhaseField)) return describeChanges(before, after);
   const [old, now] = [before, after].map((state) =>
     filterEntries(state, ([name]) => !changed.includes(name) || !isCleared(name)),
   );
-  return differences(old ?? before, now ?? after);
+  return describeChanges(old ?? before, now ?? after);
 }
 
 /** Whether a value is null or an empty collection. Its `Shape` is its kind and its parts, and an atom is a scalar. */
-function isEmpty(shape: Shape): boolean {
-  switch (shape.is) {
+function isEmpty(shape: DecodedJson): boolean {
+  switch (shape.kind) {
     case 'atom':
       return shape.text === 'none';
     case 'list':

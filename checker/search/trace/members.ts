@@ -3,7 +3,12 @@
 import { filterEntries } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { isHiddenField, isObject, type JsonObject, shapeOf } from '../../language/values/shape.ts';
+import {
+  decodeJson,
+  isHiddenField,
+  isObject,
+  type JsonObject,
+} from '../../language/values/shape.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';
@@ -52,8 +57,8 @@ export function actorsOf({ processes, initial, steps }: Trace): Actors {
  */
 function keysOf(jsons: readonly Json[]): ReadonlySet<string> {
   const lengths = jsons
-    .map(shapeOf)
-    .flatMap((shape) => (shape.is === 'list' ? shape.items.length : []));
+    .map(decodeJson)
+    .flatMap((shape) => (shape.kind === 'list' ? shape.items.length : []));
   return new Set(
     new Set(lengths).size > 1 ? [] : jsons.flatMap((json) => [...entriesByName(json).keys()]),
   );
@@ -74,8 +79,8 @@ export function actorFields(state: StateJson, member: string, { fields }: Actors
   const whole = state[member];
   if (whole !== undefined) entries.push([member, whole]);
   const isSingle = fields.size + (whole === undefined ? 0 : 1) === 1;
-  const shape = isSingle && entries[0] !== undefined ? shapeOf(entries[0][1]) : undefined;
-  return shape?.is === 'record' ? shape.fields : Object.fromEntries(entries);
+  const shape = isSingle && entries[0] !== undefined ? decodeJson(entries[0][1]) : undefined;
+  return shape?.kind === 'record' ? shape.fields : Object.fromEntries(entries);
 }
 
 /** The fields of a state that belong to no member. */
@@ -93,10 +98,10 @@ function candidatesOf(transition: Transition): readonly Json[] {
   return member === undefined ? [] : [member, ...entriesByName(member).values()];
 }
 
-/** The parts of a Map, an object or a list by the names of their keys. `shapeOf` decodes the kind of value from its JSON. */
+/** The parts of a Map, an object or a list by the names of their keys. `decodeJson` decodes the kind of value from its JSON. */
 function entriesByName(json: Json): ReadonlyMap<string, Json> {
-  const shape = shapeOf(json);
-  switch (shape.is) {
+  const shape = decodeJson(json);
+  switch (shape.kind) {
     case 'map':
       return new Map(shape.entries.map(([key, value]) => [nameOf(key), value]));
     case 'record':

@@ -1,6 +1,6 @@
 /** The phrases about a trace that the text report and the diagrams share: its length, its cycle, its fairness and its messages. */
 
-import { differences } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/differences.ts';
 import { formatJson, joinNames } from '../../language/values/format.ts';
 import { isHiddenField, isObject } from '../../language/values/shape.ts';
 import type { MessageJson, Transition } from '../semantics/transition.ts';
@@ -76,7 +76,7 @@ export function describeOverride(
   const isLong = Math.max(old!.length, now!.length) > MAX_RESULT_LENGTH;
   if (kind === 'crash') return `${rule}${isLong ? '' : ` (${old})`} is lost, but should be durable`;
   return isLong
-    ? `${rule} returns a different value: ${differences(original, replacement).join(', ')}`
+    ? `${rule} returns a different value: ${describeChanges(original, replacement).join(', ')}`
     : `${rule} returns ${now} instead of ${old}`;
 }
 

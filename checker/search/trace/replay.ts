@@ -260,14 +260,14 @@ export function finalInput(execution: ModelExecution): PredicateInput {
   const last = steps.at(-1);
   const state = system.view(lastStateOf(execution));
   const processTrace = processTraceOf(execution);
-  if (last === undefined) return { state, isStart: true, past: processTrace };
+  if (last === undefined) return { state, isStart: true, trace: processTrace };
   const before = lastStateOf({ ...execution, steps: steps.slice(0, -1) });
   const isChanged = system.key(before) !== system.key(last.target);
   return {
     state,
     before: isChanged ? system.view(before) : undefined,
     step: last.step,
-    past: processTrace,
+    trace: processTrace,
   };
 }
 

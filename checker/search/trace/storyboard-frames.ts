@@ -32,7 +32,7 @@ export function framesOf(
     findMilestones(execution, name, predicate),
   );
   const keySteps = selectKeySteps(
-    steps.map(({ overruled }, index) => {
+    steps.map(({ overriddenCalls: overruled }, index) => {
       const milestones = byMilestone.flatMap((byStep) => byStep[index] ?? []);
       return {
         step: index + 1,

@@ -1,4 +1,4 @@
-import { differences } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/differences.ts';
 import { formatJson } from '../../language/values/format.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { localChanges } from './local-changes.ts';
@@ -35,7 +35,7 @@ export function describeSystemStep(
     return {
       lane,
       transition,
-      changes: [...differences(before, after), ...unchangedWrites],
+      changes: [...describeChanges(before, after), ...unchangedWrites],
       shared: [],
     };
   const changesOf = (name: string) =>
@@ -50,7 +50,7 @@ export function describeSystemStep(
       ...others.flatMap((name) => changesOf(name).map((line) => `${name}: ${line}`)),
     ],
     shared: [
-      ...differences(sharedFields(before, actors), sharedFields(after, actors)),
+      ...describeChanges(sharedFields(before, actors), sharedFields(after, actors)),
       ...unchangedWrites,
     ],
   };

@@ -146,7 +146,7 @@ function quiesce(configuration: Configuration, start: ModelExecution): ModelExec
   let run = start;
   while (run.steps.length < start.steps.length + MAX_ADDED_STEPS) {
     const states = statesOf(run);
-    const sentAt = ({ taken }: Successor) =>
+    const sentAt = ({ envelope: taken }: Successor) =>
       taken === undefined
         ? Infinity
         : states.findIndex((state) => run.system.view(state).inFlight.includes(taken));

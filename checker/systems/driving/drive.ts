@@ -96,7 +96,7 @@ class DriverSession {
   async perform(number: number, handler: Handler | undefined): Promise<void> {
     const result = await handler?.();
     await flushPromises();
-    const { sent = [], taken } = this.#steps[number - 1] ?? {};
+    const { sent = [], envelope: taken } = this.#steps[number - 1] ?? {};
     const before = this.#views[number - 1]?.inFlight;
     for (const envelope of this.#views[number]!.inFlight)
       if (!before?.includes(envelope))
@@ -156,7 +156,7 @@ function bindHandler(
 }
 
 function handlerCallFor(
-  { transition, taken, choice }: Successor,
+  { transition, envelope: taken, choice }: Successor,
   { id, role }: ProtocolProcess,
   payloads: ReadonlyMap<Envelope, unknown>,
 ): HandlerCall | undefined {

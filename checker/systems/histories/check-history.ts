@@ -13,7 +13,7 @@ import {
   optional,
   validateArguments,
 } from '../../language/validators.ts';
-import { guardBuiltIns } from '../../language/values/forbidden-calls.ts';
+import { patchBuiltIns } from '../../language/values/forbidden-calls.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { clip, table } from '../../output/report/layout.ts';
 import { count, pluralise } from '../../output/report/numbers.ts';
@@ -76,7 +76,7 @@ export function checkHistory<C extends Call, Answer, State>(
   const maxStates = Math.min(options.limits?.states ?? 1_000_000, MAX_SET_SIZE);
   // The object is only called with calls of this history, and with states that it returned.
   const specification = normalizeObject(object as unknown as AnyObject);
-  const endGuard = guardBuiltIns();
+  const endGuard = patchBuiltIns();
   try {
     const normalize = (call: RecordedCall) => normalizeCall(specification, call);
     return callNamed(

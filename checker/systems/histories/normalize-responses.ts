@@ -8,7 +8,7 @@ import { isImmutable } from 'immutable';
 import { describeValue, ModelError } from '../../language/errors.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { isLiteral } from '../../language/values/malformed-values.ts';
-import { mapParts } from '../../language/values/map-parts.ts';
+import { mapChildren } from '../../language/values/map-parts.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { formatCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';
@@ -68,7 +68,7 @@ export function toPlainData<Value>(value: Value, subject: string): Value {
     if (types.isDate(part)) return { date: String(part.toJSON()) };
     if (types.isUint8Array(part)) return { bytes: Buffer.from(part).toString('hex') };
     if (!Array.isArray(part) && !isLiteral(part) && !isImmutable(part)) throw incomparable(part);
-    return mapParts(part, convert);
+    return mapChildren(part, convert);
   };
   const incomparable = (part: unknown) =>
     new ModelError(

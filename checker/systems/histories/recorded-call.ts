@@ -19,7 +19,7 @@ export const anObject = createdWith('a function such as register', 'name', 'init
 
 /** The process id that stands for a named client: the only member of a group (`family`) of ids. */
 export const clientId = (client: string): ProcessId =>
-  ProcessId.family(`client "${client}"`, 1)[0]!;
+  ProcessId.forRole(`client "${client}"`, 1)[0]!;
 
 /** How many calls are used to test the `key` function. */
 const KEY_TEST_CALLS = 1000;

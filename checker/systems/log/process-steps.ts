@@ -11,7 +11,7 @@ import type { AnyContext } from '../../language/model/role.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
-import { mapParts } from '../../language/values/map-parts.ts';
+import { mapChildren } from '../../language/values/map-parts.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { afterCrash } from '../../search/semantics/fault-transitions.ts';
 import {
@@ -186,7 +186,7 @@ export class ProcessSteps {
     const isData = Array.isArray(input) || isPlain(input);
     if (!isData) return structuredClone(input);
     const id: unknown = Reflect.get(input, '#id');
-    return id === undefined ? mapParts(input, this.#importInput) : this.idOf(String(id));
+    return id === undefined ? mapChildren(input, this.#importInput) : this.idOf(String(id));
   };
 
   /** The states after a function of the process has run. */

@@ -2,13 +2,13 @@ import { List, Map, OrderedSet, Record, Set, Stack } from 'immutable';
 import { expect, test } from 'vitest';
 import { processes } from '../../../checker/index.ts';
 import { canonicalJson } from '../../../checker/language/values/canonical.ts';
-import { differences } from '../../../checker/language/values/differences.ts';
+import { describeChanges } from '../../../checker/language/values/differences.ts';
 import { formatJson } from '../../../checker/language/values/format.ts';
 
 const [one, two, three] = processes('server', 3);
 
 const changes = (before: unknown, after: unknown): string =>
-  differences(canonicalJson(before), canonicalJson(after)).join('\n');
+  describeChanges(canonicalJson(before), canonicalJson(after)).join('\n');
 
 const Server = Record({ role: 'follower', term: 0, votedFor: null as unknown }, 'Server');
 

@@ -2,24 +2,24 @@ import { Map, Set } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import { ProcessId } from '../../../checker/language/values/process-id.ts';
 
-const [first, second] = ProcessId.family('server', 2);
+const [first, second] = ProcessId.forRole('server', 2);
 if (first === undefined || second === undefined) throw new Error('a family of two has two members');
 
 test('a family is numbered from 1, and a single process has no number', () => {
-  expect(ProcessId.family('server', 3).map(String)).toEqual(['server-1', 'server-2', 'server-3']);
-  expect(ProcessId.family('client', 1).map(String)).toEqual(['client']);
-  expect(ProcessId.family('client', 0)).toEqual([]);
+  expect(ProcessId.forRole('server', 3).map(String)).toEqual(['server-1', 'server-2', 'server-3']);
+  expect(ProcessId.forRole('client', 1).map(String)).toEqual(['client']);
+  expect(ProcessId.forRole('client', 0)).toEqual([]);
   expect(first.role).toBe('server');
 });
 
 test('ids of the same role and number are the same value in all models', () => {
-  expect(ProcessId.family('server', 2)[0]).toBe(first);
-  expect(ProcessId.family('client', 2)[0]).not.toBe(first);
+  expect(ProcessId.forRole('server', 2)[0]).toBe(first);
+  expect(ProcessId.forRole('client', 2)[0]).not.toBe(first);
 });
 
 test('`as` gives the id with the same number in another role', () => {
-  expect(second.as('member')).toBe(ProcessId.family('member', 2)[1]);
-  expect(ProcessId.family('client', 1)[0]?.as('member')).toBe(ProcessId.family('member', 1)[0]);
+  expect(second.as('member')).toBe(ProcessId.forRole('member', 2)[1]);
+  expect(ProcessId.forRole('client', 1)[0]?.as('member')).toBe(ProcessId.forRole('member', 1)[0]);
   expect(second.as('member').as('server')).toBe(second);
 });
 
@@ -41,7 +41,7 @@ describe('an id is the key of maps and a member of sets', () => {
   });
 
   test('with the same hash in every run', () => {
-    const [again] = ProcessId.family('server', 2);
+    const [again] = ProcessId.forRole('server', 2);
     expect(again?.hashCode()).toBe(first.hashCode());
     expect(first.hashCode()).not.toBe(second.hashCode());
     expect(first.hashCode()).toMatchInlineSnapshot(`717147960`);

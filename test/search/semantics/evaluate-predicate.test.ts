@@ -18,7 +18,7 @@ const state: StateView = {
   world: { history: 7 },
   inFlight: [],
   locals: (role) => (role === 'server' ? terms : []),
-  listeners: () => [],
+  processSummaries: () => [],
 };
 
 const termOf = (local: unknown): number => (local as { term: number }).term;
@@ -189,7 +189,12 @@ test('the reason of a deadlock names the process that is not done, and says what
     { process: two!, status: 'down', kinds: ['vote'] } as const,
     { process: three!, status: 'up', kinds: ['vote', 'append'] } as const,
   ];
-  expect(reasonOf({ kind: 'deadlock-free', predicate }, { state: { ...state, listeners } })).toBe(
+  expect(
+    reasonOf(
+      { kind: 'deadlock-free', predicate },
+      { state: { ...state, processSummaries: listeners } },
+    ),
+  ).toBe(
     'deadlock: only faults are possible, and the state is not final: server-3 {term 1}; server-1, server-3: waiting for vote or append; server-2: down',
   );
 });

@@ -65,7 +65,7 @@ class FakeExecution {
   #returnsPromise = true;
 
   constructor(name: string, data: FakeData, fake: object) {
-    this.runtime = new FakeRuntime(data.choices.note);
+    this.runtime = new FakeRuntime(data.choices.record);
     this.#name = name;
     this.#data = data;
     this.#fake = fake;

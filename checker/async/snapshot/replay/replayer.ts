@@ -53,7 +53,7 @@ export class Replayer {
   #hasResult = false;
 
   constructor(name: string, code: TaskCode, connect: Connect, group: ReplayGroup) {
-    this.#program = { name, code, connect, onChoice: group.choices.note };
+    this.#program = { name, code, connect, onChoice: group.choices.record };
     this.#group = group;
     group.members.push(this);
   }

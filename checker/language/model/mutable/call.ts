@@ -24,7 +24,7 @@ export interface CallSetup {
   readonly draws: number;
   /** Creates the virtual clock and the seeded random numbers. Undefined in production (`holds/core`), which has the real ones. */
   readonly sourcesFor: ((seed: string) => VirtualSources) | undefined;
-  readonly freezeMessage: (message: object) => Message;
+  readonly serialiseMessage: (message: object) => Message;
 }
 
 /** One call of a handler, with its effects so far. */
@@ -51,7 +51,7 @@ export class HandlerCall {
   /** Makes this the current call, which the context, the clock and the random numbers serve. */
   run<Result>(action: () => Result): Result {
     const outer = activeCall;
-    const { note, count } = createdEffects;
+    const { onCreate: note, count } = createdEffects;
     const { ofStep } = providers;
     const { context, draws, sourcesFor } = this.setup;
     activeCall = this;
@@ -62,7 +62,7 @@ export class HandlerCall {
     } finally {
       activeCall = outer;
       providers.ofStep = ofStep;
-      createdEffects.note = note;
+      createdEffects.onCreate = note;
       createdEffects.count = count;
     }
   }
@@ -76,7 +76,7 @@ const current = (): HandlerCall =>
 export function invoke(handler: (...args: never[]) => unknown, ...args: unknown[]): unknown {
   const call = current();
   const createdMessages = new Set<unknown>();
-  createdEffects.note = (effect) => {
+  createdEffects.onCreate = (effect) => {
     if (!(effect instanceof Step)) createdMessages.add(effect);
   };
   const pendingWork = currentInspector()?.watchPendingWork();
@@ -108,7 +108,7 @@ const COMMANDS: Commands<Message, string> = {
     try {
       const id = to instanceof ProcessId ? to : ProcessId.known(to);
       if (!id) reject(`the receiver of a message is ${describeValue(to)}, which is not a process.`);
-      call.sends.push({ to: id, message: call.setup.freezeMessage(message) });
+      call.sends.push({ to: id, message: call.setup.serialiseMessage(message) });
     } catch (error) {
       if (error instanceof ModelError) call.failure ??= error;
       throw error;

@@ -7,7 +7,7 @@ import { isImmutable } from 'immutable';
 import { currentInspector } from '../../inspector.ts';
 import { node } from '../../sources/node-globals.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
-import { hasIdentity, isAtom, reject } from './snapshot.ts';
+import { hasIdentity, isScalar, reject } from './snapshot.ts';
 
 const BUILT_INS = [Array, Map, Set, Date, Uint8Array, ...(node ? [node.Buffer] : [])];
 
@@ -92,5 +92,5 @@ function nameOf(constant: object | symbol): string {
   if (typeof constant === 'symbol') return String(constant);
   if (typeof constant === 'function') return `function ${constant.name}`;
   if (Object.hasOwn(constant, 'constructor')) return `class ${constant.constructor.name}`;
-  return `${constant.constructor?.name} ${canonicalKey(childrenOf(constant).filter(isAtom))}`;
+  return `${constant.constructor?.name} ${canonicalKey(childrenOf(constant).filter(isScalar))}`;
 }

@@ -10,7 +10,7 @@ import { callerLocation } from '../../findings/stack.ts';
 import { RandomChoices } from '../../sources/random-choices.ts';
 import { exactJson } from '../../values/canonical.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
-import { differences } from '../../values/differences.ts';
+import { describeChanges } from '../../values/differences.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
 import type { CallSetup } from './call.ts';
 import { formatPath, reject, type Snapshot, USE_REPLAY } from './snapshot.ts';
@@ -37,13 +37,13 @@ const MAX_CALLS = 512;
 export const LOST_STATE_REMEDY = `Look for it behind a function, or in a WeakMap, a module variable or an order that unordered ignores. ${USE_REPLAY}`;
 
 /** Watches one role during one search. It also collects the role's uses of the clock and of random numbers. */
-export class CopyGuard {
+export class CopyChecker {
   readonly choices = new RandomChoices();
   readonly #edges = new Map<string, Map<string, Edge>>();
   readonly #counts = new Map<string, number>();
   #clock: ReturnType<typeof callerLocation> | undefined;
 
-  noteClock(): undefined {
+  recordClockRead(): undefined {
     this.#clock ??= callerLocation();
   }
 
@@ -75,7 +75,7 @@ export class CopyGuard {
         const actual = run(() => attempt(() => repeat(slot)));
         names.push(nameOf(edge));
         if (canonicalKey(actual) !== canonicalKey(result)) {
-          const [change] = differences(exactJson(result), exactJson(actual));
+          const [change] = describeChanges(exactJson(result), exactJson(actual));
           rejectLostState(role, names, change ?? 'a hidden field differs', slot);
         }
         // An abandoned call may have changed the object, so it can only come last.
@@ -120,7 +120,7 @@ function rejectLostState(role: string, calls: string[], change: string, slot: Ob
 
 /** Names two byte arrays that overlap in memory, if the object has any. */
 function sharedBytesRemedy({ paths = new Map() }: ObjectSlot): string | undefined {
-  const arrays = [...paths.keys()].filter((part) => part instanceof Uint8Array);
+  const arrays = [...paths.keys()].filter((object) => object instanceof Uint8Array);
   const startsWithin = (a: Uint8Array, b: Uint8Array) =>
     a.buffer === b.buffer && a.byteOffset >= b.byteOffset && a.byteOffset < b.byteOffset + b.length;
   for (const outer of arrays) {

@@ -15,7 +15,7 @@ import {
   defineField,
   formatPath,
   hasIdentity,
-  isAtom,
+  isScalar,
   reject,
   snapshotField,
   USE_REPLAY,
@@ -28,7 +28,7 @@ const MAX_UNORDERED = 8;
 const inspectedPrototypes = new WeakSet<object>([Object.prototype]);
 
 /** Takes the snapshot of one state, message or view (the data that a role shows to properties). Only a state can refer to constants. */
-export class Freezer {
+export class Serialiser {
   /** Where each object was first met. */
   readonly paths = new Map<object, KeyPath>();
   /** The path in the initial state of a function that `initial` has created. */
@@ -76,7 +76,7 @@ export class Freezer {
   }
 
   /** @throws ModelError with the path of a part that cannot be copied */
-  freeze(value: unknown, path: KeyPath): unknown {
+  serialise(value: unknown, path: KeyPath): unknown {
     if (!hasIdentity(value)) return value;
     const snapshot =
       typeof value === 'symbol'
@@ -112,10 +112,10 @@ export class Freezer {
     const keys = Reflect.ownKeys(object);
     const isList = Array.isArray(object) && prototype === Array.prototype;
     if (isList && keys.length === object.length + 1 && keys.at(-1) === 'length')
-      return object.map((item, index) => this.freeze(item, [...path, index]));
+      return object.map((item, index) => this.serialise(item, [...path, index]));
     const hasNoFields = keys.length === 0 && [Map.prototype, Set.prototype].includes(prototype);
     const isCollection = hasNoFields && (object instanceof Map || object instanceof Set);
-    if (isCollection && [...object.keys()].every(isAtom)) return this.#collection(object, path);
+    if (isCollection && [...object.keys()].every(isScalar)) return this.#collection(object, path);
     const all = object instanceof Uint8Array ? [] : Object.getOwnPropertyNames(object);
     const names = Array.isArray(object) ? all.filter((name) => name !== 'length') : all;
     const header = this.#headerOf(object, names, path);
@@ -138,14 +138,14 @@ export class Freezer {
     const keys = isOrdered ? [...all.keys()] : sortedBy(canonicalKey, [...all.keys()]);
     const entry = (key: unknown): [unknown, unknown] => [
       key,
-      this.freeze(all.get(key), [...path, key]),
+      this.serialise(all.get(key), [...path, key]),
     ];
     return isOrdered ? immutable.OrderedMap(keys.map(entry)) : immutable.Map(keys.map(entry));
   }
 
   #field(object: object, key: string | symbol, path: KeyPath): unknown {
     const field = Reflect.getOwnPropertyDescriptor(object, key);
-    if (field?.enumerable && 'value' in field) return this.freeze(field.value, path);
+    if (field?.enumerable && 'value' in field) return this.serialise(field.value, path);
     return this.#reject(path, 'is a getter or is not enumerable');
   }
 
@@ -157,7 +157,7 @@ export class Freezer {
   ): Partial<ObjectSnapshot> | undefined {
     const prototype: object | null = Object.getPrototypeOf(object);
     const items = itemsOf(object)?.map((item, index) =>
-      this.freeze(item, [...path, 'items()', index]),
+      this.serialise(item, [...path, 'items()', index]),
     );
     if (prototype && !inspectedPrototypes.has(prototype))
       this.#rejectInternalState(object, items !== undefined, path);

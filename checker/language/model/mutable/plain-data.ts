@@ -5,7 +5,7 @@
 
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable } from 'immutable';
 import { isHiddenField } from '../../values/shape.ts';
-import { isAtom } from './snapshot.ts';
+import { isScalar } from './snapshot.ts';
 
 /** The lists of processes that contexts have returned, with their roles; null for `peers`. Symmetry could not rename a copy of one. */
 export const processLists = new WeakMap<object, string | null>();
@@ -18,7 +18,7 @@ export const hexOf = (bytes: Uint8Array): string =>
 
 /** The result has the type `Data`. A reference back to an enclosing object becomes undefined. */
 export function toPlainData(value: unknown, cache = new Map<object, unknown>()): unknown {
-  if (isAtom(value) || isImmutable(value)) return value;
+  if (isScalar(value) || isImmutable(value)) return value;
   if (typeof value !== 'object' || value === null)
     return typeof value === 'symbol' ? String(value) : undefined;
   if (cache.has(value) || processLists.has(value)) return cache.get(value);
@@ -31,9 +31,9 @@ export function toPlainData(value: unknown, cache = new Map<object, unknown>()):
 function contentsOf(object: object, convert: (part: unknown) => unknown): unknown {
   if (object instanceof Uint8Array) return { hex: hexOf(object) };
   if (object instanceof Date) return { time: object.getTime() };
-  if (object instanceof Map && [...object.keys()].every(isAtom))
+  if (object instanceof Map && [...object.keys()].every(isScalar))
     return ImmutableMap([...object].map(([key, item]) => [key, convert(item)]));
-  if (object instanceof Set && [...object].every(isAtom)) return ImmutableSet(object);
+  if (object instanceof Set && [...object].every(isScalar)) return ImmutableSet(object);
   if (Array.isArray(object) || object instanceof Map || object instanceof Set)
     return [...object].map(convert);
   const fields = Object.entries(object).filter(

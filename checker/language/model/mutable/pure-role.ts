@@ -11,7 +11,7 @@ import type { AnyContext, Role } from '../role.ts';
 import { bindCurrentRules } from '../rules.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { CopyGuard } from './copy-guard.ts';
+import type { CopyChecker } from './copy-guard.ts';
 import { toPlainData } from './plain-data.ts';
 import { reject, type Snapshot, snapshotField } from './snapshot.ts';
 import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';
@@ -20,7 +20,7 @@ import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from
 const DRAWS = '~ draws';
 
 /** The caller of a role's functions: a search, whose `guard` tests that copies lose no state, or a service in production. */
-export const activeCaller: { guard?: CopyGuard | undefined; isService?: boolean } = {};
+export const activeCaller: { copyChecker?: CopyChecker | undefined; isService?: boolean } = {};
 
 const definitions = new WeakMap<object, AnyMutableRole>();
 
@@ -72,17 +72,23 @@ const savedView = (local: Snapshot): Snapshot =>
 /** The steps of a function, one for each combination of its choices. Without a local state, the function is `initial`. */
 function stepsOf(storage: Storage, context: AnyContext, state?: Snapshot, input?: HandlerInput) {
   const local = toStateValue(state);
-  const { guard, isService } = activeCaller;
-  const options = { time: () => guard?.noteClock() ?? 0, onChoice: guard?.choices.note };
+  const { copyChecker: guard, isService } = activeCaller;
+  const options = { time: () => guard?.recordClockRead() ?? 0, onChoice: guard?.choices.record };
   const sourcesFor = isService
     ? undefined
     : (seed: string) => new VirtualSources({ ...options, seed });
   const draws = Number(local?.[DRAWS] ?? 0);
-  const { freezeMessage } = storage;
+  const { serialiseMessage: freezeMessage } = storage;
   const steps: Step<Snapshot>[] = [];
   let picks: readonly number[] | undefined = [];
   while (picks) {
-    const call = new HandlerCall({ context, picks, draws, sourcesFor, freezeMessage });
+    const call = new HandlerCall({
+      context,
+      picks,
+      draws,
+      sourcesFor,
+      serialiseMessage: freezeMessage,
+    });
     const next = nextState(storage, call, local, toStateValue(input));
     const choice = toPlainData(call.chosen.length > 1 ? call.chosen : call.chosen[0]);
     if (next) steps.push(new Step(next, call.sends, call.timers, choice));
@@ -105,7 +111,7 @@ function nextState(storage: Storage, call: HandlerCall, local?: Snapshot, input?
     const stored = repeatedCall.run(() => storage.callInPlace(slot, repeatedCall, local, input));
     return resultOf(repeatedCall, stored && { ...stored, [DRAWS]: draws });
   });
-  const guard = storage.role.replay ? undefined : activeCaller.guard;
+  const guard = storage.role.replay ? undefined : activeCaller.copyChecker;
   try {
     const stored = call.run(() => storage.callOnCopy(call, local, input));
     // Random numbers that leave no trace, such as the seed of a hash table, must not keep states from repeating.

@@ -44,7 +44,7 @@ export const hasIdentity = (value: unknown): value is object | symbol =>
     ? !(value === null || value instanceof ProcessId || isRising(value))
     : typeof value === 'function' || typeof value === 'symbol';
 
-export const isAtom = (value: unknown): boolean => !hasIdentity(value);
+export const isScalar = (value: unknown): boolean => !hasIdentity(value);
 
 /** Formats a path as `.log[0]`. Different paths give different strings. */
 export const formatPath = (path: KeyPath): string =>

@@ -11,9 +11,9 @@ import type { Message } from '../effects.ts';
 import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
-import { Freezer } from './freeze.ts';
+import { Serialiser } from './freeze.ts';
 import { type KeyPath, reject, type Snapshot, USE_REPLAY } from './snapshot.ts';
-import { byPath, type ObjectsByPath, snapshotOf, Thawer } from './thaw.ts';
+import { byPath, Deserialiser, type ObjectsByPath, snapshotOf } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
 
@@ -72,8 +72,8 @@ export class Storage {
     this.#constants.add({ constants: [CONTEXT] });
   }
 
-  readonly freezeMessage = (live: object): Message => {
-    const fields = new Freezer('message', this.#shared, !this.role.unordered).record(live);
+  readonly serialiseMessage = (live: object): Message => {
+    const fields = new Serialiser('message', this.#shared, !this.role.unordered).record(live);
     // It keeps the fields of the message, including `kind`.
     return toStateValue(fields) as Snapshot & Message;
   };
@@ -82,21 +82,22 @@ export class Storage {
   callOnCopy(call: HandlerCall, local?: Snapshot, input?: HandlerInput): Snapshot | undefined {
     if (this.role.replay) return this.#callAfterReplay(call, local, input);
     if (!local || !input) return this.callInPlace({}, call);
-    const { instance, paths: before } = this.#thaw(local, call.setup);
-    const inputParts = this.#apply(instance.live, input);
+    const { instance, paths: before } = this.#restore(local, call.setup);
+    const inputObjects = this.#apply(instance.live, input);
     if (call.isAbandoned) return undefined;
     try {
-      const { local: next, paths } = this.#freeze(instance);
-      if ([...paths.keys()].every((part) => before.has(part) || inputParts.has(part))) return next;
+      const { local: next, paths } = this.#serialise(instance);
+      if ([...paths.keys()].every((part) => before.has(part) || inputObjects.has(part)))
+        return next;
     } catch (error) {
       // A new part that cannot be copied may turn out to be a constant.
       if (!(error instanceof ModelError)) throw error;
     }
     // The call has added objects. Those that a second call adds too belong to a module.
-    const { live } = this.#thaw(local, call.setup).instance;
+    const { live } = this.#restore(local, call.setup).instance;
     new HandlerCall(call.setup).run(() => this.#apply(live, input));
     this.#constants.learn(instance.live, live);
-    return this.#freeze(instance).local;
+    return this.#serialise(instance).local;
   }
 
   /** Like `callOnCopy`, but on the object in a slot, which is thawed only if the slot is empty. */
@@ -108,12 +109,12 @@ export class Storage {
       slot.instance = initial.instance;
       return initial.local;
     }
-    slot.instance ??= this.#thaw(local, call.setup).instance;
+    slot.instance ??= this.#restore(local, call.setup).instance;
     this.#apply(slot.instance.live, input);
     if (call.isAbandoned) return undefined;
-    const frozen = this.#freeze(slot.instance);
-    slot.paths = frozen.paths;
-    return frozen.local;
+    const stored = this.#serialise(slot.instance);
+    slot.paths = stored.paths;
+    return stored.local;
   }
 
   #callAfterReplay(call: HandlerCall, local?: Snapshot, input?: HandlerInput) {
@@ -133,7 +134,7 @@ export class Storage {
       new HandlerCall({ ...call.setup, ...pastCall, context }).run(() => applyCall(pastCall.input));
     applyCall(input);
     if (call.isAbandoned) return undefined;
-    const view = this.#freezeView(live);
+    const view = this.#serialiseView(live);
     const isIdle =
       input?.[0] === 'actions' &&
       call.sends.length === 0 &&
@@ -147,32 +148,32 @@ export class Storage {
 
   /** Runs a handler on a live object. Returns the objects of its input. */
   #apply(live: object, [table, name, data]: HandlerInput): ReadonlyMap<object, KeyPath> {
-    const thawer = new Thawer(this.#shared, !this.role.unordered);
-    const inputParts = thawer.thaw(data && snapshotOf(data));
-    const [input] = inputParts.keys();
+    const deserialiser = new Deserialiser(this.#shared, !this.role.unordered);
+    const inputObjects = deserialiser.deserialise(data && snapshotOf(data));
+    const [input] = inputObjects.keys();
     const handler = Reflect.get(table === 'recover' ? this.role : this.role[table]!, name);
     if (table === 'on') invoke(handler, live, input, CONTEXT);
     else invoke(handler, live, CONTEXT, input);
-    return inputParts;
+    return inputObjects;
   }
 
-  #freezeView(live: object): Snapshot {
+  #serialiseView(live: object): Snapshot {
     const { unordered, view, durable } = this.role;
-    return new Freezer('view', this.#shared, !unordered).record(toObject(view?.(live)), durable);
+    return new Serialiser('view', this.#shared, !unordered).record(toObject(view?.(live)), durable);
   }
 
   /** @param isNew whether `initial` has just returned the object, so that it has created all functions in it */
-  #freeze({ live, closures, picks }: Instance, isNew = false) {
-    const freezer = new Freezer('state', this.#constants, !this.role.unordered);
-    freezer.closureAt = (closure, path) => {
+  #serialise({ live, closures, picks }: Instance, isNew = false) {
+    const serialiser = new Serialiser('state', this.#constants, !this.role.unordered);
+    serialiser.closureAt = (closure, path) => {
       if (isNew && !closures.has(closure)) closures.set(closure, path);
       return closures.get(closure);
     };
     const local = this.role.view
-      ? { [OBJECT]: freezer.freeze(live, []), ...this.#freezeView(live) }
-      : freezer.record(live, this.role.durable);
+      ? { [OBJECT]: serialiser.serialise(live, []), ...this.#serialiseView(live) }
+      : serialiser.record(live, this.role.durable);
     if (closures.size > 0) Object.assign(local, { [PICKS]: picks });
-    return { local, paths: freezer.paths };
+    return { local, paths: serialiser.paths };
   }
 
   /** Freezes a result of `initial`. The first time, it is compared with a second result, which shares only constants with it. */
@@ -183,23 +184,23 @@ export class Storage {
       : new HandlerCall(setup).run(this.#create);
     if (second === live) reject('initial must create a new object each time: () => new Server().');
     if (second) this.#constants.learn(live, second);
-    const freezeInitial = (object: object) => {
+    const serialiseInitial = (object: object) => {
       const instance: Instance = { live: object, closures: new Map(), picks: setup.picks };
-      const { local, paths } = this.#freeze(instance, true);
+      const { local, paths } = this.#serialise(instance, true);
       return { instance, local, parts: byPath([...paths, ...instance.closures]) };
     };
-    const first = freezeInitial(live);
-    if (second) rejectClosureState(first.parts, freezeInitial(second).parts);
+    const first = serialiseInitial(live);
+    if (second) rejectClosureState(first.parts, serialiseInitial(second).parts);
     this.#checkedInitials.add(key);
     return first;
   }
 
-  #thaw(local: Snapshot, setup: CallSetup) {
+  #restore(local: Snapshot, setup: CallSetup) {
     const picks = local[PICKS];
     const start = Array.isArray(picks) ? new HandlerCall({ ...setup, picks, draws: 0 }) : undefined;
     const template = start?.run(() => this.#register(start.setup, this.#create()));
-    const thawer = new Thawer(this.#constants, !this.role.unordered, template?.parts);
-    const paths = thawer.thaw(this.role.view ? local[OBJECT] : snapshotOf(local));
+    const deserialiser = new Deserialiser(this.#constants, !this.role.unordered, template?.parts);
+    const paths = deserialiser.deserialise(this.role.view ? local[OBJECT] : snapshotOf(local));
     const [live = {}] = paths.keys();
     return { instance: { closures: new Map(), picks: [], ...template?.instance, live }, paths };
   }
@@ -209,7 +210,7 @@ export class Storage {
 const toObject = (value: unknown): object => Object(value);
 
 /**
- * Rejects a closure in an initial state that has variables of its own. `CopyGuard` would find these only if they matter within a few
+ * Rejects a closure in an initial state that has variables of its own. `CopyChecker` would find these only if they matter within a few
  * hundred calls.
  * @param second the parts of another result of `initial`, whose closures share only constants with these
  */

@@ -8,7 +8,7 @@ import { isHiddenField } from '../../values/shape.ts';
 import { processesOf } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './snapshot.ts';
-import { defineField, formatPath, isAtom, reject, snapshotField } from './snapshot.ts';
+import { defineField, formatPath, isScalar, reject, snapshotField } from './snapshot.ts';
 
 const HIDDEN = snapshotField('');
 
@@ -33,7 +33,7 @@ export const byPath = (paths: Iterable<readonly [object, KeyPath]>): ObjectsByPa
   new Map(Array.from(paths, ([object, path]) => [formatPath(path), object]));
 
 /** Builds new objects from the snapshot of one state or message. */
-export class Thawer {
+export class Deserialiser {
   readonly #paths = new Map<object, KeyPath>();
   readonly #constants: ConstantRegistry;
   /** If not, fields keep the order of the snapshot, which the purity test varies. */
@@ -41,7 +41,7 @@ export class Thawer {
   /** The parts of a new initial state. Its closures refer to its objects, so these are refilled instead of replaced. */
   readonly #template: ObjectsByPath | undefined;
   /** The objects of a first pass, which is repeated if there are links: a link may come before its target. */
-  #targets: ObjectsByPath | undefined;
+  #firstPass: ObjectsByPath | undefined;
   #hasLinks = false;
 
   constructor(constants: ConstantRegistry, isOrdered: boolean, template?: ObjectsByPath) {
@@ -51,16 +51,16 @@ export class Thawer {
   }
 
   /** Returns the objects with their paths, the root first. */
-  thaw(snapshot: unknown): ReadonlyMap<object, KeyPath> {
+  deserialise(snapshot: unknown): ReadonlyMap<object, KeyPath> {
     this.#build(snapshot, []);
-    if (!this.#hasLinks || this.#targets) return this.#paths;
-    this.#targets = byPath(this.#paths);
-    return this.thaw(snapshot);
+    if (!this.#hasLinks || this.#firstPass) return this.#paths;
+    this.#firstPass = byPath(this.#paths);
+    return this.deserialise(snapshot);
   }
 
   #build(snapshot: unknown, path: KeyPath): unknown {
-    if (isAtom(snapshot)) return snapshot;
-    const child = (part: unknown, key: unknown) => this.#build(part, [...path, key]);
+    if (isScalar(snapshot)) return snapshot;
+    const child = (item: unknown, key: unknown) => this.#build(item, [...path, key]);
     if (Array.isArray(snapshot))
       return Object.assign(this.#allocate([], path), snapshot.map(child));
     if (immutable.isSet(snapshot)) return add(this.#allocate(new Set(), path), snapshot.toArray());
@@ -83,8 +83,9 @@ export class Thawer {
     const path = formatPath(snapshot.path);
     if (snapshot['~'] === 'closure') return this.#template?.get(path);
     this.#hasLinks = true;
-    if (this.#targets?.has(path) === false) reject(`a crash erases state${path}, which is in use.`);
-    return this.#targets?.get(path);
+    if (this.#firstPass?.has(path) === false)
+      reject(`a crash erases state${path}, which is in use.`);
+    return this.#firstPass?.get(path);
   }
 
   #object(
@@ -103,7 +104,7 @@ export class Thawer {
       defineField(
         object,
         name,
-        isAtom(snapshot) ? snapshot : this.#build(snapshot, [...path, name]),
+        isScalar(snapshot) ? snapshot : this.#build(snapshot, [...path, name]),
       );
     }
     for (const [name, snapshot] of Object.entries(symbols)) {
@@ -116,7 +117,7 @@ export class Thawer {
 
   /** The object to fill: the new one, or an emptied one that something else refers to. */
   #allocate(created: object, path: KeyPath): object {
-    const old = (this.#targets ?? this.#template)?.get(formatPath(path));
+    const old = (this.#firstPass ?? this.#template)?.get(formatPath(path));
     const object = old && overwrite(old, created) ? old : created;
     this.#paths.set(object, path);
     return object;

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { addCount, groupBy } from '../../../language/collections.ts';
 import { type Json, stringifyJson } from '../../../language/values/canonical.ts';
 import { formatJson } from '../../../language/values/format.ts';
-import { isObject, shapeOf } from '../../../language/values/shape.ts';
+import { decodeJson, isObject } from '../../../language/values/shape.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
@@ -131,10 +131,10 @@ function messagesOf({ network }: StateJson): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** The formatted fields of a record, which `shapeOf` tells from other encoded values. Any other value is a single field without a name. */
+/** The formatted fields of a record, which `decodeJson` tells from other encoded values. Any other value is a single field without a name. */
 function fieldsOf(json: Json): Fields {
-  const shape = shapeOf(json);
-  return shape.is === 'record'
+  const shape = decodeJson(json);
+  return shape.kind === 'record'
     ? new Map(Object.entries(shape.fields).map(([name, value]) => [name, formatJson(value)]))
     : new Map([['', formatJson(json)]]);
 }

@@ -1,6 +1,6 @@
 import { fromKeys } from '../../../language/collections.ts';
 import type { Json } from '../../../language/values/canonical.ts';
-import { isObject, type JsonObject, shapeOf } from '../../../language/values/shape.ts';
+import { decodeJson, isObject, type JsonObject } from '../../../language/values/shape.ts';
 import { actionOf } from '../../../search/semantics/transition-text.ts';
 import { type MessageLifetime, messageLifetimes } from '../../../search/trace/message-lifetimes.ts';
 import { describeEnding } from '../../../search/trace/phrases.ts';
@@ -85,7 +85,7 @@ function actionVariables(step: TraceStep | undefined, names: readonly string[]):
 
 const NONE: Json = { tag: 'None', value: { '#tup': [] } };
 
-/** Converts a value, as decoded by `shapeOf`, to an ITF expression. The format has neither null nor fractions. */
+/** Converts a value, as decoded by `decodeJson`, to an ITF expression. The format has neither null nor fractions. */
 export function toItfValue(json: Json): Json {
   if (json === null) return NONE;
   if (typeof json === 'string' || typeof json === 'boolean') return json;
@@ -93,8 +93,8 @@ export function toItfValue(json: Json): Json {
     return Number.isInteger(json)
       ? { '#bigint': String(json) }
       : { '#unserializable': String(json) };
-  const decoded = shapeOf(json);
-  switch (decoded.is) {
+  const decoded = decodeJson(json);
+  switch (decoded.kind) {
     case 'atom':
       if (isObject(json) && '#bigint' in json) return json;
       return isObject(json) && '#id' in json ? decoded.text : { '#unserializable': decoded.text };

@@ -5,9 +5,9 @@
 
 import { mapValues } from '../../../language/collections.ts';
 import { areEqualJson } from '../../../language/values/canonical.ts';
-import { differences } from '../../../language/values/differences.ts';
+import { describeChanges } from '../../../language/values/differences.ts';
 import { formatJson } from '../../../language/values/format.ts';
-import { isObject, type Json, shapeOf } from '../../../language/values/shape.ts';
+import { decodeJson, isObject, type Json } from '../../../language/values/shape.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';
@@ -17,9 +17,9 @@ type PrimaryKeys = NonNullable<Trace['primaryKeys']>;
 /** Replaces each table that has a primary key by one field for each row, such as `accounts[1]`. */
 export function keyedRows(state: StateJson, primaryKeys: PrimaryKeys): StateJson {
   const tableFields = (server: string, [table, json]: [string, Json]): [string, Json][] => {
-    // `shapeOf` decodes the JSON; a table is a set of rows.
-    const [key, value] = [primaryKeys[`${server}.${table}`], shapeOf(json)];
-    if (key === undefined || value.is !== 'set') return [[table, json]];
+    // `decodeJson` decodes the JSON; a table is a set of rows.
+    const [key, value] = [primaryKeys[`${server}.${table}`], decodeJson(json)];
+    if (key === undefined || value.kind !== 'set') return [[table, json]];
     const nameOf = (row: Json) => key.map((column) => formatJson(Object(row)[column] ?? null));
     const rest = (row: Json) =>
       Object.entries<Json>(Object(row)).filter(([name]) => !key.includes(name));
@@ -57,7 +57,7 @@ export const rowChanges = (
 ): readonly string[] =>
   Object.entries(after)
     .filter(([name, json]) => !tasks.includes(name) && !areEqualJson(before[name], json))
-    .flatMap(([name, json]) => differences(before[name] ?? null, json, name))
+    .flatMap(([name, json]) => describeChanges(before[name] ?? null, json, name))
     .map((line) =>
       line
         .split(' → ')

@@ -45,11 +45,11 @@ export function findMisspeltWrites(sample: ModelSample): Finding[] {
       return outcome;
     }) as typeof fn;
   // This hook is called with each step that the model creates.
-  createdEffects.note = (step) => steps.set(step, callerLocation());
+  createdEffects.onCreate = (step) => steps.set(step, callerLocation());
   try {
     callFunctions(configuration, states, () => wrap);
   } finally {
-    createdEffects.note = undefined;
+    createdEffects.onCreate = undefined;
   }
   return [...findings.values()];
 }

@@ -1,8 +1,8 @@
-import { Asymmetry, IMPURE_OR_BUG, ModelError, Mutation } from '../../../language/errors.ts';
+import { Asymmetry, IMPURE_OR_BUG, InputMutated, ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
-import { CopyGuard } from '../../../language/model/mutable/copy-guard.ts';
+import { CopyChecker } from '../../../language/model/mutable/copy-guard.ts';
 import { activeCaller, definitionOf } from '../../../language/model/mutable/pure-role.ts';
 import {
   asyncRejection,
@@ -24,26 +24,26 @@ const INSERTION_ORDER_HINT =
 type PureCall = { readonly name: string; readonly fn: object; outcome?: unknown };
 
 /**
- * Observes the calls of roles' functions during a search. For mutable roles, whose state is ordinary objects, a `CopyGuard` tests that
+ * Observes the calls of roles' functions during a search. For mutable roles, whose state is ordinary objects, a `CopyChecker` tests that
  * cloning their objects preserves their behaviour. For pure roles, it stores the last call, so that an error can name the likely cause.
  */
 export function watchRoles(model: ModelInstance) {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
-  const guards = new Map(mutable.map(([name]) => [name, new CopyGuard()]));
+  const guards = new Map(mutable.map(([name]) => [name, new CopyChecker()]));
   const isUnordered = mutable.every(([, role]) => definitionOf(role)?.unordered);
   const causes = mutable.length > 0 ? MODULE_STATE_HINT : IMPURE_OR_BUG;
   /** The function of a pure role that ran last, and its result. */
   let last: PureCall | undefined;
   return {
     call(name: string, role: string, fn: AnyFunction, args: never[]): unknown {
-      activeCaller.guard = guards.get(role);
-      last = activeCaller.guard ? undefined : { name, fn };
+      activeCaller.copyChecker = guards.get(role);
+      last = activeCaller.copyChecker ? undefined : { name, fn };
       try {
         const outcome = fn(...args);
         if (last) last.outcome = outcome;
         return outcome;
       } finally {
-        activeCaller.guard = undefined;
+        activeCaller.copyChecker = undefined;
       }
     },
     /** @throws ModelError if a copy of an object behaves differently from the original */
@@ -70,7 +70,8 @@ export function watchRoles(model: ModelInstance) {
 function explainPureCall(model: ModelInstance, last: PureCall, error: ModelError): unknown {
   const { name, fn, outcome } = last;
   if (outcome instanceof Promise) return asyncRejection(`${model.name}: "${name}"`, fn, outcome);
-  if (error instanceof Mutation && !('outcome' in last)) return withHint(error, USE_MUTABLE_ROLE);
+  if (error instanceof InputMutated && !('outcome' in last))
+    return withHint(error, USE_MUTABLE_ROLE);
   return toAlternatives(outcome).some(
     (step) => step instanceof Step && mutablePartOf([step.next, step.sends]),
   )

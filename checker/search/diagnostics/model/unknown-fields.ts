@@ -56,11 +56,11 @@ export function findUnknownFields(
     rejectImpossibleRead(configuration.spec, read);
     const subject = `${field.name} in ${property ?? read.name}`;
     if (field.misuse || findings.has(subject)) continue;
-    const intended = intendedName(field.name, fieldsOf(field.of));
+    const intended = intendedName(field.name, fieldsOf(field.owner));
     // Any other field may be an optional one, whose absence is exactly what a property asserts.
-    const hasFixedFields = of === 'state' || !mayHaveAnyField(field.of);
+    const hasFixedFields = of === 'state' || !mayHaveAnyField(field.owner);
     const isSuspect =
-      intended !== undefined || (hasFixedFields && !field.isAsked && !field.isWritten);
+      intended !== undefined || (hasFixedFields && !field.isExistenceTest && !field.isWritten);
     if (!isSuspect || !field.isByUser()) continue;
     const existsElsewhere =
       of !== 'state' && !field.isWritten && existsInSimilarValue(field, hasKeyWith);
@@ -80,7 +80,7 @@ const fieldsOf = (owner: object): readonly string[] =>
   isRecord(owner) ? recordTypeOf(owner).fields : isPlain(owner) ? Object.keys(owner) : [];
 
 /** Whether the search saw the field in another value that could occur instead of this one, as in a union type. */
-function existsInSimilarValue({ name, of }: UnknownField, hasKeyWith: KeySearch): boolean {
+function existsInSimilarValue({ name, owner: of }: UnknownField, hasKeyWith: KeySearch): boolean {
   if (mayHaveAnyField(of)) return hasKeyWith([fieldInKey(name)]);
   return isRecord(of) && hasKeyWith([fieldInKey(name), fieldInKey('#record')]);
 }
@@ -98,7 +98,7 @@ const callerOf = ({ name, property }: Read): string =>
   property === undefined ? `function "${name}"` : name;
 
 function unknownFieldFinding(read: Read, subject: string, intended: string | undefined): Finding {
-  const { name, of, isWritten } = read.field;
+  const { name, owner: of, isWritten } = read.field;
   const location = read.locate();
   if (isWritten) return misspeltWriteFinding(read.name, name, intended, location);
   const type = mayHaveAnyField(of) ? 'value' : isRecord(of) ? 'Record' : 'array or collection';
@@ -119,7 +119,7 @@ function unknownFieldFinding(read: Read, subject: string, intended: string | und
 
 /** Explains a read that confuses two types. Any other name may be read on purpose, as a type guard does. */
 function explainImpossibleRead({
-  field: { name, of, isAsked },
+  field: { name, owner: of, isExistenceTest: isAsked },
   ownerKind: kind,
 }: Read): string | undefined {
   if (isAsked) return undefined;
@@ -146,12 +146,12 @@ function collectReads(
     (field) => {
       // Every call of some methods is recorded as a possible misuse, and capturing a stack for each would be too slow.
       const locate = field.misuse ? () => undefined : callerLocation();
-      reads.push({ ...current, field, ownerKind: kinds.get(field.of), locate });
+      reads.push({ ...current, field, ownerKind: kinds.get(field.owner), locate });
     },
     (owner, name) => {
       // `all.size ?? all.length` accepts both arrays and collections.
       const last = reads.length > readsBeforeCall ? reads.at(-1)?.field : undefined;
-      if (last?.of === owner && SIZES.includes(last.name) && SIZES.includes(name)) reads.pop();
+      if (last?.owner === owner && SIZES.includes(last.name) && SIZES.includes(name)) reads.pop();
     },
   );
   const watchFor =

@@ -39,13 +39,13 @@ export class UnusedEffects {
   track<Result>(invoke: () => Result): Result {
     const before = createdEffects.count;
     if (this.#calls++ < TRACKED_CALLS || this.#discardsEffects)
-      createdEffects.note = this.#onEffect;
+      createdEffects.onCreate = this.#onEffect;
     try {
       const result = invoke();
       this.#discardsEffects ||= createdEffects.count - before > countEffects(result);
       return result;
     } finally {
-      createdEffects.note = undefined;
+      createdEffects.onCreate = undefined;
     }
   }
 

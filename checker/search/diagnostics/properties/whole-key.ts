@@ -6,7 +6,7 @@
 import { ignoringErrors } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { mapParts } from '../../../language/values/map-parts.ts';
+import { mapChildren } from '../../../language/values/map-parts.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 
@@ -25,7 +25,7 @@ function* mutantsOf(value: unknown): Generator<unknown, void, void> {
   const hasParts =
     isObject(value) &&
     !(value instanceof ProcessId || isRising(value)) &&
-    mapParts(value, (part) => {
+    mapChildren(value, (part) => {
       parts.push(part);
       return part;
     });
@@ -33,7 +33,7 @@ function* mutantsOf(value: unknown): Generator<unknown, void, void> {
   for (const [index, part] of parts.entries())
     for (const mutant of mutantsOf(part)) {
       let next = 0;
-      yield mapParts(Object(value), (child) => (next++ === index ? mutant : child));
+      yield mapChildren(Object(value), (child) => (next++ === index ? mutant : child));
     }
 }
 

@@ -102,7 +102,7 @@ test('a property that asks whether messages are in flight is not evaluated again
 
 test('an abstract state contains the messages in flight, not the object that records how they are read', async () => {
   const seen: boolean[] = [];
-  const [one, other] = ProcessId.family('teller', 2);
+  const [one, other] = ProcessId.forRole('teller', 2);
   const network = system({
     name: 'network',
     define: () =>

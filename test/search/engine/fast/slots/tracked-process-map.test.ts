@@ -6,8 +6,8 @@ import { TrackedProcessMap } from '../../../../../checker/search/engine/fast/slo
 
 type Votes = Map<unknown, number>;
 
-const [p, q, r] = ProcessId.family('voter', 3) as [ProcessId, ProcessId, ProcessId];
-const [stranger] = ProcessId.family('stranger', 1);
+const [p, q, r] = ProcessId.forRole('voter', 3) as [ProcessId, ProcessId, ProcessId];
+const [stranger] = ProcessId.forRole('stranger', 1);
 const real: Votes = Map([
   [p, 0],
   [q, 1],

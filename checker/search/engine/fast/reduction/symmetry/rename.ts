@@ -2,7 +2,7 @@
 
 import type { Json } from '../../../../../language/values/canonical.ts';
 import { canonicalKey, isMarkedFrozen } from '../../../../../language/values/canonical-key.ts';
-import { mapParts } from '../../../../../language/values/map-parts.ts';
+import { mapChildren } from '../../../../../language/values/map-parts.ts';
 import { ProcessId } from '../../../../../language/values/process-id.ts';
 import { isRising } from '../../../../../language/values/rising.ts';
 import { isList } from '../../../../../language/values/shape.ts';
@@ -12,7 +12,7 @@ export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): u
   if (typeof value !== 'object' || value === null || isRising(value)) return value;
   if (value instanceof ProcessId) return newName(value);
   if (isMarkedFrozen(value) && !canonicalKey(value).includes('{"#id":')) return value;
-  return mapParts(value, (part) => rename(part, newName));
+  return mapChildren(value, (part) => rename(part, newName));
 }
 
 /**
