@@ -18,7 +18,7 @@ import {
   recordOf,
   validateArguments,
 } from '../language/validators.ts';
-import { HIDDEN_FIELD } from '../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../language/values/json.ts';
 import type {
   Client,
   Definition,

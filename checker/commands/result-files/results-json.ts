@@ -6,7 +6,7 @@
 import { UsageError } from '../../language/errors.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
-import { isList, isObject } from '../../language/values/shape.ts';
+import { isList, isObject } from '../../language/values/json.ts';
 import { type SpecResults, savedUnitOf } from '../../output/report/spec-results.ts';
 import { listsSpecs, withSpecTable } from '../../output/report/spec-table.ts';
 import type { Files } from '../io/files.ts';

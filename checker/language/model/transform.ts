@@ -6,7 +6,7 @@
 import { isImmutable, isRecord, Seq } from 'immutable';
 import { filterEntries } from '../collections.ts';
 import { ModelError } from '../errors.ts';
-import { isHiddenField } from '../values/shape.ts';
+import { isHiddenField } from '../values/json.ts';
 import type { AnyFunction } from '../values/wrappers.ts';
 import type { LostFields, ModelInstance, SystemAction } from './instance.ts';
 import { idsOfRole } from './lookup.ts';

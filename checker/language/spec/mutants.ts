@@ -4,7 +4,7 @@ import type { ModelInstance } from '../model/instance.ts';
 import { type Rule, type RuleCoverage, type RuleResults, uniqueJson } from '../model/rules.ts';
 import { durableFields } from '../model/transform.ts';
 import type { Json } from '../values/canonical.ts';
-import { isObject } from '../values/shape.ts';
+import { isObject } from '../values/json.ts';
 import type { ModelChange, ModelMutation, MutantRule } from './variant.ts';
 
 /** A replacement of one rule, or the removal of one durable field. It should break a property. */

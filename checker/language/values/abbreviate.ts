@@ -3,7 +3,7 @@
 import { sumOf } from '../collections.ts';
 import type { Json } from './canonical.ts';
 import { formatJson } from './format.ts';
-import { decodeJson, type JsonObject } from './shape.ts';
+import { decodeJson, type JsonObject } from './json.ts';
 
 /** The minimum width of a part, in characters. */
 const MIN_WIDTH = 24;

@@ -16,6 +16,7 @@ import {
 } from 'immutable';
 import stringify from 'json-stable-stringify';
 import { ModelError, NotImmutable } from '../errors.ts';
+import { escapeFieldName, HIDDEN_FIELD, type Json } from './json.ts';
 import {
   arrayProblem,
   collectionProblem,
@@ -26,7 +27,6 @@ import {
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising, Rising } from './rising.ts';
-import { escapeFieldName, HIDDEN_FIELD, type Json } from './shape.ts';
 import { sortedBy } from './sort-by-key.ts';
 
 export type { Json };

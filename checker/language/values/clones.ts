@@ -7,7 +7,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, Record } from 'immutable';
 import type { Impurity } from '../errors.ts';
 import { canonicalKey, isMarkedFrozen, isPlain, markFrozenAs } from './canonical-key.ts';
 import { withLookupCheck } from './forbidden-calls.ts';
-import { mapChildren, type Reorder } from './map-parts.ts';
+import { mapChildren, type Reorder } from './map-children.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
 import { ownFieldCount } from './value.ts';

@@ -1,7 +1,7 @@
 /** Formats the values of a model for reports and diagrams. */
 
 import { canonicalJson, type Json } from './canonical.ts';
-import { decodeJson, isHiddenField, type JsonObject } from './shape.ts';
+import { decodeJson, isHiddenField, type JsonObject } from './json.ts';
 
 /** A longer string, such as the contents of a file, is abbreviated. */
 const MAX_STRING_LENGTH = 1000;

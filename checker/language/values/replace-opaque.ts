@@ -1,4 +1,4 @@
-import { mapChildren } from './map-parts.ts';
+import { mapChildren } from './map-children.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising, type Rising } from './rising.ts';
 

@@ -3,7 +3,7 @@
 import { isCollection, Record } from 'immutable';
 import { canonicalKey, isPlain, markFrozen, unmarkFrozen } from './canonical-key.ts';
 import { isLiteral } from './malformed-values.ts';
-import { mapChildren } from './map-parts.ts';
+import { mapChildren } from './map-children.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';

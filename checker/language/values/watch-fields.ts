@@ -6,7 +6,7 @@
 import { isCollection, isImmutable, isOrdered, isRecord, isSeq } from 'immutable';
 import { describeValue } from '../errors.ts';
 import { isCalledByUser } from '../findings/stack.ts';
-import { mapChildren } from './map-parts.ts';
+import { mapChildren } from './map-children.ts';
 import { describeMisuse, MUST_BE_CALLED } from './misused-methods.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';

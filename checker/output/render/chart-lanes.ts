@@ -6,7 +6,7 @@
 
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { decodeJson, HIDDEN_FIELD } from '../../language/values/shape.ts';
+import { decodeJson, HIDDEN_FIELD } from '../../language/values/json.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
 import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';

@@ -1,6 +1,6 @@
 import type { Json } from '../../language/values/canonical.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { isList, isObject } from '../../language/values/shape.ts';
+import { isList, isObject } from '../../language/values/json.ts';
 
 const WIDTH = 100;
 

@@ -1,9 +1,9 @@
 import { getOrCreate } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { varyingFields } from '../../language/values/differences.ts';
+import { varyingFields } from '../../language/values/describe-changes.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { isList } from '../../language/values/shape.ts';
+import { isList } from '../../language/values/json.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../search/trace/message-lifetimes.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';

@@ -3,7 +3,7 @@
  * cause. A column is a field of one process (its owner); `isRead` says that the property reads it.
  */
 
-import { describeChanges } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { isFault } from '../../search/semantics/configured-system.ts';
 import {

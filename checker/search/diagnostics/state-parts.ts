@@ -1,7 +1,7 @@
 /** Measures which parts of the state have the most values and which keep growing, so that a report can explain a state-space explosion. */
 
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
-import { decodeJson } from '../../language/values/shape.ts';
+import { decodeJson } from '../../language/values/json.ts';
 import type { StateJson } from '../semantics/transition.ts';
 
 /** A part of the states of a search, such as a field, the members of a collection or the messages in flight. */

@@ -8,10 +8,10 @@ import { ownValue } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { exactJson, type Json } from '../../language/values/canonical.ts';
-import { mapChildren } from '../../language/values/map-parts.ts';
+import { unescapeFieldName } from '../../language/values/json.ts';
+import { mapChildren } from '../../language/values/map-children.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising, Rising } from '../../language/values/rising.ts';
-import { unescapeFieldName } from '../../language/values/shape.ts';
 import { value as comparable, ownFieldCount } from '../../language/values/value.ts';
 
 type AnyRecord = Record<{ [field: string]: unknown }>;

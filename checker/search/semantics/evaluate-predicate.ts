@@ -18,7 +18,7 @@ import type {
   Verdict,
 } from '../../language/property/property.ts';
 import { canonicalJson } from '../../language/values/canonical.ts';
-import { describeChanges } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/describe-changes.ts';
 import { checkInitialRefinement, checkStepRefinement } from './abstract-step.ts';
 import { describeWaiting } from './deadlock-reason.ts';
 import { formatReads } from './read-tracker.ts';

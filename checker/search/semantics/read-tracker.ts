@@ -7,8 +7,8 @@ import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatJson } from '../../language/values/format.ts';
+import { isObject } from '../../language/values/json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { isObject } from '../../language/values/shape.ts';
 import type { StateView } from './state-view.ts';
 
 /** The maximum total length of the parts. Longer parts are truncated. */

@@ -16,7 +16,7 @@ import {
   stringifyJson,
 } from '../../language/values/canonical.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { decodeJson } from '../../language/values/shape.ts';
+import { decodeJson } from '../../language/values/json.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { abstractJson, changedSlots, findAbstractStep } from '../semantics/abstract-step.ts';

@@ -5,8 +5,8 @@
 
 import { filterEntries, fromKeys } from '../../language/collections.ts';
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
-import { describeChanges } from '../../language/values/differences.ts';
-import { decodeJson, type JsonObject } from '../../language/values/shape.ts';
+import { describeChanges } from '../../language/values/describe-changes.ts';
+import { decodeJson, type JsonObject } from '../../language/values/json.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import type { DisplayStep } from './display-steps.ts';

@@ -5,9 +5,9 @@
 
 import { addTo, filterEntries, groupBy } from '../../language/collections.ts';
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
-import { describeChanges } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/shape.ts';
+import { HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/json.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { localChanges } from './local-changes.ts';

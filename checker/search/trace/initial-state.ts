@@ -2,7 +2,7 @@
 
 import { getOrCreate } from '../../language/collections.ts';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
-import { varyingFields } from '../../language/values/differences.ts';
+import { varyingFields } from '../../language/values/describe-changes.ts';
 import type { TransitionSystem } from '../semantics/transition-system.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
 import { messageLifetimes } from './message-lifetimes.ts';

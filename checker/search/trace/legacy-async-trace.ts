@@ -2,7 +2,7 @@
 
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { HIDDEN_FIELD, isList, isObject } from '../../language/values/shape.ts';
+import { HIDDEN_FIELD, isList, isObject } from '../../language/values/json.ts';
 import { exceededBound } from '../semantics/configured-system.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { descriptionOf } from '../semantics/transition-text.ts';

@@ -1,7 +1,7 @@
 import { filterEntries } from '../../language/collections.ts';
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
-import { describeChanges } from '../../language/values/differences.ts';
-import { type DecodedJson, decodeJson, isObject } from '../../language/values/shape.ts';
+import { describeChanges } from '../../language/values/describe-changes.ts';
+import { type DecodedJson, decodeJson, isObject } from '../../language/values/json.ts';
 
 /**
  * Describes the changes of a local state for a trace, one per line. If a string field changes, the process is taken to enter another phase,

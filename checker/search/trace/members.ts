@@ -8,7 +8,7 @@ import {
   isHiddenField,
   isObject,
   type JsonObject,
-} from '../../language/values/shape.ts';
+} from '../../language/values/json.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';

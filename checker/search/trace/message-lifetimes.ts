@@ -1,7 +1,7 @@
 /** Follows each message of a trace from its sending to its delivery or loss, so that reports and sequence diagrams can connect the two. */
 
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
-import { isList, isObject } from '../../language/values/shape.ts';
+import { isList, isObject } from '../../language/values/json.ts';
 import type { MessageJson } from '../semantics/transition.ts';
 import { laneOf } from '../semantics/transition-text.ts';
 import type { LostMessage, Trace, TraceStep } from './trace.ts';

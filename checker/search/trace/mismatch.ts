@@ -3,7 +3,7 @@
 import { minBy } from '../../language/collections.ts';
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { isList, isObject, type JsonObject } from '../../language/values/shape.ts';
+import { isList, isObject, type JsonObject } from '../../language/values/json.ts';
 
 /** A path at which a trace and the model differ, with the value of each. */
 export interface TraceMismatch {

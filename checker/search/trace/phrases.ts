@@ -1,8 +1,8 @@
 /** The phrases about a trace that the text report and the diagrams share: its length, its cycle, its fairness and its messages. */
 
-import { describeChanges } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson, joinNames } from '../../language/values/format.ts';
-import { isHiddenField, isObject } from '../../language/values/shape.ts';
+import { isHiddenField, isObject } from '../../language/values/json.ts';
 import type { MessageJson, Transition } from '../semantics/transition.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
 import { decodeProcess } from './process-json.ts';

@@ -1,7 +1,7 @@
 /** Decodes the JSON of a process in a trace (see `StateJson`), and describes its timers and clock for display. */
 
 import type { Json } from '../../language/values/canonical.ts';
-import { isObject, type JsonObject } from '../../language/values/shape.ts';
+import { isObject, type JsonObject } from '../../language/values/json.ts';
 import type { Transition } from '../semantics/transition.ts';
 
 /** The statuses of a process other than up. */

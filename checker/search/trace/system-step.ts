@@ -1,4 +1,4 @@
-import { describeChanges } from '../../language/values/differences.ts';
+import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson } from '../../language/values/format.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { localChanges } from './local-changes.ts';

@@ -8,7 +8,7 @@ import { isImmutable } from 'immutable';
 import { describeValue, ModelError } from '../../language/errors.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { isLiteral } from '../../language/values/malformed-values.ts';
-import { mapChildren } from '../../language/values/map-parts.ts';
+import { mapChildren } from '../../language/values/map-children.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { formatCall } from '../../search/linearizability/format-call.ts';
 import { OK } from '../../search/linearizability/objects.ts';

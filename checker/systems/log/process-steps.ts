@@ -11,7 +11,7 @@ import type { AnyContext } from '../../language/model/role.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
-import { mapChildren } from '../../language/values/map-parts.ts';
+import { mapChildren } from '../../language/values/map-children.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { afterCrash } from '../../search/semantics/fault-transitions.ts';
 import {

@@ -4,7 +4,7 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import type { JsonObject } from '../../language/values/shape.ts';
+import type { JsonObject } from '../../language/values/json.ts';
 import { keyOfFields, type LogNames, matchesLogValue, toLogValue } from './log-values.ts';
 import type { LogMapping } from './mapping.ts';
 

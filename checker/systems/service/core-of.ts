@@ -16,7 +16,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
 import { isObject } from '../../language/validators.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import { isHiddenField } from '../../language/values/shape.ts';
+import { isHiddenField } from '../../language/values/json.ts';
 import { markAsWrapper } from '../../language/values/wrappers.ts';
 import { StoredJson } from '../../search/engine/stored-json.ts';
 import type { LogMapping } from '../log/mapping.ts';

@@ -2,9 +2,9 @@ import { Record } from 'immutable';
 import { getOrCreate } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
+import { isHiddenField } from '../../language/values/json.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
 import { isRising } from '../../language/values/rising.ts';
-import { isHiddenField } from '../../language/values/shape.ts';
 
 /**
  * The types that occurred in a sample of a model's values, by path, such as `message pay.amount`. `holds/core` uses them to validate data

@@ -2,7 +2,7 @@ import { List, Map, OrderedSet, Record, Set, Stack } from 'immutable';
 import { expect, test } from 'vitest';
 import { processes } from '../../../checker/index.ts';
 import { canonicalJson } from '../../../checker/language/values/canonical.ts';
-import { describeChanges } from '../../../checker/language/values/differences.ts';
+import { describeChanges } from '../../../checker/language/values/describe-changes.ts';
 import { formatJson } from '../../../checker/language/values/format.ts';
 
 const [one, two, three] = processes('server', 3);

@@ -6,7 +6,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import type { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { isObject } from '../../../language/validators.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { onCrash } from '../../caller.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import { driverOf } from '../../tasks/driver.ts';

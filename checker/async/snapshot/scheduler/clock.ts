@@ -3,7 +3,7 @@
  * at which one can continue.
  */
 
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import type { FakeRequest } from '../replay/event-log.ts';
 import { type Caller, effectOf, type LiveProcess } from './ready-events.ts';
 import type { State } from './state.ts';

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../language/findings/finding.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import { LATENCY } from '../../tasks/time.ts';

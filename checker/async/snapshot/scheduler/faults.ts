@@ -3,7 +3,7 @@
  * `words` is the description of a step. A task's `progress` is its event log and scheduling state. `at` is a task's status.
  */
 
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import type { TaskFault } from '../../tasks/settings.ts';
 import { snapshotOf } from '../../tasks/values/snapshot.ts';
 import type { CallOutcome } from '../replay/event-log.ts';

@@ -5,7 +5,7 @@
  */
 
 import { ModelError } from '../../../language/errors.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import { type Failure, isViolation } from '../../tasks/failures.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';

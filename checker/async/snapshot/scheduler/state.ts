@@ -3,7 +3,7 @@
  * traces.
  */
 
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import type { TaskBound, TaskFault } from '../../tasks/settings.ts';
 import type { Fields } from '../../tasks/values/property-data.ts';
 import type { FakeRequest } from '../replay/event-log.ts';

@@ -5,7 +5,7 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Monitor, PropertyTest, SearchSummary } from '../../../language/model/monitor.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import {
   type Diagnosis,
   describeFailure,

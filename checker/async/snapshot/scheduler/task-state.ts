@@ -3,7 +3,7 @@
  * in saved traces. `at` is a task's status.
  */
 
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
 import type { FailureKind } from '../../tasks/failures.ts';
 import {

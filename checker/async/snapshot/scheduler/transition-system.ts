@@ -4,7 +4,7 @@
  */
 
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import { IDLE } from '../../tasks/status.ts';
 import type { Fake } from '../fakes/fake.ts';

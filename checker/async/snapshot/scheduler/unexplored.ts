@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { taskCutOff } from '../../tasks/failures.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import { lateTimerFindings } from '../../tasks/time.ts';

@@ -3,7 +3,7 @@
 import { OrderedMap, OrderedSet } from 'immutable';
 import { truncate } from '../../../language/values/abbreviate.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { isHiddenField } from '../../../language/values/shape.ts';
+import { isHiddenField } from '../../../language/values/json.ts';
 import { CLASS, type Fields } from './property-data.ts';
 import { dataIn, hashOf, isSnapshot } from './snapshot.ts';
 

@@ -5,7 +5,7 @@
 
 import { OrderedMap, OrderedSet } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { type KindName, pairsOf } from './built-in-objects.ts';
 import { nameIn } from './class-table.ts';
 import { isLeaf, type ObjectTree, primitiveOf, type Tree, type TreeProperty } from './tree.ts';

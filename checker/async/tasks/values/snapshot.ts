@@ -4,7 +4,7 @@
  */
 
 import { ModelError } from '../../../language/errors.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import type { KindName } from './built-in-objects.ts';
 import { type CapturePolicy, capture, primitiveFrom } from './capture.ts';
 import { ClassTable, nameOf } from './class-table.ts';

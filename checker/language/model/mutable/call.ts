@@ -5,7 +5,7 @@
 
 import { describeValue, ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
-import { useVirtualSources } from '../../sources/fix-sources.ts';
+import { useVirtualSources } from '../../sources/install.ts';
 import { providers, type VirtualSources } from '../../sources/sources.ts';
 import { ProcessId } from '../../values/process-id.ts';
 import { createdEffects, type Message, type Send, Step, type TimerChange } from '../effects.ts';

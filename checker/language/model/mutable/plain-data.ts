@@ -4,7 +4,7 @@
  */
 
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable } from 'immutable';
-import { isHiddenField } from '../../values/shape.ts';
+import { isHiddenField } from '../../values/json.ts';
 import { isScalar } from './snapshot.ts';
 
 /** The lists of processes that contexts have returned, with their roles; null for `peers`. Symmetry could not rename a copy of one. */

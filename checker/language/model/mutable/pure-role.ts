@@ -11,7 +11,7 @@ import type { AnyContext, Role } from '../role.ts';
 import { bindCurrentRules } from '../rules.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
-import type { CopyChecker } from './copy-guard.ts';
+import type { CopyChecker } from './copy-checker.ts';
 import { toPlainData } from './plain-data.ts';
 import { reject, type Snapshot, snapshotField } from './snapshot.ts';
 import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';

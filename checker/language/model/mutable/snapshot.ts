@@ -1,6 +1,6 @@
 /**
  * The serialisation format for the state object of a `mutableRole`. A *snapshot* is immutable data from which an object graph can be
- * rebuilt, with its classes, insertion orders and shared references. `freeze.ts` writes snapshots, and `thaw.ts` reads them.
+ * rebuilt, with its classes, insertion orders and shared references. `serialise.ts` writes snapshots, and `deserialise.ts` reads them.
  */
 
 import { ModelError } from '../../errors.ts';

@@ -11,9 +11,9 @@ import type { Message } from '../effects.ts';
 import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
-import { Serialiser } from './freeze.ts';
+import { byPath, Deserialiser, type ObjectsByPath, snapshotOf } from './deserialise.ts';
+import { Serialiser } from './serialise.ts';
 import { type KeyPath, reject, type Snapshot, USE_REPLAY } from './snapshot.ts';
-import { byPath, Deserialiser, type ObjectsByPath, snapshotOf } from './thaw.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
 

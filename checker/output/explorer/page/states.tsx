@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { addCount, groupBy } from '../../../language/collections.ts';
 import { type Json, stringifyJson } from '../../../language/values/canonical.ts';
 import { formatJson } from '../../../language/values/format.ts';
-import { decodeJson, isObject } from '../../../language/values/shape.ts';
+import { decodeJson, isObject } from '../../../language/values/json.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/message-lifetimes.ts';

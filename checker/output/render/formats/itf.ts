@@ -1,6 +1,6 @@
 import { fromKeys } from '../../../language/collections.ts';
 import type { Json } from '../../../language/values/canonical.ts';
-import { decodeJson, isObject, type JsonObject } from '../../../language/values/shape.ts';
+import { decodeJson, isObject, type JsonObject } from '../../../language/values/json.ts';
 import { actionOf } from '../../../search/semantics/transition-text.ts';
 import { type MessageLifetime, messageLifetimes } from '../../../search/trace/message-lifetimes.ts';
 import { describeEnding } from '../../../search/trace/phrases.ts';

@@ -5,9 +5,9 @@
 
 import { mapValues } from '../../../language/collections.ts';
 import { areEqualJson } from '../../../language/values/canonical.ts';
-import { describeChanges } from '../../../language/values/differences.ts';
+import { describeChanges } from '../../../language/values/describe-changes.ts';
 import { formatJson } from '../../../language/values/format.ts';
-import { decodeJson, isObject, type Json } from '../../../language/values/shape.ts';
+import { decodeJson, isObject, type Json } from '../../../language/values/json.ts';
 import type { StateJson } from '../../../search/semantics/transition.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { clip } from '../../report/layout.ts';

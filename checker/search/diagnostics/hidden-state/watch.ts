@@ -7,7 +7,7 @@ import {
   ModelError,
 } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
-import { LOST_STATE_REMEDY } from '../../../language/model/mutable/copy-guard.ts';
+import { LOST_STATE_REMEDY } from '../../../language/model/mutable/copy-checker.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { joinNames } from '../../../language/values/format.ts';
 import type { Exploration } from '../../engine/engine.ts';

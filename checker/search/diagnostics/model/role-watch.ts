@@ -2,7 +2,7 @@ import { Asymmetry, IMPURE_OR_BUG, InputMutated, ModelError } from '../../../lan
 import type { Finding } from '../../../language/findings/finding.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
-import { CopyChecker } from '../../../language/model/mutable/copy-guard.ts';
+import { CopyChecker } from '../../../language/model/mutable/copy-checker.ts';
 import { activeCaller, definitionOf } from '../../../language/model/mutable/pure-role.ts';
 import {
   asyncRejection,

@@ -6,7 +6,7 @@
 import { ignoringErrors } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { mapChildren } from '../../../language/values/map-parts.ts';
+import { mapChildren } from '../../../language/values/map-children.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 

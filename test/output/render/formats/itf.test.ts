@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Json } from '../../../../checker/language/values/canonical.ts';
 import { formatJson } from '../../../../checker/language/values/format.ts';
-import { isList, isObject, type JsonObject } from '../../../../checker/language/values/shape.ts';
+import { isList, isObject, type JsonObject } from '../../../../checker/language/values/json.ts';
 import { toItfValue, traceToItf } from '../../../../checker/output/render/formats/itf.ts';
 import { committed, golden } from './committed.ts';
 

@@ -5,7 +5,7 @@
 
 import type { Json } from '../../../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
-import { isList } from '../../../../../language/values/shape.ts';
+import { isList } from '../../../../../language/values/json.ts';
 import type { Permutations } from './permutations.ts';
 
 /** A 128-bit hash consists of four 32-bit lanes, each with its own seed. */

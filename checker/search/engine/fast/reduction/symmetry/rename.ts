@@ -2,10 +2,10 @@
 
 import type { Json } from '../../../../../language/values/canonical.ts';
 import { canonicalKey, isMarkedFrozen } from '../../../../../language/values/canonical-key.ts';
-import { mapChildren } from '../../../../../language/values/map-parts.ts';
+import { isList } from '../../../../../language/values/json.ts';
+import { mapChildren } from '../../../../../language/values/map-children.ts';
 import { ProcessId } from '../../../../../language/values/process-id.ts';
 import { isRising } from '../../../../../language/values/rising.ts';
-import { isList } from '../../../../../language/values/shape.ts';
 
 /** Replaces every process id in a value, at any depth. Frozen parts without ids are reused, along with their cached keys. */
 export function rename(value: unknown, newName: (id: ProcessId) => ProcessId): unknown {

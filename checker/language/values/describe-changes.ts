@@ -2,7 +2,7 @@
 
 import { type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
-import { decodeJson, type JsonObject } from './shape.ts';
+import { decodeJson, type JsonObject } from './json.ts';
 
 /** The longest `before → after` of a list element, in characters; longer ones are compared part by part. */
 const MAX_ELEMENT_LENGTH = 48;

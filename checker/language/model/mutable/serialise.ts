@@ -6,7 +6,7 @@
 import * as immutable from 'immutable';
 import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
-import { isHiddenField } from '../../values/shape.ts';
+import { isHiddenField } from '../../values/json.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
 import type { ConstantRegistry } from './constants.ts';
 import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-data.ts';

@@ -10,7 +10,7 @@ import { callerLocation } from '../../findings/stack.ts';
 import { RandomChoices } from '../../sources/random-choices.ts';
 import { exactJson } from '../../values/canonical.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
-import { describeChanges } from '../../values/differences.ts';
+import { describeChanges } from '../../values/describe-changes.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
 import type { CallSetup } from './call.ts';
 import { formatPath, reject, type Snapshot, USE_REPLAY } from './snapshot.ts';

@@ -4,7 +4,7 @@
  */
 
 import * as immutable from 'immutable';
-import { isHiddenField } from '../../values/shape.ts';
+import { isHiddenField } from '../../values/json.ts';
 import { processesOf } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './snapshot.ts';
