@@ -83,7 +83,7 @@ export async function runSearch(
     hashBits: FINGERPRINT_BITS,
     prunedCounts: search.expander.pruned,
     bytesPerState: search.bytes / Math.max(1, search.size),
-    actions: compiled.labels.coverage(actionNames(configuration), counts),
+    actions: compiled.labels.coverage(actionNames(configuration), (label) => counts[label] ?? 0),
     ...modelRuns,
     ...(complete && { unsentFields: compiled.unsentFields() }),
     ...(search.stopped !== undefined &&

@@ -34,15 +34,15 @@ export interface Kernel {
   readonly maxInFlight: Variable;
   readonly maxHeadroom: Variable;
   /** The evaluated guards of steps: what they require of the fault budgets and of the room left for messages (headroom). */
-  readonly conditions: Variable;
+  readonly guards: Variable;
   readonly pruned: Variable;
   /** For each state of a block, whether it has a step other than a fault. */
-  readonly alive: Variable;
+  readonly canStep: Variable;
   readonly environmentCounts: Variable;
-  /** The `found` successors: their fingerprints, and records of their parents and steps (`infos`). */
+  /** The successors: their number, their fingerprints, and records of their parents and steps (`infos`). */
   readonly fingerprints: Variable;
   readonly infos: Variable;
-  readonly found: Variable;
+  readonly successors: Variable;
   readonly capacity: Variable;
   readonly recent: Variable;
   readonly transitions: Variable;
@@ -56,9 +56,9 @@ export interface Kernel {
   fillStepDeltas(result: number, row: number): void;
   fillEffectDelta(result: number, row: number): void;
 
-  /** The visited set: the fingerprints to insert, the indices of the new (`fresh`) ones, and its regions of cache lines. */
+  /** The visited set: the fingerprints to insert, the indices of the new ones, and its regions of cache lines. */
   readonly input: Variable;
-  readonly fresh: Variable;
+  readonly output: Variable;
   readonly linesStart: Variable;
   readonly firstRegion: Variable;
   readonly regions: Variable;
@@ -70,7 +70,7 @@ export interface Kernel {
 /** The callbacks that the kernel imports; see `source/memo.ts` and `source/expand.ts`. */
 export interface KernelHost {
   computeResult(table: number, row: number): number;
-  evaluateConditions(faults: number, headroom: number): number;
+  evaluateGuards(faults: number, headroom: number): number;
 }
 
 const FILE = new URL('kernel.wasm', import.meta.url);
@@ -84,9 +84,9 @@ export function instantiateKernel(memory: WebAssembly.Memory, hostOf?: () => Ker
     checkDeadline();
     return hostOf!().computeResult(table, row >>> 0);
   };
-  const evaluateConditions = (faults: number, headroom: number) =>
-    hostOf!().evaluateConditions(faults, headroom);
-  const imports = { env: { memory }, memo: { computeResult }, expand: { evaluateConditions } };
+  const evaluateGuards = (faults: number, headroom: number) =>
+    hostOf!().evaluateGuards(faults, headroom);
+  const imports = { env: { memory }, memo: { computeResult }, expand: { evaluateGuards } };
   const { exports } = new WebAssembly.Instance(compiled, imports);
   // The cast is safe because a test compares the module's exports with `Kernel`.
   return exports as unknown as Kernel;

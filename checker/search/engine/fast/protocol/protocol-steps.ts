@@ -1,7 +1,7 @@
 /**
  * Supplies the transitions of a protocol to the WebAssembly kernel, which generates successors from memo tables and calls this file when an
  * entry is missing. The kernel stores a state as a row of slots, each holding the id of an interned value. It expands states in blocks. A
- * guard is what a step requires of the fault budgets and the network's capacity; the kernel calls guards `conditions`.
+ * guard is what a step requires of the fault budgets and the network's capacity.
  */
 
 import { getOrCreate } from '../../../../language/collections.ts';
@@ -220,10 +220,10 @@ export class ProtocolSteps implements Steps {
   evaluateGuards(faults: number, headroom: number): number {
     if (headroom < 0) throw new Error('a state exceeds the bound on messages in flight');
     const memory = this.#memory;
-    const { conditions, maxHeadroom } = memory.kernel;
+    const { guards, maxHeadroom } = memory.kernel;
     const row = memory.storeInts(this.#shared.guards.entriesFor(faults, headroom));
     const index = faults * (maxHeadroom.value + 1) + Math.min(headroom, maxHeadroom.value);
-    memory.ints[(conditions.value >>> 0) / WORD + index] = row;
+    memory.ints[(guards.value >>> 0) / WORD + index] = row;
     return row;
   }
 }

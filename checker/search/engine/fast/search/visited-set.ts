@@ -90,10 +90,10 @@ class Shard {
 
   /** Adds the fingerprints that belong to this shard. @param first the index to report for the first one */
   add(fingerprints: Int32Array, first: number, newIndices: Int32Array, to: number): number {
-    const { input, fresh: result, insert } = this.#kernel;
+    const { input, output, insert } = this.#kernel;
     this.#ints.set(fingerprints, input.value / 4);
     const count = insert(fingerprints.length / 4, first);
-    newIndices.set(this.#ints.subarray(result.value / 4, result.value / 4 + count), to);
+    newIndices.set(this.#ints.subarray(output.value / 4, output.value / 4 + count), to);
     this.size += count;
     return count;
   }

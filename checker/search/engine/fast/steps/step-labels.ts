@@ -102,10 +102,12 @@ export class StepLabels {
   }
 
   /** How often each action was taken. The actions in `names` come first and in that order, even if they were never taken. */
-  coverage(names: readonly string[], byLabel: readonly number[]): SearchStatistics['actions'] {
+  coverage(
+    names: readonly string[],
+    countOf: (label: number) => number,
+  ): SearchStatistics['actions'] {
     const counts = new Map(names.map((name) => [name, 0]));
-    for (const [label, name] of this.#actions.entries())
-      addCount(counts, name, byLabel[label] ?? 0);
+    for (const [label, name] of this.#actions.entries()) addCount(counts, name, countOf(label));
     return [...counts].map(([name, count]) => ({ name, taken: count }));
   }
 }

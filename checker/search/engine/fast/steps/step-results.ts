@@ -8,7 +8,7 @@ import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts
 
 type SlotWrite = readonly [slot: number, id: number];
 
-/** Consecutive steps that share a guard (one of the kernel's `conditions`), given by the addresses that `payload` returned. */
+/** Consecutive steps that share a guard, given by the addresses that `payload` returned. */
 export interface StepGroup {
   readonly guard: number;
   readonly payloads: readonly number[];
@@ -128,7 +128,7 @@ export class StepResults {
     const max = kernel.maxHeadroom.value;
     const inboxSize = results.reduce((sum, result) => sum + ints[result / WORD]!, 0);
     const headroom = Math.min(kernel.maxInFlight.value - inboxSize, max);
-    const row = (kernel.conditions.value >>> 0) + WORD * (faults * (max + 1) + headroom);
+    const row = (kernel.guards.value >>> 0) + WORD * (faults * (max + 1) + headroom);
     const guards = this.#memory.addressAt(row) / WORD;
     const labels: number[] = [];
     for (const result of results)

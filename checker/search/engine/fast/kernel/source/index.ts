@@ -12,4 +12,4 @@ export {
   storeEntry,
 } from './memo';
 export { fingerprintRow, rowSize, slotSize, slotsEnd } from './rows';
-export { firstRegion, fresh, grow, input, insert, lines, linesStart, regions } from './visited-set';
+export * from './visited-set';

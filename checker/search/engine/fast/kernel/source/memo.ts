@@ -18,8 +18,8 @@ export function wordAt(base: usize, index: i32): i32 {
   return load<i32>(base + ((<usize>index) << 2));
 }
 
-function areSame(one: v128, other: v128): bool {
-  return i64x2.all_true(i64x2.eq(one, other));
+function areSame(a: v128, b: v128): bool {
+  return i64x2.all_true(i64x2.eq(a, b));
 }
 
 function hashStart(table: i32): u64 {
@@ -71,8 +71,8 @@ export function findResult(table: i32, row: usize): usize {
 }
 
 export function resultOf(table: i32, row: usize): usize {
-  const known = findResult(table, row);
-  return known !== 0 ? known : computeResult(table, row);
+  const cached = findResult(table, row);
+  return cached !== 0 ? cached : computeResult(table, row);
 }
 
 /** Writes the address of the result for each row. It may write 0 for an entry that is not in its first bucket, as for a miss. */
@@ -86,21 +86,21 @@ export function findResults(table: i32, rows: usize, count: i32, to: usize): voi
     return;
   }
   // Most read sets span one or two SIMD vectors, and most entries are in their first bucket. The look-ups are independent, so they overlap.
-  const isOne = size === FINGERPRINT;
+  const isNarrow = size === FINGERPRINT;
   const first = v128.load(mask + 8);
-  const second = isOne ? i64x2.splat(0) : v128.load(mask + 8 + FINGERPRINT);
+  const second = isNarrow ? i64x2.splat(0) : v128.load(mask + 8 + FINGERPRINT);
   const start = hashStart(table);
   let row = rows + load<u32>(mask);
   for (let result = to; result < end; result += WORD, row += rowSize) {
-    const one = v128.and(v128.load(row), first);
-    const other = v128.and(v128.load(row + FINGERPRINT), second);
-    let hash = hashWith(start, one);
-    if (!isOne) hash = hashWith(hash, other);
+    const low = v128.and(v128.load(row), first);
+    const high = v128.and(v128.load(row + FINGERPRINT), second);
+    let hash = hashWith(start, low);
+    if (!isNarrow) hash = hashWith(hash, high);
     const entry = <usize>wordAt(buckets, bucketOf(hash));
     const isHit =
       load<i32>(entry) === table &&
-      areSame(v128.load(entry + WORD), one) &&
-      (isOne || areSame(v128.load(entry + WORD + FINGERPRINT), other));
+      areSame(v128.load(entry + WORD), low) &&
+      (isNarrow || areSame(v128.load(entry + WORD + FINGERPRINT), high));
     store<u32>(result, isHit ? <u32>(entry + WORD + size) : 0);
   }
 }
@@ -131,11 +131,11 @@ export function insertEntry(entry: usize): void {
 /** Writes the indices of the rows that have no entry in a memo table, and returns their count. */
 export function findMisses(table: i32, rows: usize, count: i32, indices: usize): i32 {
   findResults(table, rows, count, indices);
-  let found = 0;
+  let misses = 0;
   for (let index = 0; index < count; index++)
     if (wordAt(indices, index) === 0 && findResult(table, rows + <usize>index * rowSize) === 0) {
-      store<i32>(indices + ((<usize>found) << 2), index);
-      found++;
+      store<i32>(indices + ((<usize>misses) << 2), index);
+      misses++;
     }
-  return found;
+  return misses;
 }

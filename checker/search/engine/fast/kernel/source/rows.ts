@@ -48,7 +48,7 @@ export function fingerprintRow(row: usize): void {
 /** The delta that some writes add to the fingerprint of a row. Each write is an offset and an id. */
 export function deltaOf(writes: usize, count: i32, row: usize): v128 {
   let delta = i64x2.splat(0);
-  for (let write = writes, left = count; left > 0; left--, write += 2 * WORD) {
+  for (let write = writes, rest = count; rest > 0; rest--, write += 2 * WORD) {
     const offset = <usize>load<u32>(write);
     const before = get(row + offset);
     const after = load<i32>(write + WORD);

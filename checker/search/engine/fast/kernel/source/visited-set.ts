@@ -3,11 +3,11 @@
 // equal size. A region consists of 64-byte cache lines. Each line holds six fingerprints: their lower 64 bits, followed by a 16-bit tag for
 // each. Fingerprints are therefore compared by 11 + 64 + 16 = 91 bits.
 
-/** The buffers for the fingerprints to insert, and for the indices of those that were new (`fresh`). */
+/** The buffers for the fingerprints to insert, and for the indices of those that were new. */
 export const input: usize = 1 << 10;
-export const fresh: usize = input + 16 * 4096;
+export const output: usize = input + 16 * 4096;
 /** For each fingerprint of a batch that belongs to this shard, its index and the address of its home line. */
-const PENDING: usize = fresh + 4 * 4096;
+const PENDING: usize = output + 4 * 4096;
 export const linesStart: usize = 1 << 18;
 
 const LINE: usize = 64;
@@ -32,9 +32,8 @@ function lineIn(low: u64): usize {
 
 /** The cell of a line that holds the fingerprint or is empty; 0 if there is none. */
 function cellIn(line: usize, low: u64, tag: u16): usize {
-  const wanted = i64x2.splat(low);
-  const hits =
-    hitsIn(line, wanted) | (hitsIn(line + 16, wanted) << 2) | (hitsIn(line + 32, wanted) << 4);
+  const key = i64x2.splat(low);
+  const hits = hitsIn(line, key) | (hitsIn(line + 16, key) << 2) | (hitsIn(line + 32, key) << 4);
   if (hits === 0) return 0;
   const cell = line + ((<usize>ctz(hits)) << 3);
   return isEmptyOrTagged(line, cell, tag) ? cell : otherCellIn(line, hits, tag);
@@ -46,17 +45,17 @@ function isEmptyOrTagged(line: usize, cell: usize, tag: u16): bool {
 
 /** Continues `cellIn` in the rare case that the first hit has a different tag. */
 function otherCellIn(line: usize, hits: i32, tag: u16): usize {
-  for (let left = hits & (hits - 1); left !== 0; left &= left - 1) {
-    const cell = line + ((<usize>ctz(left)) << 3);
+  for (let rest = hits & (hits - 1); rest !== 0; rest &= rest - 1) {
+    const cell = line + ((<usize>ctz(rest)) << 3);
     if (isEmptyOrTagged(line, cell, tag)) return cell;
   }
   return 0;
 }
 
 /** A bit mask of those of two adjacent cells that match the lower half or are empty. */
-function hitsIn(cell: usize, wanted: v128): i32 {
+function hitsIn(cell: usize, key: v128): i32 {
   const both = v128.load(cell);
-  return i64x2.bitmask(v128.or(i64x2.eq(both, wanted), i64x2.eq(both, i64x2.splat(0))));
+  return i64x2.bitmask(v128.or(i64x2.eq(both, key), i64x2.eq(both, i64x2.splat(0))));
 }
 
 /** Probes the lines that follow a full home line, wrapping around within the region. */
@@ -93,7 +92,7 @@ let sink: u64 = 0;
 /** Reads lines in a loop that does nothing else, so that as many cache misses as possible overlap. */
 function prefetch(from: usize, to: usize): void {
   let sum: u64 = 0;
-  for (let one = from; one < to; one += 8) sum ^= load<u64>(<usize>load<u32>(one + 4));
+  for (let entry = from; entry < to; entry += 8) sum ^= load<u64>(<usize>load<u32>(entry + 4));
   sink = sum;
 }
 
@@ -104,29 +103,29 @@ function prefetch(from: usize, to: usize): void {
 export function insert(count: i32, first: i32): i32 {
   const size = lines * LINE;
   const batch = (PREFETCHED * ALL_REGIONS) / <i32>regions;
-  let end = fresh;
+  let end = output;
   for (let from = 0; from < count; from += batch) {
     let pending = PENDING;
     for (let index = from; index < min(count, from + batch); index++) {
       const fingerprint = input + ((<usize>index) << 4);
       const region = <u32>(load<u64>(fingerprint + 8) >> 53) - firstRegion;
-      const isHere = region < regions;
-      const start = linesStart + (isHere ? <usize>region : 0) * size;
+      const isInShard = region < regions;
+      const start = linesStart + (isInShard ? <usize>region : 0) * size;
       store<u32>(pending, index);
       store<u32>(pending + 4, <u32>(start + lineIn(lowOf(fingerprint))));
-      pending += (<usize>isHere) << 3;
+      pending += (<usize>isInShard) << 3;
     }
     prefetch(PENDING, pending);
-    for (let one = PENDING; one < pending; one += 8) {
-      const index = load<i32>(one);
+    for (let entry = PENDING; entry < pending; entry += 8) {
+      const index = load<i32>(entry);
       const fingerprint = input + ((<usize>index) << 4);
       const tag = <u16>(load<u64>(fingerprint + 8) >> 37);
-      const isNew = put(load<u32>(one + 4), lowOf(fingerprint), tag);
+      const isNew = put(load<u32>(entry + 4), lowOf(fingerprint), tag);
       store<i32>(end, first + index);
       end += (<usize>isNew) << 2;
     }
   }
-  return <i32>((end - fresh) >> 2);
+  return <i32>((end - output) >> 2);
 }
 
 /** Enlarges the regions in place, from last to first, so that none overwrites one that has yet to move. Needs one spare region. */
@@ -135,9 +134,9 @@ export function grow(to: usize): void {
   const after = to * LINE;
   const scratch = linesStart + <usize>regions * after;
   lines = to;
-  for (let left = <usize>regions; left > 0; left--) {
-    const region = linesStart + (left - 1) * after;
-    memory.copy(scratch, linesStart + (left - 1) * before, before);
+  for (let rest = <usize>regions; rest > 0; rest--) {
+    const region = linesStart + (rest - 1) * after;
+    memory.copy(scratch, linesStart + (rest - 1) * before, before);
     memory.fill(region, 0, after);
     for (let line = scratch; line < scratch + before; line += LINE)
       for (let index: usize = 0; index < CELLS; index++) {
