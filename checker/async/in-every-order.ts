@@ -212,7 +212,7 @@ const PARAMETERS: FaultParameters = {
 
 /** A state's `beyond` names the bound that it exceeds. */
 const measureOf = (bound: TaskBound) => (view: unknown) =>
-  (view as State)[HIDDEN_FIELD].beyond === bound ? Infinity : 0;
+  (view as State)[HIDDEN_FIELD].exceededBound === bound ? Infinity : 0;
 
 const BOUNDS = {
   [FORMER_NAMES.preemptions]: {

@@ -37,7 +37,8 @@ export function reactionTo(
     const actual = evaluate(test, state, before);
     const readsError = actual.reads.includes([...task, 'error'].join('.'));
     if (readsError && test.kind === 'safety') return 'notices';
-    const evaluateWith = (at: string) => evaluate(test, withStatus(state, task, at), before);
+    const evaluateWith = (status: string) =>
+      evaluate(test, withStatus(state, task, status), before);
     const isMet = test.kind !== 'safety' && actual.holds;
     if (isMet && !evaluateWith('running').holds && !evaluateWith('done').holds) return 'expects';
     const differs = statuses
@@ -46,7 +47,7 @@ export function reactionTo(
         ({ holds, reads }) => holds !== actual.holds || String(reads) !== String(actual.reads),
       );
     if (readsError || differs) return 'notices';
-    const states = [state, ...statuses.map((at) => withStatus(state, task, at))];
+    const states = [state, ...statuses.map((status) => withStatus(state, task, status))];
     const isDistinguished =
       statuses.length > 1 &&
       test.kind === 'safety' &&
@@ -100,10 +101,10 @@ export const noticesWaiting = (
   );
 
 /** The state as it would be if the task had not failed. Its other fields are read only on demand, to keep memoisation effective. */
-function withStatus(state: object, [name, ...rest]: TaskPath, at: string): object {
-  if (name === undefined) return { ...state, at, error: undefined };
+function withStatus(state: object, [name, ...rest]: TaskPath, status: string): object {
+  if (name === undefined) return { ...state, at: status, error: undefined };
   return overlay(state, (key, value) =>
-    key === name ? withStatus(Object(value), rest, at) : value,
+    key === name ? withStatus(Object(value), rest, status) : value,
   );
 }
 

@@ -41,7 +41,7 @@ export class ExecutionCache {
 
   /** Looks an execution up, and extends the key until it has every input that the execution has read. */
   get(state: FakeState, event: FakeEvent, inputs: CallInputs): FakeEventResult {
-    let key = `${event.method} ${event.age} ${canonicalKey(event.given)} ${canonicalKey(state)}`;
+    let key = `${event.method} ${event.age} ${canonicalKey(event.args)} ${canonicalKey(state)}`;
     const keyInputs: InputName[] = [];
     for (let computed: Cached | undefined; ; ) {
       let cached = this.#cache.get(key);

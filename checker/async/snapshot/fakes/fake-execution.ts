@@ -19,7 +19,9 @@ import {
   type FakeEvent,
   type FakeEventResult,
   type FakeState,
+  fromLogged,
   ON_CRASH,
+  toLogged,
 } from './fake-state.ts';
 
 /** The label of the timers that another timer has started. */
@@ -73,12 +75,11 @@ class FakeExecution {
 
   after(state: FakeState, event: FakeEvent, inputs: CallInputs): FakeEventResult {
     this.runtime.host.origin = state.events?.[0]?.time;
-    for (const { caller, seed, time, ...logged } of state.events ?? [])
-      this.#run(logged, { caller: () => caller, seed: () => seed, time: () => time });
+    for (const logged of state.events ?? []) this.#run(...fromLogged(logged));
     const before = state.events && this.#observe();
     const jsonBefore = before?.json ?? state.snapshot;
     let writesBeforeSleep = false;
-    const { ending: completion, sleeps } = this.#run(event, inputs, () => {
+    const { completion, sleeps } = this.#run(event, inputs, () => {
       writesBeforeSleep = this.#observe().json !== jsonBefore;
     });
     const label = describeEvent(this.#name, event);
@@ -100,11 +101,11 @@ class FakeExecution {
 
   #run(event: FakeEvent, inputs: CallInputs, onFirstSleep?: () => void) {
     const { runtime } = this;
-    const { method, given: args = [], age } = event;
+    const { method, args = [], age } = event;
     runtime.begin(inputs, BY_TIMER);
     if (method === undefined) {
       runtime.fire(runtime.firstTimer()![0]);
-      return { ending: { value: undefined, isError: false }, sleeps: 0 };
+      return { completion: { value: undefined, isError: false }, sleeps: 0 };
     }
     // Timers that are overdue, as after a pause, come first.
     for (const [id, { due }] of [...runtime.host.timers.pending()].sort(byDue))
@@ -118,7 +119,7 @@ class FakeExecution {
     new Promise((resolve) => resolve(this.#call(method, args))).then(end(false), end(true));
     runtime.settle();
     const sleeps = this.#sleep(label, () => completion !== undefined, onFirstSleep);
-    return { ending: completion, sleeps };
+    return { completion, sleeps };
   }
 
   /** Fires the timers of the present call until it has ended, and returns their number. */
@@ -194,9 +195,7 @@ class FakeExecution {
     const data = this.#data.dataFrom(now.tree);
     const [, first] = this.runtime.firstTimer() ?? [];
     if (first === undefined) return { state: { snapshot: now.json }, data };
-    const { caller, seed, time } = inputs;
-    const logged = { ...event, caller: caller(), seed: seed(), time: time() };
-    const events = [...(state.events ?? []), logged];
+    const events = [...(state.events ?? []), toLogged(event, inputs)];
     const { kind, wait } = first;
     const due = events[0]!.time + first.due;
     const keepAlive = this.runtime.firstTimer((item) => item.hasRef && item.kind !== 'interval');

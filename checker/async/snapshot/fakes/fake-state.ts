@@ -3,6 +3,7 @@
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';
 import { originalCall } from '../../tasks/driver.ts';
 import type { CallOutcome } from '../replay/event-log.ts';
+import type { CallInputs } from './fake-runtime.ts';
 
 /** The name under which the method `[onCrash]` is called. */
 export const ON_CRASH = '[onCrash]';
@@ -11,12 +12,14 @@ export const ON_CRASH = '[onCrash]';
 export interface FakeEvent {
   readonly method?: string;
   /** The snapshots of the arguments. */
-  readonly given?: readonly unknown[];
+  readonly args?: readonly unknown[];
   /** How many milliseconds ago the call began, if its sleeps advance its clock. */
   readonly age?: number;
 }
 
-interface LoggedEvent extends FakeEvent {
+/** An event with its inputs, under the field names that saved traces use. */
+interface LoggedEvent extends Omit<FakeEvent, 'args'> {
+  readonly given?: readonly unknown[];
   readonly caller: string;
   readonly seed: string;
   readonly time: number;
@@ -56,5 +59,16 @@ export interface FakeEventResult {
   readonly returnsPromise: boolean;
 }
 
-export const describeEvent = (name: string, { method, given: args }: FakeEvent): string =>
+export function toLogged({ args, ...event }: FakeEvent, inputs: CallInputs): LoggedEvent {
+  const { caller, seed, time } = inputs;
+  return { ...event, ...(args && { given: args }), caller: caller(), seed: seed(), time: time() };
+}
+
+export function fromLogged(logged: LoggedEvent): readonly [FakeEvent, CallInputs] {
+  const { given: args = [], caller, seed, time, ...event } = logged;
+  const inputs = { caller: () => caller, seed: () => seed, time: () => time };
+  return [{ ...event, args }, inputs];
+}
+
+export const describeEvent = (name: string, { method, args }: FakeEvent): string =>
   method === undefined ? `a timer of ${name}` : originalCall(name, method, args).name;

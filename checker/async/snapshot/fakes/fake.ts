@@ -20,7 +20,7 @@ import { type FakeEvent, type FakeEventResult, type FakeState, ON_CRASH } from '
 import { atVirtualTime, type RecentDate, recentDatesIn } from './initial-dates.ts';
 import { type CallEffect, effectOfCall } from './sleeping-calls.ts';
 
-type Call = Pick<FakeRequest, 'method' | 'given' | 'waiting'>;
+type Call = Pick<FakeRequest, 'method' | 'args' | 'waiting'>;
 
 /** The caller and the time of a call. A result is cached under these only if the method depends on them. */
 interface CallContext {
@@ -116,9 +116,9 @@ export class Fake {
 
   /** Calls a method; `waiting` is set if the call has already begun to sleep. Returns undefined if the call is blocked. */
   after(state: Fields, call: Call, context: CallContext): CallEffect | undefined {
-    const { method, given: args, waiting } = call;
+    const { method, args, waiting } = call;
     const run = (fields: Fields, age?: number) => {
-      const event = { method, given: args, ...(age !== undefined && { age }) };
+      const event = { method, args, ...(age !== undefined && { age }) };
       return this.#execute(this.stateIn(fields), event, context);
     };
     return effectOfCall(waiting, {
@@ -131,7 +131,7 @@ export class Fake {
 
   /** The changes by which the fake learns that its caller has crashed. */
   afterCrash(state: Fields, context: CallContext): Fields {
-    const effect = this.after(state, { method: ON_CRASH, given: [context.caller] }, context);
+    const effect = this.after(state, { method: ON_CRASH, args: [context.caller] }, context);
     if (effect === undefined || 'threw' in effect.outcome)
       throw new ModelError(
         `${this.name}${ON_CRASH} threw an error or never finished. It must return at once, because it is part of the crash.`,

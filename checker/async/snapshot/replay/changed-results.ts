@@ -15,7 +15,7 @@ const MAX_EXAMINED = 32;
 
 /** A copy of a fake's own object, as a task has received it. */
 interface ResultCopy {
-  readonly of: string;
+  readonly fake: string;
   readonly method: string;
   readonly hasChanged: () => boolean;
 }
@@ -34,8 +34,9 @@ export class ChangedResults {
     this.#counts.set(program, count + 1);
     const copies = new Set<ResultCopy>();
     replayProcess({ ...program, connect: watchResults(program.connect, copies) }, log);
-    for (const { of, method, hasChanged } of copies)
-      if (hasChanged()) this.#findings.set(`${of}.${method}`, changedInPlace(`${of}.${method}`));
+    for (const { fake, method, hasChanged } of copies)
+      if (hasChanged())
+        this.#findings.set(`${fake}.${method}`, changedInPlace(`${fake}.${method}`));
   }
 
   findings(): readonly Finding[] {
@@ -47,15 +48,15 @@ export class ChangedResults {
 const watchResults =
   (connect: Connect, copies: Set<ResultCopy>): Connect =>
   (callFake) => {
-    const connection = connect((of, method, args) => {
+    const connection = connect((fake, method, args) => {
       for (const result of copies)
-        if (result.of === of && result.hasChanged()) copies.delete(result);
-      const response = callFake(of, method, args);
+        if (result.fake === fake && result.hasChanged()) copies.delete(result);
+      const response = callFake(fake, method, args);
       const note = (value: unknown) => {
         const first = keyOf(value);
-        copies.add({ of, method, hasChanged: () => keyOf(value) !== first });
+        copies.add({ fake, method, hasChanged: () => keyOf(value) !== first });
       };
-      if (connection.sharesResult(of, method)) response.then(note, () => {});
+      if (connection.sharesResult(fake, method)) response.then(note, () => {});
       return response;
     });
     return connection;

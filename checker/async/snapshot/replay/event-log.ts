@@ -6,8 +6,6 @@
 import type { PendingTimer } from '../../runtime/virtual-timers.ts';
 import type { Failure } from '../../tasks/failures.ts';
 
-export { START } from '../../runtime/virtual-host.ts';
-
 /** How a call ended: for a call of a fake as a snapshot, for a task as data. */
 export type CallOutcome =
   | { readonly returned: unknown; readonly waiting?: Waiting }
@@ -43,11 +41,10 @@ export interface EventLog {
 
 /** A call of a fake's method that has no response yet. */
 export interface FakeRequest {
-  /** The name of the fake. */
-  readonly of: string;
+  readonly fake: string;
   readonly method: string;
   /** The snapshots of the arguments. */
-  readonly given: readonly unknown[];
+  readonly args: readonly unknown[];
   readonly waiting?: Waiting;
   /** Whether the method is not declared `async`, and the code has not waited for its promise. */
   readonly isIgnored?: boolean;

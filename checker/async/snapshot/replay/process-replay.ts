@@ -34,7 +34,7 @@ import { isPlainMethod, onAwait } from './ignored-promise.ts';
 export type TaskCode = (clients: never) => unknown;
 
 /** Calls a method of a fake. */
-export type CallFake = (of: string, method: string, args: readonly unknown[]) => Promise<unknown>;
+export type CallFake = (fake: string, method: string, args: readonly unknown[]) => Promise<unknown>;
 
 /** Creates the clients of the fakes, and maps each imported object that a fake replaces to its client. */
 export type Connect = (callFake: CallFake) => {
@@ -43,7 +43,7 @@ export type Connect = (callFake: CallFake) => {
   readonly classesOf: (fake: string) => ClassTable | undefined;
   readonly fakeOf: (name: string) => object | undefined;
   /** Whether a method has returned objects that its fake also holds. */
-  readonly sharesResult: (of: string, method: string) => boolean;
+  readonly sharesResult: (fake: string, method: string) => boolean;
 };
 
 /** The code of a process, and its connection to the fakes. */
@@ -105,12 +105,13 @@ class ProcessReplay implements Runtime {
   #time: number;
   #fatalError: unknown;
 
-  constructor({ name, onChoice }: ProcessProgram, { events, life = 0, began = 0 }: EventLog) {
+  constructor({ name, onChoice }: ProcessProgram, log: EventLog) {
+    const { events, life: incarnation = 0, began: startTime = 0 } = log;
     this.#events = events;
     this.#name = name;
-    this.#time = began;
+    this.#time = startTime;
     this.host = new VirtualHost({
-      seed: `${name} ${life}`,
+      seed: `${name} ${incarnation}`,
       time: () => this.#time,
       identify: () => [this.#count++, this.#current],
       onChoice,
@@ -118,7 +119,7 @@ class ProcessReplay implements Runtime {
   }
 
   start({ code, connect }: ProcessProgram): void {
-    this.#connection = connect((of, method, args) => this.callFake(of, method, args));
+    this.#connection = connect((fake, method, args) => this.callFake(fake, method, args));
     const { clients } = this.#connection;
     // The types of the definition say which clients the code gets.
     this.#begin('', () => code(clients as never));
@@ -225,13 +226,13 @@ class ProcessReplay implements Runtime {
     drainMicrotasks((error) => raise(this, error));
   }
 
-  callFake(of: string, method: string, args: readonly unknown[]): Promise<unknown> {
-    const label = `an argument of ${originalCall(of, method, args).name}`;
-    const classes = this.#connection?.classesOf(of);
+  callFake(fake: string, method: string, args: readonly unknown[]): Promise<unknown> {
+    const label = `an argument of ${originalCall(fake, method, args).name}`;
+    const classes = this.#connection?.classesOf(fake);
     const data = abortOnModelError(() => args.map((value) => snapshotOf(value, label, classes)));
     const number = this.#count++;
-    const isIgnored = isPlainMethod(this.#connection?.fakeOf(of), method);
-    const request = { of, method, given: data, call: this.#current, isIgnored };
+    const isIgnored = isPlainMethod(this.#connection?.fakeOf(fake), method);
+    const request = { fake, method, args: data, call: this.#current, isIgnored };
     this.#requests.set(number, request);
     const response = new Promise((resolve, reject) => {
       // Capturing a stack is slow, so it is done only for requests that will fail.

@@ -59,8 +59,8 @@ export class Replayer {
   }
 
   after(log: EventLog): ProcessSnapshot {
-    const { events, life = 0, began = 0 } = log;
-    const key = `${life} ${began} ${canonicalKey(events)}`;
+    const { events, life: incarnation = 0, began: startTime = 0 } = log;
+    const key = `${incarnation} ${startTime} ${canonicalKey(events)}`;
     return this.#snapshots.get(key) ?? this.#snapshots.set(key, this.#replay(log));
   }
 
@@ -125,7 +125,7 @@ function describeProcess({ requests, timers, ended, exposed = {}, died }: Proces
   const parts = [
     ...Array.from(
       requests.values(),
-      ({ of, method, given: args }) => `calls ${of}.${method}${formatExactly(args)}`,
+      ({ fake, method, args }) => `calls ${fake}.${method}${formatExactly(args)}`,
     ),
     ...Array.from(timers.values(), ({ wait }) => `waits ${wait} ms`),
     ...Array.from(ended, ([call, outcome]) => `${call} ends with ${formatExactly(outcome)}`.trim()),

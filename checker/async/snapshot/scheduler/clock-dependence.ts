@@ -46,7 +46,7 @@ function changesEffects(process: Process, live: LiveProcess): boolean {
     const id = Number(source);
     const [request, delayedRequest] = [snapshot.requests.get(id), requests.get(id)];
     if (effect === undefined || request === undefined || request.waiting) return false;
-    if (!snapshot.hasReadDate && !fakes.get(request.of)?.hasReadDate) return false;
+    if (!snapshot.hasReadDate && !fakes.get(request.fake)?.hasReadDate) return false;
     const now = effectOf(live, id, request);
     const then = delayedRequest && effectOf(delayed(live), id, delayedRequest);
     return (
@@ -69,7 +69,7 @@ function changesControlFlow(process: Process, live: LiveProcess): boolean {
 
 const describeControlFlow = ({ requests, ended }: ProcessSnapshot): string =>
   String([
-    ...Array.from(requests.values(), ({ of, method }) => `${of}.${method}`),
+    ...Array.from(requests.values(), ({ fake, method }) => `${fake}.${method}`),
     ...Array.from(ended.values(), formatWithoutTimestamps),
   ]);
 

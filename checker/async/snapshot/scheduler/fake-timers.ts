@@ -41,7 +41,7 @@ export class FakeTimers {
     }
     const fireTime = isReady ? time : timer.due;
     const changes = this.#fake.afterTimer(state, () => START + fireTime);
-    const step = { words: () => `a ${timer.wait} ms timer of ${this.name} fires`, changes };
+    const step = { describe: () => `a ${timer.wait} ms timer of ${this.name} fires`, changes };
     return [withShared(state, step, { time: fireTime })];
   }
 

@@ -11,7 +11,7 @@ import { nextEventTime } from './clock.ts';
 import { pauseSteps } from './pauses.ts';
 import type { Process } from './process-steps.ts';
 import { effectOf, type LiveProcess, type ReadyEvent } from './ready-events.ts';
-import { type State, type TaskStep, withShared } from './state.ts';
+import { type State, type TaskStep, timedOutIn, withShared, withTimedOut } from './state.ts';
 import { requestText } from './step-text.ts';
 import { crashedTask, type TaskState } from './task-state.ts';
 
@@ -51,12 +51,12 @@ function crashSteps(process: Process, state: State): readonly TaskStep[] {
   const live = process.liveIn(state);
   if (live === undefined) return [];
   const down = { [process.name]: crashedTask(live.progress, live.snapshot) };
-  const afterEffects = live.ready.flatMap(({ effect, words, reads }) =>
+  const afterEffects = live.ready.flatMap(({ effect, describe, reads }) =>
     effect === undefined
       ? []
-      : [{ words: () => `${words()}, then crashes`, reads, changes: { ...effect, ...down } }],
+      : [{ describe: () => `${describe()}, then crashes`, reads, changes: { ...effect, ...down } }],
   );
-  return [{ words: () => 'crashes', changes: down }, ...afterEffects].map((step) =>
+  return [{ describe: () => 'crashes', changes: down }, ...afterEffects].map((step) =>
     process.dropConnections(live, step),
   );
 }
@@ -73,7 +73,11 @@ function startSteps(
 ): readonly TaskStep[] {
   const startAfter = (text: string, milliseconds: number) => {
     const time = state[HIDDEN_FIELD].time + milliseconds;
-    return withShared(state, { words: () => text, changes: process.start(state, time) }, { time });
+    return withShared(
+      state,
+      { describe: () => text, changes: process.start(state, time) },
+      { time },
+    );
   };
   // The state has the status of each task in the field of its name.
   const usesClock = [process.name, process.original].some(
@@ -98,37 +102,32 @@ function lossSteps(process: Process, live: LiveProcess, ready: ReadyEvent): read
   const deliverError = (text: string, changes: Partial<ReadyEvent> = {}) =>
     process.deliver(
       live,
-      { ...ready, event: [id, NO_RESPONSE], words: () => ready.words() + text, ...changes },
+      { ...ready, event: [id, NO_RESPONSE], describe: () => ready.describe() + text, ...changes },
       progress.preemptions,
     );
   const lostResponse = deliverError(', but the response is lost');
   if (ready.effect === undefined) return [lostResponse];
   const noEffect = { effect: {}, reads: undefined };
   const timedOut = deliverError(' times out on its way', noEffect);
-  const timedOutRequests = [
-    ...(state[HIDDEN_FIELD].strays ?? []),
-    { task: process.name, life: live.incarnation, id: Number(id), request },
-  ];
+  const entry = { task: process.name, incarnation: live.incarnation, id: Number(id), request };
   const hasDied = process.after(live, [id, NO_RESPONSE]).snapshot.died !== undefined;
   return [
     deliverError(' is lost', noEffect),
     lostResponse,
-    ...(hasDied ? [] : [withShared(state, timedOut, { strays: timedOutRequests })]),
+    ...(hasDied ? [] : [withTimedOut(state, timedOut, [...timedOutIn(state), entry])]),
   ];
 }
 
-/**
- * A request that has timed out (one of `strays`; `life` is its task's incarnation) takes effect after all. Nobody receives its response.
- */
+/** A request that has timed out takes effect after all. Nobody receives its response. */
 function lateEffectSteps({ name, fakes }: Process, state: State): readonly TaskStep[] {
-  const { strays: timedOutRequests = [], time } = state[HIDDEN_FIELD];
-  return timedOutRequests.flatMap(({ task, life, id, request }, index) => {
+  const { time } = state[HIDDEN_FIELD];
+  const timedOut = timedOutIn(state);
+  return timedOut.flatMap(({ task, incarnation, id, request }, index) => {
     const effect =
-      task === name &&
-      effectOf({ name, incarnation: life, fakes, state, time: () => time }, id, request);
+      task === name && effectOf({ name, incarnation, fakes, state, time: () => time }, id, request);
     if (!effect || effect.isRead) return [];
-    const words = () => `${requestText(request)}, which had timed out, takes effect`;
-    const step = { words, changes: effect.changes };
-    return [withShared(state, step, { strays: timedOutRequests.toSpliced(index, 1) })];
+    const describe = () => `${requestText(request)}, which had timed out, takes effect`;
+    const step = { describe, changes: effect.changes };
+    return [withTimedOut(state, step, timedOut.toSpliced(index, 1))];
   });
 }

@@ -4,9 +4,9 @@
  */
 
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
+import { START } from '../../runtime/virtual-host.ts';
 import { HOUR, pauseText } from '../../tasks/time.ts';
-import { START } from '../replay/event-log.ts';
 import type { Process } from './process-steps.ts';
 import type { LiveProcess, ReadyEvent } from './ready-events.ts';
 import { type State, type TaskStep, withShared } from './state.ts';
@@ -24,19 +24,19 @@ export function pauseSteps(
     .filter((ready) => ready.effect !== undefined && isDelayVisible(process, live, ready))
     .map((ready) => {
       const step = process.delay(live, ready, live.progress.preemptions ?? 0, false);
-      return { ...step, words: () => `${ready.words()}, but before the response it ` };
+      return { ...step, describe: () => `${ready.describe()}, but before the response it ` };
     });
   const { time } = state[HIDDEN_FIELD];
   const pauses = [STALL, ...delays].flatMap((step: TaskStep) =>
     pauseLengths(processes, state, step).map((length) => {
-      const words = () => `${step.words()}is paused for ${pauseText(length)}`;
-      return withShared(state, { ...step, words }, { time: time + length });
+      const describe = () => `${step.describe()}is paused for ${pauseText(length)}`;
+      return withShared(state, { ...step, describe }, { time: time + length });
     }),
   );
   return [...pauses, ...lateStarts(process, live, processes)];
 }
 
-const STALL: TaskStep = { words: () => '', changes: {} };
+const STALL: TaskStep = { describe: () => '', changes: {} };
 
 /** Code that reads the clock before its first event has done so already in the initial state, so a pause must also move its start. */
 function lateStarts(
@@ -48,9 +48,9 @@ function lateStarts(
   if (!snapshot.hasReadDate || progress.events.length > 0 || progress.delayed) return [];
   return pauseLengths(processes, state, STALL).map((length) => {
     const time = state[HIDDEN_FIELD].time + length;
-    const words = () => `starts ${pauseText(length)} late`;
+    const describe = () => `starts ${pauseText(length)} late`;
     const changes = { [process.name]: startedTask({ ...progress, began: time }) };
-    return withShared(state, { words, changes }, { time });
+    return withShared(state, { describe, changes }, { time });
   });
 }
 

@@ -7,16 +7,24 @@
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
+import { START } from '../../runtime/virtual-host.ts';
 import { type Failure, isViolation } from '../../tasks/failures.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import type { Fields } from '../../tasks/values/property-data.ts';
 import type { Fake } from '../fakes/fake.ts';
-import { type EventLog, type ProcessSnapshot, START, type TaskEvent } from '../replay/event-log.ts';
+import type { EventLog, ProcessSnapshot, TaskEvent } from '../replay/event-log.ts';
 import type { Replayer } from '../replay/replayer.ts';
 import { nextEventTime, nextWakeOf } from './clock.ts';
 import { forfeitedBy, waitsForMore, withoutPreemption } from './preemption.ts';
 import { type LiveProcess, type ReadyEvent, readyEvents } from './ready-events.ts';
-import { prunedStep, type State, type TaskStep, withShared } from './state.ts';
+import {
+  prunedStep,
+  type State,
+  type TaskStep,
+  timedOutIn,
+  withShared,
+  withTimedOut,
+} from './state.ts';
 import { progressText } from './step-text.ts';
 import { type Progress, startedTask, type TaskState, taskAfter } from './task-state.ts';
 
@@ -129,7 +137,7 @@ export class Process {
     for (const [call, failure] of snapshot.failures)
       this.#failures.set(failureKey(task, call), failure);
     const step = {
-      words: () => [ready.words(), ...progressText(snapshot, live.snapshot)].join(', '),
+      describe: () => [ready.describe(), ...progressText(snapshot, live.snapshot)].join(', '),
       reads: ready.reads,
       changes: { ...ready.effect, [this.name]: task },
     };
@@ -149,15 +157,15 @@ export class Process {
    * log records the time only if the code reads the clock.
    */
   after(live: LiveProcess, event: TaskEvent, preemptions = 0): Replayed {
-    const { events, life, began, earlier, usesClock } = live.progress;
+    const { events, life: incarnation, began: startTime, earlier, usesClock } = live.progress;
     const delayed =
       live.progress.delayed?.filter((candidate) => candidate.event[0] !== event[0]) ?? [];
     const withEvent = (last: TaskEvent) => {
       const progress: Progress = {
         // The canonical key of a state value is cached.
         events: toStateValue([...events, last]),
-        ...(life !== undefined && { life }),
-        ...(began !== undefined && { began }),
+        ...(incarnation !== undefined && { life: incarnation }),
+        ...(startTime !== undefined && { began: startTime }),
         ...(earlier && { earlier }),
         ...(delayed.length > 0 && { delayed }),
         ...(preemptions > 0 && { preemptions }),
@@ -198,7 +206,7 @@ export class Process {
       delayed: [...delayed, { event: ready.event, since, age }],
     };
     return {
-      words: () => `${ready.words()}, response delayed`,
+      describe: () => `${ready.describe()}, response delayed`,
       reads: ready.reads,
       changes: { ...ready.effect, [this.name]: { ...this.taskIn(state), [HIDDEN_FIELD]: next } },
     };
@@ -206,7 +214,7 @@ export class Process {
 
   /**
    * Completes a step in which the process crashes or dies. The fakes that observe crashes learn of it, and take no more of its timed-out
-   * requests (`strays`).
+   * requests.
    */
   dropConnections({ state, time }: LiveProcess, step: TaskStep): TaskStep {
     const observers = [...this.fakes].filter(([, fake]) => fake.observesCrashes);
@@ -215,17 +223,23 @@ export class Process {
     const releases = observers.map(([, fake]) =>
       fake.afterCrash(fake.field in step.changes ? step.changes : state, context),
     );
-    const strays = (state[HIDDEN_FIELD].strays ?? []).filter(
-      ({ task, request }) => task !== this.name || !observers.some(([of]) => of === request.of),
+    const remaining = timedOutIn(state).filter(
+      ({ task, request }) =>
+        task !== this.name || !observers.some(([name]) => name === request.fake),
     );
     const changes = Object.assign({}, step.changes, ...releases);
-    return withShared(state, { ...step, changes }, { strays });
+    return withTimedOut(state, { ...step, changes }, remaining);
   }
 
   /** The changes with which it begins at a time, as a duplicate or after a crash. */
   start(state: State, time: number): Fields {
-    const { at, [HIDDEN_FIELD]: { life = 0, ...preserved } = {} } = this.taskIn(state);
-    const first: Progress = { ...preserved, events: [], ...(at === 'down' && { life: life + 1 }) };
+    const { at: status, [HIDDEN_FIELD]: hidden = {} } = this.taskIn(state);
+    const { life: incarnation = 0, ...preserved } = hidden;
+    const first: Progress = {
+      ...preserved,
+      events: [],
+      ...(status === 'down' && { life: incarnation + 1 }),
+    };
     const { hasReadClock } = this.#code.after(first);
     return { [this.name]: startedTask(hasReadClock ? { ...first, began: time } : first) };
   }

@@ -3,18 +3,14 @@
  * on them. `words` is the description of a step. In a request, `of` names the fake and `given` holds the arguments.
  */
 
+import { START } from '../../runtime/virtual-host.ts';
 import { readyTimers } from '../../runtime/virtual-timers.ts';
 import { driverOf } from '../../tasks/driver.ts';
 import { inCall } from '../../tasks/step-text.ts';
 import { memberAt } from '../../tasks/values/members.ts';
 import type { Fields } from '../../tasks/values/property-data.ts';
 import type { Fake } from '../fakes/fake.ts';
-import {
-  type FakeRequest,
-  type ProcessSnapshot,
-  START,
-  type TaskEvent,
-} from '../replay/event-log.ts';
+import type { FakeRequest, ProcessSnapshot, TaskEvent } from '../replay/event-log.ts';
 import type { State, TaskStep } from './state.ts';
 import { progressText, requestText, responseText } from './step-text.ts';
 import type { Progress } from './task-state.ts';
@@ -28,7 +24,7 @@ export interface ReadyEvent {
   /** Lower for events that have waited longer. */
   readonly age: number;
   readonly event: TaskEvent;
-  readonly words: () => string;
+  readonly describe: () => string;
   /** For a request: the new data of the fake that it changes. */
   readonly effect?: Fields;
   readonly reads?: TaskStep['reads'];
@@ -60,7 +56,7 @@ export interface LiveProcess extends Caller {
 export function effectOf(caller: Caller, id: number, request: FakeRequest) {
   const { name, incarnation, fakes, state, time } = caller;
   const context = { caller: name, id: `${incarnation} ${id}`, now: () => START + time() };
-  return fakes.get(request.of)?.after(state, request, context);
+  return fakes.get(request.fake)?.after(state, request, context);
 }
 
 export function readyEvents(
@@ -71,8 +67,8 @@ export function readyEvents(
   const { requests, timers, calls, ended, died } = snapshot;
   // Code that ends before it waits for anything takes one step, so that traces show its result.
   if (events.length === 0 && (ended.size > 0 || died !== undefined)) {
-    const words = () => ['starts', ...progressText(snapshot)].join(', ');
-    return [{ call: '', age: 0, event: [''], words }];
+    const describe = () => ['starts', ...progressText(snapshot)].join(', ');
+    return [{ call: '', age: 0, event: [''], describe }];
   }
   const unprocessed = [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
   const heldBack = heldBackCalls(caller, unprocessed);
@@ -82,7 +78,7 @@ export function readyEvents(
   );
   const others = [
     ...calls.map((call): ReadyEvent => {
-      return { call, age: -1, event: [call], words: () => `${call} begins` };
+      return { call, age: -1, event: [call], describe: () => `${call} begins` };
     }),
     ...eventsInOrder(caller, pending, connections),
     ...readyTimers(timers, caller.time).map(([id, { kind, wait, call }]): ReadyEvent => {
@@ -90,7 +86,7 @@ export function readyEvents(
         kind === 'transaction'
           ? `a transaction times out after ${wait} ms`
           : `a ${wait} ms timer fires`;
-      return { call, age: id, event: [id], words: () => inCall(call, text) };
+      return { call, age: id, event: [id], describe: () => inCall(call, text) };
     }),
   ];
   const responses = delayed.flatMap(({ event, since, age }, index): readonly ReadyEvent[] => {
@@ -98,17 +94,17 @@ export function readyEvents(
       return [];
     if (since === events.length && others.length > 0) return [];
     const request = requests.get(Number(event[0]))!;
-    const words = () => inCall(request.call, `receives the response to ${requestText(request)}`);
-    return [{ call: request.call, age, event, words }];
+    const describe = () => inCall(request.call, `receives the response to ${requestText(request)}`);
+    return [{ call: request.call, age, event, describe }];
   });
   return [...others, ...responses];
 }
 
 /** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
-function connectionIn({ fakes }: Caller, { of, method }: FakeRequest) {
+function connectionIn({ fakes }: Caller, { fake, method }: FakeRequest) {
   const path = method.split('.').slice(0, -1);
-  return driverOf(memberAt(fakes.get(of)?.instance, path))?.keepsOrder
-    ? [of, ...path].join('.')
+  return driverOf(memberAt(fakes.get(fake)?.instance, path))?.keepsOrder
+    ? [fake, ...path].join('.')
     : undefined;
 }
 
@@ -146,11 +142,11 @@ function eventsInOrder(
 function requestEvents(caller: Caller, id: number, request: FakeRequest): readonly ReadyEvent[] {
   const effect = effectOf(caller, id, request);
   if (effect === undefined) return [];
-  const { of, call } = request;
+  const { fake, call } = request;
   return (effect.slow ? [effect, effect.slow] : [effect]).map(({ isRead, outcome, changes }) => {
-    const words = () => inCall(call, requestText(request) + responseText(outcome, isRead));
-    const access = isRead ? { effect: {}, reads: of } : { effect: changes };
-    return { call, age: id, event: [id, outcome], words, ...access };
+    const describe = () => inCall(call, requestText(request) + responseText(outcome, isRead));
+    const access = isRead ? { effect: {}, reads: fake } : { effect: changes };
+    return { call, age: id, event: [id, outcome], describe, ...access };
   });
 }
 
@@ -163,13 +159,13 @@ export function heldBackCalls(caller: Caller, requests: readonly PendingRequest[
     ([id, request]) => request.isIgnored && effectOf(caller, id, request)?.returnsPromise === false,
   );
   return calls.filter(
-    ([, { of }], index) => calls.findIndex(([, first]) => first.of === of) < index,
+    ([, { fake }], index) => calls.findIndex(([, first]) => first.fake === fake) < index,
   );
 }
 
 /** The request itself, followed by those that select the other behaviours of its fake. */
 function variantsOf({ fakes }: Caller, request: FakeRequest): readonly FakeRequest[] {
-  const fake = fakes.get(request.of)?.instance;
-  const alternatives = driverOf(fake)?.alternatives?.(request.method, request.given) ?? [];
-  return [request, ...alternatives.map((args) => ({ ...request, given: args }))];
+  const fake = fakes.get(request.fake)?.instance;
+  const alternatives = driverOf(fake)?.alternatives?.(request.method, request.args) ?? [];
+  return [request, ...alternatives.map((args) => ({ ...request, args }))];
 }

@@ -11,10 +11,18 @@ import type { FakeRequest } from '../replay/event-log.ts';
 /** A request that has timed out for its task, but may still take effect. */
 interface TimedOutRequest {
   readonly task: string;
-  /** The incarnation of the task that sent it. */
-  readonly life: number;
+  readonly incarnation: number;
   readonly id: number;
   readonly request: FakeRequest;
+}
+
+/** A `TimedOutRequest` with the field names that saved traces use. */
+interface SavedRequest extends Pick<TimedOutRequest, 'task' | 'id'> {
+  readonly life: number;
+  readonly request: Omit<FakeRequest, 'fake' | 'args'> & {
+    readonly of: string;
+    readonly given: readonly unknown[];
+  };
 }
 
 /** The hidden state that belongs to no task or fake, including how often each fault has happened. */
@@ -22,11 +30,11 @@ interface SharedState extends Partial<Readonly<Record<TaskFault, number>>> {
   /** The virtual time in milliseconds. */
   readonly time: number;
   /** The requests that have timed out, but are still in flight. */
-  readonly strays?: readonly TimedOutRequest[];
+  readonly strays?: readonly SavedRequest[];
   /** Whether a task has failed in a way that may be a violation. */
   readonly hasFailure?: true;
   /** The bound that this state exceeds, so that the search prunes it. */
-  readonly beyond?: TaskBound;
+  readonly exceededBound?: TaskBound;
 }
 
 /** The data of each fake and the status of each task, by name. */
@@ -35,7 +43,7 @@ export type State = Fields & { readonly [HIDDEN_FIELD]: SharedState };
 /** A transition. */
 export interface TaskStep {
   /** Describes it for traces. */
-  readonly words: () => string;
+  readonly describe: () => string;
   readonly changes: Fields;
   /** The fake that a request reads without changing it. */
   readonly reads?: string | undefined;
@@ -53,8 +61,23 @@ export function withShared(state: State, step: TaskStep, change: Partial<SharedS
   return { ...step, changes: { ...changes, [HIDDEN_FIELD]: next } };
 }
 
+export const timedOutIn = (state: State): readonly TimedOutRequest[] =>
+  (state[HIDDEN_FIELD].strays ?? []).map(({ task, life, id, request }) => {
+    const { of: fake, given: args, ...rest } = request;
+    return { task, incarnation: life, id, request: { fake, args, ...rest } };
+  });
+
+/** Adds a new list of timed-out requests to the changes of a step. */
+export function withTimedOut(state: State, step: TaskStep, all: readonly TimedOutRequest[]) {
+  const saved = all.map(({ task, incarnation, id, request }) => {
+    const { fake, method, args, ...rest } = request;
+    return { task, life: incarnation, id, request: { of: fake, method, given: args, ...rest } };
+  });
+  return withShared(state, step, { strays: saved });
+}
+
 /** A step that a bound prunes. The search counts it, but does not continue there. */
-export function prunedStep(state: State, beyond: TaskBound): TaskStep {
-  const words = () => `more than the bound ${beyond} allows`;
-  return withShared(state, { words, changes: {} }, { beyond });
+export function prunedStep(state: State, bound: TaskBound): TaskStep {
+  const describe = () => `more than the bound ${bound} allows`;
+  return withShared(state, { describe, changes: {} }, { exceededBound: bound });
 }

@@ -12,8 +12,8 @@ import type { CallOutcome, FakeRequest, ProcessSnapshot } from '../replay/event-
 const MAX_ARGUMENT_LENGTH = 70;
 
 /** Formats a request as the code writes it, without trailing undefined arguments: `store.insert('10:00', 'ann')`. */
-export function requestText({ of, method, given: rawArgs }: FakeRequest): string {
-  const { name, args } = originalCall(of, method, rawArgs);
+export function requestText(request: FakeRequest): string {
+  const { name, args } = originalCall(request.fake, request.method, request.args);
   const last = args.findLastIndex((arg) => arg !== undefined);
   const texts = args.slice(0, last + 1).map((arg) => clip(formatValue(arg), MAX_ARGUMENT_LENGTH));
   return `${name}(${texts.join(', ')})`;

@@ -112,8 +112,8 @@ export class TaskMonitor implements Monitor {
 
   #noteOutcomes(process: Process, state: State): void {
     const task = process.taskIn(state);
-    for (const [call, { at, result }] of callsOf(task))
-      if (at === 'done') this.#outcomes.noteResult(callName(process.original, call), result);
+    for (const [call, { at: status, result }] of callsOf(task))
+      if (status === 'done') this.#outcomes.noteResult(callName(process.original, call), result);
     for (const [call, kind] of Object.entries(task[HIDDEN_FIELD]?.failures ?? {})) {
       const name = callName(process.original, call);
       const statuses = isViolation(kind) ? ['running', 'done'] : ['running'];

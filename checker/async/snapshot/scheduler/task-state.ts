@@ -76,11 +76,11 @@ export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskSt
 
 /** The status of a task after a crash. Its callers have seen the results so far, so those stay visible. */
 export function crashedTask(progress: Progress, snapshot: ProcessSnapshot): TaskState {
-  const { life } = progress;
+  const { life: incarnation } = progress;
   const usesClock = progress.usesClock || snapshot.hasReadClock;
   const earlier = { ...progress.earlier, ...endedCalls(snapshot) };
   const hidden = {
-    ...(life !== undefined && { life }),
+    ...(incarnation !== undefined && { life: incarnation }),
     ...(usesClock && { usesClock }),
     ...(Object.keys(earlier).length > 0 && { earlier }),
   };

@@ -73,6 +73,10 @@ function actionOf(name: string, argument: string, steps: Steps): SystemAction {
     isBuiltIn: true, // The replay does its own purity checks.
     act: (state) => steps(state).map(({ changes }) => changes),
     choices: (state) =>
-      steps(state).map((step) => ({ ...step, argument: undefined, description: step.words() })),
+      steps(state).map(({ describe, ...step }) => ({
+        ...step,
+        argument: undefined,
+        description: describe(),
+      })),
   };
 }

@@ -39,7 +39,7 @@ export function unexploredIn(
     pause === 0 && live.progress.events.length < maxSteps && dependsOnDelay(process, live);
   return [
     ...(needsDelay ? [clockStandsStill(task)] : []),
-    ...heldBackCalls(live, [...requests]).map(([, { of: fakeName }]) => synchronousCalls(fakeName)),
+    ...heldBackCalls(live, [...requests]).map(([, { fake }]) => synchronousCalls(fake)),
     ...(exceedsBound ? [taskCutOff(task, settings)] : []),
     ...(reduction > 0 ? [manyRequests(task, requests.size, preemptions - reduction)] : []),
     ...(hasLateTimer ? timerWarnings : []),

@@ -57,18 +57,20 @@ export function rebuild(
   function define(object: object, [name, tree, attributes]: TreeProperty): void {
     // A key is a string or a symbol, and accessors are functions, as when they were captured.
     const key = valueFrom(name) as PropertyKey;
-    const { accessors, flaw, ...flags } = attributes ?? ORDINARY;
-    const [get, set] = flaw ? rejectingAccessors(flaw) : (accessors?.map(valueFrom) ?? []);
-    const descriptor = accessors || flaw ? { get, set } : { value: valueFrom(tree) };
+    const { accessors, flaw: copyError, ...flags } = attributes ?? ORDINARY;
+    const [get, set] = copyError
+      ? rejectingAccessors(copyError)
+      : (accessors?.map(valueFrom) ?? []);
+    const descriptor = accessors || copyError ? { get, set } : { value: valueFrom(tree) };
     Reflect.defineProperty(object, key, { ...flags, ...descriptor } as PropertyDescriptor);
   }
 
   return valueFrom(root);
 }
 
-function rejectingAccessors(flaw: string): readonly unknown[] {
-  const reject = () => abortSearch(flaw);
-  flaws.set(reject, flaw);
+function rejectingAccessors(message: string): readonly unknown[] {
+  const reject = () => abortSearch(message);
+  flaws.set(reject, message);
   return [reject, reject];
 }
 
