@@ -19,7 +19,7 @@ export async function replaySchedule(
 ): Promise<ScheduleReplay> {
   if (schedule === undefined) {
     const difference = 'the trace has no schedule, because it was found with snapshots of fakes';
-    return { verdict: 'differs', at: 'heading', differences: [difference] };
+    return { verdict: 'differs', location: 'heading', differences: [difference] };
   }
   const options = { strategy: 'bfs', seed: 1, limits: {}, schedule, signal } as const;
   const { properties } = await checkConfiguration(
@@ -39,7 +39,7 @@ export async function replaySchedule(
       : `"${property.name}" is still ${verb}, but the code now takes other steps: ${trace.schedule?.join(', ')}`,
     ...others.map(({ name, reason }) => `"${name}" is violated: ${reason}`),
   ];
-  return { verdict: 'differs', at: 'property', differences, current: trace };
+  return { verdict: 'differs', location: 'property', differences, current: trace };
 }
 
 export const isSameSchedule = (left: Trace['schedule'], right: Trace['schedule']): boolean =>

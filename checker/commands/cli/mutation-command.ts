@@ -162,8 +162,8 @@ async function startMutants(
   };
   // After an interruption the table is still completed, with rows that say so.
   const rows = runBatch(mutants, async (mutant): Promise<Row> => {
-    const effect = await checkMutant(spec, mutant, { ...request, limits }, context, signal);
-    return { mutant, effect, reason: reasonFor(spec, mutant), spec, scopes };
+    const outcome = await checkMutant(spec, mutant, { ...request, limits }, context, signal);
+    return { mutant, result: outcome, reason: reasonFor(spec, mutant), spec, scopes };
   });
   return { spec, mutants, rows };
 }

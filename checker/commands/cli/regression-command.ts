@@ -127,7 +127,7 @@ const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
     ? suiteOfError(row)
     : suiteOfRegression(row, locatorFor(specNamed(specs, row.report.result.spec), files));
 
-/** The result of a variant proves nothing if the spec itself, which was checked before, fails the same property (`failsAnyway`). */
+/** The result of a variant proves nothing if the spec itself, which was checked before, fails the same property. */
 function compareWithSpec(row: RegressionRow, rows: readonly RegressionRow[]): RegressionRow {
   if (isCheckError(row) || row.report.violates === undefined) return row;
   const { result, violates } = row.report;
@@ -183,7 +183,7 @@ async function checkAndCompare(
   const originalFails =
     changesModelAndSettings &&
     (await originalAlsoFails(spec, searchReport, request, context, signal));
-  const report = originalFails ? { ...searchReport, failsAnyway: true } : searchReport;
+  const report = originalFails ? { ...searchReport, originalFails } : searchReport;
   const normalRun = report.result.properties.find(({ name }) => name === spec.normalRun);
   const failure = expectationOf(report) === 'as expected' ? failureToShow(report) : undefined;
   const property = variant === undefined ? normalRun : failure;

@@ -5,7 +5,7 @@ import type { ExplorerPath } from './walk.ts';
 
 /** The JSON that is embedded in the page, beside the bundled models and specs. */
 export interface PageData {
-  /** The walk (a path through the state space, as transition indices) to show first, unless the URL contains one. */
+  /** The path (a path through the state space, as transition indices) to show first, unless the URL contains one. */
   readonly start: ExplorerPath;
   /** The counterexamples and witnesses that a search has already found. */
   readonly found: readonly ExplorerPath[];

@@ -1,5 +1,5 @@
 /**
- * Defines a position: a state in the interactive explorer, with what the page shows for it, namely the enabled transitions (choices) and
+ * Defines a node: a state in the interactive explorer, with what the page shows for it, namely the enabled transitions (choices) and
  * the result of each property.
  */
 
@@ -44,7 +44,7 @@ export interface PropertyStatus {
 export class StateNode {
   readonly configuration: Configuration;
   readonly execution: ModelExecution;
-  /** The position one step before; undefined at the start. */
+  /** The node one step before; undefined at the start. */
   readonly previous: StateNode | undefined;
   readonly #next = new Map<number, StateNode>();
   #json: StateJson | undefined;
@@ -76,7 +76,7 @@ export class StateNode {
     return [...enabled.filter((choice) => !isFaultStep(choice)), ...enabled.filter(isFaultStep)];
   }
 
-  /** The position after the choice with this index; undefined if there is none, or a bound prunes it. */
+  /** The node after the choice with this index; undefined if there is none, or a bound prunes it. */
   after(choice: number): StateNode | undefined {
     const cached = this.#next.get(choice);
     if (cached !== undefined || typeof this.choices === 'string') return cached;

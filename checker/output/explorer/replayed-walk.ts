@@ -1,4 +1,4 @@
-/** Replays a walk (the transitions that the explorer's user has chosen) in its model, to get the states that the page shows. */
+/** Replays a path (the transitions that the explorer's user has chosen) in its model, to get the states that the page shows. */
 
 import { getOrCreate } from '../../language/collections.ts';
 import { ModelError, UsageError } from '../../language/errors.ts';
@@ -10,18 +10,18 @@ import { initialExecutions } from '../../search/trace/execution.ts';
 import { StateNode } from './position.ts';
 import type { ExplorerPath } from './walk.ts';
 
-/** A walk, replayed in its model. */
+/** A path, replayed in its model. */
 export interface ReplayedPath {
   readonly spec: Spec;
   /** The initial states. */
   readonly starts: readonly StateNode[];
-  /** The positions (states, with their executions) of the walk, one more than it has steps. */
+  /** The nodes (states, with their executions) of the path, one more than it has steps. */
   readonly nodes: readonly StateNode[];
-  /** Why the replay ended before the walk did, if it did. */
+  /** Why the replay ended before the path did, if it did. */
   readonly problem: string | undefined;
 }
 
-/** Replays walks through the models of some specs. Caches positions from one walk to the next. */
+/** Replays paths through the models of some specs. Caches nodes from one path to the next. */
 export class PathReplayer {
   readonly #specs: readonly Spec[];
   readonly #starts = new Map<string, readonly StateNode[]>();
@@ -31,26 +31,26 @@ export class PathReplayer {
   }
 
   /** Returns an error message if the model cannot be built, or has no initial state. */
-  replay(walk: ExplorerPath): ReplayedPath | string {
+  replay(path: ExplorerPath): ReplayedPath | string {
     try {
-      const spec = this.#specs.find(({ name }) => name === walk.spec);
+      const spec = this.#specs.find(({ name }) => name === path.spec);
       const names = this.#specs.map(({ name }) => name);
-      if (spec === undefined) return unknownName('spec here', walk.spec, names);
-      const starts = this.#startsOf(spec, walk);
-      const start = starts[walk.start] ?? starts[0];
+      if (spec === undefined) return unknownName('spec here', path.spec, names);
+      const starts = this.#startsOf(spec, path);
+      const start = starts[path.start] ?? starts[0];
       return start === undefined
         ? `${spec.name} has no initial state.`
-        : { spec, starts, ...applyChoices(start, walk.choices) };
+        : { spec, starts, ...applyChoices(start, path.choices) };
     } catch (error) {
       if (error instanceof ModelError || error instanceof UsageError) return error.message;
       throw error;
     }
   }
 
-  #startsOf(spec: Spec, walk: ExplorerPath): readonly StateNode[] {
-    const key = JSON.stringify(selectionOf(walk));
+  #startsOf(spec: Spec, path: ExplorerPath): readonly StateNode[] {
+    const key = JSON.stringify(selectionOf(path));
     return getOrCreate(this.#starts, key, () => {
-      const configuration = configure(spec, walk);
+      const configuration = configure(spec, path);
       return initialExecutions(configuration).map(
         (execution) => new StateNode(configuration, execution),
       );
@@ -61,16 +61,16 @@ export class PathReplayer {
 function applyChoices(
   start: StateNode,
   choices: readonly number[],
-): Pick<ReplayedPath, 'path' | 'problem'> {
-  const path = [start];
+): Pick<ReplayedPath, 'nodes' | 'problem'> {
+  const nodes = [start];
   for (const choice of choices) {
-    const next = path.at(-1)?.after(choice);
+    const next = nodes.at(-1)?.after(choice);
     if (next === undefined)
       return {
-        nodes: path,
-        problem: `Step ${path.length} of this link is not possible. The model may have changed since the link was made.`,
+        nodes,
+        problem: `Step ${nodes.length} of this link is not possible. The model may have changed since the link was made.`,
       };
-    path.push(next);
+    nodes.push(next);
   }
-  return { nodes: path, problem: undefined };
+  return { nodes, problem: undefined };
 }

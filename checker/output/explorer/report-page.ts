@@ -34,14 +34,14 @@ export async function reportPage(
   if (first === undefined) return textPage(errors.map((error) => error.spec).join(', '), text);
   const { spec, report } = first;
   const { result } = report;
-  const walks = await runInMacrotask(() => checks.flatMap(walksOf));
-  const walkTo = (property: string | undefined) => walks.find(({ shows }) => shows === property);
+  const paths = await runInMacrotask(() => checks.flatMap(pathsOf));
+  const pathTo = (property: string | undefined) => paths.find(({ shows }) => shows === property);
   const unchecked = errors.length === 0 ? [] : [`${errors.length} not checked`];
   const initial = emptyPath({ ...result, scope: undefined });
   const specs = checks.map((check) => check.spec);
   return explorerPage(await bundle(modulesOf(specs)), {
-    start: walkTo(failureToShow(report)?.name) ?? walkTo(spec.normalRun) ?? initial,
-    found: walks,
+    start: pathTo(failureToShow(report)?.name) ?? pathTo(spec.normalRun) ?? initial,
+    found: paths,
     sources: await runInMacrotask(() => locateHandlers(specs, read)),
     report: {
       headline: [
@@ -60,8 +60,8 @@ export const modulesOf = (specs: readonly Spec[]): readonly string[] => [
   ...new Set(specs.flatMap(({ file }) => file ?? [])),
 ];
 
-/** All violations and witnesses of a check as walks, the explorer's encoding of a path. `shows` names a walk's property. */
-const walksOf = ({ spec, report }: CheckedSpec): readonly ExplorerPath[] =>
+/** All violations and witnesses of a check as paths, the explorer's encoding of a path. `shows` names a path's property. */
+const pathsOf = ({ spec, report }: CheckedSpec): readonly ExplorerPath[] =>
   report.result.properties.flatMap((property) => {
     const trace = report.traceOf(property);
     if (trace === undefined) return [];

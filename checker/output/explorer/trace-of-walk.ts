@@ -1,4 +1,4 @@
-/** Converts a walk (the transitions that the explorer's user has chosen) to a trace, which can be drawn or saved like a counterexample. */
+/** Converts a path (the transitions that the explorer's user has chosen) to a trace, which can be drawn or saved like a counterexample. */
 
 import {
   NO_PROPERTY,
@@ -12,7 +12,7 @@ import type { ReplayedPath } from './replayed-walk.ts';
 import type { ExplorerPath } from './walk.ts';
 
 /**
- * The trace of the execution that leads to a position (an explorer state). If it violates a property or reaches a witness, the trace names
+ * The trace of the execution that leads to a node (an explorer state). If it violates a property or reaches a witness, the trace names
  * it, preferring the one in `shows`.
  */
 export function traceOfPath(
@@ -27,14 +27,11 @@ export function traceOfPath(
   );
 }
 
-/** The trace up to the walk's current step (`taken`), for a file. It names a property only if it violates or witnesses one. */
-export function traceToSave(
-  { spec: { file }, nodes: path }: ReplayedPath,
-  walk: ExplorerPath,
-): Trace {
-  const position = path[walk.taken] ?? path.at(-1)!;
-  const trace = traceOfPath(position, position === path.at(-1) ? walk : {});
-  const { configuration, execution } = position;
+/** The trace up to the path's current step (`taken`), for a file. It names a property only if it violates or witnesses one. */
+export function traceToSave({ spec: { file }, nodes }: ReplayedPath, path: ExplorerPath): Trace {
+  const node = nodes[path.taken] ?? nodes.at(-1)!;
+  const trace = traceOfPath(node, node === nodes.at(-1) ? path : {});
+  const { configuration, execution } = node;
   return {
     ...(trace.property.reason === ''
       ? traceOfExecution(configuration, execution, NO_PROPERTY)

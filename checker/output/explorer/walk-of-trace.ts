@@ -13,7 +13,7 @@ import type { Trace, TraceStep } from '../../search/trace/trace.ts';
 import type { ExplorerPath } from './walk.ts';
 
 /**
- * Converts a saved trace to a walk, the list of transition indices by which the explorer opens it, with its current step (`taken`) and its
+ * Converts a saved trace to a path, the list of transition indices by which the explorer opens it, with its current step (`taken`) and its
  * property (`shows`). Returns undefined if the model cannot take its steps.
  */
 export function pathOfTrace(configuration: Configuration, trace: Trace): ExplorerPath | undefined {

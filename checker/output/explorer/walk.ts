@@ -1,5 +1,5 @@
 /**
- * Defines a walk, the path that the explorer's user has taken through the state space, and encodes it in the page's URL so that it can be
+ * Defines a path, the path that the explorer's user has taken through the state space, and encodes it in the page's URL so that it can be
  * shared.
  */
 
@@ -13,13 +13,13 @@ export interface ExplorerPath extends Selection {
   readonly choices: readonly number[];
   /** The number of steps taken. The remaining ones were undone, and can be redone. */
   readonly taken: number;
-  /** The property that the whole walk violates or is a witness of, if a search has found the walk. */
+  /** The property that the whole path violates or is a witness of, if a search has found the path. */
   readonly shows?: string | undefined;
   /** The number of steps before the cycle, if the execution is infinite. */
   readonly loop?: number | undefined;
 }
 
-/** A walk without steps. */
+/** A path without steps. */
 export const emptyPath = (selection: Selection): ExplorerPath => ({
   ...selectionOf(selection),
   start: 0,
@@ -27,18 +27,18 @@ export const emptyPath = (selection: Selection): ExplorerPath => ({
   taken: 0,
 });
 
-/** Moves backward or forward along a walk, so that `taken` steps are taken. */
-export const stepTo = (walk: ExplorerPath, taken: number): ExplorerPath => ({
-  ...walk,
-  taken: Math.max(0, Math.min(taken, walk.choices.length)),
+/** Moves backward or forward along a path, so that `taken` steps are taken. */
+export const stepTo = (path: ExplorerPath, taken: number): ExplorerPath => ({
+  ...path,
+  taken: Math.max(0, Math.min(taken, path.choices.length)),
 });
 
 /** Takes one more step. Drops the undone steps, unless the choice is the same as before. */
-export function withChoice(walk: ExplorerPath, choice: number): ExplorerPath {
-  const { choices, taken } = walk;
-  if (choices[taken] === choice) return stepTo(walk, taken + 1);
+export function withChoice(path: ExplorerPath, choice: number): ExplorerPath {
+  const { choices, taken } = path;
+  if (choices[taken] === choice) return stepTo(path, taken + 1);
   return {
-    ...walk,
+    ...path,
     choices: [...choices.slice(0, taken), choice],
     taken: taken + 1,
     shows: undefined,
@@ -49,9 +49,9 @@ export function withChoice(walk: ExplorerPath, choice: number): ExplorerPath {
 /** Settings are written `name:value`. */
 const SETTING = /^([^:]+):(.*)$/s;
 
-/** Encodes a walk as a URL fragment: `spec=raft&variant=vote-not-durable&walk=0.3.11`. */
-export function pathToText(walk: ExplorerPath): string {
-  const { spec, variant, scope, set = {}, start, choices, taken, shows, loop } = walk;
+/** Encodes a path as a URL fragment: `spec=raft&variant=vote-not-durable&walk=0.3.11`. */
+export function pathToText(path: ExplorerPath): string {
+  const { spec, variant, scope, set = {}, start, choices, taken, shows, loop } = path;
   const fields: readonly (readonly [string, string | number | undefined])[] = [
     ['spec', spec],
     ['variant', variant],
@@ -69,7 +69,7 @@ export function pathToText(walk: ExplorerPath): string {
   return new URLSearchParams(entries).toString();
 }
 
-/** Parses a URL fragment. Missing or malformed parts get the values of an empty walk. */
+/** Parses a URL fragment. Missing or malformed parts get the values of an empty path. */
 export function pathFromText(text: string): ExplorerPath {
   const query = new URLSearchParams(text);
   const parameter = (name: string) => query.get(name) ?? undefined;

@@ -1,6 +1,6 @@
 /**
  * Draws the message arrows of a sequence diagram (a chart), with their labels and the marks of lost and duplicated messages. An arrow's
- * `into` is the kind of its end, where `'next round'` is the next iteration of a cycle; a row's `port` is the height at which its arrow
+ * `into` is the kind of its end, where `'next iteration'` is the next iteration of a cycle; a row's `port` is the height at which its arrow
  * arrives.
  */
 
@@ -28,11 +28,9 @@ export function drawArrows(
   colourOf: (kind: string) => string,
 ): { readonly lines: readonly Polyline[]; readonly boxes: readonly Box[] } {
   const { rows } = layout;
-  const arrivals = rows.flatMap(({ incoming: arrival }) =>
-    arrival === undefined ? [] : [arrival],
-  );
-  const nextIteration = rows.flatMap(({ departures }) =>
-    departures.flatMap(({ arrow }) => (arrow.into === 'next round' ? [arrow] : [])),
+  const allIncoming = rows.flatMap(({ incoming }) => (incoming === undefined ? [] : [incoming]));
+  const nextIteration = rows.flatMap(({ outgoing }) =>
+    outgoing.flatMap(({ arrow }) => (arrow.endsAt === 'next iteration' ? [arrow] : [])),
   );
   const lineOf = (arrow: Arrow, points: readonly Point[], to: number | string): Polyline => ({
     name: `message_${arrow.fromStep}_${to}`,
@@ -40,29 +38,29 @@ export function drawArrows(
     colour: colourOf(arrow.lifetime.message.kind),
     style: arrow.lifetime.isCopy ? 'dashed' : 'solid',
     thickness: 1.3,
-    arrow: arrow.into === 'box' || arrow.into === 'next round',
+    arrow: arrow.endsAt === 'box' || arrow.endsAt === 'next iteration',
   });
   return {
     lines: [
-      ...arrivals.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, layout), arrow.toStep)),
+      ...allIncoming.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, layout), arrow.toStep)),
       ...nextIteration.map((arrow, index) => {
         const fraction = (index + 1) / (nextIteration.length + 1);
         return lineOf(arrow, routeToCycleEnd(arrow, layout, fraction), `on_${index + 1}`);
       }),
     ],
-    boxes: arrivals.flatMap((arrival) => drawLabels(arrival, layout)),
+    boxes: allIncoming.flatMap((incoming) => drawLabels(incoming, layout)),
   };
 }
 
 /** The route of an arrow: horizontally to the gutter before the receiver's lane, diagonally through it, and horizontally into the lane. */
 function routeArrow(arrow: Arrow, layout: ChartLayout): readonly Point[] {
-  const { fromStep, toStep, fromMarker: fromMark, into } = arrow;
+  const { fromStep, toStep, fromMarker, endsAt } = arrow;
   const tip = endOf(arrow, layout);
   const end =
-    into === 'box'
+    endsAt === 'box'
       ? [{ x: slantOf(arrow, layout).to, y: tip.y }, tip]
       : [markerAt(arrow, toStep, layout)];
-  if (fromMark) {
+  if (fromMarker) {
     const marker = markerAt(arrow, fromStep, layout);
     return [{ x: marker.x, y: marker.y + HALF_MARKER }, ...end];
   }
@@ -92,7 +90,7 @@ function startOf(arrow: Arrow, { rows, lanes, tops }: ChartLayout): Point {
       y: tops[0]! - above + ((above - below) * (fromLane + 1)) / (lanes.length + 1),
     };
   }
-  const { offset } = row.departures.find((departure) => departure.arrow === arrow)!;
+  const { offset } = row.outgoing.find((candidate) => candidate.arrow === arrow)!;
   return { x: toLane < fromLane ? left : right, y: tops[fromStep - 1]! + offset };
 }
 
@@ -130,10 +128,10 @@ function markerAt(arrow: Arrow, step: number, layout: ChartLayout): Point {
 }
 
 /** The labels above and below the end of an arrow, and its mark if it has one. */
-function drawLabels(arrival: IncomingArrow, layout: ChartLayout): readonly Box[] {
-  const { arrow, text, width, side } = arrival;
+function drawLabels(incoming: IncomingArrow, layout: ChartLayout): readonly Box[] {
+  const { arrow, text, width, side } = incoming;
   const { x, y } = endOf(arrow, layout);
-  const space = isToSelf(arrow) && arrow.into !== 'box' ? SELF_ARROW_WIDTH : ARROW_HEAD;
+  const space = isToSelf(arrow) && arrow.endsAt !== 'box' ? SELF_ARROW_WIDTH : ARROW_HEAD;
   const left = (side === 'left' ? x - space - width : x + space) - PADDING;
   const boxes = (['above', 'below'] as const).map((name) => {
     const height = heightOf(text[name]);
@@ -141,12 +139,12 @@ function drawLabels(arrival: IncomingArrow, layout: ChartLayout): readonly Box[]
     const rect = { left, top, width: width + 2 * PADDING, height };
     return boxAt(`${name}_${arrow.toStep}`, rect, text[name]);
   });
-  return arrow.into === 'box' ? boxes : [...boxes, drawMarker(arrow, layout)];
+  return arrow.endsAt === 'box' ? boxes : [...boxes, drawMarker(arrow, layout)];
 }
 
 /** A cross for a loss, `×2` for a duplication. */
 function drawMarker(arrow: Arrow, layout: ChartLayout): Box {
-  const isLoss = arrow.into === 'loss';
+  const isLoss = arrow.endsAt === 'loss';
   return {
     name: `mark_${arrow.toStep}`,
     centre: markerAt(arrow, arrow.toStep, layout),

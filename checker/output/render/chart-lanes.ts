@@ -35,7 +35,7 @@ export function lanesToDraw(
   const { starts = [] } = trace;
   const [globalLane, all] = [globalLaneName(trace), lanesOf(trace)];
   if (all.length === 0) return [globalLane];
-  const visibleSteps = steps.filter(({ isNoOp: isIdle }) => !isIdle);
+  const visibleSteps = steps.filter(({ isNoOp }) => !isNoOp);
   const active = new Set(
     visibleSteps.flatMap(({ lane = globalLane, received }) => [lane, received?.from]),
   );

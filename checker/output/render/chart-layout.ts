@@ -84,9 +84,9 @@ function laneWidth(header: readonly Paragraph[], lane: number, rows: readonly Ch
 
 /** The width that message labels need on one side of a lane. */
 function labelWidthBeside(lane: number, side: Side, rows: readonly ChartRow[]): number {
-  const widths = rows.flatMap(({ lane: receiver, incoming: arrival }) => {
-    if (receiver !== lane || arrival?.side !== side) return [];
-    return [arrival.width + ARROW_HEAD + (isToSelf(arrival.arrow) ? SELF_ARROW_WIDTH : 8)];
+  const widths = rows.flatMap(({ lane: receiver, incoming }) => {
+    if (receiver !== lane || incoming?.side !== side) return [];
+    return [incoming.width + ARROW_HEAD + (isToSelf(incoming.arrow) ? SELF_ARROW_WIDTH : 8)];
   });
   return Math.max(8, ...widths);
 }

@@ -17,7 +17,7 @@ export interface ChartRow {
   /** The distance from the top to the arrow of the arrival. */
   readonly incomingY: number;
   /** The arrows that leave its box, with their distance from the top. */
-  readonly departures: readonly { readonly arrow: Arrow; readonly offset: number }[];
+  readonly outgoing: readonly { readonly arrow: Arrow; readonly offset: number }[];
   readonly height: number;
 }
 
@@ -65,29 +65,29 @@ export function buildRow(
 ): ChartRow {
   const { number } = step;
   const received = arrows.find(({ toStep }) => toStep === number);
-  const arrival = received && buildIncoming(received, step, widths.arrow, colourOf);
-  const port = Math.max(MIN_ARROW_Y, 4 + heightOf(arrival?.text.above ?? []));
-  const departures = placeOutgoing(
-    arrows.filter(({ fromStep, fromMarker: fromMark }) => fromStep === number && !fromMark),
-    port,
-    arrival,
+  const incoming = received && buildIncoming(received, step, widths.arrow, colourOf);
+  const incomingY = Math.max(MIN_ARROW_Y, 4 + heightOf(incoming?.text.above ?? []));
+  const outgoing = placeOutgoing(
+    arrows.filter(({ fromStep, fromMarker }) => fromStep === number && !fromMarker),
+    incomingY,
+    incoming,
   );
   const cells = buildCells(step, lane, lanes, widths.box);
   const height = Math.max(
     0,
     ...cells.map(({ text }) => outerHeight(text)),
-    arrival === undefined ? 0 : belowIncoming(port, arrival),
-    ...departures.map(({ offset }) => offset + ARROW_SPACING),
+    incoming === undefined ? 0 : belowIncoming(incomingY, incoming),
+    ...outgoing.map(({ offset }) => offset + ARROW_SPACING),
   );
-  return { step, lane, cells, incoming: arrival, incomingY: port, departures, height };
+  return { step, lane, cells, incoming, incomingY, outgoing, height };
 }
 
 function buildCells(step: DisplayStep, lane: number, last: number, width: number): readonly Cell[] {
-  const { transition, isNoOp: isIdle, shared, reads, abstract } = step;
+  const { transition, isNoOp, shared, reads, abstract } = step;
   const isMarker = transition.kind === 'loss' || transition.kind === 'duplication';
   const changes = (lines: readonly string[]) => lines.map((line) => paragraph(line, CHANGE, width));
   const cells: Cell[] = [];
-  if (!isMarker && !isIdle)
+  if (!isMarker && !isNoOp)
     cells.push({ name: 'step', lane, text: stepText(step, width), style: stepStyle(transition) });
   if (shared.length > 0)
     cells.push({ name: 'shared', lane: 0, text: changes(shared), style: SHARED });
@@ -111,18 +111,18 @@ function buildIncoming(
 }
 
 /** The distance from the top of the row to the end of an arrival's text. */
-const belowIncoming = (port: number, { text }: IncomingArrow): number =>
-  port + heightOf(text.below) + INSET;
+const belowIncoming = (incomingY: number, { text }: IncomingArrow): number =>
+  incomingY + heightOf(text.below) + INSET;
 
 /** Arrows to far lanes leave above those to near ones, and all leave below an arrival on their side. */
 function placeOutgoing(
   arrows: readonly Arrow[],
-  port: number,
-  arrival: IncomingArrow | undefined,
-): ChartRow['departures'] {
+  incomingY: number,
+  incoming: IncomingArrow | undefined,
+): ChartRow['outgoing'] {
   const distance = ({ fromLane, toLane }: Arrow) => Math.abs(toLane - fromLane);
   return (['left', 'right'] as const).flatMap((side) => {
-    const first = arrival?.side === side ? belowIncoming(port, arrival) + 2 : MIN_ARROW_Y;
+    const first = incoming?.side === side ? belowIncoming(incomingY, incoming) + 2 : MIN_ARROW_Y;
     return arrows
       .filter((arrow) => sideOut(arrow) === side)
       .toSorted((a, b) => distance(b) - distance(a) || b.toStep - a.toStep)

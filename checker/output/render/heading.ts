@@ -81,9 +81,9 @@ export const describeVariant = (trace: Trace): readonly string[] => [
 
 /** The text about omitted steps, which have no effect; undefined if all steps are shown. */
 export function omittedText(steps: readonly DisplayStep[]): string | undefined {
-  const idle = steps.filter(({ isNoOp: isIdle }) => isIdle).map(({ number }) => String(number));
-  if (idle.length === 0) return undefined;
-  return idle.length === 1
-    ? `Step ${idle[0]} has no effect and is omitted.`
-    : `Steps ${joinNames(idle)} have no effect and are omitted.`;
+  const noOps = steps.filter(({ isNoOp }) => isNoOp).map(({ number }) => String(number));
+  if (noOps.length === 0) return undefined;
+  return noOps.length === 1
+    ? `Step ${noOps[0]} has no effect and is omitted.`
+    : `Steps ${joinNames(noOps)} have no effect and are omitted.`;
 }

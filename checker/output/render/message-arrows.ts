@@ -16,9 +16,9 @@ export interface Arrow {
   readonly fromMarker: boolean;
   /**
    * Where it ends: at its receiver's box, at the symbol (mark) of a loss or a duplication, or at the end of a cycle if it arrives in the
-   * next iteration (`'next round'`).
+   * next iteration (`'next iteration'`).
    */
-  readonly into: 'box' | 'loss' | 'duplication' | 'next round';
+  readonly endsAt: 'box' | 'loss' | 'duplication' | 'next iteration';
 }
 
 /** The side of a lane. */
@@ -32,13 +32,13 @@ export const collectArrows = (
   steps: readonly DisplayStep[],
   processes: readonly string[],
 ): readonly Arrow[] => {
-  const arrowTo = (toStep: number, lifetime: MessageLifetime, endsAt: Arrow['into']): Arrow => {
+  const arrowTo = (toStep: number, lifetime: MessageLifetime, endsAt: Arrow['endsAt']): Arrow => {
     const { from, to, start, duplicatedAt, isCopy } = lifetime;
     const lastDuplication = duplicatedAt.findLast((step) => step < toStep);
     return {
       lifetime,
       toStep,
-      into: endsAt,
+      endsAt,
       fromStep: lastDuplication ?? start,
       fromLane: processes.indexOf(from),
       toLane: processes.indexOf(to),
@@ -51,7 +51,7 @@ export const collectArrows = (
       : [arrowTo(number, received, kind === 'loss' || kind === 'duplication' ? kind : 'box')]),
     ...sends
       .filter(({ arrivesNextIteration }) => arrivesNextIteration)
-      .map((send) => arrowTo(steps.length + 1, send, 'next round')),
+      .map((send) => arrowTo(steps.length + 1, send, 'next iteration')),
   ]);
 };
 

@@ -44,7 +44,7 @@ export interface ArrowText {
 }
 
 export function arrowText(
-  { lifetime, into: end, toStep }: Arrow,
+  { lifetime, endsAt: end, toStep }: Arrow,
   { sends }: DisplayStep,
   colour: string,
   width: number,
@@ -56,7 +56,7 @@ export function arrowText(
     box: '',
     loss: `${toStep}. lost`,
     duplication: `${toStep}. duplicated`,
-    'next round': '', // It arrives in the next iteration of a cycle.
+    'next iteration': '', // It arrives in the next iteration of a cycle.
   }[end];
   return {
     above: [...paragraphs(caption, TITLE, width), paragraph(name, messageName(colour), width)],

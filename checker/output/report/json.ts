@@ -12,7 +12,7 @@ import { type CheckReport, continuationOf, shorteningOf } from './outcome.ts';
  * fields; `levels`: new states per depth; `by`: the process that reached a witness; `untested`: why a pass is vacuous.
  */
 export function jsonReport(report: CheckReport): object {
-  const { result, violates, originalFails: failsAnyway, seed } = report;
+  const { result, violates, originalFails, seed } = report;
   return {
     spec: result.spec,
     variant: result.variant ?? null,
@@ -32,7 +32,7 @@ export function jsonReport(report: CheckReport): object {
     workers: result.workers,
     outcome: result.outcome,
     violates: violates ?? null,
-    ...(failsAnyway && { failsAnyway }),
+    ...(originalFails && { failsAnyway: true }),
     complete: result.complete,
     stopped: result.stopped ?? null,
     states: result.states,

@@ -35,20 +35,20 @@ export type MutationResult =
 /** One mutation and its result. */
 export interface MutationRow {
   readonly mutant: Mutant;
-  readonly effect: MutationResult;
+  readonly result: MutationResult;
   /** The spec's explanation of why this mutant survives. */
   readonly reason: string | undefined;
 }
 
 /** Whether the mutant survives without an explanation. A mutation of a single caller that changes no result there does not count. */
-export const isUnexplained = ({ mutant, effect, reason }: MutationRow): boolean =>
+export const isUnexplained = ({ mutant, result, reason }: MutationRow): boolean =>
   reason === undefined &&
-  (['nothing breaks', 'too large'].includes(effect.kind) ||
-    (effect.kind === 'equivalent' && mutant.within === undefined));
+  (['nothing breaks', 'too large'].includes(result.kind) ||
+    (result.kind === 'equivalent' && mutant.within === undefined));
 
 /** Whether a longer search might still kill the mutant, and the spec does not expect it to survive. */
-export const isUndecided = ({ effect, reason }: MutationRow): boolean =>
-  effect.kind === 'not run' || (effect.kind === 'timed out' && reason === undefined);
+export const isUndecided = ({ result, reason }: MutationRow): boolean =>
+  result.kind === 'not run' || (result.kind === 'timed out' && reason === undefined);
 
 /** The heading of a spec's table. */
 export const mutationHeading = (
@@ -66,12 +66,12 @@ const UNTESTED: readonly MutationResult['kind'][] = ['rejected', 'equivalent'];
 
 /** One line of the table. @param all all mutations of the table, which determine the column widths */
 export function mutationLine(row: MutationRow, all: readonly Mutant[], ansi: Colours): string {
-  const { mutant, effect, reason } = row;
-  const prefixes = table(all.map((mutation) => [mutationName(mutation), mutation.by]));
+  const { mutant, result, reason } = row;
+  const prefixes = table(all.map((mutation) => [mutationName(mutation), mutation.description]));
   const text =
-    reason === undefined || effect.kind === 'breaks'
-      ? resultText(effect)
-      : `${resultText(effect)}: ${reason}`;
+    reason === undefined || result.kind === 'breaks'
+      ? resultText(result)
+      : `${resultText(result)}: ${reason}`;
   const [first = '', ...others] = wrapAfter(`  ${prefixes[all.indexOf(mutant)]}  `, text);
   return [`${markOf(row, ansi)}${first.slice(1)}`, ...others, ''].join('\n');
 }
@@ -79,26 +79,26 @@ export function mutationLine(row: MutationRow, all: readonly Mutant[], ansi: Col
 function markOf(row: MutationRow, ansi: Colours): string {
   if (isUnexplained(row)) return ansi.red('✗');
   if (isUndecided(row)) return ansi.yellow('?');
-  return UNTESTED.includes(row.effect.kind) ? '-' : ansi.green('✓');
+  return UNTESTED.includes(row.result.kind) ? '-' : ansi.green('✓');
 }
 
-function resultText(effect: MutationResult): string {
-  switch (effect.kind) {
+function resultText(result: MutationResult): string {
+  switch (result.kind) {
     case 'breaks':
-      return effect.property.status === 'unreachable'
-        ? `"${effect.property.name}" is unreachable`
-        : `${violationText(effect.property)}${effect.scope === undefined ? '' : `, ${effect.scope}`}`;
+      return result.property.status === 'unreachable'
+        ? `"${result.property.name}" is unreachable`
+        : `${violationText(result.property)}${result.scope === undefined ? '' : `, ${result.scope}`}`;
     case 'too large':
-      return `nothing breaks in ${count(effect.states)} states (search incomplete)`;
+      return `nothing breaks in ${count(result.states)} states (search incomplete)`;
     case 'timed out':
-      return `undecided within --max-seconds: nothing breaks in ${count(effect.states)} states`;
+      return `undecided within --max-seconds: nothing breaks in ${count(result.states)} states`;
     case 'rejected':
-      return `not tested, because Holds rejects the mutant: ${effect.reason.split('\n', 1)[0]}`;
+      return `not tested, because Holds rejects the mutant: ${result.reason.split('\n', 1)[0]}`;
     case 'equivalent':
       return 'not tested: the rule always returns this value anyway';
     case 'nothing breaks':
     case 'not run':
-      return effect.kind;
+      return result.kind;
   }
 }
 
@@ -121,7 +121,7 @@ export const largerScopeHeading = (ansi: Colours): string =>
 /** The result of searching a surviving mutant with larger settings. With `failsAnyway`, the original model fails with them too. */
 export function largerScopeLine(
   spec: Spec,
-  { subject, within, by }: Mutant,
+  { subject, within, description: by }: Mutant,
   { exhaustive, violated, originalFails: failsAnyway }: WideningResult,
   ansi: Colours,
 ): string {
@@ -145,7 +145,7 @@ export function mutationSummary(rows: readonly MutationRow[], ansi: Colours): st
   const [unexplained, undecided] = [isUnexplained, isUndecided].map(
     (predicate) => rows.filter(predicate).length,
   );
-  const killCount = rows.filter(({ effect }) => effect.kind === 'breaks').length;
+  const killCount = rows.filter(({ result }) => result.kind === 'breaks').length;
   const line = [
     `${count(killCount)} of ${pluralise(rows.length, 'mutation')} break a property`,
     ...(unexplained

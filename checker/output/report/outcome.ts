@@ -93,7 +93,7 @@ type Expectation =
   /** The variant violates the property that it must violate. */
   | 'as expected'
   /** The variant violates the property that it must violate, but so does the model without the change. */
-  | 'fails anyway'
+  | 'original fails'
   /** No variant is chosen, but a property is violated. */
   | 'violated'
   /** The variant violates only other properties. */
@@ -117,7 +117,7 @@ export function expectationOf(report: CheckReport): Expectation {
     return missingWitnesses(report).length === 0 ? 'passed' : 'not reached';
   }
   if (failures.some(({ name }) => name === violates))
-    return report.originalFails ? 'fails anyway' : 'as expected';
+    return report.originalFails ? 'original fails' : 'as expected';
   return result.outcome === 'violated' ? 'another violated' : 'not violated';
 }
 

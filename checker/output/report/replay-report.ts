@@ -14,10 +14,10 @@ function verdictLines(result: ReplayResult, ansi: Colours): readonly string[] {
     ];
   if (result.verdict === 'confirmed')
     return [`${ansi.bold(ansi.green('confirmed'))}  The current model produces the same trace.`];
-  const { at, differences } = result;
-  const location = typeof at === 'number' ? `in step ${at}` : `in the ${at}`;
+  const { location, differences } = result;
+  const phrase = typeof location === 'number' ? `in step ${location}` : `in the ${location}`;
   return [
-    `${ansi.bold(ansi.red('differs'))}  ${location}`,
+    `${ansi.bold(ansi.red('differs'))}  ${phrase}`,
     ...differences.flatMap((line) => wrapAfter('  ', line)),
   ];
 }

@@ -137,7 +137,7 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
       : []),
     ...(failureToShow(report)?.unconfirmed ? ['not confirmed'] : []),
     ...(expectation === 'as expected' ? ['as expected'] : isUnexpected ? ['NOT as expected'] : []),
-    ...(expectation === 'fails anyway' ? ['the original model violates it too'] : []),
+    ...(expectation === 'original fails' ? ['the original model violates it too'] : []),
   ];
 }
 
@@ -333,9 +333,9 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   ];
 }
 
-/** A remark on the counterexample of a variant whose change plays no part in it (`isUnchanged`). */
-const unusedChangeRemark = ({ isChangeUnused: isUnchanged }: CheckReport): readonly string[] =>
-  isUnchanged
+/** A remark on the counterexample of a variant whose change plays no part in it . */
+const unusedChangeRemark = ({ isChangeUnused }: CheckReport): readonly string[] =>
+  isChangeUnused
     ? [
         'In every step of this trace, the replaced rules returned the same values as the original ones.',
       ]
@@ -348,7 +348,7 @@ function unexpectedResult(report: CheckReport): readonly string[] {
       return [`${expected}, but only other violations were found.`];
     case 'not violated':
       return [`${expected}, but within these bounds it does not.`];
-    case 'fails anyway': // Even without the variant's change.
+    case 'original fails':
       return [
         `The original model also violates "${report.violates}", so the variant does not show that its change matters.`,
       ];
@@ -388,13 +388,13 @@ function outOfMemoryText(
  * Why a search ended early, and which option extends it. `isUnchecked` means that it ended during the checks that follow the exploration.
  */
 function explainStop(report: CheckReport): string {
-  const { result, limits, seed, hasTimeBudget: isBudgeted, declaredLimit } = report;
+  const { result, limits, seed, hasTimeBudget, declaredLimit } = report;
   if (declaredLimit !== undefined && exceedsDeclaredLimit(report))
     return declaredLimitText(declaredLimit, unitOf(result));
   if (result.lacking !== undefined) return outOfMemoryText(result, result.lacking);
   if (result.isUnchecked)
     return `Every state was explored, but ${result.stopped === 'time' ? 'the time limit (--max-seconds)' : 'the interruption'} cut off the checks that follow a search, such as those for purity.`;
-  if (isBudgeted && result.stopped === 'time')
+  if (hasTimeBudget && result.stopped === 'time')
     return 'The search was stopped because it was not going to finish within the time budget (--for).';
   const reasons: Record<Stop, string> = {
     states: `The search stopped at the limit of ${pluralise(limits.states ?? result.states, unitOf(result))} (--max-states).`,

@@ -87,7 +87,7 @@ function replayPrefix(configuration: Configuration, trace: Trace): SearchPath {
   if (isLegacyAsyncTrace(trace, configuration)) return replayLegacyPrefix(configuration, trace);
   const ignored = configuration.model.kind === 'protocol' ? FAULT_FIELDS : [];
   const executions = executionsOfTrace(trace, configuration, ignored);
-  if ('verdict' in executions) throw differenceError(executions);
+  if ('verdict' in executions) throw mismatchError(executions);
   return pathWithLoop(executions[0]!, trace.loop);
 }
 
@@ -103,7 +103,7 @@ function replayLegacyPrefix(configuration: Configuration, trace: Trace): SearchP
     if (matched === trace.steps.length) return pathWithLoop(execution, loop);
     longest = Math.max(longest, matched);
   }
-  throw differenceError(visibleMismatch(trace, longest));
+  throw mismatchError(visibleMismatch(trace, longest));
 }
 
 const pathWithLoop = (execution: ModelExecution, loop: number | undefined): SearchPath => ({
@@ -111,8 +111,8 @@ const pathWithLoop = (execution: ModelExecution, loop: number | undefined): Sear
   ...(loop !== undefined && { loop }),
 });
 
-function differenceError({ at, differences: [first] }: ReplayMismatch): UsageError {
-  const where = typeof at === 'number' ? `Step ${at}` : 'Its initial state';
+function mismatchError({ location, differences: [first] }: ReplayMismatch): UsageError {
+  const where = typeof location === 'number' ? `Step ${location}` : 'Its initial state';
   return new UsageError(
     `${where} does not fit the model${first === undefined ? '' : `: ${first}`}. Use the settings of the trace, or save a new trace if the model has changed.`,
   );

@@ -337,11 +337,11 @@ function overrideJsons(all: NonNullable<Successor['overriddenCalls']>): readonly
 
 function replayError(
   { spec }: Configuration,
-  { number, alternatives: choices, obstacle }: DeadEnd,
+  { number, alternatives, obstacle }: DeadEnd,
   found: SearchPath['steps'][number] | undefined,
 ): ModelError {
   const step = found === undefined ? '' : ` (${descriptionOf(found.transition)})`;
-  const [choice] = choices;
+  const [choice] = alternatives;
   const explanation =
     choice === undefined || found === undefined
       ? `it is not possible, because ${obstacle}.`

@@ -146,7 +146,7 @@ export function stepsByImportance(
 ): readonly DisplayStep[] {
   const readChanges = histories.filter(({ isRead }) => isRead).map(({ changes }) => changes);
   const faultySteps = steps
-    .filter(({ wrongResults: overruled }) => overruled.length > 0)
+    .filter(({ wrongResults }) => wrongResults.length > 0)
     .map(({ number }) => number);
   const decisive = new Set([
     faultySteps.at(-1),
@@ -171,6 +171,6 @@ export function stepsByImportance(
       ranks[sender] = Math.min(ranks[sender]!, Math.max(rank, 1) + 1);
   }
   return steps
-    .filter(({ isNoOp: isIdle }) => !isIdle)
+    .filter(({ isNoOp }) => !isNoOp)
     .sort((a, b) => ranks[a.number - 1]! - ranks[b.number - 1]! || b.number - a.number);
 }

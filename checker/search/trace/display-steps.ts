@@ -61,8 +61,8 @@ export const effectsOf = ({
   changes,
   shared,
   historyChanges,
-  wrongResults: overruled,
-}: DisplayStep): readonly string[] => [...changes, ...shared, ...historyChanges, ...overruled];
+  wrongResults,
+}: DisplayStep): readonly string[] => [...changes, ...shared, ...historyChanges, ...wrongResults];
 
 /** The lanes of a trace: its processes, or the members of a state-machine model that act. */
 export const lanesOf = (trace: Trace): readonly string[] =>
@@ -107,7 +107,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
         trace.calls === undefined && transition.kind !== 'action' && effects.changes.length === 0
           ? describeHistoryChanges(before, changed)
           : [],
-      overruled: overruled.map((decision) => describeOverride(decision, transition)),
+      wrongResults: overruled.map((decision) => describeOverride(decision, transition)),
       sends,
       received,
       abstract: abstractSteps[index],
@@ -116,7 +116,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const noOps = noOpSteps(displaySteps, trace);
   return displaySteps.map((displayStep) => ({
     ...displayStep,
-    isIdle: noOps.has(displayStep.number),
+    isNoOp: noOps.has(displayStep.number),
   }));
 }
 
@@ -132,7 +132,7 @@ const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
 
 /** The numbers of the steps that have no effect. In a cycle, and at the end, every step counts. */
 function noOpSteps(
-  displaySteps: readonly Omit<DisplayStep, 'isIdle'>[],
+  displaySteps: readonly Omit<DisplayStep, 'isNoOp'>[],
   { loop, calls }: Trace,
 ): ReadonlySet<number> {
   const noOps = new Set<number>();
@@ -143,12 +143,12 @@ function noOpSteps(
     transition,
     changes,
     historyChanges,
-    wrongResults: overruled,
+    wrongResults,
     sends,
     abstract,
   } of displaySteps.slice(0, -1).toReversed()) {
     const changesNothing =
-      [...changes, ...historyChanges, ...overruled].length === 0 && !callSteps.has(number);
+      [...changes, ...historyChanges, ...wrongResults].length === 0 && !callSteps.has(number);
     const sendsNothingEffective = sends.every(
       ({ end }) => end === undefined || noOps.has(end.step),
     );
@@ -164,11 +164,11 @@ export const isIgnored = ({
   transition,
   changes,
   historyChanges,
-  wrongResults: overruled,
+  wrongResults,
   sends,
 }: DisplayStep): boolean =>
   transition.kind === 'deliver' &&
-  [changes, historyChanges, overruled, sends].every(({ length }) => length === 0);
+  [changes, historyChanges, wrongResults, sends].every(({ length }) => length === 0);
 
 /** Describes each kind of message that a step sends and that never arrives: `ack → coordinator: still in flight`. */
 export function describeUndelivered({ sends }: DisplayStep): readonly string[] {

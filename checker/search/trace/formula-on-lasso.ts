@@ -1,7 +1,6 @@
 /**
  * Evaluates a temporal formula directly on a lasso. This confirms a counterexample independently of the automaton that found it, and
- * explains which part of the formula fails. In a formula, `is` is the operator, `of` its operands, `now` a state predicate, and `wanted`
- * the truth value that a predicate must have.
+ * explains which part of the formula fails.
  */
 
 import { getOrCreate } from '../../language/collections.ts';
@@ -31,7 +30,9 @@ export function explainFormulaViolation(formula: Formula, lasso: LassoView): str
   return evaluator.isTrue(formula, 0) ? undefined : evaluator.explainFailure(formula, 0);
 }
 
-type Temporal = Formula & { readonly is: 'every step' | 'some step' | 'always' | 'eventually' };
+type Temporal = Formula & {
+  readonly operator: 'every step' | 'some step' | 'always' | 'eventually';
+};
 
 type NamedPredicate = ReturnType<typeof predicatesIn>[number];
 
@@ -58,8 +59,8 @@ class FormulaEvaluator {
   }
 
   #evaluate(subformula: Formula, position: number): boolean {
-    switch (subformula.is) {
-      case 'now':
+    switch (subformula.operator) {
+      case 'atom':
         return this.#atomHolds(subformula, position);
       case 'every step':
       case 'always':
@@ -68,43 +69,45 @@ class FormulaEvaluator {
       case 'eventually':
         return this.#firstDecisive(subformula, position) !== undefined;
       case 'and':
-        return subformula.of.every((operand) => this.isTrue(operand, position));
+        return subformula.operands.every((operand) => this.isTrue(operand, position));
       case 'or':
-        return subformula.of.some((operand) => this.isTrue(operand, position));
+        return subformula.operands.some((operand) => this.isTrue(operand, position));
     }
   }
 
   /** Why a part is false from a state on. */
   explainFailure(subformula: Formula, position: number): string {
-    switch (subformula.is) {
-      case 'now':
+    switch (subformula.operator) {
+      case 'atom':
         return `${this.#format(negate(subformula))}${this.#detail(subformula, position)}`;
       case 'every step':
-        return `${this.#nameOf(subformula.predicate)} is ${!subformula.wanted} for step ${(this.#firstDecisive(subformula, position) ?? position) + 1}`;
+        return `${this.#nameOf(subformula.predicate)} is ${!subformula.expected} for step ${(this.#firstDecisive(subformula, position) ?? position) + 1}`;
       case 'some step':
-        return `${describeSince(position)}, there is no step for which ${this.#nameOf(subformula.predicate)} is ${subformula.wanted}`;
+        return `${describeSince(position)}, there is no step for which ${this.#nameOf(subformula.predicate)} is ${subformula.expected}`;
       case 'always':
         return this.explainFailure(
-          subformula.of,
+          subformula.operand,
           this.#firstDecisive(subformula, position) ?? position,
         );
       case 'eventually': {
         const positionInCycle = Math.max(position, this.#lasso.loop);
-        const summary = `${describeSince(position)}, it is never true that ${this.#format(subformula.of)}`;
-        return subformula.of.is === 'now'
-          ? `${summary}${this.#detail(subformula.of, positionInCycle)}`
-          : `${summary}: ${this.explainFailure(subformula.of, positionInCycle)}`;
+        const summary = `${describeSince(position)}, it is never true that ${this.#format(subformula.operand)}`;
+        return subformula.operand.operator === 'atom'
+          ? `${summary}${this.#detail(subformula.operand, positionInCycle)}`
+          : `${summary}: ${this.explainFailure(subformula.operand, positionInCycle)}`;
       }
       case 'and':
         return this.explainFailure(
-          subformula.of.find((operand) => !this.isTrue(operand, position)) ?? subformula,
+          subformula.operands.find((operand) => !this.isTrue(operand, position)) ?? subformula,
           position,
         );
       case 'or': {
-        const last = subformula.of.at(-1);
+        const last = subformula.operands.at(-1);
         if (last === undefined) return 'an empty disjunction is always false';
         // The premise of the implication is true, and its conclusion fails.
-        const others = subformula.of.slice(0, -1).map((operand) => this.#format(negate(operand)));
+        const others = subformula.operands
+          .slice(0, -1)
+          .map((operand) => this.#format(negate(operand)));
         const concession = others.length === 0 ? '' : `although ${others.join(' and ')}, `;
         return `${concession}${this.explainFailure(last, position)}`;
       }
@@ -112,7 +115,7 @@ class FormulaEvaluator {
   }
 
   /** Says when a predicate has the wrong value, with the author's reason (a `Because`) or else the state that it reads. */
-  #detail(subformula: Extract<Formula, { readonly is: 'now' }>, position: number): string {
+  #detail(subformula: Extract<Formula, { readonly operator: 'atom' }>, position: number): string {
     const found = this.#caseAt(subformula, position);
     const reason = found?.verdict instanceof Because ? found.verdict.reason : found?.detail;
     return ` (${describePosition(position)}: ${reason})`;
@@ -133,15 +136,15 @@ class FormulaEvaluator {
   }
 
   #decides(subformula: Temporal, position: number): boolean {
-    switch (subformula.is) {
+    switch (subformula.operator) {
       case 'every step':
         return this.#lasso.changes[position] === true && !this.#atomHolds(subformula, position);
       case 'some step':
         return this.#lasso.changes[position] === true && this.#atomHolds(subformula, position);
       case 'always':
-        return !this.isTrue(subformula.of, position);
+        return !this.isTrue(subformula.operand, position);
       case 'eventually':
-        return this.isTrue(subformula.of, position);
+        return this.isTrue(subformula.operand, position);
     }
   }
 
@@ -149,7 +152,7 @@ class FormulaEvaluator {
     subformula: Extract<Formula, { readonly predicate: unknown }>,
     position: number,
   ): boolean {
-    return (this.#caseAt(subformula, position)?.verdict === true) === subformula.wanted;
+    return (this.#caseAt(subformula, position)?.verdict === true) === subformula.expected;
   }
 
   /** Evaluates a predicate on a state, or on the step from it. */
@@ -160,7 +163,7 @@ class FormulaEvaluator {
       const current = states[position]!;
       const next = states[position + 1] ?? states[loop]!;
       const input =
-        predicate.over === 'state' ? { state: current } : { state: next, before: current };
+        predicate.type === 'state' ? { state: current } : { state: next, before: current };
       const [found] = casesOf(predicate, input);
       this.#cases.set(key, found);
     }

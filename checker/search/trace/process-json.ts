@@ -26,8 +26,8 @@ export function decodeProcess(json: Json = null): ProcessJson {
   const inner = (isObject(json) ? json[`#${status}`] : undefined) ?? json;
   if (!isObject(inner) || inner['#timed'] === undefined)
     return { status, local: inner, timers: {}, skew: 0, clock: null };
-  const { '#timed': local, timers = {}, ahead = 0, clock = null } = inner;
-  return { status, local, timers: isObject(timers) ? timers : {}, skew: ahead, clock };
+  const { '#timed': local, timers = {}, ahead: skew = 0, clock = null } = inner;
+  return { status, local, timers: isObject(timers) ? timers : {}, skew, clock };
 }
 
 /**

@@ -48,7 +48,7 @@ interface Confirmation {
 export interface ReplayMismatch {
   readonly verdict: 'differs';
   /** The part of the trace that differs: a step by its number, from 1, or `heading` for the metadata. */
-  readonly at: number | 'start' | 'property' | 'heading';
+  readonly location: number | 'start' | 'property' | 'heading';
   /** One line for each difference: `client-1.token is 3 in the trace, but the model gives 2`. */
   readonly differences: readonly string[];
 }
@@ -145,15 +145,15 @@ const without = (fields: readonly string[], state: StateJson): StateJson =>
 
 function stepMismatch(
   trace: Trace,
-  { number, alternatives: choices, obstacle }: DeadEnd,
+  { number, alternatives, obstacle }: DeadEnd,
   refinement: Refinement | undefined,
   comparedJson: (step: TraceStep) => Json,
 ): ReplayMismatch {
   const step = trace.steps[number - 1]!;
   const text = descriptionOf(step.transition);
-  if (choices.length === 0)
+  if (alternatives.length === 0)
     return mismatchAt(number, `${text}: this step is not possible, because ${obstacle}`);
-  const all = choices.map((execution) =>
+  const all = alternatives.map((execution) =>
     findMismatches(
       comparedJson(step),
       comparedJson(traceStep(execution, number - 1, refinement)),
@@ -272,21 +272,21 @@ export function finalInput(execution: ModelExecution): PredicateInput {
 }
 
 const mismatchAt = (
-  at: ReplayMismatch['at'],
+  location: ReplayMismatch['location'],
   ...differences: readonly string[]
 ): ReplayMismatch => ({
   verdict: 'differs',
-  at,
+  location,
   differences,
 });
 
 const describeMismatches = (
-  at: ReplayMismatch['at'],
+  location: ReplayMismatch['location'],
   found: readonly TraceMismatch[] = [],
   prefix = '',
 ): ReplayMismatch =>
   mismatchAt(
-    at,
+    location,
     ...found.map(
       ({ path, trace, model }) =>
         `${prefix}${path} is ${trace} in the trace, but the model gives ${model}`,

@@ -19,23 +19,23 @@ function adding(starts: readonly number[], numbers: readonly number[]): PathRepl
   ]);
 }
 
-const walk = { ...emptyPath({ spec: 'sum' }), start: 1, choices: [1, 0], taken: 2, loop: 1 };
-const named = withNames(adding([0, 10], [1, 2]), walk)!;
+const path = { ...emptyPath({ spec: 'sum' }), start: 1, choices: [1, 0], taken: 2, loop: 1 };
+const named = withNames(adding([0, 10], [1, 2]), path)!;
 
 test('of several outcomes, a changed model takes the one with the same state', () => {
   expect(renumberPath(adding([10, 0, 5], [2, 3, 1]), named)).toEqual({
-    walk: { ...walk, start: 0, choices: [0, 2] },
+    path: { ...path, start: 0, choices: [0, 2] },
     problem: undefined,
   });
 });
 
 test('if the states differ and the number of outcomes does not, it takes the one at the same index', () => {
-  expect(renumberPath(adding([0, 20], [3, 4]), named)).toEqual({ walk, problem: undefined });
+  expect(renumberPath(adding([0, 20], [3, 4]), named)).toEqual({ path, problem: undefined });
 });
 
 test('it stops where the outcome is gone, and does not take another', () => {
   expect(renumberPath(adding([0, 10], [2]), named)).toEqual({
-    walk: { ...walk, choices: [0], taken: 1, loop: undefined },
+    path: { ...path, choices: [0], taken: 1, loop: undefined },
     problem: 'The model has changed, and step 2 of 2 (add) no longer applies.',
   });
 });

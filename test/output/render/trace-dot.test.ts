@@ -144,7 +144,7 @@ describe('for random traces', () => {
           text.flatMap(({ lines }) => lines[0]?.match(/^(\d+)\. /)?.[1] ?? []),
         );
         expect(numbers.map(Number).toSorted((a, b) => a - b)).toEqual(
-          displayStepsOf(trace).flatMap(({ isNoOp: isIdle, number }) => (isIdle ? [] : [number])),
+          displayStepsOf(trace).flatMap(({ isNoOp, number }) => (isNoOp ? [] : [number])),
         );
       }),
       { numRuns: 30 },

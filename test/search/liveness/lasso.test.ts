@@ -208,7 +208,7 @@ describe('a saved lasso', () => {
       'nobody calls for ever',
     );
     const replayed = replayTrace(trace, patient);
-    expect(replayed).toMatchObject({ verdict: 'differs', at: 'property' });
+    expect(replayed).toMatchObject({ verdict: 'differs', location: 'property' });
     expect(replayed.verdict === 'differs' && replayed.differences[0]).toContain('not fair');
   });
 });
@@ -261,7 +261,7 @@ test('a replay rejects an execution that stops where a bound prunes a transition
     },
     ...{ processes: [], initial: { at: 0 }, steps: [], loop: 0, fairness: [] },
   };
-  expect(replayTrace(trace, bounded)).toMatchObject({ verdict: 'differs', at: 'property' });
+  expect(replayTrace(trace, bounded)).toMatchObject({ verdict: 'differs', location: 'property' });
   const freely = { ...bounded, bounds: [] };
   expect(replayTrace(trace, freely)).toEqual({ verdict: 'confirmed', trace });
 });

@@ -104,7 +104,7 @@ describe('a replay', () => {
   ] as const)('differs if step %i is wrong about the abstract system', (number, step) => {
     expect(replayTrace(withAbstract(number, step), doubled)).toMatchObject({
       verdict: 'differs',
-      at: number,
+      location: number,
     });
   });
 });

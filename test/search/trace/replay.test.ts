@@ -63,7 +63,7 @@ describe('confirmed', () => {
         expect(read).toEqual(trace);
         const replayed = replayTrace(read, configuration);
         // A walk need not reach the witness, but all of its steps are confirmed.
-        if (replayed.verdict === 'differs') expect(replayed.at).toBe('property');
+        if (replayed.verdict === 'differs') expect(replayed.location).toBe('property');
       }),
       { numRuns: 30 },
     );
@@ -99,7 +99,7 @@ function found(trace: Trace, configuration: Configuration = broken): string {
   const result = replayTrace(trace, configuration);
   return result.verdict === 'confirmed'
     ? 'confirmed'
-    : [`at ${result.at}`, ...result.differences].join('\n');
+    : [`at ${result.location}`, ...result.differences].join('\n');
 }
 
 describe('explanations may be worded differently', () => {

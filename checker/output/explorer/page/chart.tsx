@@ -1,5 +1,5 @@
 /**
- * The explorer's main pane: a zoomable sequence diagram (the chart) of the path that the user has chosen (`walk`). A click on a step moves
+ * The explorer's main pane: a zoomable sequence diagram (the chart) of the path that the user has chosen (`path`). A click on a step moves
  * to it.
  */
 
@@ -30,8 +30,8 @@ interface Row {
 
 /** Steps that were undone are drawn pale. */
 export function Chart(props: PaneProps): JSX.Element {
-  const { trace, walk, navigate: go } = props;
-  const { taken: currentStep } = walk;
+  const { trace, path, navigate } = props;
+  const { taken: currentStep } = path;
   const { drawing, names, rest, rows } = useMemo(() => {
     const drawing = drawSequenceDiagram(trace, 0, WIDTHS);
     return { drawing, ...splitHeaders(drawing), rows: rowsOf(drawing) };
@@ -95,7 +95,7 @@ export function Chart(props: PaneProps): JSX.Element {
               y={top - 5}
               width={width - 4}
               height={bottom - top + 10}
-              onClick={() => go(stepTo(walk, number))}
+              onClick={() => navigate(stepTo(path, number))}
             />
           ))}
         </svg>

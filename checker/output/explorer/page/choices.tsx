@@ -13,10 +13,10 @@ import type { PaneProps } from './pane-props.ts';
 
 /**
  * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that comes next
- * on the user's path (`walk`), whose current step is `taken`.
+ * on the user's path (`path`), whose current step is `taken`.
  */
-export function Choices({ node: position, walk, navigate: go }: PaneProps): JSX.Element {
-  const { choices, enabled } = position;
+export function Choices({ node, path, navigate }: PaneProps): JSX.Element {
+  const { choices, enabled } = node;
   const faults = enabled.filter(({ successor }) => isFault(successor.transition));
   const keyOf = (choice: NextStep) => {
     const key = enabled.indexOf(choice) + 1;
@@ -31,8 +31,8 @@ export function Choices({ node: position, walk, navigate: go }: PaneProps): JSX.
             <button
               key={choice.number}
               type="button"
-              aria-current={choice.number === walk.choices[walk.taken]}
-              onClick={() => go(withChoice(walk, choice.number))}
+              aria-current={choice.number === path.choices[path.taken]}
+              onClick={() => navigate(withChoice(path, choice.number))}
             >
               <kbd>{keyOf(choice)}</kbd>
               <span>

@@ -1,5 +1,5 @@
 /**
- * The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. A walk is
+ * The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. A path is
  * the path that the user has chosen: `taken` is its current step, and `shows` names the property that it violates or witnesses.
  */
 
@@ -38,31 +38,31 @@ interface Props {
 }
 
 export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element {
-  const [walk, setWalk] = useAddress(data.start);
+  const [path, setPath] = useAddress(data.start);
   const [message, notify] = useState(notice);
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [error, retry] = useErrorBoundary();
-  const go = (next: ExplorerPath) => {
+  const navigate = (next: ExplorerPath) => {
     notify(undefined);
     retry();
-    setWalk(next);
+    setPath(next);
   };
   const reloadStatus = useLiveReload(data.served);
   const [isReportOpen, openReport] = useState(false);
-  const result = error ? thrownMessage(error) : replayer.replay(walk);
+  const result = error ? thrownMessage(error) : replayer.replay(path);
   const replayed = typeof result === 'string' ? undefined : result;
   return (
     <>
       <header>
-        <h1>{walk.spec}</h1>
-        <ModelChoice walk={walk} navigate={go} specs={specs} replayed={replayed} />
+        <h1>{path.spec}</h1>
+        <ModelChoice path={path} navigate={navigate} specs={specs} replayed={replayed} />
         {data.report && (
           <button type="button" onClick={() => openReport(!isReportOpen)}>
             Report: {data.report.headline}
           </button>
         )}
-        <Steps walk={walk} navigate={go} />
-        {replayed && <SaveTrace replayed={replayed} walk={walk} />}
+        <Steps path={path} navigate={navigate} />
+        {replayed && <SaveTrace replayed={replayed} path={path} />}
       </header>
       {isReportOpen && <pre class="report">{data.report?.text}</pre>}
       {reloadStatus && (
@@ -71,7 +71,7 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
       {message && <p class="message changed">{message}</p>}
       {typeof result === 'string' && !reloadStatus && <p class="message violated">{result}</p>}
       {replayed && !isReportOpen && (
-        <Panes {...replayed} walk={walk} navigate={go} data={data} notify={notify} />
+        <Panes {...replayed} path={path} navigate={navigate} data={data} notify={notify} />
       )}
     </>
   );
@@ -81,48 +81,48 @@ type PanesProps = Navigation & ReplayedPath & { data: PageData; notify: (text: s
 
 /** The panes for the current step: the enabled transitions, the diagram, the state and the properties. */
 function Panes(props: PanesProps): JSX.Element {
-  const { nodes: path, problem, walk, navigate: go, data, notify } = props;
-  const end = path[path.length - 1]!;
-  const position = path[walk.taken] ?? end;
-  const { shows, loop } = walk;
+  const { nodes, problem, path, navigate, data, notify } = props;
+  const end = nodes[nodes.length - 1]!;
+  const node = nodes[path.taken] ?? end;
+  const { shows, loop } = path;
   const trace = useMemo(() => traceOfPath(end, { shows, loop }), [end, shows, loop]);
-  useKeys(walk, position, go);
+  useKeys(path, node, navigate);
   useEffect(() => {
     for (const element of document.querySelectorAll('[aria-current=true]'))
       if (isScrolling(element.closest('details')!)) element.scrollIntoView({ block: 'nearest' });
-  }, [position]);
-  const cachedWalk = (property: string) =>
-    data.found.find((found) => found.shows === property && found.variant === walk.variant);
+  }, [node]);
+  const cachedPath = (property: string) =>
+    data.found.find((found) => found.shows === property && found.variant === path.variant);
   const find = async (property: string) => {
-    const cached = cachedWalk(property);
-    if (cached !== undefined) return go(cached);
+    const cached = cachedPath(property);
+    if (cached !== undefined) return navigate(cached);
     notify(`Searching: ${property} …`);
     const hash = location.hash;
-    const response = await requestTrace({ ...walk, shows: property });
+    const response = await requestTrace({ ...path, shows: property });
     // Ignores the response if the user has moved on in the meantime.
     if (location.hash !== hash) return;
-    if ('found' in response) go(response.found);
+    if ('found' in response) navigate(response.found);
     else notify(response.none);
   };
   const canFind = (property: string) =>
-    data.served !== undefined || cachedWalk(property) !== undefined;
-  const view: PaneProps = { ...props, node: position, trace, canFind, find };
+    data.served !== undefined || cachedPath(property) !== undefined;
+  const paneProps: PaneProps = { ...props, node, trace, canFind, find };
   return (
     <div class="panes">
       <div class="run">
         {problem && <p class="message">{problem}</p>}
-        {position === end && <Verdict {...view} />}
-        <Milestones {...view} />
-        <Chart {...view} />
-        {path.length === 1 && <StartHint {...view} />}
+        {node === end && <Verdict {...paneProps} />}
+        <Milestones {...paneProps} />
+        <Chart {...paneProps} />
+        {nodes.length === 1 && <StartHint {...paneProps} />}
       </div>
       <aside class="left">
-        <Pane title="Possible next steps" Content={Choices} view={view} />
+        <Pane title="Possible next steps" Content={Choices} paneProps={paneProps} />
       </aside>
       <aside class="right">
-        <Pane title="Watch" Content={Watches} view={view} />
-        <Pane title="State" Content={States} view={view} />
-        <Pane title="Properties" Content={Properties} view={view} />
+        <Pane title="Watch" Content={Watches} paneProps={paneProps} />
+        <Pane title="State" Content={States} paneProps={paneProps} />
+        <Pane title="Properties" Content={Properties} paneProps={paneProps} />
       </aside>
     </div>
   );
@@ -134,11 +134,11 @@ const isScrolling = (pane: Element): boolean => pane.scrollHeight > pane.clientH
 function Pane({
   title,
   Content,
-  view,
+  paneProps,
 }: {
   title: string;
   Content: ComponentType<PaneProps>;
-  view: PaneProps;
+  paneProps: PaneProps;
 }) {
   const onToggle = ({ newState }: ToggleEvent) => {
     session.folded[title] = newState === 'closed';
@@ -146,7 +146,7 @@ function Pane({
   return (
     <details open={!session.folded[title]} onToggle={onToggle}>
       <summary>{title}</summary>
-      <Content {...view} />
+      <Content {...paneProps} />
     </details>
   );
 }
@@ -165,12 +165,12 @@ function Verdict({ trace }: PaneProps): JSX.Element | null {
 }
 
 /** Buttons that jump to the key steps of a long trace, which the spec's storyboard names. */
-function Milestones({ trace, walk, navigate: go }: PaneProps): JSX.Element {
+function Milestones({ trace, path, navigate }: PaneProps): JSX.Element {
   const steps = displayStepsOf(trace);
   return (
     <nav class="milestones" aria-label="Milestones">
       {(trace.frames ?? []).map((frame) => (
-        <button key={frame.step} type="button" onClick={() => go(stepTo(walk, frame.step))}>
+        <button key={frame.step} type="button" onClick={() => navigate(stepTo(path, frame.step))}>
           {frameHeading(frame, steps[frame.step - 1]!)}
         </button>
       ))}
@@ -179,9 +179,9 @@ function Milestones({ trace, walk, navigate: go }: PaneProps): JSX.Element {
 }
 
 /** The hint in the initial state: choose a step, or jump to a counterexample or a witness. */
-function StartHint({ node: position, canFind, find }: PaneProps): JSX.Element {
-  const properties = position.evaluations
-    .filter(({ kind, name }) => name === position.configuration.violates || isWitness(kind))
+function StartHint({ node, canFind, find }: PaneProps): JSX.Element {
+  const properties = node.evaluations
+    .filter(({ kind, name }) => name === node.configuration.violates || isWitness(kind))
     .map(({ name }) => name)
     .filter(canFind);
   return (
@@ -199,10 +199,10 @@ function StartHint({ node: position, canFind, find }: PaneProps): JSX.Element {
   );
 }
 
-/** Asks the server to search for a counterexample or witness of the property `walk.shows`. */
-async function requestTrace(walk: ExplorerPath): Promise<FindResponse> {
+/** Asks the server to search for a counterexample or witness of the property `path.shows`. */
+async function requestTrace(path: ExplorerPath): Promise<FindResponse> {
   try {
-    const response = await fetch(`find?${pathToText(walk)}`);
+    const response = await fetch(`find?${pathToText(path)}`);
     return await response.json();
   } catch {
     return { none: 'The search has ended without a result, because the explorer has stopped.' };

@@ -1,5 +1,5 @@
 /**
- * The explorer's keyboard shortcuts, for choosing the next step and moving along the user's path (`walk`), whose current step is `taken`.
+ * The explorer's keyboard shortcuts, for choosing the next step and moving along the user's path (`path`), whose current step is `taken`.
  */
 
 import { useLayoutEffect } from 'preact/hooks';
@@ -7,7 +7,7 @@ import type { StateNode } from '../position.ts';
 import { type ExplorerPath, stepTo, withChoice } from '../walk.ts';
 
 /** The keys that move along the trace, each with a function that returns the step to move to. */
-const STEPS: Readonly<Record<string, (walk: ExplorerPath) => number>> = {
+const STEPS: Readonly<Record<string, (path: ExplorerPath) => number>> = {
   ArrowLeft: ({ taken }) => taken - 1,
   ArrowRight: ({ taken }) => taken + 1,
   Home: () => 0,
@@ -19,21 +19,21 @@ const FOCUS_OFFSETS: Readonly<Record<string, number>> = { ArrowUp: -1, ArrowDown
 
 /** Handles the arrows, Home, End, and the digits that select a choice. */
 export function useKeys(
-  walk: ExplorerPath,
-  position: StateNode,
-  go: (walk: ExplorerPath) => void,
+  path: ExplorerPath,
+  node: StateNode,
+  navigate: (path: ExplorerPath) => void,
 ): void {
-  // A layout effect runs before the next key event. With `useEffect`, two quick keys would start from the same position.
+  // A layout effect runs before the next key event. With `useEffect`, two quick keys would start from the same node.
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const { key, ctrlKey, metaKey, altKey, target } = event;
       const isField = target instanceof Element && target.matches('select, input:not([type])');
       if (ctrlKey || metaKey || altKey || isField) return;
-      const choice = position.enabled[Number(key) - 1];
-      const [step, offset] = [STEPS[key]?.(walk), FOCUS_OFFSETS[key]];
-      if (step !== undefined) go(stepTo(walk, step));
+      const choice = node.enabled[Number(key) - 1];
+      const [step, offset] = [STEPS[key]?.(path), FOCUS_OFFSETS[key]];
+      if (step !== undefined) navigate(stepTo(path, step));
       else if (offset !== undefined) moveFocus(offset);
-      else if (choice !== undefined) go(withChoice(walk, choice.number));
+      else if (choice !== undefined) navigate(withChoice(path, choice.number));
       else return;
       event.preventDefault();
     };

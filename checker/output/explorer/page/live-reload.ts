@@ -1,5 +1,5 @@
 /**
- * Live reload for the explorer: reloads the page when the model is saved, and restores the path that the user has chosen (the walk) as far
+ * Live reload for the explorer: reloads the page when the model is saved, and restores the path that the user has chosen (the path) as far
  * as it still applies.
  */
 
@@ -9,7 +9,7 @@ import { renumberPath, withNames } from '../named-walk.ts';
 import type { Status } from '../page-data.ts';
 import type { PathReplayer } from '../replayed-walk.ts';
 import { type ExplorerPath, pathToText } from '../walk.ts';
-import { isSameWalk, walkFromHash } from './address.ts';
+import { isSamePath, pathFromHash } from './address.ts';
 import { persistSession, session } from './session.ts';
 
 export const WAITING = 'Waiting for the explorer, which is reloading the model or has stopped.';
@@ -22,17 +22,17 @@ export function restoreTrace(
 ): string | undefined {
   // A browser may forbid storage, and an invalid model may throw. The page must still open, and then shows the error itself.
   const currentTrace = () => {
-    const [address, walk] = [location.hash, walkFromHash(location.hash, start)];
+    const [address, path] = [location.hash, pathFromHash(location.hash, start)];
     // Until the user takes another path, undoing the edit brings the lost steps back.
-    const isTruncated = restored?.problem !== undefined && isSameWalk(walk, restored.walk);
-    const namedWalk =
-      (isTruncated ? undefined : ignoringErrors(() => withNames(replayer, walk))) ?? saved;
-    return namedWalk && { ...namedWalk, address };
+    const isTruncated = restored?.problem !== undefined && isSamePath(path, restored.path);
+    const namedPath =
+      (isTruncated ? undefined : ignoringErrors(() => withNames(replayer, path))) ?? saved;
+    return namedPath && { ...namedPath, address };
   };
   ignoringErrors(() => persistSession(server.subject, currentTrace));
   const saved = session.trace?.address === location.hash ? session.trace : undefined;
   const restored = saved && ignoringErrors(() => renumberPath(replayer, saved));
-  if (restored !== undefined) history.replaceState(null, '', `#${pathToText(restored.walk)}`);
+  if (restored !== undefined) history.replaceState(null, '', `#${pathToText(restored.path)}`);
   return restored?.problem;
 }
 

@@ -14,11 +14,12 @@ interface Props extends Navigation {
   readonly replayed: ReplayedPath | undefined;
 }
 
-/** Each selection resets the user's path (`walk`) to an initial state. `set` holds the overridden settings, as `--set` does. */
-export function ModelChoice({ walk, navigate: go, specs, replayed }: Props): JSX.Element {
-  const spec = specs.find(({ name }) => name === walk.spec);
-  const { variant, scope, set } = walk;
-  const restart = (selection: Partial<ExplorerPath>) => go({ ...emptyPath(walk), ...selection });
+/** Each selection resets the user's path (`path`) to an initial state. `set` holds the overridden settings, as `--set` does. */
+export function ModelChoice({ path, navigate, specs, replayed }: Props): JSX.Element {
+  const spec = specs.find(({ name }) => name === path.spec);
+  const { variant, scope, set } = path;
+  const restart = (selection: Partial<ExplorerPath>) =>
+    navigate({ ...emptyPath(path), ...selection });
   const initialStates = replayed?.starts ?? [];
   const values = { ...replayed?.nodes[0]?.configuration.parameters, ...set };
   const setting = (name: string, parameter: Parameter) => {
@@ -39,9 +40,9 @@ export function ModelChoice({ walk, navigate: go, specs, replayed }: Props): JSX
       {specs.length > 1 && (
         <Menu
           label="spec"
-          value={walk.spec}
+          value={path.spec}
           options={specs.map(({ name }) => name)}
-          onChoice={(name = '') => go(emptyPath({ spec: name }))}
+          onChoice={(name = '') => navigate(emptyPath({ spec: name }))}
         />
       )}
       <Menu
@@ -61,7 +62,7 @@ export function ModelChoice({ walk, navigate: go, specs, replayed }: Props): JSX
       {initialStates.length > 1 && (
         <Menu
           label="initial state"
-          value={String(walk.start + 1)}
+          value={String(path.start + 1)}
           options={initialStates.map((_, index) => String(index + 1))}
           onChoice={(number) => restart({ start: Number(number) - 1 })}
         />

@@ -6,10 +6,10 @@ import type { StateNode } from '../position.ts';
 import type { ReplayedPath } from '../replayed-walk.ts';
 import type { ExplorerPath } from '../walk.ts';
 
-/** The path that the user has chosen (a walk), which is stored in the URL, and the function that changes it. */
+/** The path that the user has chosen (a path), which is stored in the URL, and the function that changes it. */
 export interface Navigation {
-  readonly walk: ExplorerPath;
-  readonly navigate: (walk: ExplorerPath) => void;
+  readonly path: ExplorerPath;
+  readonly navigate: (path: ExplorerPath) => void;
 }
 
 /** `node` is the state after the steps taken, whereas `trace` also has the steps that were undone. */

@@ -17,8 +17,8 @@ const SYMBOLS: Readonly<Record<PropertyStatus['result'], string>> = {
 /**
  * The explorer's pane that shows each property's result in the current state, with a button that jumps to a counterexample or a witness.
  */
-export function Properties({ node: position, canFind, find }: PaneProps): JSX.Element {
-  const { evaluations, configuration } = position;
+export function Properties({ node, canFind, find }: PaneProps): JSX.Element {
+  const { evaluations, configuration } = node;
   const list = (heading: string, group: readonly PropertyStatus[]) =>
     group.length > 0 && (
       <>

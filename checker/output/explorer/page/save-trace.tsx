@@ -5,17 +5,17 @@ import { traceToSave } from '../trace-of-walk.ts';
 import type { ExplorerPath } from '../walk.ts';
 
 /**
- * The explorer's button that downloads the user's path (`walk`), up to the current step, as a trace file for `replay` and `check --from`.
+ * The explorer's button that downloads the user's path (`path`), up to the current step, as a trace file for `replay` and `check --from`.
  */
 export function SaveTrace({
   replayed,
-  walk,
+  path,
 }: {
   replayed: ReplayedPath;
-  walk: ExplorerPath;
+  path: ExplorerPath;
 }): JSX.Element {
   const save = () => {
-    const trace = traceToSave(replayed, walk);
+    const trace = traceToSave(replayed, path);
     const link = document.createElement('a');
     link.href = URL.createObjectURL(new Blob([traceToJson(trace)], { type: 'application/json' }));
     link.download = `${trace.spec.replaceAll('/', '-')}-step-${trace.steps.length}.json`;

@@ -15,10 +15,10 @@ import type { StateNode } from '../position.ts';
 type Fields = ReadonlyMap<string, string>;
 
 /** The changes of the last step are highlighted. */
-export function States({ position }: { readonly position: StateNode }): JSX.Element {
-  const { model } = position.configuration;
-  const { json } = position;
-  const before = position.previous?.json ?? json;
+export function States({ node }: { readonly node: StateNode }): JSX.Element {
+  const { model } = node.configuration;
+  const { json } = node;
+  const before = node.previous?.json ?? json;
   if (model.kind === 'system')
     return (
       <section class="states" aria-label="State">

@@ -2,16 +2,16 @@ import type { JSX } from 'preact';
 import { stepTo } from '../walk.ts';
 import type { Navigation } from './pane-props.ts';
 
-/** The explorer's step counter, with buttons that move the current step (`taken`) along the path that the user has chosen (`walk`). */
-export function Steps({ walk, navigate: go }: Navigation): JSX.Element {
-  const { taken, choices } = walk;
+/** The explorer's step counter, with buttons that move the current step (`taken`) along the path that the user has chosen (`path`). */
+export function Steps({ path, navigate }: Navigation): JSX.Element {
+  const { taken, choices } = path;
   const stepButton = (symbol: string, title: string, to: number) => (
     <button
       type="button"
       title={title}
       aria-label={title}
-      disabled={stepTo(walk, to).taken === taken}
-      onClick={() => go(stepTo(walk, to))}
+      disabled={stepTo(path, to).taken === taken}
+      onClick={() => navigate(stepTo(path, to))}
     >
       {symbol}
     </button>

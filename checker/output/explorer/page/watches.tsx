@@ -7,26 +7,28 @@ import { thrownMessage } from '../../../language/errors.ts';
 import { jsonOfAnything } from '../../../language/values/canonical.ts';
 import { Cloner } from '../../../language/values/clones.ts';
 import { formatJson } from '../../../language/values/format.ts';
+import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
-import { HIDDEN_FIELD } from '../../../language/values/shape.ts';
 import { lastStateOf } from '../../../search/trace/execution.ts';
 import type { StateNode } from '../position.ts';
 import { stepTo } from '../walk.ts';
 import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 
-/** Shows a row for each step of the user's path (`walk`), and marks the current one (`taken`). Changed values are highlighted. */
-export function Watches({ nodes: path, walk, navigate: go }: PaneProps): JSX.Element {
+/** Shows a row for each step of the user's path (`path`), and marks the current one (`taken`). Changed values are highlighted. */
+export function Watches({ nodes, path, navigate }: PaneProps): JSX.Element {
   const [watches, setWatches] = useSession('watches');
-  const valuesOf = (expression: string) => path.map((position) => valueAt(position, expression));
-  const columns = useMemo(() => watches.map(valuesOf), [watches, path.at(-1)]);
+  const valuesOf = (expression: string) => nodes.map((node) => valueAt(node, expression));
+  const columns = useMemo(() => watches.map(valuesOf), [watches, nodes.at(-1)]);
   const add = (input: HTMLInputElement) => {
     if (input.value.trim() !== '') setWatches([...new Set([...watches, input.value.trim()])]);
     input.value = '';
   };
   const remove = (expression: string) => () =>
     setWatches(watches.filter((watch) => watch !== expression));
-  const names = Object.keys(variablesAt(path[0]!)).filter((name) => !name.startsWith(HIDDEN_FIELD));
+  const names = Object.keys(variablesAt(nodes[0]!)).filter(
+    (name) => !name.startsWith(HIDDEN_FIELD),
+  );
   return (
     <section class="watches">
       <input
@@ -50,8 +52,12 @@ export function Watches({ nodes: path, walk, navigate: go }: PaneProps): JSX.Ele
             </td>
           ))}
         </tr>
-        {path.map((_, step) => (
-          <tr key={step} aria-current={step === walk.taken} onClick={() => go(stepTo(walk, step))}>
+        {nodes.map((_, step) => (
+          <tr
+            key={step}
+            aria-current={step === path.taken}
+            onClick={() => navigate(stepTo(path, step))}
+          >
             <th>{step}</th>
             {columns.map((values, index) => (
               <td
@@ -80,11 +86,11 @@ function variablesAt({ execution }: StateNode): object {
 for (const empty of [ImmutableMap(), ImmutableSet()])
   Object.defineProperty(empty, 'size', { writable: false });
 
-function valueAt(position: StateNode, expression: string): string {
+function valueAt(node: StateNode, expression: string): string {
   try {
     const strict = `(function () { 'use strict'; return (${expression}\n); })()`;
     const evaluate = new Function(`with (arguments[0]) return ${strict};`);
-    const value: unknown = evaluate(Object.freeze(variablesAt(position)));
+    const value: unknown = evaluate(Object.freeze(variablesAt(node)));
     return formatJson(jsonOfAnything(isSeq(value) ? value.toArray() : value));
   } catch (error) {
     return thrownMessage(error);

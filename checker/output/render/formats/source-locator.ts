@@ -19,7 +19,7 @@ export interface SourceLocator {
 interface SourceLine extends Required<FileLocation> {
   readonly text: string;
   /** The part of a role that the line is in: `actions`, `on` or `timers`. */
-  readonly part: string | undefined;
+  readonly section: string | undefined;
 }
 
 /** Returns the contents of a file, or undefined if there is no such file. */
@@ -36,11 +36,12 @@ export function createLocator(file: string, read: ReadFile): SourceLocator {
     ofProperty: (name) =>
       uniqueLocation(lines.filter(({ text }) => text.includes(name)).slice(0, 1)),
     ofStep(transition) {
-      const { part, name } = functionOf(transition);
+      const { section, name } = functionOf(transition);
       return uniqueLocation(
         lines.filter(
           (line) =>
-            DEFINITION.exec(line.text)?.[1] === name && (part === undefined || line.part === part),
+            DEFINITION.exec(line.text)?.[1] === name &&
+            (section === undefined || line.section === section),
         ),
       );
     },
@@ -58,22 +59,22 @@ const RELATIVE_IMPORT = /from '(\.[^']+)'/g;
 const CHECKER_FOLDER = 'checker/';
 
 /** The function that a step runs: its name, and the part of a role that has it. */
-function functionOf(transition: Transition): { readonly part?: string; readonly name?: string } {
+function functionOf(transition: Transition): { readonly section?: string; readonly name?: string } {
   if ('action' in transition)
     return transition.kind === 'act'
-      ? { part: 'actions', name: transition.action }
+      ? { section: 'actions', name: transition.action }
       : { name: transition.action };
-  if (transition.kind === 'timer') return { part: 'timers', name: transition.timer };
-  return transition.kind === 'deliver' ? { part: 'on', name: transition.message.kind } : {};
+  if (transition.kind === 'timer') return { section: 'timers', name: transition.timer };
+  return transition.kind === 'deliver' ? { section: 'on', name: transition.message.kind } : {};
 }
 
 /** The lines of a file and of those that it imports. */
 const linesOf = (file: string, read: ReadFile): readonly SourceLine[] =>
   readSources(file, read).flatMap((source) => {
-    let part: string | undefined;
+    let section: string | undefined;
     return source.text.split('\n').map((text, index) => {
-      part = SECTION.exec(text)?.[1] ?? part;
-      return { file: source.file, line: index + 1, text, part };
+      section = SECTION.exec(text)?.[1] ?? section;
+      return { file: source.file, line: index + 1, text, section };
     });
   });
 
