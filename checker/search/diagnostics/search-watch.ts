@@ -52,7 +52,7 @@ export class SearchMonitor {
     const hasAllCalls = complete && restored === undefined;
     const isSymmetric = configuration.model.symmetricValues.some(({ length }) => length > 1);
     const onePers = hasAllCalls
-      ? [...this.#onePerMonitors].filter(([, { hasFacts }]) => hasFacts)
+      ? [...this.#onePerMonitors].filter(([, { hasEvents }]) => hasEvents)
       : [];
     return mergeEvidence([
       ...Array.from(this.#effects.values(), (effects) => effects.evidence(hasAllCalls)),

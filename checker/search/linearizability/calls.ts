@@ -1,6 +1,6 @@
 /**
  * `calls()`: makes a protocol record the calls of its clients in a history variable, which `linearizable` and `sequentiallyConsistent` then
- * check. The user supplies the functions `invoked` and `answered`, which detect a call's invocation and its response (`answer`).
+ * check. The user supplies the functions `invoked` and `answered`, which detect a call's invocation and its response.
  */
 
 import { fromKeys } from '../../language/collections.ts';
@@ -37,7 +37,7 @@ import {
 import type { Call, SequentialObject, TimedCall } from './sequential-object.ts';
 
 /** Derives the calls of a client from its local states. One step may complete a call and invoke the next. */
-interface ClientCalls<Local, C extends Call, Answer> {
+interface ClientCalls<Local, C extends Call, Response> {
   /** The call that a step invokes, if it invokes one; `before` is undefined for the initial state. */
   readonly invoked: (
     before: Local | undefined,
@@ -45,15 +45,15 @@ interface ClientCalls<Local, C extends Call, Answer> {
     self: ProcessId,
   ) => C | false | null | undefined;
   /** The response that a client receives in a step; undefined if it receives none. */
-  readonly answered: (before: Local, after: Local, self: ProcessId) => Answer | undefined;
+  readonly answered: (before: Local, after: Local, self: ProcessId) => Response | undefined;
 }
 
-interface CallsDefinition<Locals, C extends Call, Answer, State> {
+interface CallsDefinition<Locals, C extends Call, Response, State> {
   /** The sequential specification of the called object. */
-  readonly object: SequentialObject<C, Answer, State>;
+  readonly object: SequentialObject<C, Response, State>;
   /** The roles that call it. */
   readonly clients: {
-    readonly [Name in keyof Locals]?: ClientCalls<Locals[Name], NoInfer<C>, NoInfer<Answer>>;
+    readonly [Name in keyof Locals]?: ClientCalls<Locals[Name], NoInfer<C>, NoInfer<Response>>;
   };
   /**
    * Whether states store the history of all calls (the default), or only a monitor of their possible linearizations,
@@ -80,12 +80,12 @@ export function calls<
   // These constraints make TypeScript infer string literals in calls and responses.
   Kind extends string,
   C extends Call<Kind>,
-  Answer extends string | number | boolean | object | null,
+  Response extends string | number | boolean | object | null,
   State,
   R extends Rules,
 >(
   protocol: Protocol<Locals, Parameters, undefined, R>,
-  definition: CallsDefinition<Locals, C, Answer, State>,
+  definition: CallsDefinition<Locals, C, Response, State>,
 ): ProtocolWithCalls<Locals, Parameters, R> {
   validateArguments('calls', CALLS_ARGUMENTS, { protocol, definition });
   // Its functions receive only local states of their own role, and calls, responses and states that they returned.

@@ -1,4 +1,4 @@
-/** Explains a non-linearizable counterexample: which response (`answer`) is impossible, and how far the calls can be ordered. */
+/** Explains a non-linearizable counterexample: which response is impossible, and how far the calls can be ordered. */
 
 import type { CallJson, CallsJson } from '../../language/property/calls-json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';

@@ -10,7 +10,7 @@ export interface ThreadOperation {
   /** For each of the first threads, how many of its operations may come before this one. Only for operations without a response. */
   readonly until?: readonly number[];
   /** Whether the operation, which has no response, may take effect any number of times. This shortens the search. */
-  readonly repeats?: boolean;
+  readonly isRepeatable?: boolean;
 }
 
 /**
@@ -86,7 +86,7 @@ export class LinearizationSearch {
       const next = this.#stateAfter(step, state);
       if (next < 0 || (next !== state) !== this.#candidate >= length) continue;
       if (step.response !== undefined) this.remaining--;
-      if (!step.repeats) this.counts[thread]!++;
+      if (!step.isRepeatable) this.counts[thread]!++;
       this.order.push(thread);
       this.#states.push(next);
       this.#candidate = 0;
@@ -120,7 +120,7 @@ export class LinearizationSearch {
     const { length } = this.#threads;
     this.#candidate = ((thread - this.#first + length) % length) + 1 + (changed ? length : 0);
     const operations = this.#threads[thread]!;
-    if (operations[this.counts[thread]!]?.repeats) return true;
+    if (operations[this.counts[thread]!]?.isRepeatable) return true;
     if (operations[--this.counts[thread]!]!.response !== undefined) this.remaining++;
     return true;
   }

@@ -11,7 +11,7 @@ export type Order = 'real-time' | 'program';
 type Thread = readonly ThreadOperation[];
 
 /**
- * Decides whether the history in a state is linearizable: whether its calls and their responses (`answer`) fit one sequential order. It
+ * Decides whether the history in a state is linearizable: whether its calls and their responses fit one sequential order. It
  * runs for every state of a search, so it caches the conversion of histories to the input of `LinearizationSearch`.
  */
 export class Linearizer {

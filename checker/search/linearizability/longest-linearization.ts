@@ -1,4 +1,4 @@
-/** Finds a linearization of a counterexample's calls and responses (`answer`) for its report, or else the longest partial one. */
+/** Finds a linearization of a counterexample's calls and responses for its report, or else the longest partial one. */
 
 import { LinearizationSearch } from './linearization-search.ts';
 import type { Order } from './linearizer.ts';

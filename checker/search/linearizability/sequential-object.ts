@@ -1,4 +1,4 @@
-/** The types that all linearizability checks share: calls, their responses (`Answer`), and sequential specifications. */
+/** The types that all linearizability checks share: calls, their responses, and sequential specifications. */
 
 import type { CallJson } from '../../language/property/calls-json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
@@ -12,7 +12,7 @@ export interface Call<Kind extends string = string> {
  * The sequential specification of a shared object: its behaviour when clients call it one at a time. States, calls and responses are data,
  * and `apply` is pure.
  */
-export interface SequentialObject<C extends Call, Answer, State = unknown> {
+export interface SequentialObject<C extends Call, Response, State = unknown> {
   readonly name: string;
   readonly initial: State;
   /** Returns the state after a call and its response, or undefined if the call blocks, as on a held lock. */
@@ -20,7 +20,7 @@ export interface SequentialObject<C extends Call, Answer, State = unknown> {
     state: State,
     call: C,
     client: ProcessId,
-  ) => readonly [state: State, answer: Answer] | undefined;
+  ) => readonly [state: State, answer: Response] | undefined;
   /** Calls with different keys do not affect one another. A recorded history is then checked key by key, which is much faster. */
   readonly key?: (call: C) => unknown;
   /** Whether 'ok' means that a call returns no value, so that a real store may return anything for it. */

@@ -46,7 +46,7 @@ function drawBar(call: TimedCall, width: number): string {
   return `|- ${text} ${'-'.repeat(Math.max(1, width - text.length - 4))}${ENDS[callStatus(call)]}`;
 }
 
-/** Formats a call, with its response (`answer`) if it has one. */
+/** Formats a call, with its response if it has one. */
 export const formatTimedCall = (call: TimedCall): string =>
   callStatus(call) === 'answered' ? formatResult(call.call, call.answer) : formatCall(call.call);
 

@@ -13,19 +13,22 @@ import {
   recurrenceOf,
 } from './recurrence.ts';
 
-/** A transition (move) of the automaton. It reads one state of an execution and the step from that state. */
-export interface AutomatonMove {
-  readonly to: number;
+/** The conditions of a transition on one state of an execution and the step from that state. */
+interface Label {
   /** The literals that must hold in the state. */
-  readonly now: readonly Literal[];
+  readonly stateLiterals: readonly Literal[];
   /** The literals that must hold for the step, if it changes the state. */
-  readonly every: readonly Literal[];
+  readonly stepLiterals: readonly Literal[];
   /** The literals that must hold for the step, which must change the state. */
-  readonly some: readonly Literal[];
-  /** The eventualities that the move postpones. */
+  readonly changeLiterals: readonly Literal[];
+}
+
+export interface AutomatonMove extends Label {
+  readonly to: number;
+  /** The eventualities that the transition postpones. */
   readonly postponed: readonly number[];
   /** The eventualities that it postpones unless one of their literals holds, in the state or for a step that changes it. */
-  readonly awaited: readonly AwaitedEventuality<number>[];
+  readonly recurrences: readonly AwaitedEventuality<number>[];
 }
 
 interface AwaitedEventuality<Name> extends Recurrence {
@@ -33,11 +36,11 @@ interface AwaitedEventuality<Name> extends Recurrence {
 }
 
 /**
- * A generalised Büchi automaton: it accepts an execution if, for each eventuality, it makes infinitely many moves that do not postpone it.
+ * A generalised Büchi automaton: it accepts an execution if, for each eventuality, it makes infinitely many transitions that do not postpone it.
  * Its first state is initial.
  */
 export interface Automaton {
-  /** The moves from each state. */
+  /** The transitions from each state. */
   readonly moves: readonly (readonly AutomatonMove[])[];
   readonly eventualities: number;
 }
@@ -45,20 +48,20 @@ export interface Automaton {
 /** No formula that a person can read needs more states than this. */
 const MAX_STATES = 4096;
 
-/** A move under construction, with the formulas for the next state and the keys of those already expanded. */
-type PartialMove = { readonly [Part in 'now' | 'every' | 'some']: readonly Literal[] } & {
+/** A transition under construction, with the formulas for the next state and the keys of those already expanded. */
+interface PartialMove extends Label {
   readonly postponed: readonly string[];
-  readonly awaited: readonly AwaitedEventuality<string>[];
+  readonly recurrences: readonly AwaitedEventuality<string>[];
   readonly next: ReadonlyMap<string, Formula>;
   readonly expanded: ReadonlySet<string>;
-};
+}
 
 const EMPTY_MOVE: PartialMove = {
-  now: [],
-  every: [],
-  some: [],
+  stateLiterals: [],
+  stepLiterals: [],
+  changeLiterals: [],
   postponed: [],
-  awaited: [],
+  recurrences: [],
   next: new Map(),
   expanded: new Set(),
 };
@@ -66,7 +69,7 @@ const EMPTY_MOVE: PartialMove = {
 /**
  * Builds the automaton that accepts the executions that satisfy a formula. Each of its states is a set of formulas that must hold from now
  * on (Gerth, Peled, Vardi and Wolper, "Simple On-the-fly Automatic Verification of Linear Temporal Logic", 1995; with acceptance conditions
- * on transitions instead of states, as in Couvreur, 1999). A recurrence (`[]<>P`) needs no states or moves of its own. Yields periodically.
+ * on transitions instead of states, as in Couvreur, 1999). A recurrence (`[]<>P`) needs no states or transitions of its own. Yields periodically.
  * @param name the name of the property
  * @throws ModelError if the automaton has too many states
  */
@@ -99,13 +102,14 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
   for (let state = 0; state < states.length; state++) {
     yield;
     const partials = expand(encoder, states[state]!, EMPTY_MOVE).map(withoutImpossible);
-    const outgoing = partials.map(({ now, every, some, postponed, awaited, next }) => ({
+    const outgoing = partials.map(({ next, postponed, recurrences, expanded: _, ...label }) => ({
       to: numberOf(next),
-      now,
-      every,
-      some,
+      ...label,
       postponed: postponed.map(eventuality).sort((a, b) => a - b),
-      awaited: awaited.map((entry) => ({ ...entry, eventuality: eventuality(entry.eventuality) })),
+      recurrences: recurrences.map((entry) => ({
+        ...entry,
+        eventuality: eventuality(entry.eventuality),
+      })),
     }));
     moves.push(uniqueBy(outgoing, (move) => JSON.stringify(move)));
   }
@@ -118,7 +122,7 @@ interface Encoder {
   readonly literal: (atom: AtomicFormula) => Literal;
 }
 
-/** The tableau expansion: all extensions of a partial move that make every formula of a list true. */
+/** The tableau expansion: all extensions of a partial transition that make every formula of a list true. */
 function expand(
   encoder: Encoder,
   [first, ...rest]: readonly Formula[],
@@ -133,31 +137,27 @@ function expand(
   const next = new Map([...move.next, [key, first]]);
   const recurrence = recurrenceOf(first, encoder.literal);
   if (recurrence !== undefined) {
-    const awaited = [...move.awaited, { ...recurrence, eventuality: key }];
-    return continueWith(rest, { ...move, expanded, next, awaited });
+    const recurrences = [...move.recurrences, { ...recurrence, eventuality: key }];
+    return continueWith(rest, { ...move, expanded, next, recurrences });
   }
   const postpone = () =>
     continueWith(rest, { ...move, expanded, next, postponed: [...move.postponed, key] });
-  const require = (
-    part: 'now' | 'every' | 'some',
-    atom: AtomicFormula,
-    obligations = move.next,
-  ) => {
+  const require = (field: keyof Label, atom: AtomicFormula, obligations = move.next) => {
     const all = {
       ...move,
       expanded,
       next: obligations,
-      [part]: [...move[part], encoder.literal(atom)],
+      [field]: [...move[field], encoder.literal(atom)],
     };
     return isConsistent(all) ? continueWith(rest, all) : [];
   };
   switch (first.operator) {
     case 'atom':
-      return require('now', first);
+      return require('stateLiterals', first);
     case 'every step':
-      return require('every', first, next);
+      return require('stepLiterals', first, next);
     case 'some step':
-      return [...require('some', first), ...postpone()];
+      return [...require('changeLiterals', first), ...postpone()];
     case 'and':
       return continueWith([...first.operands, ...rest], { ...move, expanded });
     case 'or':
@@ -171,22 +171,26 @@ function expand(
   }
 }
 
-/** Leaves out the awaited literals that a partial move excludes. An eventuality without any is postponed. */
+/** Leaves out the recurrences literals that a partial transition excludes. An eventuality without any is postponed. */
 function withoutImpossible(move: PartialMove): PartialMove {
-  const { now, every, some, postponed } = move;
-  const all = move.awaited.map((entry) => ({
+  const { stateLiterals, stepLiterals, changeLiterals, postponed } = move;
+  const all = move.recurrences.map((entry) => ({
     ...entry,
-    now: entry.now.filter((literal) => !contradicts([literal], now)),
-    some: entry.some.filter((literal) => !contradicts([literal], [...some, ...every])),
+    stateLiterals: entry.stateLiterals.filter((literal) => !contradicts([literal], stateLiterals)),
+    changeLiterals: entry.changeLiterals.filter(
+      (literal) => !contradicts([literal], [...changeLiterals, ...stepLiterals]),
+    ),
   }));
-  const isPossible = (recurrence: Recurrence) => recurrence.now.length + recurrence.some.length > 0;
+  const isPossible = (recurrence: Recurrence) =>
+    recurrence.stateLiterals.length + recurrence.changeLiterals.length > 0;
   const others = all.filter((entry) => !isPossible(entry)).map(({ eventuality }) => eventuality);
-  return { ...move, awaited: all.filter(isPossible), postponed: [...postponed, ...others] };
+  return { ...move, recurrences: all.filter(isPossible), postponed: [...postponed, ...others] };
 }
 
 /** Whether no predicate must be both true and false, in the state or of a step that changes it. */
-const isConsistent = ({ now, every, some }: PartialMove): boolean =>
-  !contradicts(now, now) && !contradicts(some, [...some, ...every]);
+const isConsistent = ({ stateLiterals, stepLiterals, changeLiterals }: PartialMove): boolean =>
+  !contradicts(stateLiterals, stateLiterals) &&
+  !contradicts(changeLiterals, [...changeLiterals, ...stepLiterals]);
 
 /** Whether some predicate must be true in one list and false in the other. */
 const contradicts = (left: readonly Literal[], others: readonly Literal[]): boolean =>

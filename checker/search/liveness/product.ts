@@ -20,7 +20,7 @@ export interface Valuation {
 
 /**
  * The synchronous product of a graph and an automaton. Acceptance is encoded as fairness: each eventuality is a class that is always
- * enabled, and is taken by the automaton's transitions (moves) that do not postpone it. The fair executions of the product are therefore
+ * enabled, and is taken by the automaton's transitions (transitions) that do not postpone it. The fair executions of the product are therefore
  * the fair executions that the automaton accepts.
  */
 export interface Product {
@@ -87,7 +87,7 @@ class ProductBuilder {
   }
 
   /**
-   * Adds the transitions from a state of the product. A move's `every` literals constrain a step, and its `some` literals also require one.
+   * Adds the transitions from a state of the product. A transition's `every` literals constrain a step, and its `some` literals also require one.
    */
   expand(number: number): void {
     const graph = this.#graph;
@@ -100,24 +100,24 @@ class ProductBuilder {
       this.#follow(state, edge, moves);
     if (!canStop(graph, this.#fairness, state)) return;
     for (const move of moves)
-      if (move.some.length === 0)
+      if (move.changeLiterals.length === 0)
         this.#add(this.#numberOf(state, move.to), STUTTER, this.#postponed(move, state, STUTTER));
   }
 
   /**
-   * The eventualities that a move postpones when it reads a state and a transition from it. An `awaited` one is postponed unless one of its
+   * The eventualities that a transition postpones when it reads a state and a transition from it. An `recurrences` one is postponed unless one of its
    * literals holds, in the state (`now`) or for the step (`some`).
    */
   #postponed(
-    { postponed, awaited }: AutomatonMove,
+    { postponed, recurrences }: AutomatonMove,
     state: number,
     edge: number,
   ): readonly number[] {
     const valuation = this.#valuation;
-    const unmet = awaited.filter(
-      ({ now, some }) =>
-        !now.some((literal) => valuation.now(literal, state)) &&
-        !(edge !== STUTTER && some.some((literal) => valuation.step(literal, edge))),
+    const unmet = recurrences.filter(
+      ({ stateLiterals, changeLiterals }) =>
+        !stateLiterals.some((literal) => valuation.now(literal, state)) &&
+        !(edge !== STUTTER && changeLiterals.some((literal) => valuation.step(literal, edge))),
     );
     return unmet.length === 0
       ? postponed
@@ -125,16 +125,20 @@ class ProductBuilder {
   }
 
   #follow(state: number, edge: number, moves: readonly AutomatonMove[]): void {
-    // A class is enabled where the graph enables it, whether or not the automaton has a move.
+    // A class is enabled where the graph enables it, whether or not the automaton has a transition.
     if (classesAt(this.#graph, this.#fairness, edge).length > 0) this.#add(PRUNED, edge);
     const target = this.#graph.targets[edge]!;
     if (target < 0) return;
     for (const move of moves)
-      if ([...move.every, ...move.some].every((literal) => this.#valuation.step(literal, edge)))
+      if (
+        [...move.stepLiterals, ...move.changeLiterals].every((literal) =>
+          this.#valuation.step(literal, edge),
+        )
+      )
         this.#add(this.#numberOf(target, move.to), edge, this.#postponed(move, state, edge));
   }
 
-  /** @param postponed the eventualities that the move postpones; omitted if there is no move */
+  /** @param postponed the eventualities that the transition postpones; omitted if there is no transition */
   #add(target: number, edge: number, postponed?: readonly number[]): void {
     const label = edge === STUTTER ? -1 : this.#graph.labels[edge]!;
     this.#targets.push(target);
@@ -171,14 +175,16 @@ class ProductBuilder {
   }
 }
 
-/** The moves of an automaton that a state of the graph allows. */
+/** The transitions of an automaton that a state of the graph allows. */
 export const movesAt = (
   { moves }: Automaton,
   valuation: Valuation,
   state: number,
   automatonState: number,
 ): readonly AutomatonMove[] =>
-  moves[automatonState]!.filter(({ now }) => now.every((literal) => valuation.now(literal, state)));
+  moves[automatonState]!.filter(({ stateLiterals }) =>
+    stateLiterals.every((literal) => valuation.now(literal, state)),
+  );
 
 /** The labels of a product: each is a label of the graph with the eventualities that are not postponed. */
 class LabelTable {
@@ -192,7 +198,7 @@ class LabelTable {
     this.#eventualities = range(0, eventualities);
   }
 
-  /** @param postponed the eventualities that the move postpones; omitted if there is no move */
+  /** @param postponed the eventualities that the transition postpones; omitted if there is no transition */
   idOf(label: number, postponed: readonly number[] = this.#eventualities): number {
     const key = `${label} ${postponed.join()}`;
     const known = this.#ids.get(key);

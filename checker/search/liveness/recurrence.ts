@@ -16,8 +16,8 @@ export type AtomicFormula = Extract<Formula, { readonly predicate: unknown }>;
 
 /** A requirement that one of these literals holds infinitely often, in a state (`now`) or for a step (`some`). */
 export interface Recurrence {
-  readonly now: readonly Literal[];
-  readonly some: readonly Literal[];
+  readonly stateLiterals: readonly Literal[];
+  readonly changeLiterals: readonly Literal[];
 }
 
 /** The recurrence that a formula expresses, if it has the form `[]<>P \/ []<><<A>>_vars`; otherwise undefined. */
@@ -28,14 +28,17 @@ export function recurrenceOf(
   if (formula.operator === 'or') {
     const parts = formula.operands.map((disjunct) => recurrenceOf(disjunct, literal));
     if (!parts.every((part) => part !== undefined)) return undefined;
-    return { now: parts.flatMap(({ now }) => now), some: parts.flatMap(({ some }) => some) };
+    return {
+      stateLiterals: parts.flatMap(({ stateLiterals }) => stateLiterals),
+      changeLiterals: parts.flatMap(({ changeLiterals }) => changeLiterals),
+    };
   }
   if (formula.operator !== 'always') return undefined;
-  if (formula.operand.operator === 'some step')
-    return { now: [], some: [literal(formula.operand)] };
-  const isState =
-    formula.operand.operator === 'eventually' && formula.operand.operand.operator === 'atom';
-  return isState ? { now: [literal(formula.operand.operand)], some: [] } : undefined;
+  const { operand } = formula;
+  if (operand.operator === 'some step')
+    return { stateLiterals: [], changeLiterals: [literal(operand)] };
+  if (operand.operator !== 'eventually' || operand.operand.operator !== 'atom') return undefined;
+  return { stateLiterals: [literal(operand.operand)], changeLiterals: [] };
 }
 
 /** Merges the conjuncts that must eventually hold forever: `<>[]P /\ <>[]Q` becomes `<>[](P /\ Q)`. */
@@ -50,9 +53,9 @@ export function mergePersistent(formula: Formula): Formula {
       const conjuncts = formula.operands
         .map(mergePersistent)
         .flatMap((part) => (part.operator === 'and' ? part.operands : part));
-      const persistent = conjuncts.flatMap((part) => persistentPart(part) ?? []);
+      const persistent = conjuncts.flatMap((part) => persistentOperand(part) ?? []);
       if (persistent.length < 2) return { operator: 'and', operands: conjuncts };
-      const others = conjuncts.filter((part) => persistentPart(part) === undefined);
+      const others = conjuncts.filter((part) => persistentOperand(part) === undefined);
       const merged: Formula = {
         operator: 'always',
         operand: { operator: 'and', operands: persistent },
@@ -68,7 +71,7 @@ export function mergePersistent(formula: Formula): Formula {
 }
 
 /** Returns `P` for a formula `<>[]P`, and undefined for any other. */
-const persistentPart = (formula: Formula): Formula | undefined =>
-  formula.operator === 'eventually' && formula.operand.operator === 'always'
-    ? formula.operand.operand
-    : undefined;
+function persistentOperand(formula: Formula): Formula | undefined {
+  if (formula.operator !== 'eventually') return undefined;
+  return formula.operand.operator === 'always' ? formula.operand.operand : undefined;
+}

@@ -43,7 +43,7 @@ function nonClientNotes({ nonClientEntries }: FileHistory): readonly string[] {
   return [`Ignored ${lines} from processes that are not clients: ${names}.`];
 }
 
-/** A note if the response (`answer`) in the last line may be truncated, and a different response could change the verdict. */
+/** A note if the response in the last line may be truncated, and a different response could change the verdict. */
 function truncationNotes(
   { calls, truncated }: FileHistory,
   check: (calls: readonly RecordedCall[]) => CheckedHistory,

@@ -67,9 +67,9 @@ const EXPECTED = {
  * const { outcome, text } = checkHistory(calls.history, register(0));
  * ```
  */
-export function checkHistory<C extends Call, Answer, State>(
+export function checkHistory<C extends Call, Response, State>(
   history: readonly RecordedCall<C>[],
-  object: SequentialObject<C, Answer, State>,
+  object: SequentialObject<C, Response, State>,
   options: HistoryOptions = {},
 ): CheckedHistory {
   validateArguments('checkHistory', EXPECTED, { history, object, options });

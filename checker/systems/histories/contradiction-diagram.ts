@@ -24,7 +24,7 @@ const HEADING: TextStyle = { ...UNLINEARIZABLE, size: 13 };
 const MAX_LABEL_LENGTH = 60;
 
 /**
- * Draws a non-linearizable history as an SVG diagram, with one lane per client and time to the right. The calls whose responses (`answer`)
+ * Draws a non-linearizable history as an SVG diagram, with one lane per client and time to the right. The calls whose responses
  * contradict one another are coloured bars, and concurrent calls are grey. The axis shows only the order of invocations and completions,
  * spaced to fit the labels.
  */

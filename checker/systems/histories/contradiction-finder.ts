@@ -1,13 +1,13 @@
 /**
- * Shrinks a non-linearizable history to a few calls whose responses (`answer`) contradict one another, so that the report is short. A
- * configuration is a node of the search for a linearization, and `repeats` lets a concurrent call take effect several times.
+ * Shrinks a non-linearizable history to a few calls whose responses contradict one another, so that the report is short. A
+ * configuration is a node of the search for a linearization, and `isRepeatable` lets a concurrent call take effect several times.
  */
 
 import { range } from '../../language/collections.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
-import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
+import { buildThreads, completionTime, packIntoChains } from './timeline.ts';
 
 /** The configuration limit of one search. Calls for which it is not enough are assumed to be linearizable. */
 const MAX_CONFIGURATIONS = 10_000;
@@ -99,14 +99,14 @@ export class ContradictionFinder {
   }
 
   /** Delta debugging: removes calls as long as the rest still contradict one another, first half of them at a time and finally one. */
-  #shrink(calls: readonly TimedCall[], repeats: boolean): readonly TimedCall[] {
+  #shrink(calls: readonly TimedCall[], isRepeatable: boolean): readonly TimedCall[] {
     const concurrent = overlappingCalls(calls, this.#calls);
     let subset = calls;
     for (let size = calls.length; size > 1; ) {
       size = Math.ceil(size / 2);
       for (let offset = 0; offset < subset.length; ) {
         const smaller = subset.toSpliced(offset, size);
-        if (smaller.length > 0 && this.#isContradictory(smaller, concurrent, repeats))
+        if (smaller.length > 0 && this.#isContradictory(smaller, concurrent, isRepeatable))
           subset = smaller;
         else offset += size;
       }
@@ -118,21 +118,21 @@ export class ContradictionFinder {
   #isContradictory(
     subset: readonly TimedCall[],
     concurrent: readonly TimedCall[],
-    repeats: boolean,
+    isRepeatable: boolean,
   ): boolean {
     const isFirst = completionTime(this.#completed[0]) >= earliestInvocation(subset);
     // The search would need a configuration for each state.
     if (!isFirst && this.#states.length > MAX_CONFIGURATIONS) return false;
     const others = overlappingCalls(subset, concurrent).filter((call) => !subset.includes(call));
-    const lanes = packIntoLanes(subset);
+    const chains = packIntoChains(subset);
     const initialStates = isFirst ? [this.#object.initial] : this.#states;
-    const isLinearizable = (repeats: boolean) => {
-      const threads = buildThreads(lanes, others, this.#object, repeats);
+    const isLinearizable = (isRepeatable: boolean) => {
+      const threads = buildThreads(chains, others, this.#object, isRepeatable);
       return new LinearizationSearch(threads, this.#object, initialStates).succeeds(
         MAX_CONFIGURATIONS,
       );
     };
-    return (isLinearizable(repeats) ?? isLinearizable(true)) === false;
+    return (isLinearizable(isRepeatable) ?? isLinearizable(true)) === false;
   }
 
   /** Enumerates all states that any sequence of the calls reaches. Returns false if there are too many. */

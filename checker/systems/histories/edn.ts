@@ -1,43 +1,40 @@
-/** Reads EDN, the data format of Clojure, in which Jepsen writes its histories. As in Lisp, a form is the syntax of one value. */
+/** Reads EDN, the data format of Clojure, in which Jepsen writes its histories. As in Lisp, a node is the syntax of one value. */
 
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@nextjournal/lezer-clojure';
 import { parseExactNumber } from '../../language/exact-json.ts';
 
-/** The syntax node of an EDN value. `type.isError` is set where the source is not valid EDN. */
-export type Form = SyntaxNode;
-
 /**
- * Parses the top-level forms. Escaped backslashes are replaced by `\n`, which has the same length, because the grammar finds no end in
+ * Parses the top-level nodes. Escaped backslashes are replaced by `\n`, which has the same length, because the grammar finds no end in
  * `"C:\\"`.
  */
-export const parseForms = (text: string): readonly Form[] =>
+export const parseForms = (text: string): readonly SyntaxNode[] =>
   childForms(parser.parse(text.replaceAll('\\\\', '\\n')).topNode);
 
-/** Matches nodes that are not values: brackets, markers, tags, comments, and forms discarded by `#_`. */
+/** Matches nodes that are not values: brackets, markers, tags, comments, and nodes discarded by `#_`. */
 const NOT_A_VALUE = /^[^\w⚠]+$|Comment|Discard|Tag$|Prefix|Metadata/;
 
-/** The forms in a vector, a list, a set or a map. */
-export function childForms(form: Form): readonly Form[] {
-  const parts: Form[] = [];
-  for (let part = form.firstChild; part !== null; part = part.nextSibling)
+/** The nodes in a vector, a list, a set or a map. */
+export function childForms(node: SyntaxNode): readonly SyntaxNode[] {
+  const parts: SyntaxNode[] = [];
+  for (let part = node.firstChild; part !== null; part = part.nextSibling)
     if (!NOT_A_VALUE.test(part.name)) parts.push(untagged(part));
-  return form.name === 'Set' ? parts.flatMap(childForms) : parts;
+  return node.name === 'Set' ? parts.flatMap(childForms) : parts;
 }
 
 const TAGGED = /^(TaggedLiteral|ConstructorCall|NamespacedMap|Meta)$/;
 
-/** The form behind a tag such as `#jepsen.history.Op`. */
-const untagged = (form: Form): Form =>
-  TAGGED.test(form.name) ? (childForms(form).at(-1) ?? form) : form;
+/** The node behind a tag such as `#jepsen.history.Op`. */
+const untagged = (node: SyntaxNode): SyntaxNode =>
+  TAGGED.test(node.name) ? (childForms(node).at(-1) ?? node) : node;
 
 /**
- * Converts a form to data: keywords, symbols and characters become strings, maps become objects, and sets become sorted arrays.
+ * Converts a node to data: keywords, symbols and characters become strings, maps become objects, and sets become sorted arrays.
  * @throws Error if it is not valid EDN
  */
-export function formToValue(form: Form, text: string): unknown {
-  const source = text.slice(form.from, form.to);
-  switch (form.name) {
+export function formToValue(node: SyntaxNode, text: string): unknown {
+  const source = text.slice(node.from, node.to);
+  switch (node.name) {
     case 'Nil':
       return null;
     case 'Boolean':
@@ -58,28 +55,28 @@ export function formToValue(form: Form, text: string): unknown {
       return source.slice(1);
     case 'Vector':
     case 'List':
-      return childForms(form).map((part) => formToValue(part, text));
+      return childForms(node).map((part) => formToValue(part, text));
     case 'Set':
-      return childForms(form)
+      return childForms(node)
         .map((part) => formToValue(part, text))
         .sort(compareValues);
     case 'Map':
       return Object.fromEntries(
-        [...mapEntries(form, text)].map(([name, value]) => [name, formToValue(value, text)]),
+        [...mapEntries(node, text)].map(([name, value]) => [name, formToValue(value, text)]),
       );
   }
-  if (form.type.isError)
+  if (node.type.isError)
     throw new Error(source === '' ? 'it is incomplete' : `${source} is not valid EDN`);
   return source;
 }
 
 /** The values of a map, by their keys as strings. */
-export function mapEntries(map: Form, text: string): ReadonlyMap<string, Form> {
+export function mapEntries(map: SyntaxNode, text: string): ReadonlyMap<string, SyntaxNode> {
   const parts = childForms(map);
   const invalid = parts.find(({ type }) => type.isError);
   if (invalid !== undefined) formToValue(invalid, text);
   if (parts.length % 2 === 1) throw new Error('a map needs a value for each key');
-  const fields = new Map<string, Form>();
+  const fields = new Map<string, SyntaxNode>();
   for (let index = 0; index < parts.length; index += 2) {
     const name = formToValue(parts[index]!, text);
     fields.set(typeof name === 'string' ? name : JSON.stringify(name), parts[index + 1]!);
@@ -87,8 +84,8 @@ export function mapEntries(map: Form, text: string): ReadonlyMap<string, Form> {
   return fields;
 }
 
-/** Whether the source ends before the form is closed. */
-export const isUnclosed = ({ lastChild }: Form): boolean =>
+/** Whether the source ends before the node is closed. */
+export const isUnclosed = ({ lastChild }: SyntaxNode): boolean =>
   lastChild?.type.isError === true && lastChild.from === lastChild.to;
 
 const CHARACTERS: Readonly<Record<string, string>> = {

@@ -11,7 +11,7 @@ import type { AnyObject, TimedCall } from '../../search/linearizability/sequenti
 import { ContradictionFinder } from './contradiction-finder.ts';
 import { findFirstNonLinearizable } from './just-in-time.ts';
 import { clientId, type RecordedCall, validateKeyFunction } from './recorded-call.ts';
-import { buildThreads, completionTime, packIntoLanes } from './timeline.ts';
+import { buildThreads, completionTime, packIntoChains } from './timeline.ts';
 
 /**
  * Searches for a linearization of a recorded history.
@@ -63,15 +63,15 @@ const partitionByKey = (calls: Iterable<KeyedCall>, { key }: AnyObject): readonl
 
 /** Like `findContradiction`, for one partition, by backtracking. */
 function searchByBacktracking(calls: Calls, object: MemoisedObject, limit: number) {
-  const lanes = packIntoLanes(calls.filter(({ to }) => to !== undefined));
+  const chains = packIntoChains(calls.filter(({ to }) => to !== undefined));
   const pending = calls.filter(({ to }) => to === undefined);
-  const search = new LinearizationSearch(buildThreads(lanes, pending, object, false), object);
+  const search = new LinearizationSearch(buildThreads(chains, pending, object, false), object);
   /** The earliest call, by completion time, that cannot be linearized. */
   let last: TimedCall | undefined;
   const found = search.succeeds(limit, () => {
     let next: TimedCall | undefined;
-    for (const [index, lane] of lanes.entries()) {
-      const call = lane[search.counts[index]!];
+    for (const [index, chain] of chains.entries()) {
+      const call = chain[search.counts[index]!];
       if (completionTime(call) < completionTime(next)) next = call;
     }
     if (last === undefined || completionTime(next) > completionTime(last)) last = next;

@@ -1,5 +1,5 @@
 /**
- * Normalizes the responses (`answer`) of a real system and of its sequential specification to plain data, so that the linearizability check
+ * Normalizes the responses of a real system and of its sequential specification to plain data, so that the linearizability check
  * can compare them.
  */
 

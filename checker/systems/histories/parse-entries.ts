@@ -1,10 +1,11 @@
-/** Parses a Jepsen history (JSON, a log, or EDN, whose syntax nodes are forms) into invocations and completions for `holds history`. */
+/** Parses a Jepsen history (JSON, a log, or EDN, whose syntax nodes are nodes) into invocations and completions for `holds history`. */
 
+import type { SyntaxNode } from '@lezer/common';
 import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import { parseExactJson, parseExactNumber, parseJsonLine } from '../../language/exact-json.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
-import { childForms, type Form, formToValue, isUnclosed, mapEntries, parseForms } from './edn.ts';
+import { childForms, formToValue, isUnclosed, mapEntries, parseForms } from './edn.ts';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 
@@ -159,24 +160,24 @@ function* locateMaps(
   const all = parseForms(text).flatMap((topLevel) =>
     isList(topLevel) ? childForms(topLevel) : topLevel,
   );
-  for (const [index, form] of all.entries()) {
-    const isMap = form.name === 'Map';
-    gapStart ??= form.from;
+  for (const [index, node] of all.entries()) {
+    const isMap = node.name === 'Map';
+    gapStart ??= node.from;
     if (!isMap && index < all.length - 1) continue;
     // An entry that is misparsed, as after an unbalanced quote, leaves its type in the text between maps.
-    const typeOffset = text.slice(gapStart, isMap ? form.from : form.to).search(TYPE_OUTSIDE_MAP);
+    const typeOffset = text.slice(gapStart, isMap ? node.from : node.to).search(TYPE_OUTSIDE_MAP);
     if (typeOffset >= 0)
       yield { line: lineAt(gapStart + typeOffset + 1), read: rejectTypeOutsideMap };
     if (!isMap) continue;
     gapStart = undefined;
-    const source = text.slice(form.from, form.to);
+    const source = text.slice(node.from, node.to);
     const isTruncated =
       mayBeTruncated &&
-      isUnclosed(form) &&
+      isUnclosed(node) &&
       !TYPE_IN_MAP.test(source.slice(source.search(TYPE_IN_MAP) + 1));
     yield {
-      line: lineAt(form.from),
-      read: () => (isTruncated ? undefined : parseMapEntry(form, text)),
+      line: lineAt(node.from),
+      read: () => (isTruncated ? undefined : parseMapEntry(node, text)),
     };
   }
 }
@@ -187,14 +188,14 @@ function rejectTypeOutsideMap(): never {
   throw new Error('it has a type, but is not an EDN map or a JSON object');
 }
 
-const isList = ({ name }: Form): boolean => name === 'Vector' || name === 'List';
+const isList = ({ name }: SyntaxNode): boolean => name === 'Vector' || name === 'List';
 
-function parseMapEntry(form: Form, text: string): Omit<HistoryEntry, 'line'> {
-  if (isUnclosed(form)) throw new Error('it is incomplete');
-  const source = text.slice(form.from, form.to);
+function parseMapEntry(node: SyntaxNode, text: string): Omit<HistoryEntry, 'line'> {
+  if (isUnclosed(node)) throw new Error('it is incomplete');
+  const source = text.slice(node.from, node.to);
   // A JSON object has only string keys.
   if (/^\{\s*"/.test(source)) return jsonEntry(parseExactJson(source) as Fields);
-  const all = mapEntries(form, text);
+  const all = mapEntries(node, text);
   const fields = FIELD_NAMES.flatMap((name) => {
     const value = all.get(name);
     return value === undefined ? [] : [[name, formToValue(value, text)]];

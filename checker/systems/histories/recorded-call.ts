@@ -7,10 +7,10 @@ import { isSame, keyOf } from '../../search/linearizability/equality.ts';
 import { formatResult } from '../../search/linearizability/format-call.ts';
 import type { AnyObject, Call, TimedCall } from '../../search/linearizability/sequential-object.ts';
 
-/** A call that a client made to a real system, with its response (`answer`). */
-export interface RecordedCall<C extends Call = Call, Answer = unknown>
+/** A call that a client made to a real system, with its response. */
+export interface RecordedCall<C extends Call = Call, Response = unknown>
   extends TimedCall<C, string> {
-  readonly answer?: Answer;
+  readonly answer?: Response;
   /** Calls with different keys operate on separate objects. */
   readonly key?: unknown;
 }

@@ -8,8 +8,8 @@ import type {
 import { normalizeResponse, toPlainData } from './normalize-responses.ts';
 import { anObject, type RecordedCall } from './recorded-call.ts';
 
-/** Records a test's calls to a real system and their responses (`answer`), as a history to check for linearizability. */
-export interface Recorder<C extends Call, Answer> {
+/** Records a test's calls to a real system and their responses, as a history to check for linearizability. */
+export interface Recorder<C extends Call, Response> {
   /**
    * Makes a call, and records its invocation, completion and response. If `run` throws, the call may or may not have taken effect.
    * @param client the name of the client, which makes one call at a time
@@ -17,7 +17,7 @@ export interface Recorder<C extends Call, Answer> {
    * @returns the result of `run`
    */
   // biome-ignore lint/suspicious/noConfusingVoidType: clients of databases return Promise<void>.
-  readonly call: <Result extends Answer | undefined | void>(
+  readonly call: <Result extends Response | undefined | void>(
     client: string,
     call: C,
     run: () => Promise<Result> | Result,
@@ -36,10 +36,10 @@ export interface Recorder<C extends Call, Answer> {
  *
  * @param options `isRefusal` recognizes the errors after which a call certainly has no effect, such as a refused connection
  */
-export function recorder<C extends Call, Answer, State>(
-  object: SequentialObject<C, Answer, State>,
+export function recorder<C extends Call, Response, State>(
+  object: SequentialObject<C, Response, State>,
   { isRefusal = () => false }: { readonly isRefusal?: (error: unknown) => boolean } = {},
-): Recorder<C, Answer> {
+): Recorder<C, Response> {
   validateArguments('recorder', { object: anObject }, { object });
   // The object is only called with calls of its own type.
   const anyObject = object as unknown as AnyObject;

@@ -1,4 +1,4 @@
-/** Converts recorded calls and responses (`answer`) to the threads of a `LinearizationSearch`, constrained by their real-time order. */
+/** Converts recorded calls and responses to the threads of a `LinearizationSearch`, constrained by their real-time order. */
 
 import { addTo } from '../../language/collections.ts';
 import type { ThreadOperation } from '../../search/linearizability/linearization-search.ts';
@@ -10,34 +10,34 @@ export const completionTime = (call: Pick<TimedCall, 'to'> | undefined): number 
   call?.to ?? Number.POSITIVE_INFINITY;
 
 /**
- * Packs calls into as few lanes as possible, so that the calls of a lane do not overlap. Clients are ignored, because a client may continue
+ * Packs calls into as few chains as possible, so that the calls of a chain do not overlap. Clients are ignored, because a client may continue
  * after a call that got no response.
  * @param calls in the order of their invocation
  */
-export function packIntoLanes(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
-  const lanes: TimedCall[][] = [];
+export function packIntoChains(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
+  const chains: TimedCall[][] = [];
   for (const call of calls) {
-    const freeLane = lanes.find((lane) => completionTime(lane.at(-1)) < call.from);
-    if (freeLane === undefined) lanes.push([call]);
-    else freeLane.push(call);
+    const freeChain = chains.find((chain) => completionTime(chain.at(-1)) < call.from);
+    if (freeChain === undefined) chains.push([call]);
+    else freeChain.push(call);
   }
-  return lanes;
+  return chains;
 }
 
 /**
- * Builds one thread for each lane, followed by threads for the other calls, which may have any response.
- * @param repeats whether the other calls may take effect several times
+ * Builds one thread for each chain, followed by threads for the other calls, which may have any response.
+ * @param isRepeatable whether the other calls may take effect several times
  */
 export function buildThreads(
-  lanes: readonly (readonly TimedCall[])[],
+  chains: readonly (readonly TimedCall[])[],
   others: readonly TimedCall[],
   object: MemoisedObject,
-  repeats: boolean,
+  isRepeatable: boolean,
 ): readonly (readonly ThreadOperation[])[] {
   const predecessorCounts = ({ from }: TimedCall) =>
-    lanes.map((lane) => countWhile(lane, ({ to = 0 }) => to < from));
-  const threads = lanes.map((lane) =>
-    lane.map((call): ThreadOperation => {
+    chains.map((chain) => countWhile(chain, ({ to = 0 }) => to < from));
+  const threads = chains.map((chain) =>
+    chain.map((call): ThreadOperation => {
       const response = object.responses.idOf(call.answer);
       return { operation: object.operationOf(call), response, after: predecessorCounts(call) };
     }),
@@ -46,24 +46,24 @@ export function buildThreads(
   for (const call of others) {
     const { to } = call;
     const operation = object.operationOf(call);
-    const step = { operation, response: undefined, after: predecessorCounts(call), repeats };
+    const step = { operation, response: undefined, after: predecessorCounts(call), isRepeatable };
     if (to === undefined) {
       // Among equal calls that may take effect at any later time, it is enough to try the earliest first.
       addTo(rest, operation, step);
     } else {
-      const until = lanes.map((lane) => countWhile(lane, ({ from }) => from <= to));
+      const until = chains.map((chain) => countWhile(chain, ({ from }) => from <= to));
       rest.set(call, [{ ...step, until }]);
     }
   }
   return [...threads, ...rest.values()];
 }
 
-/** Binary search for the length of the prefix of a lane that satisfies a predicate, which must be false for all later calls. */
-function countWhile(lane: readonly TimedCall[], predicate: (call: TimedCall) => boolean): number {
-  let [low, high] = [0, lane.length];
+/** Binary search for the length of the prefix of a chain that satisfies a predicate, which must be false for all later calls. */
+function countWhile(chain: readonly TimedCall[], predicate: (call: TimedCall) => boolean): number {
+  let [low, high] = [0, chain.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (predicate(lane[middle]!)) low = middle + 1;
+    if (predicate(chain[middle]!)) low = middle + 1;
     else high = middle;
   }
   return low;

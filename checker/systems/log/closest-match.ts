@@ -25,7 +25,7 @@ export function findClosestMatch(
 ): ClosestMatch {
   // A log must contain all fields of a sent (`sends`) or received (`unsent`) message, but only some of a state. In a mismatch, `trace` is
   // the log's value.
-  const needsAllFields = part === 'sends' || part === 'unsent';
+  const needsAllFields = part === 'wrong-send' || part === 'unsent-message';
   const closestAmong = (candidates: readonly Json[]) =>
     fewestMismatches(
       candidates.map((candidate) =>

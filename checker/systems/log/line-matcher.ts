@@ -13,14 +13,20 @@ import type { Projection } from './projection.ts';
 
 /**
  * The reasons why a line may not match the model, in the order in which they are checked:
- * - `unmatched`: the process sent a message in its previous step, and no line has logged it
- * - `before`: the state before the step differs
- * - `unsent`: the line receives a message that is not in flight
- * - `act`: the action or restart is not possible
- * - `sends`: the model does not send a message of the line
- * - `after`: the state after the step differs
+ * - `missing-send`: the process sent a message in its previous step, and no line has logged it
+ * - `state-before`: the state before the step differs
+ * - `unsent-message`: the line receives a message that is not in flight
+ * - `disabled-step`: the action or restart is not possible
+ * - `wrong-send`: the model does not send a message of the line
+ * - `state-after`: the state after the step differs
  */
-export type LinePart = 'unmatched' | 'before' | 'unsent' | 'act' | 'sends' | 'after';
+export type LinePart =
+  | 'missing-send'
+  | 'state-before'
+  | 'unsent-message'
+  | 'disabled-step'
+  | 'wrong-send'
+  | 'state-after';
 
 /** The first part of a line that does not match. */
 export interface LineMismatch {
@@ -132,25 +138,30 @@ export class LineMatcher {
     const matching = (state: object) => (from: Candidates) =>
       from.filter((candidate) => this.#projection.matches(state, candidate));
     if (isStep(event))
-      yield ['unmatched', null, (from) => from.filter((state) => this.#isFullyLogged(state))];
+      yield ['missing-send', null, (from) => from.filter((state) => this.#isFullyLogged(state))];
     if (isStep(event) || sends === undefined)
-      yield ['before', before, (from) => this.#closeUnderUnlogged(from, line)];
-    if (before !== undefined) yield ['before', before, matching(before)];
+      yield ['state-before', before, (from) => this.#closeUnderUnlogged(from, line)];
+    if (before !== undefined) yield ['state-before', before, matching(before)];
     if (receives !== undefined) {
       const all = this.#inFlight.matching(this.#projection.keyOfFields(receives));
       const received = (from: CandidateState) =>
         all.flatMap(({ message, sentIn }) => this.#steps.receive(from, message, sentIn, line));
-      yield ['unsent', receives, advanceBy(received)];
+      yield ['unsent-message', receives, advanceBy(received)];
     }
     const getInput = input === undefined ? undefined : () => input;
     if (act !== undefined)
-      yield ['act', act, advanceBy((state) => this.#steps.act(state, act, line, getInput))];
-    if (restarts) yield ['act', 'restart', advanceBy((state) => this.#steps.restart(state, line))];
+      yield [
+        'disabled-step',
+        act,
+        advanceBy((state) => this.#steps.act(state, act, line, getInput)),
+      ];
+    if (restarts)
+      yield ['disabled-step', 'restart', advanceBy((state) => this.#steps.restart(state, line))];
     for (const message of sentMessages(sends)) {
       const key = this.#projection.keyOfFields(message);
-      yield ['sends', message, (from) => from.flatMap((state) => this.#matchSend(state, key))];
+      yield ['wrong-send', message, (from) => from.flatMap((state) => this.#matchSend(state, key))];
     }
-    if (after !== undefined) yield ['after', after, matching(after)];
+    if (after !== undefined) yield ['state-after', after, matching(after)];
   }
 
   #candidate(reached: ReachedState): CandidateState {

@@ -91,11 +91,11 @@ export class ProcessTracker {
     line: number,
     resume: (local: unknown) => unknown,
   ): Candidates {
-    if (part === 'unmatched') return this.#candidates;
+    if (part === 'missing-send') return this.#candidates;
     const agreesWithLog = (state: Candidates[number]) =>
       loggedState === undefined || this.#projection.matches(loggedState, state);
     // The step itself may be right, and only one of its messages wrong.
-    const sameStep = part === 'sends' ? from.filter(agreesWithLog) : [];
+    const sameStep = part === 'wrong-send' ? from.filter(agreesWithLog) : [];
     if (sameStep.length > 0)
       return nearest(sameStep, ({ unmatched }) =>
         Math.min(...unmatched.map(this.#distanceTo(logged))),
@@ -103,7 +103,7 @@ export class ProcessTracker {
     const last = from[0]!;
     const others = this.#matcher.afterAnyStep(this.#candidates, agreesWithLog, line);
     // The messages of the line's own step were sent, although it leads to another state.
-    if (part === 'after' && others.length > 0)
+    if (part === 'state-after' && others.length > 0)
       return others.map(({ local, timers }) => ({ ...last, local, timers }));
     if (others.length > 0) return others;
     const local = resume(last.local);
@@ -163,26 +163,26 @@ export class ProcessTracker {
     /** Empty for a message that is never logged. */
     const project = (envelope: Envelope) => this.#projection.message(envelope) ?? [];
     const messages =
-      part === 'unsent'
+      part === 'unsent-message'
         ? this.inFlight.all.map(({ message }) => message)
         : from.flatMap(({ unmatched }) => unmatched);
     const closestMessages =
-      part === 'sends' ? nearest(messages, this.#distanceTo(logged)) : messages;
+      part === 'wrong-send' ? nearest(messages, this.#distanceTo(logged)) : messages;
     return {
       logged: this.#projection.toLogValue(logged),
       expected:
-        part === 'before' || part === 'after'
+        part === 'state-before' || part === 'state-after'
           ? from.map((state) => this.#projection.state(state))
           : closestMessages.flatMap(project),
       alreadyReceived:
-        part === 'unsent'
+        part === 'unsent-message'
           ? this.#recentSteps.flatMap(({ received }) => (received ? project(received) : []))
           : [],
     };
   }
 
   differenceContext({ part, from }: LineMismatch): DifferenceContext {
-    const currentSteps = part === 'unsent' ? [] : (from[0]?.steps ?? []);
+    const currentSteps = part === 'unsent-message' ? [] : (from[0]?.steps ?? []);
     const recentSteps = [...this.#recentSteps.slice(-REPORTED_STEPS), ...currentSteps];
     const causes = recentSteps.flatMap(({ cause }) => cause ?? []);
     return {

@@ -75,7 +75,7 @@ interface ProcessLog {
 
 /** Whether the first line may still match, once another process has sent a message. */
 const isWaiting = ({ mismatches }: ProcessLog): boolean =>
-  mismatches.some(({ part }) => part === 'unsent');
+  mismatches.some(({ part }) => part === 'unsent-message');
 
 /**
  * Matches a log with steps of a protocol. Each process is tracked separately, and waits when it receives a message that has not been sent
@@ -282,7 +282,7 @@ export class TraceValidator {
     const line = log.first!;
     const [event, mismatch] = furthestMatch(line, mismatches);
     const { part } = mismatch;
-    const isBefore = part === 'unmatched' || part === 'before';
+    const isBefore = part === 'missing-send' || part === 'state-before';
     if (!isBefore && isStep(event))
       this.#statistics.begin(
         processIndex,
@@ -336,7 +336,8 @@ export class TraceValidator {
    */
   #mayBeConsequence({ receives }: LogEvent, part?: LineMismatch['part']): boolean {
     if (receives === undefined) return false;
-    if (part === 'unsent' && this.#logs.some(({ isStateUnknown }) => isStateUnknown)) return true;
+    if (part === 'unsent-message' && this.#logs.some(({ isStateUnknown }) => isStateUnknown))
+      return true;
     return (
       this.#replacedKeys.size > 0 && this.#replacedKeys.has(this.#projection.keyOfFields(receives))
     );

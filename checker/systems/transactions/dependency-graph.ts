@@ -1,6 +1,6 @@
 /**
  * Builds the dependency graph of a list-append history (Adya's direct serialization graph), whose cycles are isolation anomalies.
- * Transactions with responses (`answers`) have committed, and `isLast` marks the final reads.
+ * Transactions with responses have committed, and `isLast` marks the final reads.
  */
 
 import type { Graph } from '../../search/liveness/graph.ts';
@@ -76,7 +76,7 @@ export function buildGraph(
   // Every committed transaction ended before the final reads.
   const end = size++;
   for (const [txn, { answers, isLast }] of history.entries())
-    if (isLast) edges.add(end, readNode(txn), { reason: 'ended before' });
+    if (isLast) edges.add(end, readNode(txn), { reason: 'real-time' });
     else if (answers) edges.add(appendNode(txn), end);
   for (const { from, to, ...info } of extraEdges) edges.add(appendNode(from), readNode(to), info);
   const transactions = Int32Array.from({ length: size }, (_, node) =>
@@ -107,9 +107,13 @@ function addWriteDependencies(
     let position = length - 1;
     while (order[position]?.txn === txn) position--;
     if (position < 0) return;
-    // `appended without`: no read shows the order, but the first transaction had read the list without the other's append.
-    const reason = order[position]?.reader === undefined ? 'appended without' : 'appended before';
-    edges.add(first + position, readNode(txn), append ? { reason, append } : { reason: 'read by' });
+    // `inferred write-write`: no read shows the order, but the first transaction had read the list without the other's append.
+    const reason = order[position]?.reader === undefined ? 'inferred write-write' : 'write-write';
+    edges.add(
+      first + position,
+      readNode(txn),
+      append ? { reason, append } : { reason: 'write-read' },
+    );
   };
   for (const [position, append] of order.entries()) {
     edges.add(appendNode(append.txn), first + position, { append });
@@ -130,7 +134,7 @@ function addAntiDependencies(
   { readNode, appendNode, first }: Nodes,
 ): void {
   const addTo = (append: Append, position: number) =>
-    edges.add(first + position, appendNode(append.txn), { reason: 'did not see', append });
+    edges.add(first + position, appendNode(append.txn), { reason: 'read-write', append });
   for (const [position, append] of order.entries()) {
     addTo(append, position);
     edges.add(first + position, first + position + 1);

@@ -1,7 +1,7 @@
 /**
  * Classifies a cycle of dependencies between transactions as an anomaly, such as write skew, and explains each dependency in a sentence.
- * The reasons are write-write (`appended before`, or `either way` if the order is unknown), write-read (`read by`), read-write (`did not
- * see`, or `appended without` if the reader also appended), and precedence of a final read (`ended before`).
+ * The reasons are write-write (`write-write`, or `unordered writes` if the order is unknown), write-read (`write-read`), read-write (`did not
+ * see`, or `inferred write-write` if the reader also appended), and precedence of a final read (`real-time`).
  */
 
 import type { Anomaly } from './levels.ts';
@@ -9,7 +9,7 @@ import type { Dependency } from './version-order.ts';
 
 /** The anomaly that a cycle proves: each of its transactions would have to precede itself. */
 export function explainCycle(path: readonly Dependency[]): Anomaly {
-  const finalIndex = path.findIndex(({ reason }) => reason === 'ended before');
+  const finalIndex = path.findIndex(({ reason }) => reason === 'real-time');
   if (finalIndex >= 0)
     return explainLostAppend([...path.slice(finalIndex + 1), ...path.slice(0, finalIndex)]);
   const transactions = transactionsOf(path);
@@ -52,15 +52,15 @@ const transactionsOf = (path: readonly Dependency[]): readonly number[] => [
   ...new Set(path.flatMap(({ from, to }) => [from, to])),
 ];
 
-const isAntiDependency = ({ reason }: Dependency): boolean => reason === 'did not see';
-const isWriteDependency = ({ reason }: Dependency): boolean => reason === 'appended before';
-const isUnorderedWrite = ({ reason }: Dependency): boolean => reason === 'either way';
+const isAntiDependency = ({ reason }: Dependency): boolean => reason === 'read-write';
+const isWriteDependency = ({ reason }: Dependency): boolean => reason === 'write-write';
+const isUnorderedWrite = ({ reason }: Dependency): boolean => reason === 'unordered writes';
 
 function classifyCycle(path: readonly Dependency[]): Anomaly['name'] {
   if (path.every(isWriteDependency)) return 'mixed writes';
   if (path.some(isUnorderedWrite)) return 'read skew';
   const antiDependencies = path.filter(isAntiDependency).length;
-  if (antiDependencies === 0 && !path.some(({ reason }) => reason === 'appended without'))
+  if (antiDependencies === 0 && !path.some(({ reason }) => reason === 'inferred write-write'))
     return 'circular reads';
   const isOneList = new Set(path.map(({ append }) => append?.key)).size === 1;
   if (
@@ -89,12 +89,12 @@ const describePath = (
 
 function describeEdge({ reason, append }: Dependency, first: string, second: string): string {
   const { value, key, reader } = append ?? {};
-  if (reason === 'read by') return `${second} read ${first}'s append of ${value} to ${key}.`;
-  if (reason === 'did not see')
+  if (reason === 'write-read') return `${second} read ${first}'s append of ${value} to ${key}.`;
+  if (reason === 'read-write')
     return `${first} did not see ${second}'s append of ${value} to ${key}.`;
-  if (reason === 'appended without')
+  if (reason === 'inferred write-write')
     return `${first} appended to a version of ${key} that lacks ${second}'s append of ${value}.`;
-  if (reason === 'either way')
+  if (reason === 'unordered writes')
     return `${first} and ${second} both appended to ${key}, so one must have ended before the other began.`;
   return reader !== undefined
     ? `${second} appended ${value} to ${key} after an append by ${first}.`

@@ -1,4 +1,4 @@
-/** Indexes the appends, reads and responses (`answers`) of a list-append history by key, to infer the order of its transactions. */
+/** Indexes the appends, reads and responses of a list-append history by key, to infer the order of its transactions. */
 
 import { UsageError } from '../../language/errors.ts';
 import type { RecordedTransaction } from './transaction.ts';

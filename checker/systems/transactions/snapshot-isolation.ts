@@ -13,7 +13,7 @@ const MAX_ATTEMPTS = 1000;
  * Checks a list-append history for snapshot isolation, and returns the anomaly that rules it out, if any.
  *
  * Two transactions that append to the same list must not overlap, whichever was first. Where no read shows the order of their appends, a
- * likely order is tried, and if that leads to a cycle, both are. The reason `either way` marks a pair for which both orders fail.
+ * likely order is tried, and if that leads to a cycle, both are. The reason `unordered writes` marks a pair for which both orders fail.
  */
 export function findSnapshotAnomaly(
   history: readonly RecordedTransaction[],
@@ -43,7 +43,7 @@ export function findSnapshotAnomaly(
       if (!isAmong(conflict, edge)) return conflict;
       proof.push(...conflict.filter((order) => !isAmong([edge], order)));
     }
-    return [...proof, { ...next, reason: 'either way' }];
+    return [...proof, { ...next, reason: 'unordered writes' }];
   };
   const proof = findConflict([]);
   if (attempts > MAX_ATTEMPTS) return 'undecided';
@@ -53,7 +53,7 @@ export function findSnapshotAnomaly(
 const writeEdge = (from: number, append: Append | undefined): Dependency => ({
   from,
   to: append?.txn ?? from,
-  reason: 'appended before',
+  reason: 'write-write',
   append,
 });
 

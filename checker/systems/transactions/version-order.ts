@@ -7,19 +7,19 @@ import type { Append, ListHistory, ListRead } from './lists.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /**
- * Why one transaction precedes another. Besides write-write (`appended before`), write-read (`read by`) and read-write (`did not see`)
+ * Why one transaction precedes another. Besides write-write (`write-write`), write-read (`write-read`) and read-write (`read-write`)
  * dependencies, there are:
- * - `appended without`: the first read the list without the second's append, and appended to it too
- * - `either way`: both appended, no read shows the order, and each order leads to a contradiction
- * - `ended before`: the second is a final read
+ * - `inferred write-write`: the first read the list without the second's append, and appended to it too
+ * - `unordered writes`: both appended, no read shows the order, and each order leads to a contradiction
+ * - `real-time`: the second is a final read
  */
 type Reason =
-  | 'appended before'
-  | 'appended without'
-  | 'read by'
-  | 'did not see'
-  | 'either way'
-  | 'ended before';
+  | 'write-write'
+  | 'inferred write-write'
+  | 'write-read'
+  | 'read-write'
+  | 'unordered writes'
+  | 'real-time';
 
 /** One transaction precedes another in every serial order that is consistent with the responses. */
 export interface Dependency {
@@ -40,7 +40,7 @@ export interface OrderedList {
 }
 
 /**
- * Infers the order of each list. A transaction has committed if it has responses (`answers`), or if one of its appends was read. It
+ * Infers the order of each list. A transaction has committed if it has responses, or if one of its appends was read. It
  * requires that `findInvalidRead` found nothing, so that each read is a prefix of the longest one.
  */
 export function inferVersionOrders(
@@ -73,8 +73,8 @@ export function findReadPastOwnAppend(
       const last = order[values.length - 1];
       if (ownAppend !== undefined && last !== undefined && last.txn !== txn)
         return [
-          { from: txn, to: last.txn, reason: 'appended before', append: last },
-          { from: last.txn, to: txn, reason: 'read by', append: last },
+          { from: txn, to: last.txn, reason: 'write-write', append: last },
+          { from: last.txn, to: txn, reason: 'write-read', append: last },
         ];
     }
   return undefined;
@@ -96,9 +96,9 @@ export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependen
     for (const { append, readLength } of updates) {
       const missedAppend = order[readLength] ?? next;
       if (missedAppend === undefined || missedAppend.txn === append.txn) continue;
-      const reason = readLength < order.length ? 'appended before' : 'did not see';
+      const reason = readLength < order.length ? 'write-write' : 'read-write';
       return [
-        { from: append.txn, to: missedAppend.txn, reason: 'did not see', append: missedAppend },
+        { from: append.txn, to: missedAppend.txn, reason: 'read-write', append: missedAppend },
         { from: missedAppend.txn, to: append.txn, reason, append },
       ];
     }

@@ -46,7 +46,7 @@ test('a line that is mapped to null is skipped', () => {
 
 test('null in a state is a value, so a field that was lost is a difference', () => {
   const { differences } = validateLog(asWritten, [{ ...LOG[0], after: { on: null } }]).result;
-  expect(differences).toMatchObject([{ line: 1, part: 'after' }]);
+  expect(differences).toMatchObject([{ line: 1, kind: 'state-after' }]);
 });
 
 test('if the mapping itself fails, the error names the fields that are null', () => {

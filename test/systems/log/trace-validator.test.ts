@@ -37,15 +37,15 @@ test('a log of the system matches, in any order of its hosts', () => {
 });
 
 test.each<readonly [string, number, Partial<Line>, string]>([
-  ['another state', 4, { queue: ['a', 'b'] }, 'after'],
-  ['a step too early', 6, { event: 'ask LOCK' }, 'act'],
-  ['a message that the model does not send', 4, { to: ['a'] }, 'sends'],
-  ['a message that no line shows', 3, { to: [] }, 'unmatched'],
-  ['a message that nobody sent', 5, { from: 'a' }, 'unsent'],
+  ['another state', 4, { queue: ['a', 'b'] }, 'state-after'],
+  ['a step too early', 6, { event: 'ask LOCK' }, 'disabled-step'],
+  ['a message that the model does not send', 4, { to: ['a'] }, 'wrong-send'],
+  ['a message that no line shows', 3, { to: [] }, 'missing-send'],
+  ['a message that nobody sent', 5, { from: 'a' }, 'unsent-message'],
 ])('%s is found at its line', (_, number, fields, part) => {
   const [first] = explained(changed(number, fields)).differences;
   // A message that is missing is noticed at the next step of its process.
-  expect([first?.line, first?.part]).toEqual([part === 'unmatched' ? number + 1 : number, part]);
+  expect([first?.line, first?.part]).toEqual([part === 'missing-send' ? number + 1 : number, part]);
 });
 
 test('the report has the line, the fields that differ, and the steps that led there', () => {

@@ -1,47 +1,47 @@
 /**
- * Supports the warning about a `onePer` (a uniqueness check on recorded facts) that cannot fail, by testing whether the key determines the
- * whole fact (an event in the history variable) across all states of a search.
+ * Supports the warning about a `onePer` (a uniqueness check on recorded events) that cannot fail, by testing whether the key determines the
+ * whole event (an event in the history variable) across all states of a search.
  */
 
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 
-/** The maximum number of facts to compare. */
-const MAX_FACTS = 4096;
+/** The maximum number of events to compare. */
+const MAX_EVENTS = 4096;
 
 /** The id of a process in the key of a value. */
 const ID = /"#id":"([^"]+)"/g;
 
-/** The facts that a `onePer` has received in all states of a search, by key. */
-export class FactsByKey {
-  readonly #facts = new Map<string, string>();
-  #keyDeterminesFact = true;
+/** The events that a `onePer` has received in all states of a search, by key. */
+export class EventsByKey {
+  readonly #events = new Map<string, string>();
+  #keyDeterminesEvent = true;
   #compared = 0;
 
-  /** Whether there were facts, and the key determined the whole fact in every execution. */
-  get keyDeterminesFact(): boolean {
-    return this.#keyDeterminesFact && this.#compared > 0;
+  /** Whether there were events, and the key determined the whole event in every execution. */
+  get keyDeterminesEvent(): boolean {
+    return this.#keyDeterminesEvent && this.#compared > 0;
   }
 
   get isCollecting(): boolean {
-    return this.#keyDeterminesFact;
+    return this.#keyDeterminesEvent;
   }
 
-  /** Gives up, because the facts were not in a set and so could repeat. */
+  /** Gives up, because the events were not in a set and so could repeat. */
   giveUp(): void {
-    this.#keyDeterminesFact = false;
+    this.#keyDeterminesEvent = false;
   }
 
-  add(facts: readonly unknown[], keyOf: (fact: never) => unknown): void {
-    for (const value of facts) {
-      if (!this.#keyDeterminesFact) return;
-      // `keyOf` has already been called with these facts, so they have its parameter type.
+  add(events: readonly unknown[], keyOf: (event: never) => unknown): void {
+    for (const value of events) {
+      if (!this.#keyDeterminesEvent) return;
+      // `keyOf` has already been called with these events, so they have its parameter type.
       const key = canonicalKey(keyOf(value as never));
-      const fact = canonicalKey(value);
+      const event = canonicalKey(value);
       // With symmetry reduction, a search may see only one of the process ids that a field can hold.
-      const hasOtherIds = [...fact.matchAll(ID)].some(([, id = '']) => !key.includes(id));
-      const known = this.#facts.get(key) ?? fact;
-      this.#keyDeterminesFact = !hasOtherIds && known === fact && ++this.#compared < MAX_FACTS;
-      this.#facts.set(key, fact);
+      const hasOtherIds = [...event.matchAll(ID)].some(([, id = '']) => !key.includes(id));
+      const known = this.#events.get(key) ?? event;
+      this.#keyDeterminesEvent = !hasOtherIds && known === event && ++this.#compared < MAX_EVENTS;
+      this.#events.set(key, event);
     }
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Supports the warning about a `onePer` (a uniqueness check on recorded facts) that cannot fail, by mutating each part of a fact, which is
+ * Supports the warning about a `onePer` (a uniqueness check on recorded events) that cannot fail, by mutating each part of an event, which is
  * an event in the history variable.
  */
 
@@ -10,12 +10,12 @@ import { mapChildren } from '../../../language/values/map-children.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 
-/** Whether the key of a fact changes with each part of the fact, so that no other fact has the same key. */
-export function isInjectiveKey(fact: unknown, keyOf: (fact: never) => unknown): boolean {
-  // Facts have the type that `keyOf` takes; a changed part may have another type, for which it fails.
+/** Whether the key of an event changes with each part of the event, so that no other event has the same key. */
+export function isInjectiveKey(event: unknown, keyOf: (event: never) => unknown): boolean {
+  // Events have the type that `keyOf` takes; a changed part may have another type, for which it fails.
   const tryKeyOf = (value: unknown) => ignoringErrors(() => canonicalKey(keyOf(value as never)));
-  const originalKey = tryKeyOf(fact);
-  for (const mutant of mutantsOf(fact)) if (tryKeyOf(mutant) === originalKey) return false;
+  const originalKey = tryKeyOf(event);
+  for (const mutant of mutantsOf(event)) if (tryKeyOf(mutant) === originalKey) return false;
   return true;
 }
 

@@ -8,12 +8,12 @@ import type { LogDifference } from '../trace-validator.ts';
 
 /** The headline for each kind of mismatch, with the process as its subject. */
 export const TITLES: Readonly<Record<LinePart, string>> = {
-  unsent: 'receives a message that was never sent',
-  unmatched: 'should have sent a message that is missing from the log',
-  before: 'is in a state that the model does not reach',
-  act: 'takes a step that the model does not allow',
-  sends: 'sends a message that the model does not send',
-  after: 'ends this step in a different state from the model',
+  'unsent-message': 'receives a message that was never sent',
+  'missing-send': 'should have sent a message that is missing from the log',
+  'state-before': 'is in a state that the model does not reach',
+  'disabled-step': 'takes a step that the model does not allow',
+  'wrong-send': 'sends a message that the model does not send',
+  'state-after': 'ends this step in a different state from the model',
 };
 
 /** The maximum length at which a log line or a message is quoted. */
@@ -22,8 +22,9 @@ export const MAX_QUOTE_LENGTH = 300;
 /** One line for each field that differs from the closest match in the model. In a field's mismatch, `trace` is the log's value. */
 export function describeDifference(difference: LogDifference): readonly string[] {
   const { part, logged: loggedValue, expected: modelValues } = difference;
-  if (part === 'act') return [`${formatJson(loggedValue)} is not possible in this state.`];
-  if (part === 'unmatched')
+  if (part === 'disabled-step')
+    return [`${formatJson(loggedValue)} is not possible in this state.`];
+  if (part === 'missing-send')
     return [
       `the model sends ${clip(modelValues.map(formatJson).join(' and '), MAX_QUOTE_LENGTH)} in the previous step. If the system does not log these messages, add their kind to unlogged.`,
     ];
@@ -37,10 +38,10 @@ export function describeDifference(difference: LogDifference): readonly string[]
       `the log has ${clip(formatJson(loggedValue), MAX_QUOTE_LENGTH)}, but the model has no message at this point.`,
     ];
   const modelSide = {
-    unsent: 'the closest sent message has',
-    sends: 'the model sends',
-    before: 'the model has',
-    after: 'the model has',
+    'unsent-message': 'the closest sent message has',
+    'wrong-send': 'the model sends',
+    'state-before': 'the model has',
+    'state-after': 'the model has',
   }[part];
   return fields.map(({ path, trace, model }) => {
     const [logged, expected] = [trace, model].map((value) =>

@@ -43,7 +43,7 @@ export function differenceTrace(log: ValidatedLog): Trace | undefined {
  */
 function missingSenders({ result }: ValidatedLog): string | undefined {
   const { differences, silentProcesses } = result;
-  return differences[0]?.part === 'unsent' && silentProcesses.length > 0
+  return differences[0]?.part === 'unsent-message' && silentProcesses.length > 0
     ? `the log has no lines from ${joinNames(silentProcesses)}`
     : undefined;
 }
