@@ -18,7 +18,7 @@ import {
   vocabulary,
   weak,
 } from '../../checker/index.ts';
-import { Draft } from '../../checker/search/engine/fast/covering/draft.ts';
+import { StateBuilder } from '../../checker/search/engine/fast/covering/draft.ts';
 import { run } from '../commands/cli/fake-io.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -178,7 +178,7 @@ test('a search that does not finish blames the delivery guarantees', async () =>
 });
 
 test('the audit notices local states that the search has lost', async () => {
-  vi.spyOn(Draft.prototype, 'has').mockReturnValue(true);
+  vi.spyOn(StateBuilder.prototype, 'has').mockReturnValue(true);
   const { code, text } = await report(
     spec(idempotent, { about, properties: [safe], network: 'any' }),
   );

@@ -1,45 +1,44 @@
 /**
- * Part of the search for `network: 'any'`, in which every sent message stays deliverable. A move of a process is silent if it sends nothing
- * new and no other process can notice it. One search state stands for all local states (nodes) that each process reaches silently from a
- * starting node (its anchor). This file computes these closures, which spares the search their interleavings. A move's effect is what
- * others can notice: its messages, history event and fault.
+ * Spares the search for `network: 'any'` the interleavings of silent steps, which send nothing new and which no other process can observe.
+ * For each process, it computes the set of local states that are reachable by such steps (like the ε-closure of an automaton). One search
+ * state then stands for all combinations of them.
  */
 
 import { checkDeadline } from '../../limits/deadline.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
-import type { Draft } from './draft.ts';
-import { type LocalGraph, type LocalMove, type MoveEffect, NO_EFFECT } from './local-graph.ts';
-import type { Discoveries } from './message-classes.ts';
+import type { StateBuilder } from './draft.ts';
+import { type GraphStep, type LocalGraph, NO_EFFECT, type StepEffect } from './local-graph.ts';
+import type { Seen } from './message-classes.ts';
 import type { NodeSets } from './node-sets.ts';
 
-/** The nodes that a process reaches from its anchor by silent moves, and its other moves from there. */
+/** The nodes of a local graph that are reachable from a start node by silent steps, and the other steps from there. */
 export interface Closure {
   /** An id in `NodeSets`. */
   readonly set: number;
-  /** The moves that lead to other covering states. */
-  readonly exits: readonly LocalMove[];
-  /** The moves that violate or witness (decide) a step property, or in which a function throws. */
-  readonly decisive: readonly LocalMove[];
+  /** The steps that lead to other covering states. */
+  readonly outgoing: readonly GraphStep[];
+  /** The steps that violate or witness a step property, or in which a function throws. */
+  readonly toCheck: readonly GraphStep[];
 }
 
 /** A decision tree over the effects that a closure depends on. */
 type Memo =
   | Closure
-  | { readonly effect: MoveEffect; silent: Memo | undefined; visible: Memo | undefined };
+  | { readonly effect: StepEffect; silent: Memo | undefined; visible: Memo | undefined };
 
-/** The memo is cleared when it has this many effects and exits. */
+/** The memo is cleared when it has this many effects and steps. */
 const MAX_MEMO_SIZE = 2 ** 22;
 
-/** The maximum number of nodes that are visited to find the exits that others make redundant. */
+/** The maximum number of nodes that are visited to find redundant outgoing steps. */
 const MAX_COMPARED = 500;
 
-/** Computes the closures of the processes in the state that is being expanded. They are memoised by anchor, by inbox and by the effects that are silent. */
+/** Computes the closures in the state that is being expanded. They are memoised by start node, inbox and the effects that are silent. */
 export class Closures {
-  /** Every move of a closure so far, for the coverage of actions and bounds. */
-  readonly usedMoves = new Set<LocalMove>();
-  readonly discoveries: Discoveries = { nodes: new Set(), messages: new Set(), active: new Set() };
+  /** Every step of a closure so far, for the coverage of actions and bounds. */
+  readonly usedSteps = new Set<GraphStep>();
+  readonly seen: Seen = { nodes: new Set(), messages: new Set(), activeProcesses: new Set() };
   readonly #graph: LocalGraph;
-  readonly #draft: Draft;
+  readonly #builder: StateBuilder;
   readonly #sets: NodeSets;
   readonly #maxSize: number;
   #maxDepth = 0;
@@ -48,49 +47,49 @@ export class Closures {
   #size = 0;
 
   /** @param maxSize silent paths may branch without end, as when duplicates fill a queue, so a closure with more nodes sets `maxDepth` to 0 */
-  constructor(graph: LocalGraph, draft: Draft, sets: NodeSets, maxSize: number) {
+  constructor(graph: LocalGraph, builder: StateBuilder, sets: NodeSets, maxSize: number) {
     this.#graph = graph;
-    this.#draft = draft;
+    this.#builder = builder;
     this.#sets = sets;
     this.#maxSize = maxSize;
   }
 
-  /** After this many silent moves, the next one counts as an exit. At 0, every move that changes a local state does. */
+  /** After this many silent steps, the next one counts as outgoing. At 0, every step that changes a local state does. */
   get maxDepth(): number {
     return this.#maxDepth;
   }
 
-  set maxDepth(moves: number) {
-    this.#maxDepth = moves;
+  set maxDepth(steps: number) {
+    this.#maxDepth = steps;
     this.#clear();
   }
 
-  of(process: number): Closure {
+  closureOf(process: number): Closure {
     if (this.#size > MAX_MEMO_SIZE) this.#clear();
-    const draft = this.#draft;
-    const anchor = draft.anchors[process]!;
+    const builder = this.#builder;
+    const startNode = builder.startNodes[process]!;
     const inbox: number[] = [];
-    let key = internPair(this.#keys, 0, anchor);
-    for (const message of draft.messages) {
+    let key = internPair(this.#keys, 0, startNode);
+    for (const message of builder.messages) {
       if (this.#graph.receiverOf(message) !== process) continue;
       inbox.push(message);
       key = internPair(this.#keys, key + 1, message);
     }
     let memo = this.#memos.get(key);
     while (memo !== undefined && 'effect' in memo)
-      memo = draft.isSilent(memo.effect) ? memo.silent : memo.visible;
+      memo = builder.isSilent(memo.effect) ? memo.silent : memo.visible;
     if (memo !== undefined) return memo;
-    const dependencies = new Map<MoveEffect, boolean>();
-    const closure = this.#compute(anchor, inbox, dependencies);
+    const dependencies = new Map<StepEffect, boolean>();
+    const closure = this.#compute(startNode, inbox, dependencies);
     if (closure === undefined) {
       this.maxDepth = 0;
-      return this.of(process);
+      return this.closureOf(process);
     }
     this.#memos.set(key, withEntry(this.#memos.get(key), [...dependencies], closure));
-    this.#size += dependencies.size + closure.exits.length + inbox.length;
+    this.#size += dependencies.size + closure.outgoing.length + inbox.length;
     for (const { sends } of dependencies.keys())
-      for (const message of sends) this.discoveries.messages.add(message);
-    if (closure.exits.length > 0) this.discoveries.active.add(process);
+      for (const message of sends) this.seen.messages.add(message);
+    if (closure.outgoing.length > 0) this.seen.activeProcesses.add(process);
     return closure;
   }
 
@@ -105,82 +104,82 @@ export class Closures {
    * @returns undefined if the closure is too large
    */
   #compute(
-    anchor: number,
+    startNode: number,
     inbox: readonly number[],
-    dependencies: Map<MoveEffect, boolean>,
+    dependencies: Map<StepEffect, boolean>,
   ): Closure | undefined {
-    const depths = new Map([[anchor, 0]]);
-    const visibleMoves = new Map<MoveEffect, LocalMove[]>();
-    const [exits, decisive]: [LocalMove[], LocalMove[]] = [[], []];
-    const visit = (move: LocalMove) => {
-      const { from, to, effect } = move;
-      this.usedMoves.add(move);
-      if (move.decides.length > 0 || move.failure) decisive.push(move);
+    const depths = new Map([[startNode, 0]]);
+    const visibleSteps = new Map<StepEffect, GraphStep[]>();
+    const [outgoing, toCheck]: [GraphStep[], GraphStep[]] = [[], []];
+    const visit = (step: GraphStep) => {
+      const { from, to, effect } = step;
+      this.usedSteps.add(step);
+      if (step.properties.length > 0 || step.failure) toCheck.push(step);
       if (effect !== NO_EFFECT && !dependencies.has(effect))
-        dependencies.set(effect, this.#draft.isSilent(effect));
+        dependencies.set(effect, this.#builder.isSilent(effect));
       if (dependencies.get(effect) === false)
-        visibleMoves.get(effect)?.push(move) ?? visibleMoves.set(effect, [move]);
+        visibleSteps.get(effect)?.push(step) ?? visibleSteps.set(effect, [step]);
       else if (depths.has(to)) return;
       else if (depths.get(from)! < this.#maxDepth) depths.set(to, depths.get(from)! + 1);
-      else exits.push(move);
+      else outgoing.push(step);
     };
     for (const node of depths.keys()) {
       checkDeadline();
-      this.#forEachMove(node, inbox, visit);
+      this.#forEachStep(node, inbox, visit);
       if (depths.size > this.#maxSize) return undefined;
     }
-    for (const node of depths.keys()) this.discoveries.nodes.add(node);
-    // The moves of a node that may be silent after an exit. They are listed once, since many exits have the same target.
-    const silentMoves = new Map<number, readonly LocalMove[]>();
-    const silentMovesAt = (node: number) => {
-      if (silentMoves.has(node)) return silentMoves.get(node)!;
-      const moves: LocalMove[] = [];
-      this.#forEachMove(node, inbox, (move) => {
-        if (move.to !== node && (move.effect === NO_EFFECT || dependencies.has(move.effect)))
-          moves.push(move);
+    for (const node of depths.keys()) this.seen.nodes.add(node);
+    // The steps of a node that may be silent after an outgoing step. They are listed once, since many steps lead to one node.
+    const silentSteps = new Map<number, readonly GraphStep[]>();
+    const silentStepsAt = (node: number) => {
+      if (silentSteps.has(node)) return silentSteps.get(node)!;
+      const steps: GraphStep[] = [];
+      this.#forEachStep(node, inbox, (step) => {
+        if (step.to !== node && (step.effect === NO_EFFECT || dependencies.has(step.effect)))
+          steps.push(step);
       });
-      silentMoves.set(node, moves);
-      return moves;
+      silentSteps.set(node, steps);
+      return steps;
     };
-    for (const moves of visibleMoves.values())
-      exits.push(
-        ...(moves.length > 1 && this.#maxDepth > 0
-          ? withoutRedundantMoves(moves, silentMovesAt, dependencies)
-          : moves),
+    for (const steps of visibleSteps.values())
+      outgoing.push(
+        ...(steps.length > 1 && this.#maxDepth > 0
+          ? withoutRedundantSteps(steps, silentStepsAt, dependencies)
+          : steps),
       );
-    return { set: this.#sets.idOf([...depths.keys()]), exits, decisive };
+    return { set: this.#sets.idOf([...depths.keys()]), outgoing, toCheck };
   }
 
-  #forEachMove(node: number, inbox: readonly number[], visit: (move: LocalMove) => void): void {
-    for (const move of this.#graph.spontaneousMoves(node)) visit(move);
+  #forEachStep(node: number, inbox: readonly number[], visit: (step: GraphStep) => void): void {
+    for (const step of this.#graph.spontaneousSteps(node)) visit(step);
     for (const message of inbox)
-      for (const move of this.#graph.deliveries(node, message)) visit(move);
+      for (const step of this.#graph.deliveries(node, message)) visit(step);
   }
 }
 
-/** Of some moves with one effect, those whose target no earlier target reaches silently once the effect has happened. */
-function withoutRedundantMoves(
-  moves: readonly LocalMove[],
-  movesAt: (node: number) => readonly LocalMove[],
-  dependencies: ReadonlyMap<MoveEffect, boolean>,
-): readonly LocalMove[] {
-  const { effect: sharedEffect } = moves[0]!;
-  const isSilent = (effect: MoveEffect) =>
+/** Filters steps with the same effect: drops those whose destination is silently reachable from that of an earlier one. */
+function withoutRedundantSteps(
+  steps: readonly GraphStep[],
+  stepsAt: (node: number) => readonly GraphStep[],
+  dependencies: ReadonlyMap<StepEffect, boolean>,
+): readonly GraphStep[] {
+  const { effect: sharedEffect } = steps[0]!;
+  const isSilent = (effect: StepEffect) =>
     effect === sharedEffect
       ? sharedEffect.event < 0 && !sharedEffect.fault
       : effect === NO_EFFECT || dependencies.get(effect);
-  const pendingTargets = new Set(moves.map(({ to }) => to));
+  const unreached = new Set(steps.map(({ to }) => to));
   const reached = new Set<number>();
-  return moves.filter((move) => {
-    if (!pendingTargets.delete(move.to)) return false;
+  return steps.filter((step) => {
+    if (!unreached.delete(step.to)) return false;
     for (
-      const stack = [move.to];
-      stack.length > 0 && pendingTargets.size > 0 && reached.size < MAX_COMPARED;
+      const stack = [step.to];
+      stack.length > 0 && unreached.size > 0 && reached.size < MAX_COMPARED;
     )
-      for (const { to, effect } of movesAt(stack.pop()!))
+      for (const { to, effect } of stepsAt(stack.pop()!))
         if (!reached.has(to) && isSilent(effect)) {
           reached.add(to);
-          pendingTargets.delete(to);
+          unreached.delete(to);
           stack.push(to);
         }
     return true;
@@ -190,7 +189,7 @@ function withoutRedundantMoves(
 /** Adds a path to a decision tree, and returns its root. */
 function withEntry(
   root: Memo | undefined,
-  path: readonly [MoveEffect, boolean][],
+  path: readonly [StepEffect, boolean][],
   closure: Closure,
 ) {
   const nodeAt = (index: number): Memo =>

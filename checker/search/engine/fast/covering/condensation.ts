@@ -1,12 +1,12 @@
 /**
- * Computes the strongly connected components of one process's graph of local states (nodes). The search for `network: 'any'` uses them to
- * find the messages to which the process can never react again. A move is an edge of that graph.
+ * Computes the strongly connected components of one process's graph of local states. The search for `network: 'any'` uses them to find the
+ * messages to which the process can never react again.
  */
 
 import { StrongComponents } from '../../../liveness/strong-components.ts';
 import type { LocalGraph } from './local-graph.ts';
 
-/** The strongly connected components of a part of the local graph. Each comes after all that it leads to. */
+/** The strongly connected components of a subgraph, in reverse topological order. */
 export interface Condensation {
   readonly components: readonly Component[];
   readonly componentOf: ReadonlyMap<number, number>;
@@ -14,13 +14,13 @@ export interface Condensation {
 
 interface Component {
   readonly nodes: readonly number[];
-  /** The other components that its moves lead to. */
+  /** The other components that its steps lead to. */
   readonly next: readonly number[];
   /** The length of the longest path to it. */
   depth: number;
 }
 
-/** Condenses the moves between some nodes of one process, with any of some messages. Yields after each node, since this runs the handlers. */
+/** Condenses the steps between some nodes of one process, with any of some messages. Yields after each node, since this runs the handlers. */
 export function* condense(
   graph: LocalGraph,
   nodes: readonly number[],
@@ -29,7 +29,7 @@ export function* condense(
   const indices = new Map(nodes.map((node, index) => [node, index]));
   const edges: (readonly number[])[] = [];
   for (const node of nodes) {
-    const targets = new Set(graph.spontaneousMoves(node).map(({ to }) => to));
+    const targets = new Set(graph.spontaneousSteps(node).map(({ to }) => to));
     for (const message of messages)
       for (const { to } of graph.deliveries(node, message)) targets.add(to);
     // With a loop at every node, a single node counts as a component too.
@@ -38,21 +38,21 @@ export function* condense(
   }
   const starts = new Int32Array(nodes.length + 1);
   for (const [index, { length }] of edges.entries()) starts[index + 1] = starts[index]! + length;
-  const memberLists = new StrongComponents({
+  const indexLists = new StrongComponents({
     size: nodes.length,
     starts,
     targets: Int32Array.from(edges.flat()),
   }).within(Int32Array.from(nodes.keys()), new Int32Array(nodes.length), 0);
   const componentOf = new Map(
-    memberLists.flatMap((members, component) =>
-      Array.from(members, (index) => [nodes[index]!, component] as const),
+    indexLists.flatMap((nodeIndices, component) =>
+      Array.from(nodeIndices, (index) => [nodes[index]!, component] as const),
     ),
   );
-  const components = memberLists.map((members, component): Component => {
-    const targets = [...members].flatMap((index) => edges[index]!);
+  const components = indexLists.map((nodeIndices, component): Component => {
+    const targets = [...nodeIndices].flatMap((index) => edges[index]!);
     const next = new Set(targets.map((index) => componentOf.get(nodes[index]!)!));
     next.delete(component);
-    return { nodes: Array.from(members, (index) => nodes[index]!), next: [...next], depth: 0 };
+    return { nodes: Array.from(nodeIndices, (index) => nodes[index]!), next: [...next], depth: 0 };
   });
   for (const { next, depth } of components.toReversed())
     for (const successor of next)

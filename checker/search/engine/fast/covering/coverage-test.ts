@@ -5,9 +5,9 @@ import { UP } from '../protocol/runtime-states.ts';
 import type { CoveringSearch } from './search.ts';
 
 /**
- * Supports the audit of a search with `network: 'any'`, each of whose states stands for a product of sets of local states. Returns a test
- * of whether some product contains the local states and the history of a concrete state, up to symmetry, so that the properties were
- * evaluated on it. A node is a process with a local state.
+ * Supports the audit of a search with `network: 'any'`, each of whose states stands for a Cartesian product of sets of local states.
+ * Returns a test of whether some product contains the local states and the history of a concrete state, up to symmetry, so that the
+ * properties were evaluated on it.
  */
 export function coverageTest(
   { store, group, graph, sets, histories }: CoveringSearch,
@@ -22,16 +22,16 @@ export function coverageTest(
     const nodes = processes.map(({ local }, index) => graph.node(index, values.localId(local, UP)));
     const products = byHistory.get(history) ?? [];
     return permutations.some((permutation) => {
-      const targets = group.elements[permutation]!.from.map((source) =>
-        stateOf(group.nodes.of(nodes[source]!, permutation)),
+      const images = group.elements[permutation]!.from.map((source) =>
+        stateOf(group.nodes.imageOf(nodes[source]!, permutation)),
       );
       const results = new Map<number, boolean>();
       // A set has the nodes of only one process.
-      const hasTarget = (set: number, process: number) =>
+      const hasImage = (set: number, process: number) =>
         getOrCreate(results, set, () =>
-          sets.nodesOf(set).some((node) => stateOf(node) === targets[process]),
+          sets.nodesOf(set).some((node) => stateOf(node) === images[process]),
         );
-      return products.some((product) => product.every(hasTarget));
+      return products.some((product) => product.every(hasImage));
     });
   };
 }

@@ -5,10 +5,10 @@ import { TupleInterner } from '../memo/tuple-interner.ts';
 
 /**
  * Interns the values of the history variable for the search for `network: 'any'`, and memoises how each event changes them. The rest of the
- * engine stores a history in several entries (slots) of the state vector, whereas this search needs a single id.
+ * engine spreads a history over several slots of the state vector, whereas this search needs a single id.
  */
 export class Histories {
-  readonly #parts: ProtocolParts;
+  readonly #protocol: ProtocolParts;
   readonly #isMonotonic: boolean;
   /** A state vector in which only the history matters. */
   readonly #template: Int32Array;
@@ -18,11 +18,11 @@ export class Histories {
   readonly #successors = pairTable();
 
   /** @param isMonotonic whether an event that leaves a history unchanged does so for all later histories too */
-  constructor({ initial }: CompiledModel, parts: ProtocolParts, isMonotonic: boolean) {
-    this.#parts = parts;
+  constructor({ initial }: CompiledModel, protocol: ProtocolParts, isMonotonic: boolean) {
+    this.#protocol = protocol;
     this.#isMonotonic = isMonotonic;
     this.#template = initial[0]!;
-    this.#firstSlot = parts.values.processes.length + 1;
+    this.#firstSlot = protocol.values.processes.length + 1;
   }
 
   /** The history in a state vector. */
@@ -31,7 +31,7 @@ export class Histories {
   }
 
   idOfValue(value: unknown): number {
-    return this.#slots.idOf(this.#parts.history.slotsOf(value));
+    return this.#slots.idOf(this.#protocol.history.slotsOf(value));
   }
 
   /** A state vector with the history, and with every process in its initial state. */
@@ -47,23 +47,23 @@ export class Histories {
     const cached = findPair(this.#successors, history, event);
     if (cached >= 0) return cached;
     const state = this.vectorOf(history);
-    const next = this.idIn(this.#parts.history.after(state, event));
-    this.#parts.symmetry?.record.test(state, event);
+    const next = this.idIn(this.#protocol.history.after(state, event));
+    this.#protocol.symmetry?.record.test(state, event);
     setPair(this.#successors, history, event, next);
     return next;
   }
 
   /** Whether an event changes neither this history nor any later one. */
-  absorbs(history: number, event: number): boolean {
-    return event < 0 || (this.#isMonotonic && this.keeps(history, event));
+  isAlwaysUnchangedBy(history: number, event: number): boolean {
+    return event < 0 || (this.#isMonotonic && this.isUnchangedBy(history, event));
   }
 
   /** Whether an event leaves this history unchanged. */
-  keeps(history: number, event: number): boolean {
+  isUnchangedBy(history: number, event: number): boolean {
     try {
       return this.after(history, event) === history;
     } catch (error) {
-      // It is thrown again when the search takes the move.
+      // It is thrown again when the search takes the step.
       if (error instanceof FunctionFailed) return false;
       throw error;
     }

@@ -1,7 +1,7 @@
 /**
  * The entry point of the covering search, which verifies a protocol under `network: 'any'`: unlimited loss, duplication and reordering. It
- * keeps every sent message deliverable, so one of its states covers all states with fewer messages. This file selects the properties that
- * it can decide, runs it, and builds the result. A move is a step of one process, and a walk is a path of state vectors.
+ * keeps every sent message deliverable, so one of its states subsumes all states with fewer messages. This file selects the properties that
+ * it supports, runs it, and builds the result.
  */
 
 import type { FunctionFailed } from '../../../../language/errors.ts';
@@ -24,8 +24,8 @@ import { coverageTest } from './coverage-test.ts';
 import type { ConcreteExecution } from './execution.ts';
 import { CoveringSearch } from './search.ts';
 
-/** Why a covering search cannot give a verdict on a property; undefined if it can, unless the property turns out to read the network. */
-function whyUndecidable({ kind, predicate }: Property<Subject>): string | undefined {
+/** The reason why a covering search must skip a property, if any. One that turns out to read the network is skipped later. */
+function skipReason({ kind, predicate }: Property<Subject>): string | undefined {
   if (isLiveness(kind)) return 'it is a liveness property';
   if (kind === 'deadlock-free') return 'it is about deadlocks';
   if (kind === 'refinement') return 'it is a refinement';
@@ -33,7 +33,7 @@ function whyUndecidable({ kind, predicate }: Property<Subject>): string | undefi
 }
 
 /**
- * Explores a configuration with `network: 'any'`. The properties that a covering search cannot decide are left out, and marked as skipped.
+ * Explores a configuration with `network: 'any'`. The properties that a covering search does not support are left out, and marked as skipped.
  * @param explore compiles a configuration, and passes it to `runCoveringSearch`
  */
 export async function exploreDecidable(
@@ -42,7 +42,7 @@ export async function exploreDecidable(
   explore: (configuration: Configuration, options: SearchOptions) => Promise<Exploration>,
 ): Promise<Exploration> {
   const properties = configuration.properties.filter(
-    (property) => whyUndecidable(property) === undefined,
+    (property) => skipReason(property) === undefined,
   );
   // A message stays in flight anyway, so the engine need not build the steps that ignore one.
   const environment = { ...configuration.environment, ignored: 'kept' } as const;
@@ -51,7 +51,7 @@ export async function exploreDecidable(
   const exploration = await explore({ ...configuration, environment, properties }, coveringOptions);
   const decisions = configuration.properties.map(
     (property) =>
-      exploration.decisions[properties.indexOf(property)] ?? skipped(whyUndecidable(property)!),
+      exploration.decisions[properties.indexOf(property)] ?? skipped(skipReason(property)!),
   );
   return { ...exploration, decisions, isCovering: true };
 }
@@ -70,12 +70,12 @@ export async function runCoveringSearch(
   seconds: () => number,
 ): Promise<Exploration> {
   // Only a protocol has a network.
-  const parts = compiled.protocol!;
+  const protocol = compiled.protocol!;
   const goal = {
     maxStates: options.limits.states ?? Number.MAX_SAFE_INTEGER,
     isEnough: stopConditionFor(configuration, options),
   };
-  const search = new CoveringSearch(compiled, parts, configuration, goal);
+  const search = new CoveringSearch(compiled, protocol, configuration, goal);
   await runWithin(options, search, search.run(), seconds);
   return runInMacrotask(() =>
     buildExploration(search, compiled, configuration, options, seconds()),
@@ -94,7 +94,7 @@ export function buildExploration(
   elapsed: number,
   shouldShorten = true,
 ): Exploration {
-  const parts = compiled.protocol!;
+  const protocol = compiled.protocol!;
   const { isComplete, stopped, states, transitions, depth } = search;
   const { runs: modelRuns, sampled: sampledCalls } = compiled.calls;
   const group = search.group.elements.length;
@@ -109,30 +109,34 @@ export function buildExploration(
     modelRuns,
     sampledCalls,
     // The states that covering states stand for are not counted.
-    symmetry: group > 1 && { group, unreduced: states, isProven: parts.symmetry?.untested === 0 },
+    symmetry: group > 1 && {
+      group,
+      unreduced: states,
+      isProven: protocol.symmetry?.untested === 0,
+    },
     whyUnreduced: whyUnreduced(configuration, options),
-    ...countMoves(search, compiled, configuration),
+    ...countSteps(search, compiled, configuration),
     ...(isComplete && {
       unsentFields: compiled.unsentFields(),
-      isCovered: coverageTest(search, parts),
+      isCovered: coverageTest(search, protocol),
     }),
     hasKeyContaining: compiled.hasKeyContaining,
     sent: compiled.sent,
-    ...collectFindings(search, compiled, configuration, options, elapsed, shouldShorten),
+    ...collectResults(search, compiled, configuration, options, elapsed, shouldShorten),
   };
 }
 
-/** A move counts once, in however many states it is possible. Loss and duplication are no steps of this search. */
-function countMoves(
+/** A step counts once, in however many states it is possible. Loss and duplication are no steps of this search. */
+function countSteps(
   { closures, prunedCounts: stateBoundCounts }: CoveringSearch,
   { labels }: CompiledModel,
   configuration: Configuration,
 ): Pick<Exploration, 'actions' | 'prunedCounts'> {
   const prunedCounts = [...stateBoundCounts];
   const usedLabels = new Set<number>();
-  for (const move of closures.usedMoves) {
-    if (move.prunedBy >= 0 && !move.failure) prunedCounts[move.prunedBy]!++;
-    for (const label of move.labels) usedLabels.add(label);
+  for (const step of closures.usedSteps) {
+    if (step.prunedBy >= 0 && !step.failure) prunedCounts[step.prunedBy]!++;
+    for (const label of step.labels) usedLabels.add(label);
   }
   const actions = labels
     .coverage(actionNames(configuration), (label) => Number(usedLabels.has(label)))
@@ -141,7 +145,7 @@ function countMoves(
 }
 
 /** The decision on each property, the exception that ended the search, and the path to its last state as a sample. */
-function collectFindings(
+function collectResults(
   search: CoveringSearch,
   compiled: CompiledModel,
   configuration: Configuration,
@@ -151,27 +155,27 @@ function collectFindings(
 ): Pick<Exploration, 'decisions' | 'failure' | 'samples'> {
   const { found, stopped, isComplete, properties } = search;
   const graph = new LazyGraph(compiled);
-  let failure: { error: FunctionFailed; walk: VectorTrace } | undefined;
+  let failure: { error: FunctionFailed; trace: VectorTrace } | undefined;
   /** Undefined if a function throws along the path, because no trace can pass such a state. */
-  const walkOf = ({ start, labels }: ConcreteExecution): VectorTrace | undefined => {
-    const walk = { start: compiled.initial[start]!, steps: [] as VectorTrace['steps'][number][] };
+  const traceOf = ({ start, labels }: ConcreteExecution): VectorTrace | undefined => {
+    const trace = { start: compiled.initial[start]!, steps: [] as VectorTrace['steps'][number][] };
     for (const label of labels) {
-      const { steps, failure: error } = withoutChecks(() => graph.expand(endOf(walk)));
+      const { steps, failure: error } = withoutChecks(() => graph.expand(endOf(trace)));
       if (error !== undefined) {
-        failure ??= { error, walk };
+        failure ??= { error, trace };
         return undefined;
       }
-      walk.steps.push(steps.find((step) => step.label === label)!);
+      trace.steps.push(steps.find((step) => step.label === label)!);
     }
-    return walk;
+    return trace;
   };
-  const walks = new Map(
-    Array.from(found, ([property, execution]) => [property, walkOf(execution)]),
+  const traces = new Map(
+    Array.from(found, ([property, execution]) => [property, traceOf(execution)]),
   );
-  const failureWalk = search.failure && walkOf(search.failure.execution);
-  if (failureWalk) failure ??= { error: search.failure!.error, walk: failureWalk };
+  const failureTrace = search.failure && traceOf(search.failure.execution);
+  if (failureTrace) failure ??= { error: search.failure!.error, trace: failureTrace };
   const last = isComplete && search.executionTo({ state: search.store.states.at(-1)! });
-  const sample = last && walkOf(last);
+  const sample = last && traceOf(last);
   const finished = {
     compiled,
     stopped,
@@ -180,11 +184,11 @@ function collectFindings(
   const paths = new ShortPaths(finished, configuration, options, elapsed, shouldShorten);
   return {
     samples: sample ? [traceToPath(compiled, sample)] : [],
-    ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.walk) } }),
+    ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.trace) } }),
     decisions: configuration.properties.map((_, property): EngineDecision => {
-      const walk = walks.get(property);
-      if (walk !== undefined) return { kind: 'found', path: paths.toDecision(property, walk) };
-      const read = properties.undecidable.get(property);
+      const trace = traces.get(property);
+      if (trace !== undefined) return { kind: 'found', path: paths.toDecision(property, trace) };
+      const read = properties.unsupportedReads.get(property);
       if (read !== undefined) return skipped(`it reads ${read}`);
       if (!isComplete || found.has(property)) return { kind: 'undecided' };
       return {

@@ -1,6 +1,6 @@
 /**
  * The transition graph of each single process, built on demand by running its handlers. The search for `network: 'any'` composes global
- * states from these graphs. An edge is a move, and an envelope is a message with its sender.
+ * states from these graphs.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -10,8 +10,8 @@ import type { ProtocolParts } from '../compiled-model.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import type { LocalTransition } from '../protocol/local-transitions.ts';
 
-/** The part of a move that the other processes, the history and the fault budgets can observe. Equal effects are one object. */
-export interface MoveEffect {
+/** Everything about a step that the other processes, the history and the fault budgets can observe. Equal effects are one object. */
+export interface StepEffect {
   readonly id: number;
   readonly sends: readonly number[];
   /** The id of the event for the history, or -1. */
@@ -21,49 +21,49 @@ export interface MoveEffect {
 }
 
 /** An edge of the local graph. A transition that a bound prunes, or in which a function throws, is a loop without an effect. */
-export interface LocalMove {
+export interface GraphStep {
   readonly from: number;
   readonly to: number;
-  readonly effect: MoveEffect;
+  readonly effect: StepEffect;
   /** The message that it receives, or -1. */
   readonly message: number;
   /** The labels of its transitions. There are two if a restart follows a crash at once. */
   readonly labels: readonly number[];
   /** The step properties that it violates or witnesses. */
-  readonly decides: readonly number[];
+  readonly properties: readonly number[];
   /** The index of the bound that prunes it, or -1. */
   readonly prunedBy: number;
   readonly failure: FunctionFailed | undefined;
 }
 
-export const NO_EFFECT: MoveEffect = { id: 0, sends: [], event: -1, fault: undefined };
+export const NO_EFFECT: StepEffect = { id: 0, sends: [], event: -1, fault: undefined };
 
 const NONE: readonly never[] = [];
 
-/** A **node** is a process with a local state, and a **message** is an envelope with its receiver. Both are numbered. */
+/** Numbers the nodes, which are pairs of a process and a local state, and the messages, each with its sender and receiver. */
 export class LocalGraph {
   readonly processes: number;
-  readonly #parts: ProtocolParts;
+  readonly #protocol: ProtocolParts;
   readonly #configuration: Configuration;
   readonly #nodes = pairInterner();
   readonly #messages = pairInterner();
   readonly #effects = new Map([['', NO_EFFECT]]);
-  /** The moves of each node: first the spontaneous ones, and then those for each message to its process. */
-  readonly #moves: (readonly LocalMove[] | undefined)[][] = [];
+  /** The steps of each node: first the spontaneous ones, and then those for each message to its process. */
+  readonly #steps: (readonly GraphStep[] | undefined)[][] = [];
   /** For each message its index in those lists, and for each process the last index. */
-  readonly #columns: number[] = [];
-  readonly #lastColumns: number[];
+  readonly #positions: number[] = [];
+  readonly #lastPositions: number[];
 
-  constructor(parts: ProtocolParts, configuration: Configuration) {
-    this.#parts = parts;
+  constructor(protocol: ProtocolParts, configuration: Configuration) {
+    this.#protocol = protocol;
     this.#configuration = configuration;
-    this.processes = parts.values.processes.length;
-    this.#lastColumns = parts.values.processes.map(() => 0);
+    this.processes = protocol.values.processes.length;
+    this.#lastPositions = protocol.values.processes.map(() => 0);
   }
 
   node(process: number, local: number): number {
     const node = internPair(this.#nodes, process, local);
-    if (node === this.#moves.length) this.#moves.push([]);
+    if (node === this.#steps.length) this.#steps.push([]);
     return node;
   }
 
@@ -77,7 +77,7 @@ export class LocalGraph {
 
   message(receiver: number, envelope: number): number {
     const message = internPair(this.#messages, receiver, envelope);
-    if (message === this.#columns.length) this.#columns.push(++this.#lastColumns[receiver]!);
+    if (message === this.#positions.length) this.#positions.push(++this.#lastPositions[receiver]!);
     return message;
   }
 
@@ -93,82 +93,82 @@ export class LocalGraph {
     return this.#messages.ids.size;
   }
 
-  /** The moves that need no message: actions, crashes and restarts. */
-  spontaneousMoves(node: number): readonly LocalMove[] {
-    return this.#moves[node]![0] ?? this.#computeMoves(node, -1, 0);
+  /** The steps that need no message: actions, crashes and restarts. */
+  spontaneousSteps(node: number): readonly GraphStep[] {
+    return this.#steps[node]![0] ?? this.#computeSteps(node, -1, 0);
   }
 
-  /** The moves that receive a message. There are none if the process ignores it. */
-  deliveries(node: number, message: number): readonly LocalMove[] {
-    const column = this.#columns[message]!;
-    return this.#moves[node]![column] ?? this.#computeMoves(node, message, column);
+  /** The steps that receive a message. There are none if the process ignores it. */
+  deliveries(node: number, message: number): readonly GraphStep[] {
+    const position = this.#positions[message]!;
+    return this.#steps[node]![position] ?? this.#computeSteps(node, message, position);
   }
 
-  #computeMoves(node: number, message: number, column: number): readonly LocalMove[] {
-    let moves: readonly LocalMove[];
+  #computeSteps(node: number, message: number, position: number): readonly GraphStep[] {
+    let steps: readonly GraphStep[];
     try {
-      moves = message < 0 ? this.#computeSpontaneous(node) : this.#deliver(node, message);
+      steps = message < 0 ? this.#computeSpontaneous(node) : this.#deliver(node, message);
     } catch (failure) {
       // A bound that throws does so here. It counts only if the search reaches the node with the message.
       if (!(failure instanceof FunctionFailed)) throw failure;
-      moves = [{ ...loopAt(node, message), failure }];
+      steps = [{ ...loopAt(node, message), failure }];
     }
-    const row = this.#moves[node]!;
-    while (row.length < column) row.push(undefined);
-    row[column] = moves.length === 0 ? NONE : moves;
-    return moves;
+    const row = this.#steps[node]!;
+    while (row.length < position) row.push(undefined);
+    row[position] = steps.length === 0 ? NONE : steps;
+    return steps;
   }
 
-  #deliver(node: number, message: number): readonly LocalMove[] {
+  #deliver(node: number, message: number): readonly GraphStep[] {
     if (this.#isDown(node)) return NONE;
-    return this.#parts.local
+    return this.#protocol.local
       .deliveries(this.processOf(node), this.localOf(node), this.envelopeOf(message))
-      .map((transition) => this.#move(node, transition, message))
+      .map((transition) => this.#step(node, transition, message))
       .filter(({ to, effect, prunedBy }) => to !== node || effect !== NO_EFFECT || prunedBy >= 0);
   }
 
-  #computeSpontaneous(node: number): readonly LocalMove[] {
-    const { local, values } = this.#parts;
+  #computeSpontaneous(node: number): readonly GraphStep[] {
+    const { local, values } = this.#protocol;
     const { budget, crashing } = this.#configuration.environment;
     const [process, state] = [this.processOf(node), this.localOf(node)];
     // A process restarts at most as often as it crashes.
     const countsRestarts = budget.restart < budget.crash;
     if (this.#isDown(node))
       return (budget.restart === 0 ? NONE : local.restarts(process, state)).map((restart) =>
-        this.#move(node, restart, -1, countsRestarts ? 'restart' : undefined),
+        this.#step(node, restart, -1, countsRestarts ? 'restart' : undefined),
       );
     const { role, roleName } = values.process(process);
     const mayCrash = budget.crash > 0 && isAmong(roleName, crashing);
     const crashes = (mayCrash ? local.crashes(process, state) : NONE).map((crash) =>
-      this.#move(node, crash, -1, budget.crash === Infinity ? undefined : 'crash'),
+      this.#step(node, crash, -1, budget.crash === Infinity ? undefined : 'crash'),
     );
-    // A restart that runs no code and uses no budget only enables more moves, so the state in between is left out.
+    // A restart that runs no code and uses no budget only enables more steps, so the state in between is left out.
     const restartsImmediately = !countsRestarts && role.recover === undefined;
     return [
-      ...local.actions(process, state).map((action) => this.#move(node, action, -1)),
+      ...local.actions(process, state).map((action) => this.#step(node, action, -1)),
       ...crashes.map((crash) =>
         restartsImmediately && crash.prunedBy < 0 ? this.#withRestart(crash) : crash,
       ),
     ];
   }
 
-  #withRestart(crash: LocalMove): LocalMove {
-    const { to, labels } = this.spontaneousMoves(crash.to)[0]!;
+  #withRestart(crash: GraphStep): GraphStep {
+    const { to, labels } = this.spontaneousSteps(crash.to)[0]!;
     return { ...crash, to, labels: [...crash.labels, ...labels] };
   }
 
   #isDown(node: number): boolean {
-    return this.#parts.values.runtimeOf(this.localOf(node)).status === 'down';
+    return this.#protocol.values.runtimeOf(this.localOf(node)).status === 'down';
   }
 
-  #move(
+  #step(
     from: number,
     transition: LocalTransition,
     message: number,
-    fault?: MoveEffect['fault'],
-  ): LocalMove {
+    fault?: StepEffect['fault'],
+  ): GraphStep {
     const { label, local, toSelf, others, event, prunedBy } = transition;
-    const { labels, values } = this.#parts;
+    const { labels, values } = this.#protocol;
     if (prunedBy >= 0)
       return { ...loopAt(from, message), prunedBy, failure: labels.failureOf(label) };
     const sends = (toSelf ? [toSelf, ...others] : others).flatMap(({ to, envelopes }) =>
@@ -180,13 +180,13 @@ export class LocalGraph {
       effect: this.#effect(sends, event, fault),
       message,
       labels: [label],
-      decides: labels.decidedBy(label),
+      properties: labels.decidedBy(label),
       prunedBy,
       failure: undefined,
     };
   }
 
-  #effect(sends: readonly number[], event: number, fault: MoveEffect['fault']): MoveEffect {
+  #effect(sends: readonly number[], event: number, fault: StepEffect['fault']): StepEffect {
     const key = `${sends}${event < 0 ? '' : ` ${event}`}${fault ?? ''}`;
     const effect = this.#effects.get(key) ?? { id: this.#effects.size, sends, event, fault };
     this.#effects.set(key, effect);
@@ -194,13 +194,13 @@ export class LocalGraph {
   }
 }
 
-const loopAt = (node: number, message: number): LocalMove => ({
+const loopAt = (node: number, message: number): GraphStep => ({
   from: node,
   to: node,
   effect: NO_EFFECT,
   message,
   labels: NONE,
-  decides: NONE,
+  properties: NONE,
   prunedBy: -1,
   failure: undefined,
 });

@@ -1,46 +1,45 @@
 /**
- * Shrinks the states of the search for `network: 'any'`, which hold every message ever sent. It finds the messages to which a process can
- * never react again (dead ones), and those to which it always reacts identically. A node is a process with a local state. A move is a step
- * from one node to another.
+ * Shrinks the states of the search for `network: 'any'`, which hold every message ever sent. From a process's graph of local states, it
+ * finds the messages to which the process can never react again, and those to which it always reacts identically.
  */
 
 import { getOrCreate } from '../../../../language/collections.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { type Condensation, condense } from './condensation.ts';
-import type { LocalGraph, MoveEffect } from './local-graph.ts';
+import type { LocalGraph, StepEffect } from './local-graph.ts';
 import type { SymmetryGroup } from './symmetry-group.ts';
 
-/** The class of a message to which no later local state of its receiver reacts. */
-export const DEAD = -1;
+/** The representative of a message to which no later local state of its receiver reacts. */
+export const IRRELEVANT = -1;
 
 /** The nodes and messages that a search has encountered so far. */
-export interface Discoveries {
+export interface Seen {
   readonly nodes: Set<number>;
   readonly messages: Set<number>;
   /**
-   * The processes that have had a move to another search state. Analysing the others, such as learners, would cost much and merge no
+   * The processes that have had a step to another search state. Analysing the others, such as learners, would cost much and merge no
    * states.
    */
-  readonly active: Set<number>;
+  readonly activeProcesses: Set<number>;
 }
 
-/** Numbers the messages to one process so that equivalent ones get the same number, and dead ones 0. */
+/** Numbers the messages to one process so that equivalent ones get the same number, and irrelevant ones 0. */
 type Partition = Int32Array;
 
-/** For each message, the one that stands for its class, or DEAD. A message beyond the end stands for itself. */
+/** For each message, its representative, or IRRELEVANT. A message beyond the end represents itself. */
 type Representatives = Int32Array;
 
 /**
- * Dead and equivalent messages. Two messages are equivalent at a node if they have the same moves there and at every node that can follow.
+ * Irrelevant and equivalent messages. Two messages are equivalent at a node if they have the same steps there and at every node that can follow.
  * This is a guess from the nodes and messages seen so far, which a later analysis must confirm.
  */
-export class MessageClasses {
+export class MessageEquivalence {
   /** Both are indexed by node. */
   readonly #representatives: (Representatives | undefined)[] = [];
   readonly #depths = new Map<number, number>();
 
-  /** The message that stands for another at a node of its receiver, or DEAD. */
-  of(node: number, message: number): number {
+  /** The message that stands for another at a node of its receiver, or IRRELEVANT. */
+  representativeOf(node: number, message: number): number {
     const row = node < this.#representatives.length ? this.#representatives[node] : undefined;
     return row !== undefined && message < row.length ? row[message]! : message;
   }
@@ -51,12 +50,14 @@ export class MessageClasses {
   }
 
   /** Whether everything that an earlier guess dropped or merged is still dropped or merged. */
-  confirms(earlier: MessageClasses): boolean {
+  confirms(earlier: MessageEquivalence): boolean {
     return earlier.#representatives.every((row = new Int32Array(), node) =>
       row.every(
         (representative, message) =>
-          this.of(node, message) ===
-          (representative === DEAD ? DEAD : this.of(node, representative)),
+          this.representativeOf(node, message) ===
+          (representative === IRRELEVANT
+            ? IRRELEVANT
+            : this.representativeOf(node, representative)),
       ),
     );
   }
@@ -68,32 +69,33 @@ export class MessageClasses {
   static *analyse(
     graph: LocalGraph,
     group: SymmetryGroup,
-    discoveries: Discoveries,
+    seen: Seen,
     maxPairs: number,
-  ): Generator<void, MessageClasses, void> {
-    const analysed = yield* analysedProcesses(graph, group, discoveries, maxPairs);
-    const classes = new MessageClasses();
+  ): Generator<void, MessageEquivalence, void> {
+    const analysed = yield* analysedProcesses(graph, group, seen, maxPairs);
+    const equivalence = new MessageEquivalence();
     const unmerged = Int32Array.from({ length: graph.messageCount }, (_, message) => message);
-    // The first pass finds the messages that are equivalent at all nodes. The second no longer distinguishes moves by sending those.
-    const globalClasses = unmerged.slice();
+    // The first pass finds the messages that are equivalent at all nodes. The second no longer distinguishes steps by sending those.
+    const globalRepresentatives = unmerged.slice();
     const first = partitionsOf(graph, analysed, unmerged);
     for (const process of analysed)
-      merge(first.get(process.condensed)!.reduce(refine), process, globalClasses);
+      merge(first.get(process.condensed)!.reduce(refine), process, globalRepresentatives);
     yield;
-    const second = partitionsOf(graph, analysed, globalClasses);
+    const second = partitionsOf(graph, analysed, globalRepresentatives);
     for (const process of analysed) {
       const { condensed, nodes, toFirst } = process;
       const rows = second
         .get(condensed)!
         .map((partition) => merge(partition, process, unmerged.slice()));
       for (const node of nodes) {
-        const component = condensed.componentOf.get(group.nodes.of(node, toFirst))!;
-        while (classes.#representatives.length <= node) classes.#representatives.push(undefined);
-        classes.#representatives[node] = rows[component];
-        classes.#depths.set(node, condensed.components[component]!.depth);
+        const component = condensed.componentOf.get(group.nodes.imageOf(node, toFirst))!;
+        while (equivalence.#representatives.length <= node)
+          equivalence.#representatives.push(undefined);
+        equivalence.#representatives[node] = rows[component];
+        equivalence.#depths.set(node, condensed.components[component]!.depth);
       }
     }
-    return classes;
+    return equivalence;
   }
 }
 
@@ -105,26 +107,21 @@ interface ProcessGraph extends Condensation {
 interface AnalysedProcess {
   readonly nodes: readonly number[];
   /** In ascending order, each with the index of its image in `condensed.messages`. */
-  readonly messages: readonly (readonly [message: number, column: number])[];
+  readonly messages: readonly (readonly [message: number, position: number])[];
   readonly condensed: ProcessGraph;
   /** A permutation that maps the process to the first one of its orbit. */
   readonly toFirst: number;
 }
 
-function* analysedProcesses(
-  graph: LocalGraph,
-  group: SymmetryGroup,
-  discoveries: Discoveries,
-  maxPairs: number,
-) {
+function* analysedProcesses(graph: LocalGraph, group: SymmetryGroup, seen: Seen, maxPairs: number) {
   const { elements } = group;
   const isActive = (process: number) =>
-    elements.some(({ to }) => discoveries.active.has(to[process]!));
+    elements.some(({ to }) => seen.activeProcesses.has(to[process]!));
   const active = new Set(elements[0]!.to.filter(isActive));
   const allNodes = group.nodes.closureOf(
-    [...discoveries.nodes].filter((node) => active.has(graph.processOf(node))),
+    [...seen.nodes].filter((node) => active.has(graph.processOf(node))),
   );
-  const allMessages = group.messages.closureOf(discoveries.messages).toSorted((a, b) => a - b);
+  const allMessages = group.messages.closureOf(seen.messages).toSorted((a, b) => a - b);
   const graphs = new Map<number, ProcessGraph>();
   const analysed: AnalysedProcess[] = [];
   for (const process of active) {
@@ -136,11 +133,12 @@ function* analysedProcesses(
       graphs.set(first, { ...(yield* condense(graph, nodes, messages)), messages });
     const condensed = graphs.get(first)!;
     const toFirst = elements.findIndex(({ to }) => to[process] === first);
-    const columns = new Map(condensed.messages.map((message, column) => [message, column]));
-    const columnOf = (message: number) => columns.get(group.messages.of(message, toFirst))!;
+    const positions = new Map(condensed.messages.map((message, position) => [message, position]));
+    const positionOf = (message: number) =>
+      positions.get(group.messages.imageOf(message, toFirst))!;
     analysed.push({
       nodes,
-      messages: messages.map((message) => [message, columnOf(message)]),
+      messages: messages.map((message) => [message, positionOf(message)]),
       condensed,
       toFirst,
     });
@@ -148,17 +146,17 @@ function* analysedProcesses(
   return analysed;
 }
 
-/** For each component of each process graph, the partition by the moves from there on. Sent messages are compared by their representatives. */
+/** For each component of each process graph, the partition by the steps from there on. Sent messages are compared by their representatives. */
 function partitionsOf(
   graph: LocalGraph,
   analysed: readonly AnalysedProcess[],
   sent: Representatives,
 ): ReadonlyMap<ProcessGraph, readonly Partition[]> {
-  const outputs = new Map<MoveEffect, string>();
-  const outputOf = (effect: MoveEffect): string =>
+  const outputs = new Map<StepEffect, string>();
+  const outputOf = (effect: StepEffect): string =>
     getOrCreate(outputs, effect, () => {
       const sends = new Set(effect.sends.map((message) => sent[message] ?? message));
-      sends.delete(DEAD);
+      sends.delete(IRRELEVANT);
       return `${[...sends].sort()}${effect.event < 0 ? '' : `!${effect.event}`}`;
     });
   const reactionsAt = (node: number, messages: readonly number[]): Partition => {
@@ -186,27 +184,27 @@ function partitionsOf(
   return new Map(Array.from(graphs, (condensed) => [condensed, partitionsIn(condensed)]));
 }
 
-/** The coarsest partition that refines two others. A message is dead in it only if it is dead in both. */
+/** The coarsest partition that refines two others. A message is irrelevant in it only if it is irrelevant in both. */
 function refine(left: Partition, right: Partition): Partition {
-  // For each class of `left`, a linked list of the new classes within it. Class 0 is the pair (0, 0).
+  // For each block of `left`, a linked list of the new blocks within it. Block 0 is the pair (0, 0).
   const latest: number[] = Array(left.length + 1).fill(-1);
   latest[0] = 0;
   const previous = [-1];
-  const rightClasses = [0];
+  const rightBlocks = [0];
   return left.map((first, index) => {
-    let classId = latest[first]!;
-    while (classId >= 0 && rightClasses[classId] !== right[index]) classId = previous[classId]!;
-    if (classId >= 0) return classId;
+    let block = latest[first]!;
+    while (block >= 0 && rightBlocks[block] !== right[index]) block = previous[block]!;
+    if (block >= 0) return block;
     previous.push(latest[first]!);
-    latest[first] = rightClasses.push(right[index]!) - 1;
+    latest[first] = rightBlocks.push(right[index]!) - 1;
     return latest[first];
   });
 }
 
-/** Lets the message with the lowest number in each class stand for the others. */
+/** Lets the message with the lowest number in each block stand for the others. */
 function merge(partition: Partition, { messages }: AnalysedProcess, into: Representatives) {
-  const representatives = new Map([[0, DEAD]]);
-  for (const [message, column] of messages)
-    into[message] = getOrCreate(representatives, partition[column]!, () => message);
+  const representatives = new Map([[0, IRRELEVANT]]);
+  for (const [message, position] of messages)
+    into[message] = getOrCreate(representatives, partition[position]!, () => message);
   return into;
 }

@@ -3,8 +3,8 @@ import type { ProtocolComponents } from '../protocol/protocol-components.ts';
 import type { LocalGraph } from './local-graph.ts';
 
 /**
- * Interns non-empty sets of the local states (nodes) of one process. A state of the search for `network: 'any'` has one such set for each
- * process, and properties are evaluated on it by splitting the sets by the fields that they read.
+ * Interns non-empty sets of local states of one process, as nodes of its local graph. A state of the search for `network: 'any'` has one
+ * such set for each process, and properties are evaluated on it by splitting the sets by the fields that they read.
  */
 export class NodeSets {
   readonly #graph: LocalGraph;

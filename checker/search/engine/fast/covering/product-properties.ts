@@ -1,7 +1,6 @@
 /**
- * Checks invariants, witnesses and bounds in the search for `network: 'any'`. Each of its states stands for a product: every combination of
- * one local state (node) from a set for each process. A combination *decides* a property by violating or witnessing it. Components are the
- * interned parts of a state.
+ * Checks invariants, witnesses and bounds in the search for `network: 'any'`. Each of its states stands for a Cartesian product: every
+ * combination of one local state from a set for each process.
  */
 
 import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
@@ -33,25 +32,25 @@ import type { Histories } from './histories.ts';
 import type { LocalGraph } from './local-graph.ts';
 import type { NodeSets } from './node-sets.ts';
 
-/** A combination of nodes that decides a property, or in which it throws. */
-interface Decision {
+/** A combination of local states that violates or witnesses a property, or in which it throws. */
+interface Match {
   readonly property: number;
   readonly nodes: readonly number[];
   readonly failure?: FunctionFailed;
 }
 
 /** A property for one process, one pair of processes or the whole state, memoised over the components of the state. */
-interface Instance {
+interface PropertyInstance {
   readonly property: number;
   readonly memo: { readonly tree: DecisionTree; ask(state: Int32Array): number };
   /** The number of components that the memo had read when `passed` was emptied, and those components. */
   readCount: number;
   reads: readonly number[];
-  /** The products that do not decide it, identified by their sets and history in `reads`. */
+  /** The products that neither violate nor witness it, identified by their sets and history in `reads`. */
   passed: PairTable;
 }
 
-/** The members of a property's `world` argument other than the history. A covering state represents none of them. */
+/** The fields of a property's `world` argument other than the history. A covering state represents none of them. */
 const UNREPRESENTED = [
   'inFlight',
   'faults',
@@ -68,9 +67,9 @@ const UNREPRESENTED = [
  * one look-up for each path of the property's decision tree that it reaches, however many combinations it has.
  */
 export class ProductProperties {
-  /** The properties that read something other than local states and the history, with the name of that part. */
-  readonly undecidable = new Map<number, string>();
-  readonly #parts: ProtocolParts;
+  /** The properties that read something other than local states and the history, with the name of what they read. */
+  readonly unsupportedReads = new Map<number, string>();
+  readonly #protocol: ProtocolParts;
   readonly #graph: LocalGraph;
   readonly #sets: NodeSets;
   readonly #histories: Histories;
@@ -78,21 +77,21 @@ export class ProductProperties {
   readonly #bounds: StateBounds;
   readonly #trees = new Map<number, DecisionTree>();
   readonly #keys = pairInterner();
-  #instances: readonly Instance[];
-  /** The part of the world that the running function has tried to read. */
+  #instances: readonly PropertyInstance[];
+  /** The field of the world that the running function has tried to read. */
   #unsupportedRead: string | undefined;
 
   constructor(
     configuration: Configuration,
-    parts: ProtocolParts,
+    protocol: ProtocolParts,
     { graph, sets, histories }: { graph: LocalGraph; sets: NodeSets; histories: Histories },
   ) {
     this.#configuration = configuration;
-    this.#parts = parts;
+    this.#protocol = protocol;
     this.#graph = graph;
     this.#sets = sets;
     this.#histories = histories;
-    const { values, calls, transformed } = parts;
+    const { values, calls, transformed } = protocol;
     const view = this.#viewWithoutNetwork();
     this.#bounds = new StateBounds(values.name, configuration.bounds, calls, view, transformed);
     this.#instances = configuration.properties.flatMap(({ kind, name, predicate }, property) => {
@@ -116,16 +115,16 @@ export class ProductProperties {
     return tree !== undefined && hasSingleEntry(tree);
   }
 
-  /** For each property that some combination of a product decides, one such combination. The caller must drop the property. */
-  *decidedBy(sets: readonly number[], history: number): Generator<Decision> {
+  /** For each property that some combination violates or witnesses, one such combination. The caller must drop the property. */
+  *findMatches(sets: readonly number[], history: number): Generator<Match> {
     for (const instance of this.#instances) {
       if (this.#hasPassed(instance, sets, history) || !this.#instances.includes(instance)) continue;
-      const decided = this.#search(instance, sets, this.#histories.vectorOf(history));
+      const match = this.#search(instance, sets, this.#histories.vectorOf(history));
       if (this.#unsupportedRead !== undefined) {
-        this.undecidable.set(instance.property, this.#unsupportedRead);
+        this.unsupportedReads.set(instance.property, this.#unsupportedRead);
         this.#unsupportedRead = undefined;
         this.drop(instance.property);
-      } else if (decided !== undefined) yield decided;
+      } else if (match !== undefined) yield match;
       else this.#recordPassed(instance, sets, history);
     }
   }
@@ -139,13 +138,13 @@ export class ProductProperties {
   }
 
   /**
-   * The index of a bound on whole states that the starting nodes (anchors) and the history exceed, or -1.
+   * The index of a bound on whole states that the start nodes and the history exceed, or -1.
    * @throws ModelError if a bound reads the network or the faults
    */
-  boundOn({ anchors, history }: CoveringContents): number {
+  boundOn({ startNodes, history }: CoveringContents): number {
     for (let index = 0; index < this.#bounds.count; index++) {
       try {
-        const state = this.#fill(this.#histories.vectorOf(history), anchors);
+        const state = this.#fill(this.#histories.vectorOf(history), startNodes);
         const bound = this.#bounds.boundOn(index, state);
         if (bound >= 0 && this.#unsupportedRead === undefined) return bound;
       } catch (error) {
@@ -161,18 +160,22 @@ export class ProductProperties {
     return -1;
   }
 
-  /** Evaluates the first combination of a product, and then each part of the product that differs from it in a field that was read. */
-  #search(instance: Instance, product: readonly number[], state: Int32Array): Decision | undefined {
+  /** Evaluates the first combination of a product, and then each subset of the product that differs from it in a field that was read. */
+  #search(
+    instance: PropertyInstance,
+    product: readonly number[],
+    state: Int32Array,
+  ): Match | undefined {
     checkDeadline();
     const { property } = instance;
     const sets = [...product];
     const nodes = sets.map((set) => this.#sets.nodesOf(set)[0]!);
     const reads: [process: number, field: number][] = [];
     try {
-      const isDecided = this.#evaluate(instance, this.#fill(state, nodes), (component, field) => {
+      const isMatch = this.#evaluate(instance, this.#fill(state, nodes), (component, field) => {
         if (component < sets.length) reads.push([component, field]);
       });
-      if (isDecided) return { property, nodes };
+      if (isMatch) return { property, nodes };
     } catch (failure) {
       if (failure instanceof FunctionFailed) return { property, nodes, failure };
       if (this.#unsupportedRead !== undefined) return undefined;
@@ -181,16 +184,16 @@ export class ProductProperties {
     for (const [process, field] of reads) {
       const subsets = this.#sets.split(sets[process]!, field);
       for (let index = 1; index < subsets.length; index++) {
-        const decided = this.#search(instance, sets.with(process, subsets[index]!), state);
-        if (decided !== undefined) return decided;
+        const match = this.#search(instance, sets.with(process, subsets[index]!), state);
+        if (match !== undefined) return match;
       }
       sets[process] = subsets[0]!;
     }
     return undefined;
   }
 
-  #evaluate({ memo }: Instance, state: Int32Array, onRead: ReadListener): boolean {
-    const { components } = this.#parts;
+  #evaluate({ memo }: PropertyInstance, state: Int32Array, onRead: ReadListener): boolean {
+    const { components } = this.#protocol;
     // The reads of a miss are a prefix of those of the entry, and recording a read twice is harmless.
     let result = lookUpVisiting(memo.tree, components, state, onRead);
     if (result === MISS) {
@@ -201,7 +204,7 @@ export class ProductProperties {
   }
 
   #fill(state: Int32Array, nodes: readonly number[]): Int32Array {
-    const { processStates, values } = this.#parts;
+    const { processStates, values } = this.#protocol;
     for (let process = 0; process < nodes.length; process++)
       state[process] = processStates[process]!.idOf(
         this.#graph.localOf(nodes[process]!),
@@ -210,11 +213,11 @@ export class ProductProperties {
     return state;
   }
 
-  #hasPassed(instance: Instance, sets: readonly number[], history: number): boolean {
+  #hasPassed(instance: PropertyInstance, sets: readonly number[], history: number): boolean {
     return findPair(instance.passed, this.#keyOf(instance, sets, history), 0) >= 0;
   }
 
-  #recordPassed(instance: Instance, sets: readonly number[], history: number): void {
+  #recordPassed(instance: PropertyInstance, sets: readonly number[], history: number): void {
     const { tree } = instance.memo;
     if (countComponentsReadBy(tree) !== instance.readCount) {
       instance.readCount = countComponentsReadBy(tree);
@@ -228,7 +231,7 @@ export class ProductProperties {
     setPair(instance.passed, this.#keyOf(instance, sets, history), 0, 0);
   }
 
-  #keyOf({ reads }: Instance, sets: readonly number[], history: number): number {
+  #keyOf({ reads }: PropertyInstance, sets: readonly number[], history: number): number {
     let key = 0;
     for (const read of reads)
       key = 1 + internPair(this.#keys, key, read < sets.length ? sets[read]! : history);
@@ -240,8 +243,8 @@ export class ProductProperties {
     location: string,
     predicate: MemoisedPredicate,
     tuple: readonly number[],
-  ): Instance['memo'] {
-    const { components, symmetry, transformed } = this.#parts;
+  ): PropertyInstance['memo'] {
+    const { components, symmetry, transformed } = this.#protocol;
     if (symmetry !== undefined)
       return new SymmetryCheck(transformed[0]!, {
         location,
@@ -268,7 +271,7 @@ export class ProductProperties {
 
   /** The view of the engine, with a world in which reading anything but the history throws. */
   #viewWithoutNetwork(): PredicateView {
-    const { view } = this.#parts;
+    const { view } = this.#protocol;
     const get = (world: object, name: string | symbol) => {
       if (typeof name !== 'string' || !UNREPRESENTED.includes(name))
         return Reflect.get(world, name);

@@ -1,9 +1,8 @@
 /**
  * The main loop of the covering search, which verifies a protocol under `network: 'any'`. Every sent message stays deliverable, so a state
- * covers all states with fewer messages. The search guesses which messages are irrelevant or equivalent, confirms the guess at the end, and
- * restarts if it was wrong. A node is a process with a local state. A move is a step of one process. Its closure holds the nodes that it
- * reaches from a starting node (anchor) by silent moves, which no other process can notice; the other moves are exits. To *decide* a
- * property is to violate or witness it.
+ * subsumes all states with fewer messages. It also stands for the closure of each process's local state under silent steps, which no other
+ * process can observe. The search guesses which messages are irrelevant or equivalent, confirms the guess at the end, and restarts if it
+ * was wrong.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -13,11 +12,11 @@ import type { Stoppable } from '../../limits/run-within.ts';
 import type { Stop } from '../../result.ts';
 import type { CompiledModel, ProtocolParts } from '../compiled-model.ts';
 import { type Closure, Closures } from './closures.ts';
-import { type CoveringContents, Draft } from './draft.ts';
-import { type ConcreteExecution, type ExecutionTarget, executionTo } from './execution.ts';
+import { type CoveringContents, StateBuilder } from './draft.ts';
+import { type ConcreteExecution, type ExecutionGoal, executionTo } from './execution.ts';
 import { Histories } from './histories.ts';
-import { LocalGraph, type LocalMove } from './local-graph.ts';
-import { MessageClasses } from './message-classes.ts';
+import { type GraphStep, LocalGraph } from './local-graph.ts';
+import { MessageEquivalence } from './message-classes.ts';
 import { NodeSets } from './node-sets.ts';
 import { ProductProperties } from './product-properties.ts';
 import { type CoveringState, CoveringStore } from './store.ts';
@@ -45,7 +44,7 @@ const WALK_LENGTH = 60;
 const MAX_PAIRS = 2 ** 20;
 const PAIRS_PER_STATE = 10;
 
-/** When a search ends early: at a number of states, or once enough properties are decided. */
+/** When a search ends early: at a number of states, or once enough properties are violated or witnessed. */
 interface StopCondition {
   readonly maxStates: number;
   readonly isEnough: (properties: readonly number[]) => boolean;
@@ -57,10 +56,10 @@ export class CoveringSearch implements Stoppable {
   stopped: Stop | undefined;
   /** Whether every state has been expanded, and all guesses are confirmed. */
   isComplete = false;
-  /** The real executions that decide properties. They are kept when the search restarts. */
+  /** The real executions that violate or witness properties. They are kept when the search restarts. */
   readonly found = new Map<number, ConcreteExecution>();
   failure: { readonly error: FunctionFailed; readonly execution: ConcreteExecution } | undefined;
-  /** For each bound on whole states, the number of moves that it has pruned. */
+  /** For each bound on whole states, the number of steps that it has pruned. */
   prunedCounts: number[] = [];
   store: CoveringStore;
   readonly graph: LocalGraph;
@@ -69,42 +68,42 @@ export class CoveringSearch implements Stoppable {
   readonly sets: NodeSets;
   readonly closures: Closures;
   readonly properties: ProductProperties;
-  readonly #parts: ProtocolParts;
+  readonly #protocol: ProtocolParts;
   readonly #configuration: Configuration;
   readonly #stopCondition: StopCondition;
-  readonly #draft: Draft;
+  readonly #builder: StateBuilder;
   readonly #initial: readonly CoveringContents[];
-  /** The number of discovered nodes and messages from which the current classes were guessed; undefined before the first guess. */
+  /** The number of discovered nodes and messages from which the current guess was made; undefined before the first guess. */
   #analysedCount: number | undefined;
   /** Set if the states so far cannot be trusted, so that the search must restart. */
   #isStale = false;
 
   constructor(
     compiled: CompiledModel,
-    parts: ProtocolParts,
+    protocol: ProtocolParts,
     configuration: Configuration,
     stopCondition: StopCondition,
   ) {
     const { model, spec } = configuration;
-    const graph = new LocalGraph(parts, configuration);
+    const graph = new LocalGraph(protocol, configuration);
     const isMonotonic = model.kind === 'protocol' && model.history?.isMonotonic === true;
-    this.#parts = parts;
+    this.#protocol = protocol;
     this.#configuration = configuration;
     this.#stopCondition = stopCondition;
     this.graph = graph;
-    this.histories = new Histories(compiled, parts, isMonotonic);
-    this.group = new SymmetryGroup(parts, graph, this.histories);
-    this.sets = new NodeSets(graph, parts.components);
-    this.#draft = new Draft(spec, graph, this.histories);
-    this.closures = new Closures(graph, this.#draft, this.sets, tuning.closureSize);
-    this.properties = new ProductProperties(configuration, parts, this);
+    this.histories = new Histories(compiled, protocol, isMonotonic);
+    this.group = new SymmetryGroup(protocol, graph, this.histories);
+    this.sets = new NodeSets(graph, protocol.components);
+    this.#builder = new StateBuilder(spec, graph, this.histories);
+    this.closures = new Closures(graph, this.#builder, this.sets, tuning.closureSize);
+    this.properties = new ProductProperties(configuration, protocol, this);
     this.store = new CoveringStore(this.group);
     this.#initial = compiled.initial.map((state) => this.#contentsOf(state));
   }
 
-  /** A search that the limit has stopped counts the covered states too, as the limit does. */
+  /** A search that the limit has stopped counts the subsumed states too, as the limit does. */
   get states(): number {
-    return this.stopped === 'states' ? this.#stopCondition.maxStates : this.store.uncovered;
+    return this.stopped === 'states' ? this.#stopCondition.maxStates : this.store.maximalCount;
   }
 
   get depth(): number {
@@ -119,7 +118,7 @@ export class CoveringSearch implements Stoppable {
     this.stopped = reason;
   }
 
-  get #isOver(): boolean {
+  get #shouldStop(): boolean {
     return (
       this.stopped !== undefined ||
       this.failure !== undefined ||
@@ -131,22 +130,22 @@ export class CoveringSearch implements Stoppable {
   *run(): Generator<void, void, void> {
     yield* this.#searchShallow(tuning.shallow);
     this.closures.maxDepth = tuning.silentDepth;
-    while (!this.#isOver && !this.isComplete) {
+    while (!this.#shouldStop && !this.isComplete) {
       this.#restart();
       const isExhausted = yield* this.#expandAll();
-      if (this.#isOver) return;
+      if (this.#shouldStop) return;
       if (isExhausted && this.#analysedCount !== undefined) yield* this.#analyse();
       this.isComplete = isExhausted && !this.#isStale && this.stopped === undefined;
       if (!this.isComplete) yield* this.#guess();
     }
   }
 
-  /** A real execution that leads to a target in a stored state; undefined if a guess is wrong. */
-  executionTo(target: ExecutionTarget): ConcreteExecution | undefined {
+  /** A real execution that leads to a goal in a stored state; undefined if a guess is wrong. */
+  executionTo(goal: ExecutionGoal): ConcreteExecution | undefined {
     const { graph, group, histories } = this;
-    const [parts, initial] = [this.#parts, this.#initial];
-    const [{ classes }, { maxDepth }] = [this.#draft, this.closures];
-    return executionTo(target, { parts, graph, group, histories, classes, initial, maxDepth });
+    const [protocol, initial] = [this.#protocol, this.#initial];
+    const [{ equivalence }, { maxDepth }] = [this.#builder, this.closures];
+    return executionTo(goal, { protocol, graph, group, histories, equivalence, initial, maxDepth });
   }
 
   #restart(): void {
@@ -155,11 +154,11 @@ export class CoveringSearch implements Stoppable {
     this.prunedCounts = this.#configuration.bounds.map(() => 0);
     this.#isStale = false;
     for (const [index, contents] of this.#initial.entries()) {
-      for (const message of contents.messages) this.closures.discoveries.messages.add(message);
+      for (const message of contents.messages) this.closures.seen.messages.add(message);
       this.#boundOn(contents);
-      this.#draft.load(contents);
-      this.#draft.saturate(0, -1);
-      this.store.add(this.#draft, index);
+      this.#builder.load(contents);
+      this.#builder.saturate(0, -1);
+      this.store.add(this.#builder, index);
     }
   }
 
@@ -167,7 +166,7 @@ export class CoveringSearch implements Stoppable {
   *#searchShallow(expansions: number): Generator<void, void, void> {
     this.#restart();
     const limit = Math.min(expansions, this.#stopCondition.maxStates);
-    for (let expanded = 0; expanded < limit && !this.#isOver; expanded++) {
+    for (let expanded = 0; expanded < limit && !this.#shouldStop; expanded++) {
       const state = this.store.pop();
       if (state === undefined) return;
       this.#expand(state);
@@ -178,7 +177,7 @@ export class CoveringSearch implements Stoppable {
   /** Returns whether the queue is empty. Otherwise the search is over or stale, or needs its first guess. */
   *#expandAll(): Generator<void, boolean, void> {
     let nextCheck = tuning.firstCheck;
-    for (let expanded = 1; !this.#isOver && !this.#isStale; expanded++) {
+    for (let expanded = 1; !this.#shouldStop && !this.#isStale; expanded++) {
       const state = this.store.pop();
       if (state === undefined) return true;
       this.#expand(state);
@@ -196,67 +195,70 @@ export class CoveringSearch implements Stoppable {
   #expand(state: CoveringState): void {
     const closures = this.#closuresOf(state);
     state.sets = closures.map(({ set }) => set);
-    for (const { property, nodes, failure } of this.properties.decidedBy(state.sets, state.history))
-      this.#decide(failure ?? property, { state, nodes });
-    for (const { decisive } of closures) for (const move of decisive) this.#checkMove(state, move);
-    for (const move of this.#exitsOf(state, closures))
+    for (const { property, nodes, failure } of this.properties.findMatches(
+      state.sets,
+      state.history,
+    ))
+      this.#report(failure ?? property, { state, nodes });
+    for (const { toCheck } of closures) for (const step of toCheck) this.#checkStep(state, step);
+    for (const step of this.#outgoingSteps(state, closures))
       try {
-        this.#take(state, move);
+        this.#take(state, step);
       } catch (error) {
         if (!(error instanceof FunctionFailed)) throw error;
-        this.#decide(error, { state, enable: move });
+        this.#report(error, { state, enable: step });
       }
   }
 
   #closuresOf(state: CoveringState): readonly Closure[] {
-    this.#draft.load(state);
+    this.#builder.load(state);
     const { maxDepth } = this.closures;
-    const closures = state.anchors.map((_, process) => this.closures.of(process));
+    const closures = state.startNodes.map((_, process) => this.closures.closureOf(process));
     if (this.closures.maxDepth !== maxDepth) this.#isStale = true;
     return closures;
   }
 
-  #exitsOf(state: CoveringState, closures: readonly Closure[]): readonly LocalMove[] {
-    const all: LocalMove[] = [];
-    for (const { exits } of closures)
-      for (const move of exits) if (this.#isWithinBudget(state, move)) all.push(move);
+  #outgoingSteps(state: CoveringState, closures: readonly Closure[]): readonly GraphStep[] {
+    const all: GraphStep[] = [];
+    for (const { outgoing } of closures)
+      for (const step of outgoing) if (this.#isWithinBudget(state, step)) all.push(step);
     return all;
   }
 
   #isWithinBudget(
     { crashes, restarts }: CoveringContents,
-    { effect: { fault } }: LocalMove,
+    { effect: { fault } }: GraphStep,
   ): boolean {
     const { budget } = this.#configuration.environment;
     return fault === undefined || (fault === 'crash' ? crashes : restarts) < budget[fault];
   }
 
-  #checkMove(state: CoveringState, move: LocalMove): void {
-    if (!this.#isWithinBudget(state, move)) return;
-    if (move.failure) this.#decide(move.failure, { state, enable: move });
-    for (const property of move.decides) {
+  #checkStep(state: CoveringState, step: GraphStep): void {
+    if (!this.#isWithinBudget(state, step)) return;
+    if (step.failure) this.#report(step.failure, { state, enable: step });
+    for (const property of step.properties) {
       if (this.found.has(property)) continue;
       try {
-        this.#draft.take(state, move);
-        if (this.#boundOn(this.#draft) < 0) this.#decide(property, { state, take: move });
+        this.#builder.take(state, step);
+        if (this.#boundOn(this.#builder) < 0) this.#report(property, { state, take: step });
       } catch (error) {
         if (!(error instanceof FunctionFailed)) throw error;
-        this.#decide(error, { state, enable: move });
+        this.#report(error, { state, enable: step });
       }
     }
   }
 
-  #take(parent: CoveringState, move: LocalMove): void {
-    const draft = this.#draft;
-    const oldCount = draft.take(parent, move);
-    const bound = this.#boundOn(draft);
+  #take(parent: CoveringState, step: GraphStep): void {
+    const builder = this.#builder;
+    const oldCount = builder.take(parent, step);
+    const bound = this.#boundOn(builder);
     if (bound >= 0) {
       this.prunedCounts[bound]!++;
       return;
     }
     this.transitions++;
-    draft.saturate(oldCount, this.graph.processOf(move.to));
-    this.store.add(draft, { parent, move });
+    builder.saturate(oldCount, this.graph.processOf(step.to));
+    this.store.add(builder, { parent, step });
   }
 
   #boundOn(contents: CoveringContents): number {
@@ -268,35 +270,35 @@ export class CoveringSearch implements Stoppable {
     return bound;
   }
 
-  /** Records a finding if a real execution leads to it. */
-  #decide(finding: number | FunctionFailed, target: ExecutionTarget): void {
+  /** Records a violation, a witness or an exception if a real execution leads to it. */
+  #report(outcome: number | FunctionFailed, goal: ExecutionGoal): void {
     if (this.#isStale) return;
-    const execution = this.executionTo(target);
+    const execution = this.executionTo(goal);
     if (execution === undefined) this.#rejectGuess();
-    else if (finding instanceof FunctionFailed) this.failure ??= { error: finding, execution };
+    else if (outcome instanceof FunctionFailed) this.failure ??= { error: outcome, execution };
     else {
-      this.found.set(finding, execution);
-      this.properties.drop(finding);
+      this.found.set(outcome, execution);
+      this.properties.drop(outcome);
     }
   }
 
   /** Only a guess that the latest nodes or messages refute can lead to a state that has no real execution. */
   #rejectGuess(): void {
-    if (this.#analysedCount === undefined || this.#analysedCount === this.#discoveryCount)
+    if (this.#analysedCount === undefined || this.#analysedCount === this.#seenCount)
       throw new Error('no execution leads to a state of the covering search');
     this.#isStale = true;
   }
 
-  get #discoveryCount(): number {
-    const { nodes, messages, active } = this.closures.discoveries;
-    return nodes.size + messages.size + active.size;
+  get #seenCount(): number {
+    const { nodes, messages, activeProcesses } = this.closures.seen;
+    return nodes.size + messages.size + activeProcesses.size;
   }
 
   /** Prepares another attempt, after one that was too long or cannot be trusted. */
   *#guess(): Generator<void, void, void> {
     const isFirst = this.#analysedCount === undefined;
     if (isFirst && this.closures.maxDepth === 0) yield* this.#searchShallow(20 * tuning.shallow);
-    if (this.#isOver) return;
+    if (this.#shouldStop) return;
     // A wrong guess shows that the model is large, so more walks pay.
     yield* this.#walkRandomly(tuning.idleWalks * (isFirst ? 1 : 10));
     yield* this.#analyse();
@@ -304,43 +306,47 @@ export class CoveringSearch implements Stoppable {
 
   /** Renews the guess if anything new has been seen. The states are stale if it contradicts the earlier one. */
   *#analyse(): Generator<void, void, void> {
-    if (this.#analysedCount === this.#discoveryCount || this.stopped !== undefined) return;
+    if (this.#analysedCount === this.#seenCount || this.stopped !== undefined) return;
     const maxPairs = Math.min(MAX_PAIRS, PAIRS_PER_STATE * this.#stopCondition.maxStates);
     const { graph, group, closures } = this;
-    const analysis = MessageClasses.analyse(graph, group, closures.discoveries, maxPairs);
-    let step = analysis.next();
-    for (; !step.done; step = analysis.next()) {
+    const analysis = MessageEquivalence.analyse(graph, group, closures.seen, maxPairs);
+    let result = analysis.next();
+    for (; !result.done; result = analysis.next()) {
       yield;
       if (this.stopped !== undefined) return;
     }
-    if (!step.value.confirms(this.#draft.classes)) this.#isStale = true;
-    this.#draft.classes = step.value;
-    this.#analysedCount = this.#discoveryCount;
+    if (!result.value.confirms(this.#builder.equivalence)) this.#isStale = true;
+    this.#builder.equivalence = result.value;
+    this.#analysedCount = this.#seenCount;
   }
 
-  /** Takes random walks, so that the next guess knows late nodes and messages too. They decide nothing. */
+  /** Takes random walks, so that the next guess knows late nodes and messages too. They check no property. */
   *#walkRandomly(maxIdle: number): Generator<void, void, void> {
     const random = randomNumbers(1);
     for (let walks = 0, idle = 0, lastCount = 0; idle < maxIdle && walks < MAX_WALKS; walks++) {
       this.#restart();
       // Each walk has its own chance of taking an action, such as a timeout, while it could receive or only send.
       const deliveryBias = random(8);
-      for (let steps = 0; steps < WALK_LENGTH && this.#step(random, deliveryBias); steps++);
-      if (this.#discoveryCount > 1.01 * lastCount) [idle, lastCount] = [0, this.#discoveryCount];
+      for (
+        let steps = 0;
+        steps < WALK_LENGTH && this.#takeRandomStep(random, deliveryBias);
+        steps++
+      );
+      if (this.#seenCount > 1.01 * lastCount) [idle, lastCount] = [0, this.#seenCount];
       else idle++;
       yield;
       if (this.stopped !== undefined) return;
     }
   }
 
-  /** Takes a random exit from the next state. Returns false if there is none. */
-  #step(random: (limit: number) => number, deliveryBias: number): boolean {
+  /** Takes a random outgoing step from the next state. Returns false if there is none. */
+  #takeRandomStep(random: (limit: number) => number, deliveryBias: number): boolean {
     const state = this.store.pop();
-    const exits = state ? this.#exitsOf(state, this.#closuresOf(state)) : [];
-    if (state === undefined || exits.length === 0) return false;
-    const withoutActions = exits.filter(({ message, from, to }) => message >= 0 || from === to);
+    const outgoing = state ? this.#outgoingSteps(state, this.#closuresOf(state)) : [];
+    if (state === undefined || outgoing.length === 0) return false;
+    const withoutActions = outgoing.filter(({ message, from, to }) => message >= 0 || from === to);
     const candidates =
-      withoutActions.length > 0 && random(8) < deliveryBias ? withoutActions : exits;
+      withoutActions.length > 0 && random(8) < deliveryBias ? withoutActions : outgoing;
     try {
       this.#take(state, candidates[random(candidates.length)]!);
     } catch (error) {
@@ -350,10 +356,10 @@ export class CoveringSearch implements Stoppable {
   }
 
   #contentsOf(state: Int32Array): CoveringContents {
-    const { processStates, values } = this.#parts;
+    const { processStates, values } = this.#protocol;
     const { graph } = this;
     return {
-      anchors: processStates.map((states, index) =>
+      startNodes: processStates.map((states, index) =>
         graph.node(index, states.localOf(state[index]!)),
       ),
       history: this.histories.idIn(state),

@@ -1,6 +1,6 @@
 /**
  * Symmetry reduction for the search for `network: 'any'`: enumerates the permutations of interchangeable processes, and caches the images
- * of local states (nodes), messages and histories under them.
+ * of local states, messages and histories under them.
  */
 
 import { getOrCreate, range } from '../../../../language/collections.ts';
@@ -17,8 +17,8 @@ interface Element {
   readonly parent: number;
   /** An id in the engine's `Permutations`. */
   readonly generator: number;
-  /** The image of each member of the symmetry classes, which may be a process or a value. */
-  readonly members: readonly number[];
+  /** The image of each symmetric id, which may be a process or a value. */
+  readonly mapping: readonly number[];
   /** The image of each process, and its inverse. */
   readonly to: readonly number[];
   readonly from: readonly number[];
@@ -36,7 +36,7 @@ export class Images {
     this.#transposed = transposed;
   }
 
-  of(id: number, permutation: number): number {
+  imageOf(id: number, permutation: number): number {
     if (permutation === 0) return id;
     while (this.#orbits.length <= id) this.#orbits.push(undefined);
     this.#orbits[id] ??= this.orbitOf(id);
@@ -48,7 +48,10 @@ export class Images {
     const { elements } = this.#group;
     const orbit = new Int32Array(elements.length).fill(id);
     for (let index = 1; index < elements.length; index++)
-      orbit[index] = this.#image(orbit[elements[index]!.parent]!, elements[index]!.generator);
+      orbit[index] = this.#applyGenerator(
+        orbit[elements[index]!.parent]!,
+        elements[index]!.generator,
+      );
     return orbit;
   }
 
@@ -56,11 +59,11 @@ export class Images {
   closureOf(ids: Iterable<number>): readonly number[] {
     const all = new Set(ids);
     for (const id of all)
-      for (const generator of this.#group.generators) all.add(this.#image(id, generator));
+      for (const generator of this.#group.generators) all.add(this.#applyGenerator(id, generator));
     return [...all];
   }
 
-  #image(id: number, generator: number): number {
+  #applyGenerator(id: number, generator: number): number {
     const cached = findPair(this.#byGenerator, id, generator);
     if (cached >= 0) return cached;
     const image = this.#transposed(id, generator);
@@ -81,8 +84,8 @@ export class SymmetryGroup {
 
   constructor({ symmetry }: ProtocolParts, graph: LocalGraph, histories: Histories) {
     const identity = range(0, graph.processes);
-    const members = [...(symmetry?.permutations.members.ids.keys() ?? [])];
-    this.elements = [{ parent: 0, generator: 0, members, to: identity, from: identity }];
+    const mapping = [...(symmetry?.permutations.members.ids.keys() ?? [])];
+    this.elements = [{ parent: 0, generator: 0, mapping, to: identity, from: identity }];
     // Only a symmetry has generators.
     const images = () => symmetry!.images;
     this.nodes = new Images(this, (node, generator) =>
@@ -108,9 +111,9 @@ export class SymmetryGroup {
   }
 
   inverseOf(permutation: number): number {
-    const { members } = this.elements[permutation]!;
+    const { mapping } = this.elements[permutation]!;
     return this.elements.findIndex((element) =>
-      members.every((member, index) => element.members[member] === index),
+      mapping.every((idIndex, index) => element.mapping[idIndex] === index),
     );
   }
 
@@ -131,15 +134,15 @@ export class SymmetryGroup {
         size *= last - start + 1;
         this.generators.push(permutations.exchange(last - 1, last));
       }
-    const keys = new Set([this.elements[0]!.members.join()]);
+    const keys = new Set([this.elements[0]!.mapping.join()]);
     for (const [parent, element] of this.elements.entries())
       for (const generator of this.generators) {
-        const members = element.members.map((member) => permutations.to(generator, member));
-        if (keys.has(members.join())) continue;
-        keys.add(members.join());
+        const mapping = element.mapping.map((idIndex) => permutations.to(generator, idIndex));
+        if (keys.has(mapping.join())) continue;
+        keys.add(mapping.join());
         const to = element.to.map((process) => images.process(process, generator));
         const from = to.map((_, index) => to.indexOf(index));
-        this.elements.push({ parent, generator, members, to, from });
+        this.elements.push({ parent, generator, mapping, to, from });
       }
   }
 }
