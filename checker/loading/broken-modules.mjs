@@ -35,7 +35,7 @@ export async function bundleWithBrokenModules(program, knownErrors = []) {
 }
 
 async function bundleWithout(broken, file) {
-  const plugin = { name: 'faulty modules', setup: (build) => stubBrokenModules(build, broken) };
+  const plugin = { name: 'broken modules', setup: (build) => stubBrokenModules(build, broken) };
   const plugins = broken.size === 0 ? [] : [plugin];
   try {
     const result = await buildProgram(file, plugins);
@@ -77,7 +77,7 @@ function encodingErrorOf(module) {
 }
 
 /** Broken modules get their own namespace, where `"type": "module"` in a package.json does not apply. */
-const STUB_NAMESPACE = 'faulty';
+const STUB_NAMESPACE = 'broken';
 
 function stubBrokenModules(build, broken) {
   const stubFor = (path) => ({

@@ -32,11 +32,11 @@ export function scriptFrom({ outputFiles, metafile: { inputs } }) {
   const modules = modulesIn(code, inputs);
   const { script, entries } = instrument(code, modules);
   // The bundled names of two public functions, whose calls branch coverage recognises.
-  const api = {
+  const bundledNames = {
     because: nameInBundle(modules, 'language/property/because', 'because'),
     rulebook: nameInBundle(modules, 'language/model/rules', 'rulebook'),
   };
-  const table = { modules: withSourceMaps(entries, map), api };
+  const table = { modules: withSourceMaps(entries, map), bundledNames };
   // The last line holds all that depends on comments and layout, so that it can be ignored when programs are compared.
   return `${script}${variablesFunction(bundled, inputs)}function $holdsBundled() { return ${commonJsModules(code)}; } function $holdsTable() { return ${JSON.stringify(table)}; }`;
 }

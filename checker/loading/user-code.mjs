@@ -1,10 +1,10 @@
-import { guardOf } from './coverage/guards.mjs';
+import { conditionOf } from './coverage/guards.mjs';
 import { Probes } from './coverage/probes.mjs';
 import { Syntax } from './coverage/syntax.mjs';
 import { UserModule } from './user-module.mjs';
 
 /**
- * Maps positions in the running bundle back to the user's source files, and describes their coverage probes (inserted calls), for warnings and coverage
+ * Maps positions in the running bundle back to the user's source files, and describes their coverage probes, for warnings and coverage
  * reports. The methods are documented in `user-code.d.mts`.
  */
 export class UserCode {
@@ -32,29 +32,29 @@ export class UserCode {
     return [...new Set(segments.flatMap(({ source, line }) => (source.file === file ? line : [])))];
   }
 
-  probesAround(ids) {
+  moduleProbes(ids) {
     const entries = this.#entries.filter(({ firstProbe, probes }) =>
       ids.some((id) => id >= firstProbe && id < firstProbe + probes),
     );
-    const moduleProbes = entries.map((entry) => this.#probesOf(entry));
+    const probesByEntry = entries.map((entry) => this.#probesOf(entry));
     let syntax;
     return entries.flatMap((entry, index) => {
       const module = this.#moduleOf(entry);
       const spanOf = (code) => module.spanOf([code].flat()[0].start, [code].flat().at(-1).end);
       const { path } = entry;
-      return moduleProbes[index].all.map((probe) => ({
+      const { bundledNames } = this.#table;
+      return probesByEntry[index].all.map((probe) => ({
         id: probe.id,
         module: path,
-        kind: probe.fn === undefined ? 'branch' : probe.guard ? 'callback' : 'function',
-        // The enclosing probe, and the last one that must run before this one.
-        within: probe.within?.id ?? -1,
-        after: probe.after?.id ?? -1,
+        kind: probe.fn === undefined ? 'branch' : probe.condition ? 'callback' : 'function',
+        parent: probe.parent?.id ?? -1,
+        predecessor: probe.predecessor?.id ?? -1,
         span: () => spanOf(probe.code),
-        guard: () => {
-          if (probe.guard === undefined) return undefined;
-          syntax ??= new Syntax(moduleProbes.flatMap(({ statements }) => statements));
-          const idOf = (fn) => moduleProbes.map((probes) => probes.idOf(fn)).find((id) => id >= 0);
-          return guardOf(probe, { syntax, idOf, spanOf, path, api: this.#table.api });
+        condition: () => {
+          if (probe.condition === undefined) return undefined;
+          syntax ??= new Syntax(probesByEntry.flatMap(({ statements }) => statements));
+          const idOf = (fn) => probesByEntry.map((probes) => probes.idOf(fn)).find((id) => id >= 0);
+          return conditionOf(probe, { syntax, idOf, spanOf, path, bundledNames });
         },
       }));
     });

@@ -140,7 +140,7 @@ function describeLoadFailure(error: unknown, file?: string): string {
   if (!(error instanceof Error)) return `${failed}: it threw ${describeThrown(error)}.`;
   const { name, message, stack = '' } = error;
   const [, module = file ?? 'a model or a spec'] =
-    /^\s+at (?:faulty:)?(\S+\.(?:[cm]?[jt]sx?|json))\b/m.exec(stack) ?? [];
+    /^\s+at (?:broken:)?(\S+\.(?:[cm]?[jt]sx?|json))\b/m.exec(stack) ?? [];
   const headline =
     file === undefined || module === file
       ? `${module} could not be loaded`

@@ -54,9 +54,9 @@ interface ThreadData {
 export const threadData = workerData as ThreadData;
 
 /** The host object, which `loading/run-script.cjs` passes to the bundled script under this name. */
-declare const runs: {
+declare const $holdsHost: {
   /** Evaluates the program a second time, to detect impurity. That copy cannot do so again. */
-  readonly again: () => Promise<FreshCopy>;
+  readonly reload: () => Promise<FreshCopy>;
   /** The variables of the modules of models and specs. */
   readonly variables: () => Variables;
 };
@@ -80,12 +80,15 @@ export function createNodeIo(npmOptions: readonly string[]): Io {
   forbidCalls('process', process, ['hrtime', 'uptime', 'memoryUsage', 'cpuUsage', 'resourceUsage']);
   forbidReads('process', process, ['pid', 'ppid']);
   forbidCalls('os', os, ['freemem', 'loadavg', 'uptime']);
-  registerModuleVariables(() => ({ process: [process.env, 'process.env'], ...runs.variables() }));
+  registerModuleVariables(() => ({
+    process: [process.env, 'process.env'],
+    ...$holdsHost.variables(),
+  }));
   registerFreshCopyLoader(() => {
     // The modules have printed their output in the first run.
     const { write } = stderr;
     stderr.write = () => true;
-    return runs.again().finally(() => {
+    return $holdsHost.reload().finally(() => {
       stderr.write = write;
     });
   });

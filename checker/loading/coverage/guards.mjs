@@ -1,17 +1,18 @@
-/** Describes the condition that guards a branch which never ran, for branch coverage warnings, and filters out harmless cases. */
+/** Describes the condition of a branch that never ran, for branch coverage warnings, and filters out harmless cases. */
 
 import { inputsOf } from './inputs.mjs';
 import { isFunction, isNameCall } from './nodes.mjs';
 import { doesNothing, isConstant, isDefault, onlyFails, testsSomething } from './outcomes.mjs';
-import { needsOtherRule } from './rules.mjs';
+import { requiresVariant } from './rules.mjs';
 
-/** The `Guard` of a probe, as `user-code.d.mts` declares it; undefined if the probe's code is not expected to run. */
-export function guardOf({ code, guard }, context) {
-  // The kind `rest` is the code after a statement that may exit. `api` has the bundled names of Holds's functions.
-  const { kind, node, needs: requiredValue, label } = guard;
-  const { syntax, idOf, api, spanOf } = context;
-  if (isHarmless(code, guard, syntax) || onlyFails(code, syntax, api.because)) return undefined;
-  if (needsOtherRule(guard, syntax, api.rulebook)) return undefined;
+/** The `BranchCondition` of a probe, as `user-code.d.mts` declares it; undefined if the probe's code is not expected to run. */
+export function conditionOf({ code, condition }, context) {
+  // The kind `rest` is the code after a statement that may exit.
+  const { kind, node, expected, label } = condition;
+  const { syntax, idOf, bundledNames, spanOf } = context;
+  if (isHarmless(code, condition, syntax) || onlyFails(code, syntax, bundledNames.because))
+    return undefined;
+  if (requiresVariant(condition, syntax, bundledNames.rulebook)) return undefined;
   const isCallback = kind === 'callback';
   const span = spanOf(label ?? (isCallback ? node.callee : kind === 'rest' ? headOf(node) : node));
   if (span === undefined) return undefined;
@@ -19,20 +20,20 @@ export function guardOf({ code, guard }, context) {
     ? [node.callee, ...node.arguments.filter((argument) => !isFunction(argument))]
     : [node];
   return {
-    kind: requiredValue === undefined ? kind : String(requiredValue),
+    kind: expected === undefined ? kind : String(expected),
     text: span.text(isCallback),
     location: { file: span.file, line: span.line },
     name: enclosingFunctionName(node, context),
     inputs: inputsOf(expressions, syntax).map(idOf),
     // In a property, a branch that tests nothing gives a fixed verdict.
-    isVerdict: !testsSomething(code),
+    testsNothing: !testsSomething(code),
   };
 }
 
-function isHarmless(code, { kind, node, needs: requiredValue }, syntax) {
+function isHarmless(code, { kind, node, expected }, syntax) {
   if (kind === '||' && isConstant(code)) return true;
   if ((kind === 'else' || kind === 'rest') && doesNothing(code)) return true;
-  return requiredValue !== undefined && isDefault(code, node, requiredValue, syntax);
+  return expected !== undefined && isDefault(code, node, expected, syntax);
 }
 
 /** The expression by which a reader recognises a compound statement. */

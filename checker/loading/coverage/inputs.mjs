@@ -1,5 +1,5 @@
 /**
- * A data-flow analysis for branch coverage warnings: a branch that never ran is reported only if its guard depends on the model's state.
+ * A data-flow analysis for branch coverage warnings: a branch that never ran is reported only if its condition depends on the model's state.
  */
 
 import { childrenOf, isFunction } from './nodes.mjs';

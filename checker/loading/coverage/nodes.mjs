@@ -21,7 +21,7 @@ export function childrenOf(node) {
 export const isNameCall = (node) =>
   node?.type === 'CallExpression' && node.callee.name === '__name';
 
-export const JUMPS = new Set(['BreakStatement', 'ContinueStatement', 'ReturnStatement']);
+export const EXIT_STATEMENTS = new Set(['BreakStatement', 'ContinueStatement', 'ReturnStatement']);
 
 export const isLoop = ({ type }) => /^(For|ForIn|ForOf|While|DoWhile)Statement$/.test(type);
 
@@ -30,23 +30,23 @@ export const isStatement = ({ type }) => type.endsWith('Statement') || type.ends
 export const statementsOf = (branch) =>
   [branch].flat().flatMap((node) => (node.type === 'BlockStatement' ? node.body : node));
 
-/** Whether a statement may return, or jump out of itself. @param inner the jumps that stay inside */
+/** Whether a statement may return, or break out of itself. @param inner the kinds of exit that stay inside it */
 export function mayExit(node, inner = []) {
-  if (JUMPS.has(node.type)) return Boolean(node.label) || !inner.includes(node.type);
+  if (EXIT_STATEMENTS.has(node.type)) return Boolean(node.label) || !inner.includes(node.type);
   if (isFunction(node) || node.type.endsWith('Expression')) return false;
-  const localJumps = isLoop(node)
+  const localExits = isLoop(node)
     ? ['BreakStatement', 'ContinueStatement']
     : node.type === 'SwitchStatement'
       ? ['BreakStatement', ...inner]
       : inner;
-  return childrenOf(node).some((child) => mayExit(child, localJumps));
+  return childrenOf(node).some((child) => mayExit(child, localExits));
 }
 
 /** Whether the code after a statement cannot be reached from it. */
 export const alwaysExits = (branch) =>
   statementsOf(branch).some(
     ({ type, consequent, alternate }) =>
-      JUMPS.has(type) ||
+      EXIT_STATEMENTS.has(type) ||
       type === 'ThrowStatement' ||
       (type === 'IfStatement' && alternate && alwaysExits(consequent) && alwaysExits(alternate)),
   );

@@ -1,6 +1,6 @@
 // Classifies a branch by its syntax, so that coverage warnings skip code that is not meant to run, such as error handling and defaults. A
 // branch is an expression, a statement, or an array of statements.
-import { childrenOf, isFunction, isStatement, JUMPS, statementsOf } from './nodes.mjs';
+import { childrenOf, EXIT_STATEMENTS, isFunction, isStatement, statementsOf } from './nodes.mjs';
 
 /** The nodes of a branch, without those of nested functions. */
 const nodesIn = (branch) =>
@@ -59,11 +59,11 @@ export const testsSomething = (branch) =>
 /** The bundler writes `undefined` as `void 0`. */
 const isNullish = ({ raw, operator }) => raw === 'null' || operator === 'void';
 
-/** The value of a branch that does nothing but yield or return it; null for a bare jump, and undefined for any other branch. */
+/** The value of a branch that does nothing but yield or return it; null for a bare `break`, `continue` or `return`, and undefined for any other branch. */
 function soleValueOf(branch) {
   const [statement, ...others] = statementsOf(branch);
   if (statement === undefined || others.length > 0) return undefined;
-  if (JUMPS.has(statement.type)) return statement.argument ?? null;
+  if (EXIT_STATEMENTS.has(statement.type)) return statement.argument ?? null;
   return isStatement(statement) ? undefined : statement;
 }
 
@@ -81,16 +81,16 @@ export const isConstant = (branch) =>
   doesNothing(branch) || soleValueOf(branch)?.type === 'Literal';
 
 /** Whether a branch is a default for a missing value, like the right side of `??`. Type checkers require many that never run. */
-export function isDefault(branch, condition, requiredValue, syntax) {
+export function isDefault(branch, condition, expected, syntax) {
   if (!isConstant(branch) && soleValueOf(branch)?.type !== 'Identifier') return false;
   const { type, operator, left, right } = condition;
   if (type === 'BinaryExpression')
     return (
       /^[!=]==?$/.test(operator) &&
       [left, right].some(isNullish) &&
-      requiredValue === (operator[0] === '=')
+      expected === (operator[0] === '=')
     );
   // `if (!entry) return false`, where `entry` is an object.
   const isObject = ({ identifier }) => syntax.parentOf(identifier).object === identifier;
-  return !requiredValue && syntax.variableOf(condition)?.references.some(isObject) === true;
+  return !expected && syntax.variableOf(condition)?.references.some(isObject) === true;
 }

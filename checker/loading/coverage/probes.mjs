@@ -29,14 +29,13 @@ export const columnWithoutProbes = (line, column) => withoutProbes(line.slice(0,
 
 /** The statement that defines the probe function. It keeps its state in a closure, where the check for impure models does not look. */
 export const probeFunction = (count) =>
-  `const ${PROBE_FUNCTION} = ((probes) => (id) => { if (probes.hits[id] === 0) probes.onFirstHit(id); })(runs.probes = { hits: new Uint8Array(${count}), onFirstHit(id) { this.hits[id] = 1; } });`;
+  `const ${PROBE_FUNCTION} = ((probes) => (id) => { if (probes.hits[id] === 0) probes.onFirstHit(id); })($holdsHost.probes = { hits: new Uint8Array(${count}), onFirstHit(id) { this.hits[id] = 1; } });`;
 
 /**
  * Finds the positions of the probes in a module.
  *
- * A probe has an `id`, the `code` that follows it, its enclosing probe (`within`), and the last probe that must run before it (`after`). Its
- * `guard` describes what decides whether it runs: the `kind` of branch, the deciding `node`, and for a condition the value that it `needs`.
- * Defaults, exception handlers, and functions other than callbacks have no guard.
+ * Each probe records the construct that decides whether its code runs, as `condition`. Defaults, exception handlers, and functions other
+ * than callbacks have none. The fields `parent` and `predecessor` are described in `user-code.d.mts`.
  */
 export class Probes {
   statements;
@@ -59,25 +58,19 @@ export class Probes {
     return this.#byNode.get(fn)?.id;
   }
 
-  #add(code, parent, guard, predecessor = parent) {
-    const probe = {
-      id: this.#firstId + this.all.length,
-      code,
-      within: parent,
-      after: predecessor,
-      guard,
-    };
+  #add(code, parent, condition, predecessor = parent) {
+    const probe = { id: this.#firstId + this.all.length, code, parent, predecessor, condition };
     this.all.push(probe);
     return probe;
   }
 
   /** A probe for code that runs if a condition has a certain value. Of `a && b`, only `b` decides once it is reached. */
-  #addIf(code, parent, node, needs, kind, predecessor = parent) {
+  #addIf(code, parent, node, expected, kind, predecessor = parent) {
     if (node.operator === '!')
-      return this.#addIf(code, parent, node.argument, !needs, kind, predecessor);
-    if (node.operator === (needs ? '&&' : '||'))
-      return this.#addIf(code, parent, node.right, needs, kind, this.#byNode.get(node.right));
-    return this.#add(code, parent, { kind, node, needs }, predecessor);
+      return this.#addIf(code, parent, node.argument, !expected, kind, predecessor);
+    if (node.operator === (expected ? '&&' : '||'))
+      return this.#addIf(code, parent, node.right, expected, kind, this.#byNode.get(node.right));
+    return this.#add(code, parent, { kind, node, expected }, predecessor);
   }
 
   #visit(node, parent) {
@@ -121,20 +114,20 @@ export class Probes {
     this.insertions.push([code.end, END + close]);
   }
 
-  #visitFunction(node, parent, guard, predecessor) {
+  #visitFunction(node, parent, condition, predecessor) {
     for (const parameter of node.params) this.#visit(parameter, parent);
-    const probe = Object.assign(this.#add(node.body, parent, guard, predecessor), { fn: node });
+    const probe = Object.assign(this.#add(node.body, parent, condition, predecessor), { fn: node });
     this.#byNode.set(node, probe);
     this.#enter(probe);
   }
 
   #visitCall(node, parent) {
     this.#visit(node.callee, parent);
-    const guard = isNameCall(node) ? undefined : { kind: 'callback', node };
+    const condition = isNameCall(node) ? undefined : { kind: 'callback', node };
     // In `items.filter(f).map(g)`, an empty collection explains both callbacks.
     const predecessor = this.#lastCallbackIn(node.callee.object) ?? parent;
     for (const argument of node.arguments)
-      if (isFunction(argument)) this.#visitFunction(argument, parent, guard, predecessor);
+      if (isFunction(argument)) this.#visitFunction(argument, parent, condition, predecessor);
       else this.#visit(argument, parent);
   }
 
@@ -165,8 +158,8 @@ export class Probes {
     this.#visit(discriminant, parent);
     for (const { test, consequent } of cases) {
       if (test) this.#visit(test, parent);
-      const guard = test ? { kind: 'case', node: discriminant, label: test } : undefined;
-      if (consequent.length > 0) this.#enter(this.#add(consequent, parent, guard));
+      const condition = test ? { kind: 'case', node: discriminant, label: test } : undefined;
+      if (consequent.length > 0) this.#enter(this.#add(consequent, parent, condition));
     }
   }
 
@@ -187,9 +180,9 @@ export class Probes {
         continue;
       const rest = statements.slice(index + 1);
       const { type, test, consequent, alternate } = statement;
-      const isGuard = type === 'IfStatement' && !alternate && alwaysExits(consequent);
+      const isEarlyExit = type === 'IfStatement' && !alternate && alwaysExits(consequent);
       return this.#enter(
-        isGuard
+        isEarlyExit
           ? this.#addIf(rest, parent, test, false, 'else')
           : this.#add(rest, parent, { kind: 'rest', node: statement }),
       );

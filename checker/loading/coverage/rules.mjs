@@ -4,10 +4,10 @@ import { isFunction, isNameCall } from './nodes.mjs';
 import { resultsOf } from './outcomes.mjs';
 
 /**
- * Whether a guard requires a result that a rule, as written, cannot return.
+ * Whether a condition requires a result that a rule, as written, cannot return.
  * @param rulebook the name that Holds's function `rulebook`, which declares rules, has in the bundle
  */
-export function needsOtherRule({ node, needs: requiredValue, label }, syntax, rulebook) {
+export function requiresVariant({ node, expected, label }, syntax, rulebook) {
   const isComparison = node.operator === '===' || node.operator === '!==';
   const rule = ruleCalledBy(isComparison ? node.left : node, syntax, rulebook);
   const results = rule ? resultsOf(rule.body).flatMap(alternativesOf) : [];
@@ -16,7 +16,7 @@ export function needsOtherRule({ node, needs: requiredValue, label }, syntax, ru
   if (label) return results.every(({ value }) => value !== label.value);
   const outcomeOf = ({ value }) =>
     compared ? (value === compared.value) === (node.operator === '===') : Boolean(value);
-  return results.every((result) => outcomeOf(result) === !requiredValue);
+  return results.every((result) => outcomeOf(result) === !expected);
 }
 
 const isLiteral = ({ type }) => type === 'Literal';

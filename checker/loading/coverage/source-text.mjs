@@ -1,4 +1,4 @@
-/** Extracts the source of a guard from the user's file, so that a coverage warning can quote it. */
+/** Extracts the source of a branch's condition from the user's file, so that a coverage warning can quote it. */
 
 import { tokenizer } from 'acorn';
 

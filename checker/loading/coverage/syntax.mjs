@@ -2,7 +2,7 @@ import { analyze } from 'eslint-scope';
 import { childrenOf, isFunction, isNameCall } from './nodes.mjs';
 
 /**
- * Scope analysis of the user's modules, with which branch coverage traces a guard back to its inputs. The modules are analysed as one
+ * Scope analysis of the user's modules, with which branch coverage traces a condition back to its inputs. The modules are analysed as one
  * program, since the bundler has made their top-level names unique.
  */
 export class Syntax {

@@ -39,8 +39,8 @@ export const buildProgram = (file, plugins = []) =>
     nodePaths: [HOLDS_PACKAGES],
     plugins: [requireBuiltIns, ...plugins],
     // Modules are strict; without this, writing to a frozen value would not throw. The banner also exposes the tables that
-    // `finish-script.mjs` appends on `runs`, the script's host object.
+    // `finish-script.mjs` appends on the script's host object.
     banner: {
-      js: '"use strict"; runs.table = $holdsTable; runs.variables = $holdsVariables; runs.bundled = $holdsBundled; const nameClass = (target, name) => ["", name].includes(target.name) ? target : Object.defineProperty(target, "name", { value: name });',
+      js: '"use strict"; $holdsHost.table = $holdsTable; $holdsHost.variables = $holdsVariables; $holdsHost.bundled = $holdsBundled; const nameClass = (target, name) => ["", name].includes(target.name) ? target : Object.defineProperty(target, "name", { value: name });',
     },
   });
