@@ -5,19 +5,22 @@
 
 import type { Servers } from '../servers/contract.ts';
 import type { LiveFault } from '../tasks/settings.ts';
+import { inCall } from '../tasks/step-text.ts';
+import { BlockedRequests } from './blocked-requests.ts';
 import type { ExecutionEnvironment } from './execution-environment.ts';
 import { FakeSteps } from './fake-moves.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import {
+  type EnabledStep,
   isBeginning,
   isNonFault,
   type NamedStep,
-  type NextStep,
   nameSteps,
   type TaskActor,
 } from './move.ts';
 import type { StepContext } from './move-context.ts';
 import type { LiveProgram } from './program.ts';
+import { RequestTracker } from './request-tracker.ts';
 import { ServerSteps } from './server-moves.ts';
 import type { LoggedStep } from './step-log.ts';
 import { Task } from './task.ts';
@@ -34,7 +37,9 @@ export class Execution implements StepContext {
   readonly fakes: LiveFakes;
   readonly tasks: Task[];
   readonly caveats = new Set<string>();
-  readonly serverSteps = new ServerSteps(this);
+  readonly #requests = new RequestTracker(this);
+  readonly blocked = new BlockedRequests(this, this.#requests);
+  readonly serverSteps = new ServerSteps(this, this.#requests, this.blocked);
   readonly timerSteps = new TimerSteps(this);
   /** The keys of the steps that were taken. */
   readonly schedule: string[] = [];
@@ -76,6 +81,10 @@ export class Execution implements StepContext {
 
   observe = (label: string): void => void this.observed.push(label);
 
+  log({ task, call }: TaskActor, text: () => string): void {
+    this.environment.log.add(task.name, () => inCall(call, text()));
+  }
+
   switchTo(actor: TaskActor | undefined): void {
     this.current = actor;
     if (actor === undefined) return;
@@ -103,14 +112,14 @@ export class Execution implements StepContext {
     return nameSteps(all.length === 0 || all.some(isNonFault) ? all : [this.#end(), ...all], names);
   }
 
-  #withoutOverlap(steps: readonly NextStep[]): readonly NextStep[] {
+  #withoutOverlap(steps: readonly EnabledStep[]): readonly EnabledStep[] {
     const direct = steps.filter(({ kind }) => kind !== 'fault' && kind !== 'deferral');
     const continuing = direct.filter((step) => !isBeginning(step));
     const isWaiting = this.tasks.some(({ unfinishedCalls }) => unfinishedCalls.length > 0);
     return isWaiting || continuing.length > 0 ? continuing : direct;
   }
 
-  #pauses(running: readonly NextStep[]): readonly NextStep[] {
+  #pauses(running: readonly EnabledStep[]): readonly EnabledStep[] {
     if (!this.hasBudget('pause')) return [];
     const actors = running.flatMap(({ actor }) => (actor?.task.hasStarted ? actor : []));
     // All clocks advance together, so it only matters to the reader who is paused.
@@ -119,7 +128,7 @@ export class Execution implements StepContext {
   }
 
   /** The alternative to faults that could still happen when all else is done. */
-  #end(): NextStep {
+  #end(): EnabledStep {
     const take = () => {
       this.#isOver = true;
     };
@@ -133,6 +142,7 @@ export class Execution implements StepContext {
     if (step.actor !== undefined) step.actor.task.steps++;
     this.switchTo(step.actor);
     this.serverSteps.beginStep();
+    this.blocked.beginStep();
     this.#fakeSteps.beginStep();
     const { lines } = this.environment.log;
     const previous = lines.at(-1);
@@ -140,7 +150,7 @@ export class Execution implements StepContext {
     await this.settle();
     if (lines.at(-1) !== previous) noteStep(step, lines.at(-1));
     for (const task of this.tasks) if (task.isDown) await this.crash(task);
-    this.serverSteps.endStep();
+    this.blocked.endStep();
   }
 
   /** @param unwinds whether crashed tasks still get errors and immediates. Pools of real connections need that to recover. */
@@ -151,16 +161,16 @@ export class Execution implements StepContext {
     const proceed = () =>
       environment.rejection === undefined && ((unwinds && failCall()) || fireTimer());
     do await environment.quiescence.reach(servers, proceed, this.lastTask?.name ?? 'The code');
-    while ((await this.serverSteps.endExpiredWaits()) || (await this.timerSteps.updateServers()));
+    while ((await this.blocked.endExpiredWaits()) || (await this.timerSteps.updateServers()));
     if (environment.rejection !== undefined) throw environment.rejection;
-    this.serverSteps.noteRequests();
+    this.#requests.noteRequests();
   }
 
   async crash(task: Task): Promise<void> {
     if (this.#disconnected.has(task)) return;
     this.#disconnected.add(task);
     task.isDown = true;
-    this.serverSteps.noteCrash(task);
+    this.blocked.noteCrash(task);
     await this.servers.crash(task);
     this.fakes.notifyOfCrash(task);
     await this.settle();
@@ -195,7 +205,7 @@ export class Execution implements StepContext {
   }
 }
 
-function noteStep({ actor, budget }: NextStep, line: LoggedStep | undefined): void {
+function noteStep({ actor, budget }: EnabledStep, line: LoggedStep | undefined): void {
   if (line === undefined) return;
   if (budget !== undefined) line.problem = `fault: ${budget}`;
   if (actor === undefined) return;

@@ -4,10 +4,9 @@
  * fault, and a `stray` is a request that takes effect after its timeout.
  */
 
-import { inCall } from '../tasks/step-text.ts';
 import type { FakeCall, LiveCallOutcome } from './live-fakes.ts';
 import {
-  type NextStep,
+  type EnabledStep,
   RESPONSE_FAULT_TEXTS,
   RESPONSE_FAULTS,
   type ResponseFault,
@@ -32,7 +31,7 @@ export class FakeSteps {
     this.#justDelayed = undefined;
   }
 
-  steps(): readonly NextStep[] {
+  steps(): readonly EnabledStep[] {
     const calls = [...this.#context.fakes.calls].filter(({ task }) => !task.isDown);
     return [
       ...calls.flatMap((call) =>
@@ -42,11 +41,11 @@ export class FakeSteps {
     ];
   }
 
-  #sendSteps(call: FakeCall, calls: readonly FakeCall[]): readonly NextStep[] {
+  #sendSteps(call: FakeCall, calls: readonly FakeCall[]): readonly EnabledStep[] {
     const { task, label } = call;
     const { hasBudget } = this.#context;
     const send = (fault?: ResponseFault) => this.#send(call, fault);
-    const direct: NextStep = { actor: call, label, kind: 'progress', take: send };
+    const direct: EnabledStep = { actor: call, label, kind: 'progress', take: send };
     const steps = [direct];
     // Within a process, a response can be overtaken without any fault.
     const canBeReordered =
@@ -69,7 +68,7 @@ export class FakeSteps {
     return steps;
   }
 
-  #responseSteps(call: FakeCall): readonly NextStep[] {
+  #responseSteps(call: FakeCall): readonly EnabledStep[] {
     const { outcome } = call;
     if (outcome === undefined) return [];
     const label = `the response to ${call.label}`;
@@ -99,31 +98,28 @@ export class FakeSteps {
   ): Promise<void> {
     const context = this.#context;
     context.observe(outcome === undefined ? 'waits' : 'error' in outcome ? 'throws' : 'returns');
-    this.#log(call, () => text() + (fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault]));
+    context.log(call, () => text() + (fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault]));
     if (fault === 'crash') await context.crash(call.task);
     else if (fault === 'loss') context.fakes.respond(call, { error: call.lossError() }, true);
     else if (fault === undefined && outcome !== undefined) context.fakes.respond(call, outcome);
   }
 
   #lose(call: FakeCall, isTimeout: boolean): void {
-    this.#log(call, () => `${call.text()} ${isTimeout ? 'times out on its way' : 'is lost'}`);
+    const text = isTimeout ? 'times out on its way' : 'is lost';
+    this.#context.log(call, () => `${call.text()} ${text}`);
     if (isTimeout) this.#timedOut.add(call);
     this.#context.fakes.respond(call, { error: call.lossError() }, true);
   }
 
   /** A fake that observes crashes takes no more requests from a crashed task. */
-  #lateEffects(call: FakeCall): readonly NextStep[] {
+  #lateEffects(call: FakeCall): readonly EnabledStep[] {
     if (call.task.isDown && this.#context.fakes.observesCrashes) return [];
     const take = () => {
       this.#timedOut.delete(call);
-      this.#log(call, () => `${call.text()}, which had timed out, takes effect`);
+      this.#context.log(call, () => `${call.text()}, which had timed out, takes effect`);
       this.#context.fakes.invoke(call);
     };
     return [{ actor: call, kind: 'fault', tag: 'stray', label: call.label, take }];
-  }
-
-  #log({ task, call }: FakeCall, text: () => string): void {
-    this.#context.environment.log.add(task.name, () => inCall(call, text()));
   }
 }
 

@@ -58,8 +58,7 @@ export class LiveClients {
    * Wraps a value that a fake returns to a task. Only the async methods of a handle are steps, because it may also be an ordinary record.
    */
   #wrapResult(value: unknown, label: string): unknown {
-    if (!isObject(value)) return value;
-    if (!this.#clients.has(value) && !isHandle(value)) return value;
+    if (!isObject(value) || (!this.#clients.has(value) && !isHandle(value))) return value;
     return this.#clientOf(value, () =>
       viewOf(value, (name, member) => {
         if (typeof member !== 'function') return member;

@@ -77,12 +77,7 @@ export class LiveFakes {
       (label, args, invoke) => {
         const text = () =>
           `${label}(${args.map((arg) => truncateLine(valueText(arg), 70)).join(', ')})`;
-        return this.#submit(task, {
-          label,
-          text,
-          invoke,
-          lossError: lostRequestError,
-        });
+        return this.#submit(task, { label, text, invoke, lossError: lostRequestError });
       },
       (callback) => (task.isDown ? undefined : runAs(task, callback)),
       (member) => this.findings.push(missingMember(member)),
@@ -109,10 +104,8 @@ export class LiveFakes {
     const run = async () => {
       const result = call.invoke();
       const isSynchronous = result !== undefined && !('then' in Object(result));
-      if (
-        isSynchronous &&
-        [...this.#replaced.values()].some(([fakeName]) => call.label.startsWith(`${fakeName}.`))
-      )
+      const isCalled = ([name]: readonly string[]) => call.label.startsWith(`${name}.`);
+      if (isSynchronous && [...this.#replaced.values()].some(isCalled))
         this.findings.push(synchronousMethod(call.label));
       return result;
     };

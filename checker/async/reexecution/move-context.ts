@@ -1,9 +1,11 @@
-import type { Servers } from '../servers/contract.ts';
+import type { ServerConnection, Servers } from '../servers/contract.ts';
 import type { LiveFault } from '../tasks/settings.ts';
 import type { ExecutionEnvironment } from './execution-environment.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import type { TaskActor } from './move.ts';
 import type { Task } from './task.ts';
+
+export type Connection = ServerConnection<Task>;
 
 /**
  * The view of a running execution that the `*-steps.ts` files use to list and take scheduling decisions. It is separate from `Execution` to
@@ -24,6 +26,8 @@ export interface StepContext {
   switchTo(actor: TaskActor | undefined): void;
   /** Notes what a server or a fake has done in this step, without values (its `label`). A repetition must observe the same. */
   observe(label: string): void;
+  /** Adds a line to the trace, if the execution is logged. */
+  log(actor: TaskActor, text: () => string): void;
   /** Lets the code and the servers work until they are quiescent. */
   settle(): Promise<void>;
   crash(task: Task): Promise<void>;

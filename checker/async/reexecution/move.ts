@@ -17,7 +17,7 @@ export interface TaskActor {
 export const nameOf = ({ task, call }: TaskActor): string => callName(task.name, call);
 
 /** Something that can happen next in an execution. */
-export interface NextStep {
+export interface EnabledStep {
   /** Undefined for the clock, the timers of fakes and the end of the execution. */
   readonly actor: TaskActor | undefined;
   /**
@@ -39,30 +39,30 @@ export interface NextStep {
   /** Whether a saved schedule takes it unless it names one of the alternatives. */
   readonly isDefault?: boolean;
   /** Makes a deferral conditional: it delays the response of this other step, and is tried only if a message turns out to follow that. */
-  readonly delayedStep?: NextStep | undefined;
+  readonly delayedStep?: EnabledStep | undefined;
   take(): unknown;
 }
 
 /** A step with its name in saved schedules: `ann`, `ann:crash`, `ann#2`. */
-export interface NamedStep extends NextStep {
+export interface NamedStep extends EnabledStep {
   readonly key: string;
 }
 
-export const isNonFault = ({ kind }: NextStep): boolean => kind !== 'fault';
+export const isNonFault = ({ kind }: EnabledStep): boolean => kind !== 'fault';
 
 /** Whether a task or a request to a server begins with this step. */
-export const isBeginning = ({ label }: NextStep): boolean => label === 'begins';
+export const isBeginning = ({ label }: EnabledStep): boolean => label === 'begins';
 
-export const actorNameOf = ({ actor }: NextStep): string =>
+export const actorNameOf = ({ actor }: EnabledStep): string =>
   actor === undefined ? '' : nameOf(actor);
 
 /** Names the steps, and puts faults last. The steps of one actor keep their order. */
 export function nameSteps(
-  steps: readonly NextStep[],
+  steps: readonly EnabledStep[],
   tasks: readonly string[],
 ): readonly NamedStep[] {
   const counts = new Map<string, number>();
-  const rank = (step: NextStep) =>
+  const rank = (step: EnabledStep) =>
     (step.actor === undefined ? -1 : tasks.indexOf(step.actor.task.name)) +
     (isNonFault(step) ? 0 : tasks.length + 1);
   return steps
@@ -97,8 +97,11 @@ export const responseFaultSteps = (
   label: string,
   faults: readonly ResponseFault[],
   take: (fault: ResponseFault) => unknown,
-): readonly NextStep[] =>
+): readonly EnabledStep[] =>
   faults.map((fault) => {
     const tag = RESPONSE_FAULT_TAGS[fault];
     return { actor, label, kind: 'fault', budget: fault, tag, take: () => take(fault) };
   });
+
+export const byLabel = (a: EnabledStep, b: EnabledStep): number =>
+  Number(a.label > b.label) - Number(a.label < b.label);

@@ -31,7 +31,7 @@ export const serialiseLiveValue = (value: unknown): Json =>
  */
 export function serialiseServer(view: unknown, previous?: Json): Json {
   const { exact = {} } = detailsOf(view);
-  const parts = Object.entries(Object.getOwnPropertyDescriptors(view)).flatMap(
+  const entries = Object.entries(Object.getOwnPropertyDescriptors(view)).flatMap(
     ([name, { value }]) => {
       // A locked table has no value, and keeps the rows that it last had.
       const json: Json | undefined =
@@ -41,7 +41,7 @@ export function serialiseServer(view: unknown, previous?: Json): Json {
       return json === undefined ? [] : [[name, json] as const];
     },
   );
-  return Object.fromEntries(parts);
+  return Object.fromEntries(entries);
 }
 
 /**

@@ -4,6 +4,7 @@
  */
 
 import type { Finding } from '../../language/findings/finding.ts';
+import { isObject } from '../../language/validators.ts';
 import { type ReplacedImports, replaceImports } from '../modules/replace-imports.ts';
 import { requireGlobals } from '../runtime/globals.ts';
 import {
@@ -44,11 +45,9 @@ export function withSession<Result>(
   const result = limit
     .awaitOtherCheck('another check in this process', queue.last)
     .then(() => runAs(HOLDS, () => CheckSession.run(program, limit, use)).finally(endLiveContexts));
-  queue.last = Promise.allSettled([queue.last, result]).then(ignore);
+  queue.last = Promise.allSettled([queue.last, result]).then(() => {});
   return result;
 }
-
-const ignore = (): void => {};
 
 /** Runs the executions of one check, one after the other, and lets the runtime and the socket interceptor know whose code is running. */
 export class CheckSession {
@@ -81,9 +80,8 @@ export class CheckSession {
     const servers = await openServers(members.servers, active, limit);
     const leave = active.enter();
     try {
-      return await use(
-        new CheckSession(program, { servers, hasServers, replaced, rejectReused }, active),
-      );
+      const world = { servers, hasServers, replaced, rejectReused };
+      return await use(new CheckSession(program, world, active));
     } finally {
       leave();
       await servers.close();
@@ -170,8 +168,7 @@ class ActiveExecution implements Scheduler<Task> {
 
   /** Pools outlive executions, so the context of an earlier one may continue. It then works for the task whose step this is. */
   readonly #resolve = (owner: unknown): LiveRuntime | undefined => {
-    if (this.environment === undefined || typeof owner !== 'object' || owner === null)
-      return undefined;
+    if (this.environment === undefined || !isObject(owner)) return undefined;
     return isRuntimeIn(owner, this.environment) ? owner : this.execution?.lastTask;
   };
 

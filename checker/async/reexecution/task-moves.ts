@@ -3,22 +3,22 @@
  * a server, and is empty for the task itself. A `label` is a description without values, which is equal in every repetition.
  */
 
-import type { NextStep } from './move.ts';
+import type { EnabledStep } from './move.ts';
 import type { StepContext } from './move-context.ts';
 import type { Task } from './task.ts';
 
 /** The steps in which tasks and requests begin, and in which tasks crash, restart or are delivered again. */
-export const taskSteps = (context: StepContext): readonly NextStep[] =>
+export const taskSteps = (context: StepContext): readonly EnabledStep[] =>
   context.tasks.flatMap((task) => [
     ...startSteps(context, task),
-    ...task.idleCalls.map((call): NextStep => {
+    ...task.idleCalls.map((call): EnabledStep => {
       const take = () => task.begin(call);
       return { actor: { task, call }, kind: 'progress', label: 'begins', take };
     }),
     ...crashSteps(context, task),
   ]);
 
-function startSteps(context: StepContext, task: Task): readonly NextStep[] {
+function startSteps(context: StepContext, task: Task): readonly EnabledStep[] {
   const actor = { task, call: '' };
   /** A second attempt never sees the same time as the first. */
   const retry = (next: () => Task, text: string) => () => {
@@ -42,7 +42,7 @@ function startSteps(context: StepContext, task: Task): readonly NextStep[] {
   return [{ actor, kind: 'fault', budget: 'duplication', label: 'begins', take }];
 }
 
-function crashSteps(context: StepContext, task: Task): readonly NextStep[] {
+function crashSteps(context: StepContext, task: Task): readonly EnabledStep[] {
   if (!context.hasBudget('crash') || task.isDown) return [];
   const { environment, servers, fakes, current } = context;
   if (!task.isActive && ![...fakes.calls].some((call) => call.task === task)) return [];

@@ -11,7 +11,7 @@ import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 import { inCall } from '../tasks/step-text.ts';
 import { HOUR, lateTimerFindings, pauseText } from '../tasks/time.ts';
-import type { NextStep, TaskActor } from './move.ts';
+import type { EnabledStep, TaskActor } from './move.ts';
 import type { StepContext } from './move-context.ts';
 import type { Task } from './task.ts';
 
@@ -70,14 +70,13 @@ export class TimerSteps {
   }
 
   /** The timers that are due now. */
-  steps(): readonly NextStep[] {
-    return this.#context.environment.hasServers
-      ? []
-      : this.#stepsAt(this.#context.environment.time);
+  steps(): readonly EnabledStep[] {
+    const { hasServers, time } = this.#context.environment;
+    return hasServers ? [] : this.#stepsAt(time);
   }
 
   /** The steps for which time must pass, because nothing else can happen. */
-  afterWaiting(): readonly NextStep[] {
+  afterWaiting(): readonly EnabledStep[] {
     const { tasks, environment, fakes, servers } = this.#context;
     const isAwaited = (task: Task) =>
       task.isActive ||
@@ -136,16 +135,15 @@ export class TimerSteps {
   }
 
   /** An actor that could continue stalls instead: for an hour, or with fakes alone also until a timer is due. */
-  pauses(actor: TaskActor): readonly NextStep[] {
+  pauses(actor: TaskActor): readonly EnabledStep[] {
     const { environment } = this.#context;
-    const waits = environment.hasServers
-      ? []
-      : this.#pending().map(({ due }) => due - environment.time);
+    const timers = environment.hasServers ? [] : this.#pending();
+    const waits = timers.map(({ due }) => due - environment.time);
     const shorter = waits.filter((wait) => wait > 0 && wait < HOUR).sort((a, b) => a - b);
     return [HOUR, ...new Set(shorter)].map((length) => {
       const text = `is paused for ${pauseText(length)}`;
       const take = async () => {
-        environment.log.add(actor.task.name, () => inCall(actor.call, text));
+        this.#context.log(actor, () => text);
         if (environment.hasServers) await this.#passTo(environment.time + length);
         else environment.time += length;
         this.#context.switchTo(undefined);
@@ -196,7 +194,7 @@ export class TimerSteps {
     return [...alive.flatMap(timersOf), ...timersIn(fakes.host)];
   }
 
-  #stepsAt(time: number): readonly NextStep[] {
+  #stepsAt(time: number): readonly EnabledStep[] {
     const { environment } = this.#context;
     const byHost = new Map<VirtualHost, Map<number, Timer>>();
     for (const timer of this.#pending())

@@ -292,11 +292,8 @@ export abstract class ProxiedConnection<
     this.proxy.scheduler.runAs(undefined, () => this.channel.toServer(this.rewrite(wire)));
   }
 
-  #passResponse({
-    request,
-    response,
-    isScheduled,
-  }: InFlightRequest<Task, Wire>): 'delivered' | undefined {
+  #passResponse(inFlight: InFlightRequest<Task, Wire>): 'delivered' | undefined {
+    const { request, response, isScheduled } = inFlight;
     if (response === undefined || (isScheduled && !this.isPreparing)) return undefined;
     const appearsInTrace = request.kind === 'setting' && request.task && !this.isPreparing;
     if (appearsInTrace && !this.#hasCrashed(request))

@@ -70,9 +70,8 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
   isForeign(socket: unknown): boolean {
     if (!(socket instanceof process.getBuiltinModule('node:net').Socket)) return false;
     if (this.connections.has(socket) || isAccepted(socket)) return false;
-    return (
-      this.#databasesAt(socket).length === 0 && !this.localServers.listenAt(addressOfSocket(socket))
-    );
+    const address = addressOfSocket(socket);
+    return this.#databasesAt(socket).length === 0 && !this.localServers.listenAt(address);
   }
 
   /** Adopts, that is, starts to proxy, the connections that clients opened before the check. */
@@ -88,7 +87,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
   closeLeaked(): void {
     const excess = Math.max(0, this.connections.size - MAX_CONNECTIONS);
     const unused = [...this.connections].filter(
-      ([candidate]) => sockets.records.get(candidate)?.isLeaked,
+      ([socket]) => sockets.records.get(socket)?.isLeaked,
     );
     for (const [socket, { channel }] of unused.slice(0, excess)) {
       channel.closeSilently();

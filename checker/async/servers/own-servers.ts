@@ -46,12 +46,8 @@ export class LocalServers {
 
   listenAt(address: string | undefined): boolean {
     return [...this.#servers.keys()].some((server) => {
-      const boundAddress = server.address();
-      return (
-        typeof boundAddress === 'object' &&
-        boundAddress &&
-        addressOf(boundAddress.address, boundAddress.port) === address
-      );
+      const info = server.address();
+      return typeof info === 'object' && info && addressOf(info.address, info.port) === address;
     });
   }
 

@@ -70,11 +70,7 @@ function noteConnect(socket: Socket, address: string): void {
 
 function noteWrite(socket: Socket): void {
   const record = sockets.records.get(socket) ?? { address: undefined, writes: 0 };
-  const update = {
-    writes: record.writes + 1,
-    readBeforeWrite: socket.bytesRead,
-    isLeaked: false,
-  };
+  const update = { writes: record.writes + 1, readBeforeWrite: socket.bytesRead, isLeaked: false };
   sockets.records.set(socket, Object.assign(record, update));
 }
 

@@ -157,12 +157,12 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
 
   async crash(task: Task): Promise<void> {
     this.#proxy.crashed.set(task, ERRORS_AFTER_CRASH);
-    const taskConnections = this.connections.filter(
+    const connections = this.connections.filter(
       ({ user, isAbandoned }) => user === task && !isAbandoned,
     );
     // A blocked request must end before the lock that it waits for is released.
-    for (const connection of taskConnections) await connection.timeOut();
-    for (const connection of taskConnections) await connection.abandon();
+    for (const connection of connections) await connection.timeOut();
+    for (const connection of connections) await connection.abandon();
     this.#proxy.hasChanged = true;
   }
 

@@ -62,15 +62,12 @@ const markIf = (step: Step | undefined, reason: string): Mark[] => (step ? [[ste
 /** The conflicts between the task that a switch interrupts and those that run meanwhile. */
 function raceAfter(last: Step, steps: readonly Step[], propertyTables: readonly string[]) {
   const { actor, number, statement } = last;
-  const actorSteps = steps.filter((candidate) => candidate.actor === actor);
-  const next = actorSteps.find((candidate) => candidate.number > number);
+  const actorSteps = steps.filter((step) => step.actor === actor);
+  const next = actorSteps.find((step) => step.number > number);
   const others = steps.slice(number, next && next.number - 1);
-  const isWritten = (table: string) =>
-    others.some((candidate) => writesOf(candidate).includes(table));
+  const isWritten = (table: string) => others.some((step) => writesOf(step).includes(table));
   const writeAfter = (read: Step, table: string) =>
-    actorSteps.find(
-      (candidate) => candidate.number > read.number && writesOf(candidate).includes(table),
-    );
+    actorSteps.find((step) => step.number > read.number && writesOf(step).includes(table));
   const conflicting = actorSteps.flatMap((read) =>
     readsOf(read)
       .filter(isWritten)
@@ -84,7 +81,7 @@ function raceAfter(last: Step, steps: readonly Step[], propertyTables: readonly 
     reads.find(({ read, table }) => read.number > number && writeAfter(read, table)) ?? [],
   ].flat();
   const conflicts = stale.flatMap(({ read, table }) => {
-    const otherWrite = others.find((candidate) => writesOf(candidate).includes(table));
+    const otherWrite = others.find((step) => writesOf(step).includes(table));
     const earlier = others.slice(0, otherWrite && others.indexOf(otherWrite));
     return [
       ...markIf(
@@ -94,20 +91,18 @@ function raceAfter(last: Step, steps: readonly Step[], propertyTables: readonly 
       ...markIf(otherWrite, `writes ${table}, which ${actor} reads in step ${read.number}`),
       ...markIf(writeAfter(read, table), `writes ${table} after reading it in step ${read.number}`),
       ...markIf(
-        earlier.findLast((candidate) => readsOf(candidate).includes(table)),
+        earlier.findLast((step) => readsOf(step).includes(table)),
         `reads ${table} too`,
       ),
     ];
   });
-  const exposedTable = writesOf(last).find((candidate) =>
-    others.some((other) => readsOf(other).includes(candidate)),
+  const exposedTable = writesOf(last).find((table) =>
+    others.some((other) => readsOf(other).includes(table)),
   );
   // Redis has no tables, but equal commands use the same keys.
-  const isSame = (candidate: Step) =>
-    statement && !statement.footprint && candidate.statement?.text === statement.text;
-  const reader = others.find(
-    (candidate) => readsOf(candidate).includes(exposedTable ?? '') || isSame(candidate),
-  );
+  const isSame = (step: Step) =>
+    statement && !statement.footprint && step.statement?.text === statement.text;
+  const reader = others.find((step) => readsOf(step).includes(exposedTable ?? '') || isSame(step));
   return {
     tables: [...stale.map(({ table }) => table), ...(exposedTable ? [exposedTable] : [])],
     conflicts: [
@@ -121,14 +116,11 @@ function raceAfter(last: Step, steps: readonly Step[], propertyTables: readonly 
 /** The last statement with which another task has used a table of the waiting one. */
 function lockHolder(waiter: Step, steps: readonly Step[]): readonly Mark[] {
   const tablesOf = (step: Step) => [...writesOf(step), ...readsOf(step)];
+  const sharesTable = (step: Step) =>
+    tablesOf(step).some((table) => tablesOf(waiter).includes(table));
   const holder = steps
     .slice(0, waiter.number)
-    .findLast(
-      (candidate) =>
-        candidate.actor !== waiter.actor &&
-        !candidate.problem &&
-        tablesOf(candidate).some((table) => tablesOf(waiter).includes(table)),
-    );
+    .findLast((step) => step.actor !== waiter.actor && !step.problem && sharesTable(step));
   return markIf(holder, `uses the table that step ${waiter.number} waits for`);
 }
 
@@ -142,12 +134,10 @@ function sharedWrites(steps: readonly Step[]): readonly Mark[] {
       const actorSteps = steps
         .slice(0, commit.number)
         .filter(({ actor }) => actor === commit.actor);
-      const start =
-        actorSteps.findLastIndex((candidate) => candidate !== commit && candidate.rows.length > 0) +
-        1;
+      const start = actorSteps.findLastIndex((step) => step !== commit && step.rows.length > 0) + 1;
       const writes = actorSteps
         .slice(start)
-        .filter((candidate) => writesOf(candidate).includes(tableOf(row)));
+        .filter((step) => writesOf(step).includes(tableOf(row)));
       const reason = `${commit.actor} changes ${row} in step ${commit.number}, and ${other.actor} in step ${other.number}`;
       return (writes.length > 0 ? writes : [commit]).map((step): Mark => [step, reason]);
     }),

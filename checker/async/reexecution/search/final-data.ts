@@ -97,27 +97,19 @@ export class Mask {
       return isGenerated && !this.#stableValues.has(`${path} ${stringifyJson(json)}`) ? ANY : json;
     }
     if (areRows(json)) {
-      const serialisedRows = json.map((row) =>
-        stringifyJson(this.apply(row, path, container && 'row')),
-      );
-      return (container === 'row' ? serialisedRows : serialisedRows.sort()).map((text) =>
-        JSON.parse(text),
-      );
+      const rows = json.map((row) => stringifyJson(this.apply(row, path, container && 'row')));
+      return (container === 'row' ? rows : rows.sort()).map((text) => JSON.parse(text));
     }
     const entries = Object.entries<Json>(json).filter(
       ([key]) => !this.#ignored.has(childPath(path, key)),
     );
+    const isStable = (key: string) =>
+      !this.#withGeneratedKeys.has(path) || this.#stableKeys.has(`${path} ${key}`);
+    const mask = (key: string, child: Json) =>
+      this.apply(child, childPath(path, key), key === '#set' ? 'table' : container);
     const remaining = entries
-      .filter(
-        ([key]) => !this.#withGeneratedKeys.has(path) || this.#stableKeys.has(`${path} ${key}`),
-      )
-      .map(
-        ([key, part]) =>
-          [
-            key,
-            this.apply(part, childPath(path, key), key === '#set' ? 'table' : container),
-          ] as const,
-      );
+      .filter(([key]) => isStable(key))
+      .map(([key, child]) => [key, mask(key, child)] as const);
     if (remaining.length < entries.length) remaining.push([ANY, entries.length - remaining.length]);
     return Array.isArray(json) ? remaining.map(([, item]) => item) : Object.fromEntries(remaining);
   }
@@ -168,12 +160,11 @@ function byColumn(difference: DataDifference): readonly DataDifference[] {
 export function differencesText(all: readonly DataDifference[]): string {
   const format = (json: Json | undefined) =>
     json === undefined || areEqualJson(json, []) ? 'nothing' : formatAbbreviated(json, 120);
-  const serialisedRows = all
+  const lines = all
     .flatMap(byColumn)
     .map(
       ({ path, actual, serial }) => `${path} has ${format(actual)} instead of ${format(serial)}`,
     );
-  const more =
-    serialisedRows.length > MAX_LISTED ? [`and ${serialisedRows.length - MAX_LISTED} more`] : [];
-  return [...serialisedRows.slice(0, MAX_LISTED), ...more].join('; ');
+  const more = lines.length > MAX_LISTED ? [`and ${lines.length - MAX_LISTED} more`] : [];
+  return [...lines.slice(0, MAX_LISTED), ...more].join('; ');
 }

@@ -25,7 +25,7 @@ export class Divergence extends Error {
   /** Whether the server had a choice in the last step, so that the code is not to blame. */
   readonly isByServer: boolean;
 
-  constructor(expected: string, actual: string, { schedule, serverSteps, environment }: Execution) {
+  constructor(expected: string, actual: string, { schedule, blocked, environment }: Execution) {
     const linesOnlyIn = (signature: string, other: string) => {
       const others = other.split('\n');
       const lines = signature.split('\n').filter((line) => !others.includes(line));
@@ -36,7 +36,7 @@ export class Divergence extends Error {
     super(
       `${where}:\n  at first: ${linesOnlyIn(expected, actual)}\n  now: ${linesOnlyIn(actual, expected)}${hint}`,
     );
-    this.isByServer = serverSteps.hasServerChosen;
+    this.isByServer = blocked.hasServerChosen;
   }
 }
 
@@ -59,8 +59,8 @@ export class PrefixPolicy implements Policy {
     this.#schedules = schedules;
   }
 
-  isNew = ({ schedule, serverSteps }: Execution): boolean =>
-    schedule.length >= this.#path.length || serverSteps.hasServerChosen;
+  isNew = ({ schedule, blocked }: Execution): boolean =>
+    schedule.length >= this.#path.length || blocked.hasServerChosen;
 
   choose(steps: readonly NamedStep[], execution: Execution): NamedStep | undefined {
     const signature = signatureOf(execution, steps);
@@ -96,9 +96,9 @@ export class PrefixPolicy implements Policy {
   }
 
   /** A new choice of the server is explored too, once. */
-  #isNewServerChoice(planned: Choice, signature: string, { serverSteps }: Execution): boolean {
+  #isNewServerChoice(planned: Choice, signature: string, { blocked }: Execution): boolean {
     const { previous } = planned;
-    if (!serverSteps.hasServerChosen || !this.#schedules || !previous) return false;
+    if (!blocked.hasServerChosen || !this.#schedules || !previous) return false;
     previous.serverChoices ??= new Set([planned.signature]);
     if (previous.serverChoices.has(signature)) return false;
     previous.serverChoices.add(signature);

@@ -102,11 +102,8 @@ export class Runner {
       );
     for (;;) {
       if (options.isRecorded) await recorder.note(execution);
-      if (
-        policy.isNew(execution) &&
-        stopsAt(await this.#evaluator.afterStep(execution, isUndecided))
-      )
-        break;
+      const isNew = policy.isNew(execution);
+      if (isNew && stopsAt(await this.#evaluator.afterStep(execution, isUndecided))) break;
       const steps = execution.steps();
       for (const item of execution.timerSteps.findings())
         this.timerFindings.set(findingKey(item), item);

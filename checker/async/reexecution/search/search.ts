@@ -174,10 +174,7 @@ export class ScheduleSearch {
   }
 
   /** Repeats the execution that has decided a property, and this time records its states. */
-  async #confirm(
-    { verdict, last, recording }: Candidate,
-    candidates: ReadonlyMap<string, Candidate>,
-  ) {
+  async #confirm({ verdict, last, recording }: Candidate, candidates: Map<string, Candidate>) {
     const { name } = verdict;
     if ([...candidates.keys()].some(this.#endsSearch)) return this.#record(verdict, recording);
     for (let attempt = 1; !this.results.has(name); attempt++) {

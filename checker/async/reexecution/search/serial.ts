@@ -44,7 +44,7 @@ export class SerialOutcomes {
   readonly #ignore: readonly string[];
   readonly #mask: Mask;
   /** The masked outcomes, by their JSON string. It is empty until `collect` has finished. */
-  readonly #serialOutcomes = new Map<
+  readonly #outcomes = new Map<
     string,
     { readonly order: readonly string[]; readonly json: Json }
   >();
@@ -64,7 +64,7 @@ export class SerialOutcomes {
 
   /** What the verdict must say about the comparison. */
   get caveats(): readonly string[] {
-    if (this.#serialOutcomes.size === 0) return [];
+    if (this.#outcomes.size === 0) return [];
     const ignored = this.#mask.paths.join(', ') || 'nothing';
     const fakes = this.#fakes.join(', ');
     return [
@@ -83,8 +83,7 @@ export class SerialOutcomes {
     const hasSeconds = executions.some(({ prefixes }) =>
       WHOLE_SECOND.test(JSON.stringify(prefixes)),
     );
-    const pause = hasSeconds && this.#session.hasServers ? 1001 : 2;
-    await sleep(pause);
+    await sleep(hasSeconds && this.#session.hasServers ? 1001 : 2);
     for (const { schedule, prefixes } of executions) {
       if (mustStop()) return;
       const repeated = await this.#run(new ReplayPolicy(schedule), true);
@@ -94,16 +93,16 @@ export class SerialOutcomes {
     for (const { order, outcome } of executions.flatMap(({ prefixes }) => prefixes)) {
       const json = this.#mask.apply(outcome);
       const text = stringifyJson(json);
-      if (!this.#serialOutcomes.has(text)) this.#serialOutcomes.set(text, { order, json });
+      if (!this.#outcomes.has(text)) this.#outcomes.set(text, { order, json });
     }
   }
 
   /** Returns why the end of an execution is not serializable. */
   evaluate(execution: Execution, view: ExecutionState): PropertyEvidence | undefined {
     const actual = this.#mask.apply(outcomeOf(execution, view));
-    if (this.#serialOutcomes.has(stringifyJson(actual))) return undefined;
+    if (this.#outcomes.has(stringifyJson(actual))) return undefined;
     const names = (json: Json) => Object.keys(Object(json)).sort().join();
-    const [nearest] = Array.from(this.#serialOutcomes.values(), ({ order, json }) => ({
+    const [nearest] = Array.from(this.#outcomes.values(), ({ order, json }) => ({
       order,
       all: differences(actual, json),
       hasOtherTasks: Number(names(json) !== names(actual)),

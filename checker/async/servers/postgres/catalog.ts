@@ -63,9 +63,7 @@ export const checksumQuery = (id: string, columns: string): string =>
 export const queryTables = (client: PostgresClient) => client.rows<PostgresTable>(TABLES);
 
 /** Properties see the rows of a partition in its parent. */
-export const queryVisibleTables = async (
-  client: PostgresClient,
-): Promise<readonly PostgresTable[]> =>
+export const queryVisibleTables = async (client: PostgresClient) =>
   (await queryTables(client)).filter(({ isPartition }) => !isPartition);
 
 export const querySequences = (client: PostgresClient) =>

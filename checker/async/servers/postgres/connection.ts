@@ -152,7 +152,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
       bytes.includes(MARK) || signature === '25P02';
     const response = await this.channel.inject(this.#query(SESSION), matches);
     const session: Session | null = JSON.parse(
-      (response && firstValue(parseMessages(response.bytes))) ?? 'null',
+      firstValue(parseMessages(response?.bytes)) ?? 'null',
     );
     if (session?.database !== this.#backends.endpoint.database) return false;
     if (this.isInTransaction)
@@ -251,12 +251,13 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
         `${this.server} has too many clients, and rejects another connection. Close the clients that a task creates, or raise max_connections.`,
       );
     const { request } = this.inFlight ?? {};
+    const { dependencies } = this.#backends;
     const finding =
       request?.task &&
       compoundRequestWarning(
         request,
         response,
-        this.#backends.dependencies,
+        dependencies,
         () => !!splitOffCommit(request, true),
       );
     if (finding) this.warn(finding);
@@ -297,7 +298,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
   protected errorFor({ types }: PostgresRequest, cause: keyof typeof ERRORS): WireResponse {
     const [code, text] = ERRORS[cause];
     const status = cause === 'crash' ? 'I' : this.codec.status;
-    const actual = parseMessages(this.inFlight?.response?.bytes ?? Buffer.alloc(0));
+    const actual = parseMessages(this.inFlight?.response?.bytes);
     // Clients cache a statement once the server has confirmed it, and the server now has it.
     const confirmations = actual.filter(({ type }) => type === '1');
     const ready = /[QS]/.test(types) ? [message('Z', status)] : [];
@@ -316,7 +317,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
 
   async #run(sql: string, attempts = 20): Promise<string | undefined> {
     const response = await this.channel.inject(this.#query(sql));
-    const messages = response ? parseMessages(response.bytes) : [];
+    const messages = parseMessages(response?.bytes);
     const error = findServerError(messages);
     if (error === undefined) return firstValue(messages);
     // The session may have a short statement_timeout.

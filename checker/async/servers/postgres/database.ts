@@ -170,14 +170,8 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
 
   async passTime(): Promise<void> {
     const { clock } = this.#proxy;
-    if (
-      this.#open.some(
-        (connection) =>
-          connection.isInTransaction &&
-          !connection.inFlight &&
-          connection.timeouts.isIdleTooLong(clock.elapsed),
-      )
-    )
+    const idle = this.#open.filter(({ isInTransaction, inFlight }) => isInTransaction && !inFlight);
+    if (idle.some(({ timeouts }) => timeouts.isIdleTooLong(clock.elapsed)))
       clock.warn(
         'idle_in_transaction_session_timeout',
         'To explore the end of the connection, add a scope with loss: 1.',

@@ -35,7 +35,7 @@ export class MessageReader {
   }
 }
 
-export const parseMessages = (bytes: Buffer): readonly PostgresMessage[] =>
+export const parseMessages = (bytes: Buffer = Buffer.alloc(0)): readonly PostgresMessage[] =>
   new MessageReader().read(bytes);
 
 export const bytesOf = (messages: readonly PostgresMessage[]): Buffer =>

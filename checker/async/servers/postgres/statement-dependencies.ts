@@ -3,7 +3,7 @@
  * it uses the real clock, random numbers or several statements. A statement's `signature` is its SQL without constants.
  */
 
-import { getOrCreate } from '../../../language/collections.ts';
+import { getOrCreate, groupBy } from '../../../language/collections.ts';
 import type { ServerClock } from '../clock.ts';
 import type { PostgresClient } from './client.ts';
 import type { Sql } from './sql.ts';
@@ -47,12 +47,7 @@ export class SqlDependencies {
   readonly #sources = new WeakMap<Sql, string>();
 
   async load(client: PostgresClient): Promise<void> {
-    this.#definitions = new Map();
-    for (const definition of await client.rows<Definition>(DEFINITIONS))
-      this.#definitions.set(definition.name, [
-        ...(this.#definitions.get(definition.name) ?? []),
-        definition,
-      ]);
+    this.#definitions = groupBy(await client.rows<Definition>(DEFINITIONS), ({ name }) => name);
   }
 
   /** The statement in lower case, followed by the definitions that it may run. */
@@ -71,12 +66,9 @@ export class SqlDependencies {
   note(sql: Sql, clock: ServerClock): void {
     const source = this.sourceOf(sql);
     if (RANDOM.test(source)) clock.noteRandom('random() in PostgreSQL');
+    const mayBeStale = sql.writes && clock.elapsed >= TIMESTAMP_TOLERANCE;
     if (CLOCK.test(source)) clock.noteReading('now() in PostgreSQL', REMEDY);
-    else if (
-      sql.writes &&
-      clock.elapsed >= TIMESTAMP_TOLERANCE &&
-      CLOCK.test(this.#expand(sql, true))
-    )
+    else if (mayBeStale && CLOCK.test(this.#expand(sql, true)))
       clock.noteReading(
         'now() in a default or a trigger',
         `${REMEDY} If the timestamp is only stored, accept this warning.`,

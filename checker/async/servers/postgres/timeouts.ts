@@ -63,12 +63,9 @@ export class SessionTimeouts {
   noteSent(source: string, time: number): void {
     this.sendOrder = ++statementCount;
     this.#mayChange ||= MAY_SET.test(source);
-    [this.#source, this.#sentAt, this.#lock, this.activeTimeout] = [
-      source,
-      time,
-      undefined,
-      undefined,
-    ];
+    this.#source = source;
+    this.#sentAt = time;
+    this.#lock = this.activeTimeout = undefined;
   }
 
   /** Prepares the session for a statement. */
@@ -103,9 +100,7 @@ export class SessionTimeouts {
   /** Unlike SELECT, SHOW and SET do not make a transaction take its snapshot. */
   async #shiftBy(shift: number, isInTransaction: boolean): Promise<void> {
     const response = await this.#run(NAMES.map((name) => `SHOW ${name}`).join(';'));
-    const rows = parseMessages(response?.bytes ?? Buffer.alloc(0)).filter(
-      ({ type }) => type === 'D',
-    );
+    const rows = parseMessages(response?.bytes).filter(({ type }) => type === 'D');
     const changes = NAMES.flatMap((name, index) => {
       const text = String(rows[index] ? cellsOf(rows[index].body)[0] : 0);
       const current = Number.parseInt(text, 10) * (UNITS[text.replace(/\d+/, '')] ?? 1);

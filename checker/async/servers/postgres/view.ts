@@ -58,10 +58,8 @@ export async function readChangingView(client: PostgresClient, server: string): 
     client.rows<{ readonly id: string }>(EXCLUSIVELY_LOCKED),
   ]);
   const isLocked = (table: PostgresTable) => locks.some(({ id }) => id === table.id);
-  const view = await readView(
-    client,
-    tables.filter((table) => !isLocked(table)),
-  );
+  const unlocked = tables.filter((table) => !isLocked(table));
+  const view = await readView(client, unlocked);
   for (const name of tables.filter(isLocked).map(nameOf))
     Object.defineProperty(view, name, {
       get() {

@@ -39,10 +39,8 @@ export class RedisClient {
 
   /** Sends the commands at once. An error inside the reply to EXEC counts, too. */
   async pipeline(commands: readonly Command[]): Promise<readonly Value[]> {
-    const replies = await this.control.exchange(
-      Buffer.concat(commands.map(encode)),
-      commands.length,
-    );
+    const bytes = Buffer.concat(commands.map(encode));
+    const replies = await this.control.exchange(bytes, commands.length);
     for (const [index, reply] of replies.entries()) {
       const error = [reply, ...itemsOf(reply)].find((value) => value instanceof ErrorReply);
       if (error)

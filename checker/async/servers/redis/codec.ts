@@ -49,7 +49,7 @@ export class RedisCodec implements Codec<RedisRequest> {
 
   readRequests(bytes: Buffer): readonly RedisRequest[] {
     return this.#fromClient.read(bytes).map((frame) => {
-      const command = itemsOf(frame.value).filter((part) => Buffer.isBuffer(part));
+      const command = itemsOf(frame.value).filter(Buffer.isBuffer);
       return this.#withinTransaction(toRedisRequest(command, frame.bytes));
     });
   }

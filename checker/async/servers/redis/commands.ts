@@ -74,9 +74,7 @@ function describe(name: string, args: readonly Buffer[]): Pick<WireRequest, 'tex
 }
 
 export function toRedisRequest(command: Command, bytes = encode(command)): RedisRequest {
-  const [first, ...args] = command.map((part) =>
-    typeof part === 'string' ? Buffer.from(part) : part,
-  );
+  const [first, ...args] = command.map((arg) => (typeof arg === 'string' ? Buffer.from(arg) : arg));
   const name = upperCase(first);
   const forbidden = forbiddenName(name, args);
   const common = { bytes, name, args, forbidden };

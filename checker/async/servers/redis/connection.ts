@@ -169,10 +169,8 @@ export class RedisConnection<Task extends TaskRef> extends ProxiedConnection<Tas
   }
 
   protected errorFor(): WireResponse {
-    return toWireResponse({
-      value: new ErrorReply(CRASHED),
-      bytes: Buffer.from(`-${CRASHED}\r\n`),
-    });
+    const bytes = Buffer.from(`-${CRASHED}\r\n`);
+    return toWireResponse({ value: new ErrorReply(CRASHED), bytes });
   }
 
   #inject(...command: Command): Promise<WireResponse | undefined> {

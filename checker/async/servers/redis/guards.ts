@@ -52,9 +52,8 @@ const HAS_MARK = `redis.call('SELECT', ARGV[1]) return redis.call('EXISTS', '${M
 /** Returns a database of the server that has keys, lacks the mark, and is not claimed by this check or another. */
 export async function databaseWithData(client: RedisClient): Promise<string | undefined> {
   const queries = [['MULTI'], ['INFO', 'keyspace'], ['CLIENT', 'LIST'], ['EXEC']];
-  const [keyspace = '', clients = ''] = itemsOf((await client.pipeline(queries)).at(-1)).map(
-    stringOf,
-  );
+  const replies = await client.pipeline(queries);
+  const [keyspace = '', clients = ''] = itemsOf(replies.at(-1)).map(stringOf);
   for (const [, database = ''] of keyspace.matchAll(/^db(\d+):/gm)) {
     if (clients.includes(` name=${claimOn(database)} `)) continue;
     if (stringOf(await client.call(['EVAL', HAS_MARK, '0', database])) === '0') return database;

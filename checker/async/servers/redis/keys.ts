@@ -5,7 +5,7 @@
 
 import type { RedisClient } from './client.ts';
 import { EXPIRY } from './lifetimes.ts';
-import { type Command, itemsOf } from './resp.ts';
+import { buffersOf, type Command, itemsOf } from './resp.ts';
 
 /** A database that is not empty must have this key. Properties do not see it. */
 export const MARKER_KEY = 'holds:test';
@@ -29,10 +29,7 @@ export async function backUp(
   ...mode: [] | ['ABSTTL']
 ): Promise<readonly Command[]> {
   const dumps = itemsOf(await client.call(['EVAL', DUMP, '0', ...mode]));
-  const restores = dumps.map((dump) => [
-    'RESTORE',
-    ...itemsOf(dump).filter((part) => Buffer.isBuffer(part)),
-  ]);
+  const restores = dumps.map((dump) => ['RESTORE', ...buffersOf(dump)]);
   return [['MULTI'], ['FLUSHDB'], ...restores, ['EXEC']];
 }
 

@@ -7,7 +7,7 @@
 import type { ServerClock } from '../clock.ts';
 import { poll } from '../waiting.ts';
 import type { RedisClient } from './client.ts';
-import { type Command, itemsOf, stringOf } from './resp.ts';
+import { buffersOf, type Command, itemsOf, stringOf } from './resp.ts';
 
 /** The date that stands for the beginning of an execution. It lies in the year 2286. */
 const EPOCH = 1e13;
@@ -157,9 +157,7 @@ export class Lifetimes {
   async #list(): Promise<readonly Lifetime[]> {
     return itemsOf(await this.#client.call(['EVAL', LIST, '0']))
       .map((item): Lifetime => {
-        const [date, remaining, key = Buffer.alloc(0), field] = itemsOf(item).filter(
-          Buffer.isBuffer,
-        );
+        const [date, remaining, key = Buffer.alloc(0), field] = buffersOf(item);
         return { date: Number(stringOf(date)), remaining: Number(stringOf(remaining)), key, field };
       })
       .sort((a, b) => a.date - b.date || a.key.compare(b.key));

@@ -86,6 +86,8 @@ export class FrameReader {
 export const itemsOf = (value: Value | undefined): readonly Value[] =>
   Array.isArray(value) ? value : [];
 
+export const buffersOf = (value: Value): Buffer[] => itemsOf(value).filter(Buffer.isBuffer);
+
 export const stringOf = (value: Value | undefined): string =>
   Buffer.isBuffer(value) ? value.toString() : '';
 

@@ -7,7 +7,7 @@ import type { ServerClock } from '../clock.ts';
 import { sockets } from '../sockets.ts';
 import { hashOf, type RedisRequest, toRedisRequest } from './commands.ts';
 import { PRELUDE } from './lifetimes.ts';
-import { encode, FrameReader, itemsOf } from './resp.ts';
+import { buffersOf, encode, FrameReader } from './resp.ts';
 
 const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME)$/;
 const RANDOM = /\b(SRANDMEMBER|SPOP|RANDOMKEY|HRANDFIELD|ZRANDMEMBER|math\.random)\b/i;
@@ -31,10 +31,8 @@ function sourceOf({ name, args: [first, second] }: RedisRequest): Buffer | undef
 
 /** Learns the scripts that clients have sent before the check. */
 export function learnEarlierScripts(): void {
-  for (const { value } of sockets.scripts
-    .splice(0)
-    .flatMap((bytes) => new FrameReader().read(bytes)))
-    sourceOf(toRedisRequest(itemsOf(value).filter(Buffer.isBuffer)));
+  const frames = sockets.scripts.splice(0).flatMap((bytes) => new FrameReader().read(bytes));
+  for (const { value } of frames) sourceOf(toRedisRequest(buffersOf(value)));
 }
 
 /** Whether a request runs Lua code whose source Holds has not seen, and which the server does not reveal. */
