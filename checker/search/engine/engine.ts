@@ -21,7 +21,7 @@ export interface Engine {
   explore(configuration: Configuration, options: SearchOptions): Promise<Exploration>;
 }
 
-/** The findings of an engine, before their paths have been replayed. */
+/** The results of an engine, before their paths have been replayed. */
 export interface Exploration extends SearchStatistics {
   /** One decision for each property of the configuration, in order. */
   readonly decisions: readonly EngineDecision[];
@@ -48,7 +48,7 @@ export interface Exploration extends SearchStatistics {
 /** An unreduced state as the engine has it after its search. */
 export interface SearchedState {
   jsonOf(): StateJson;
-  /** The targets of its transitions that are within the bounds; undefined if the engine cannot represent them. */
+  /** Its successors within the bounds; undefined if the engine cannot represent them. */
   successors(): readonly SearchedState[] | undefined;
   /** Whether the search is known to have visited neither the state nor its representative. A call marks the state as visited. */
   wasMissed(): boolean;

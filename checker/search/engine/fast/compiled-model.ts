@@ -54,7 +54,7 @@ export interface ProtocolParts {
  * values, and `jsonOf` converts it back.
  */
 export interface CompiledModel {
-  /** The length of a state vector, and the number of slots (ids) in a row, which is a state as the WebAssembly kernel stores it. */
+  /** The length of a state vector, and the number of ids with which the WebAssembly kernel stores a state. */
   readonly width: number;
   readonly slots: number;
   /** The number of bounds, plus one pseudo-bound that prunes the steps in which a model function throws. */
@@ -81,7 +81,7 @@ export interface CompiledModel {
   messageOf(label: number): MessageIdentity | undefined;
   jsonOf(state: Int32Array): StateJson;
   readonly stateParts: StateParts;
-  /** Whether the canonical key of some message, or of some value in a state, contains all these parts. */
+  /** Whether the canonical key of some message, or of some value in a state, contains all these substrings. */
   hasKeyContaining(parts: readonly string[]): boolean;
   /** The kinds of message that were sent, with their receivers. */
   readonly sent?: Receivers;

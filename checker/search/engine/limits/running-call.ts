@@ -43,7 +43,7 @@ export function endCall(outerCall: number): void {
 }
 
 /**
- * Announces the work that prepares the report of an interrupted search. The next signal cancels this work instead of the program.
+ * Marks the start of the work that prepares the report of an interrupted search. The next signal cancels this work instead of the program.
  * @returns a test for whether that signal has arrived, and a function to call when the work is done
  */
 export function beginFinalWork(): { readonly isEnded: () => boolean; readonly done: () => void } {

@@ -45,7 +45,7 @@ export class ReferenceSearch {
   readonly taken = new Map<string, number>();
   /** The lowest of those counts among the transitions of the current state. */
   minTakenCount = Number.POSITIVE_INFINITY;
-  /** The kinds of message that were sent, with their receivers, except for a Byzantine process's arbitrary messages (`lie`). */
+  /** The kinds of message that were sent, with their receivers, excluding Byzantine messages. */
   readonly sent = new Receivers();
   /** A shortest execution that violates or witnesses each property, keyed by the property's index. */
   readonly found = new Map<number, ModelExecution>();

@@ -7,11 +7,11 @@
 export interface Allowance {
   /** Every call is tested until the checks have made this many calls in total. */
   readonly total: number;
-  /** After that, each account is still tested in full up to this many calls, which covers rare functions and rare results. */
+  /** After that, a function is still tested in full up to this many calls, which covers rare functions and rare results. */
   readonly perAccount: number;
 }
 
-/** Protocol handlers have small read sets, so most searches stay within this allowance. */
+/** Protocol handlers have small read sets, so most searches stay within this quota. */
 export const FOR_PROTOCOLS: Allowance = { total: 1 << 19, perAccount: 1 << 13 };
 
 /** The actions of a state-machine model may run in nearly every state. */
@@ -25,10 +25,10 @@ export function allowanceFor(kind: 'protocol' | 'system', isPartial = false): Al
   return kind === 'protocol' ? FOR_PROTOCOLS : FOR_SYSTEMS;
 }
 
-/** Once its allowance is spent, a check may make one extra call for this many calls by the search. */
+/** Once its quota is spent, a check may make one extra call for this many calls by the search. */
 const CALLS_PER_SAMPLE = 32;
 
-/** The calls that one check has spent on one function. Calls with empty and non-empty results have separate accounts. */
+/** The calls that one check has spent on one function. Calls with empty and non-empty results are counted separately. */
 export class Account {
   tests = 0;
   runs = 0;

@@ -2,7 +2,7 @@ import { getOrCreate } from '../../../../language/collections.ts';
 import type { CoverageFunction, TakenTransition } from '../../coverage-items.ts';
 
 /**
- * Numbers the coverage targets of a search that generates test cases. Each target is treated as an extra witness property, so the search
+ * Numbers the coverage items of a search that generates test cases. Each item is treated as an extra witness property, so the search
  * records a shortest path to it.
  */
 export class CoverageTargets {
@@ -16,7 +16,7 @@ export class CoverageTargets {
     this.#properties = properties;
   }
 
-  /** The numbers of the targets that a transition covers. */
+  /** The numbers of the items that a transition covers. */
   of(transition: TakenTransition): readonly number[] {
     return this.#targetsOf(transition).map((name) =>
       getOrCreate(this.numbers, name, () => this.#properties + this.numbers.size),

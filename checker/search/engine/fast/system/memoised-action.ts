@@ -26,7 +26,7 @@ type Alternatives = readonly Writes[];
 const DISABLED = 0;
 const TRANSIENT = 1;
 
-/** An action of a state-machine model, or one part of it, memoised by the slots that it reads. */
+/** An action of a state-machine model, or one of its subactions, memoised by the slots that it reads. */
 export class MemoisedAction {
   readonly label: number;
   readonly #memo: Memo;
@@ -74,7 +74,7 @@ export interface ActionContext {
   readonly labels: StepLabels;
 }
 
-/** The memoised parts of each action of a model; see `splitAction`. */
+/** The memoised subactions of each action of a model; see `splitAction`. */
 export const memoisedActions = (model: SystemInstance, context: ActionContext) =>
   model.actions.map((action) => memoisedParts(model, action, context));
 
