@@ -101,8 +101,8 @@ function drawSizeLimits({ below, oneIn, pick }: RandomSource, states: number): P
     ...(oneIn(2) && { idsPerByte: pick(1, 2, 3) }),
     // A shard that grows writes several megabytes.
     ...(oneIn(40) && { shardLoad: 1 / 2500, shardBytes: pick(0, 2 ** 30) }),
-    reviews: [review, 2 * review],
-    earlyReviews: [Math.ceil(review / 4)],
+    splitThresholds: [review, 2 * review],
+    earlySplitThresholds: [Math.ceil(review / 4)],
     recentOrbits: 4 ** (review % 5),
     ...(oneIn(2) && { minCapacity: pick(1, 2), maxCapacity: pick(2, 8, 512) }),
   };
@@ -131,14 +131,14 @@ async function exploreOnDisk(
     fastEngine.explore(configuration, {
       ...options,
       ...more,
-      disk: { folder, mostKeys, interval, isAlone: true },
+      disk: { folder, maxFingerprints: mostKeys, interval, takesOver: true },
     });
   let turns = 0;
   const onTurn = () => {
     if (++turns === crashAt) throw new Crash();
   };
   try {
-    return await explore(crashAt === undefined ? Infinity : 0, { onTurn });
+    return await explore(crashAt === undefined ? Infinity : 0, { onSlice: onTurn });
   } catch (error) {
     if (!(error instanceof Crash)) throw error;
     return await explore(Infinity);

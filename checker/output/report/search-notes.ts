@@ -16,10 +16,10 @@ export const searchNotes = (result: CheckResult): readonly string[] =>
         ]
       : []),
     ...restoredNote(result),
-    ...(result.busiest === undefined
+    ...(result.hotFunction === undefined
       ? []
       : [
-          `${result.busiest} ran for most states. The search is faster if it reads less of the state.`,
+          `${result.hotFunction} ran for most states. The search is faster if it reads less of the state.`,
         ]),
   ].flatMap((note) => wrapAfter('  ', note));
 

@@ -97,7 +97,7 @@ function explore(
 
 /** Searches breadth-first, and takes random walks if that cannot finish. Returns whether it has expanded every reachable state. */
 function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
-  const { states, transitions, depth, symmetry, searched: engineInitialStates } = exploration;
+  const { states, transitions, depth, symmetry, initialStates: engineInitialStates } = exploration;
   const budget = BASE_BUDGET + BUDGET_PER_TRANSITION * transitions;
   const hasAllInitial = graph.start(engineInitialStates?.(), budget / 2);
   const breadthFirst = (until: number) => {

@@ -7,7 +7,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { areEqualJson, stringifyJson } from '../../language/values/canonical.ts';
 import type { SearchedState } from '../engine/engine.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
-import { DECIDED_BY, type DecidedBy } from '../engine/reference/search.ts';
+import { CHECKED_ON, type CheckedOn } from '../engine/reference/search.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { isWitness, type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateJson } from '../semantics/transition.ts';
@@ -154,10 +154,10 @@ export class AuditedGraph {
     this.#check('step', to, { state: to.view, before: from.view, step: successor.step });
   }
 
-  #check(phase: DecidedBy, node: SearchTreeNode, input: PredicateInput): void {
+  #check(phase: CheckedOn, node: SearchTreeNode, input: PredicateInput): void {
     for (const property of this.#properties) {
       const { kind, name } = property;
-      if (DECIDED_BY[kind] !== phase) continue;
+      if (CHECKED_ON[kind] !== phase) continue;
       const describe = () => `property "${name}"`;
       // An exception on a step belongs to the state in which the step is taken.
       const source = phase === 'step' ? (node.incoming?.from ?? node) : node;

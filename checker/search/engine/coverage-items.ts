@@ -6,7 +6,7 @@
 import type { Message } from '../../language/model/effects.ts';
 
 /** The aspects of a transition that matter for coverage. */
-export interface TakenTransition {
+export interface TransitionSummary {
   /** The name under which it is counted: an action, `timer NAME`, `receive KIND`, or a fault. */
   readonly name: string;
   /** The role of the acting process, or undefined for a global step. */
@@ -17,4 +17,4 @@ export interface TakenTransition {
 }
 
 /** Returns the coverage items of a transition. They must be the same for interchangeable processes. */
-export type CoverageFunction = (transition: TakenTransition) => readonly string[];
+export type CoverageFunction = (transition: TransitionSummary) => readonly string[];

@@ -28,11 +28,11 @@ export interface Exploration extends SearchStatistics {
   /** Paths to a sample of the states. `check` replays them on the model, for the diagnostics and the audit. */
   readonly samples?: readonly SearchPath[];
   /** The initial states as the fast engine has them after a complete search. An audit starts there. */
-  readonly searched?: () => readonly SearchedState[];
+  readonly initialStates?: () => readonly SearchedState[];
   /** After a complete covering search, whether it has reached the local states and the history of a state. */
   readonly isCovered?: (state: ProtocolState) => boolean;
   /** Whether the canonical key of any value in a state contains all these substrings. The reference engine tests whole states. */
-  readonly hasKeyContaining: (parts: readonly string[]) => boolean;
+  readonly hasKeyContaining: (substrings: readonly string[]) => boolean;
   /** The messages that a protocol sent, excluding Byzantine ones. */
   readonly sent?: Receivers | undefined;
   /** The fields that handlers read but that no message of that kind has. Only a complete search by the fast engine reports them. */

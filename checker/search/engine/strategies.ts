@@ -3,7 +3,7 @@
 import type { StrategyName } from '../../language/spec/variant.ts';
 
 /** The indices of the states that have been found but not expanded. A plain array serves as a stack. */
-export interface OpenStates {
+export interface Frontier {
   push(state: number): void;
   /** Removes and returns the state to expand next. */
   pop(): number | undefined;

@@ -123,7 +123,7 @@ export async function findPathsToGoals(
     seed: 1,
     symmetry: true,
     limits: { states },
-    covers: goals.of,
+    coverageOf: goals.of,
   });
   const found = [
     ...[...covered].filter(([goal]) => goals.isGoal(goal)),

@@ -6,7 +6,7 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import type { CoverageFunction, TakenTransition } from '../../search/engine/coverage-items.ts';
+import type { CoverageFunction, TransitionSummary } from '../../search/engine/coverage-items.ts';
 
 /** For each role, a projection of its local state whose changes should be covered. */
 export type CoverProjections = { readonly [role: string]: ((local: never) => unknown) | undefined };
@@ -68,7 +68,11 @@ export class Goals {
     return new Map(changes.map((name) => [this.#fieldGoals.get(name)?.field ?? '', name]));
   }
 
-  #changes(role: string, cause: string, { before, after }: NonNullable<TakenTransition['change']>) {
+  #changes(
+    role: string,
+    cause: string,
+    { before, after }: NonNullable<TransitionSummary['change']>,
+  ) {
     const newFields = new Map(flattenFields(after));
     const goals = flattenFields(before).flatMap(([name, oldValue]) => {
       const newValue = newFields.get(name);

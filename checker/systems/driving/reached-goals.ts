@@ -5,7 +5,7 @@
 
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import type { TakenTransition } from '../../search/engine/coverage-items.ts';
+import type { TransitionSummary } from '../../search/engine/coverage-items.ts';
 import { exceededBound } from '../../search/semantics/configured-system.ts';
 import { reasonOf } from '../../search/semantics/evaluate-predicate.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
@@ -134,7 +134,7 @@ function summarizeStep(
   { processes }: ProtocolInstance,
   { transition, step, sent = [] }: Successor,
   from: StateView,
-): TakenTransition {
+): TransitionSummary {
   const { kind } = transition;
   const self = kind === 'lie' ? transition.to : 'process' in transition ? transition.process : '';
   const role = processes.find(({ id }) => String(id) === self)?.roleName;

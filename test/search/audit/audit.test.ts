@@ -14,7 +14,7 @@ import {
   system,
   weak,
 } from '../../../checker/index.ts';
-import { MemoisedPropertyChecker } from '../../../checker/search/engine/fast/properties/memoised-property-checker.ts';
+import { PropertyChecker } from '../../../checker/search/engine/fast/properties/memoised-property-checker.ts';
 import { Expander } from '../../../checker/search/engine/fast/search/expander.ts';
 import { VisitedSet } from '../../../checker/search/engine/fast/search/visited-set.ts';
 import { MemoisedAction } from '../../../checker/search/engine/fast/system/memoised-action.ts';
@@ -80,7 +80,7 @@ describe('the report of a pass', () => {
 
 describe('a violation that the engine misses', () => {
   const blind = (method: 'decidedByState' | 'decidedByTransition' | 'decidedByDeadlock') =>
-    vi.spyOn(MemoisedPropertyChecker.prototype, method).mockReturnValue([]);
+    vi.spyOn(PropertyChecker.prototype, method).mockReturnValue([]);
   const avoids: GridProperty = invariant('avoids', ({ x, y }) => x !== 2 || y !== 1);
 
   test.each<[Parameters<typeof blind>[0], GridProperty, number]>([
@@ -130,7 +130,7 @@ describe('any other disagreement rejects the check', () => {
   }
 
   test('a missed witness', async () => {
-    vi.spyOn(MemoisedPropertyChecker.prototype, 'decidedByState').mockReturnValue([]);
+    vi.spyOn(PropertyChecker.prototype, 'decidedByState').mockReturnValue([]);
     const moves: GridProperty = reachable('moves', ({ x }) => x === 1);
     await expectRejection(specOf(60, moves), 'a witness of "moves", which the engine missed.');
   });

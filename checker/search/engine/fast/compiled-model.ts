@@ -9,8 +9,8 @@ import type { StateJson } from '../../semantics/transition.ts';
 import type { StateParts } from './guided/state-parts.ts';
 import type { KernelMemory } from './kernel/kernel-memory.ts';
 import type { ModelCalls } from './memo/model-calls.ts';
-import type { MemoisedPropertyChecker } from './properties/memoised-property-checker.ts';
-import type { PredicateView } from './properties/predicate-view.ts';
+import type { PropertyChecker } from './properties/memoised-property-checker.ts';
+import type { StateDecoder } from './properties/predicate-view.ts';
 import type { StateBounds } from './properties/state-bounds.ts';
 import type { EnvironmentSteps } from './protocol/environment-steps.ts';
 import type { HistorySlots } from './protocol/history-slots.ts';
@@ -43,7 +43,7 @@ export interface ProtocolParts {
   readonly history: HistorySlots;
   readonly processStates: readonly ProcessStates[];
   readonly components: ProtocolComponents;
-  readonly view: PredicateView;
+  readonly view: StateDecoder;
   readonly symmetry: ProtocolSymmetry | undefined;
   /** The permuted and shifted states on which functions are tested. The symmetry comes first, if there is one. */
   readonly transformed: readonly TransformedStates[];
@@ -69,7 +69,7 @@ export interface CompiledModel {
   readonly stateBounds: StateBounds;
   /** Tests the declared reductions in a state that is about to be expanded; undefined if the steps test them instead. */
   readonly test?: ((state: Int32Array) => void) | undefined;
-  readonly propertyChecker: MemoisedPropertyChecker;
+  readonly propertyChecker: PropertyChecker;
   readonly symmetry: Symmetry | undefined;
   /** The transformations (permutations and shifts) under which states are merged. The model must be equivariant under them. */
   readonly transformations: readonly Transformations[];
@@ -82,7 +82,7 @@ export interface CompiledModel {
   jsonOf(state: Int32Array): StateJson;
   readonly stateParts: StateParts;
   /** Whether the canonical key of some message, or of some value in a state, contains all these substrings. */
-  hasKeyContaining(parts: readonly string[]): boolean;
+  hasKeyContaining(substrings: readonly string[]): boolean;
   /** The kinds of message that were sent, with their receivers. */
   readonly sent?: Receivers;
   /** The slot layout of a state-machine model; undefined for a protocol. */

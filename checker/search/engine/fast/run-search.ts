@@ -28,7 +28,7 @@ import {
   countAlternativesAlong,
   pathAlong,
   traceAlong,
-  traceToFinding,
+  traceToDiscovery,
   traceToPath,
   type VectorTrace,
 } from './search/path.ts';
@@ -128,7 +128,7 @@ function collectFindings(
   );
   const failed = failure && { error: failure, trace: traceToFailure(search, failure) };
   const traces = new Map(
-    search.found.map((finding) => [finding.property, traceToFinding(search, finding)]),
+    search.found.map((finding) => [finding.property, traceToDiscovery(search, finding)]),
   );
   return {
     ...(failed && { failure: { error: failed.error, path: paths.toFailure(failed.trace) } }),
@@ -152,7 +152,7 @@ function* runStrategy(
   results: Map<number, LivenessDecision>,
   disk: DiskSearch | undefined,
 ): Generator<void, void, void> {
-  const { strategy, seed, episodes, onTurn } = options;
+  const { strategy, seed, episodes, onSlice: onTurn } = options;
   const stack = strategy === 'dfs' ? [] : undefined;
   const frontier = episodes ? new Episodes(search, episodes, seed) : stack;
   const onWalk = walkChecker(configuration, options, search, results);
@@ -172,7 +172,7 @@ function* runStrategy(
 
 /** For each coverage target, the path on which the search first reached it. */
 function coveredPaths(search: Search): Exploration['covered'] {
-  const { targets: covered } = search.compiled.labels;
+  const { coverageItems: covered } = search.compiled.labels;
   if (covered === undefined) return undefined;
   const names = new Map(Array.from(covered.numbers, ([name, number]) => [number, name]));
   return new Map(
@@ -180,7 +180,7 @@ function coveredPaths(search: Search): Exploration['covered'] {
       const name = names.get(finding.property);
       return name === undefined
         ? []
-        : [[name, traceToPath(search.compiled, traceToFinding(search, finding))]];
+        : [[name, traceToPath(search.compiled, traceToDiscovery(search, finding))]];
     }),
   );
 }
@@ -189,7 +189,7 @@ function coveredPaths(search: Search): Exploration['covered'] {
  * Counts the calls of model functions, and names the function (`busiest`) that ran in most states of a large search despite memoisation.
  */
 function modelCallStatistics({ compiled: { calls }, states }: Search) {
-  const { runs, busiest, sampled: sampledCalls } = calls;
+  const { runs, mostCalled: busiest, sampled: sampledCalls } = calls;
   const isHot = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
   return { modelRuns: runs, sampledCalls, ...(isHot && { busiest: busiest.location }) };
 }

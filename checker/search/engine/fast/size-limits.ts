@@ -39,9 +39,9 @@ export const sizeLimits = {
   /** The size in bytes at which a shard is split, because one WebAssembly memory is limited to 4 GB. */
   shardBytes: 2 ** 30,
   /** The numbers of states at which a search considers splitting collections. Only counts decide, so that every run makes the same decision. */
-  reviews: [2_000, 16_000, 128_000],
+  splitThresholds: [2_000, 16_000, 128_000],
   /** Testing a symmetry makes the states before a restart many times as costly, so a search with one also considers it at these. */
-  earlyReviews: [100, 400],
+  earlySplitThresholds: [100, 400],
   /** The number of orbit fingerprints that are cached, a power of two. */
   recentOrbits: 2 ** 20,
   /** The minimum and maximum number of slots for one split collection. */

@@ -58,7 +58,7 @@ export interface Stoppable
   readonly disk?: DiskProgress | undefined;
   readonly restored?: Restored | undefined;
   /** Whether a disk search has no checkpoint yet. It may then use extra memory, so that every run makes progress. */
-  readonly mustAdvance?: boolean;
+  readonly awaitsCheckpoint?: boolean;
   stop(reason: Stop): void;
 }
 
@@ -156,7 +156,7 @@ export function startMemoryGauge(): () => number {
 }
 
 function stopReason(
-  { isCheckingLiveness, mustAdvance: awaitsCheckpoint }: Stoppable,
+  { isCheckingLiveness, awaitsCheckpoint }: Stoppable,
   megabytes: number,
   seconds: number,
   limits: SearchLimits,

@@ -43,7 +43,7 @@ export const referenceEngine: Engine = {
     const testPurity = (state: ModelState | undefined, stateNumber: number) => {
       if (state === undefined) return;
       if (
-        Math.min(stateNumber, search.minTakenCount) < ALWAYS_TESTED ||
+        Math.min(stateNumber, search.minActionCount) < ALWAYS_TESTED ||
         stateNumber % SAMPLE_INTERVAL === 0
       )
         assertPure(configuration, system, state, stateNumber, clones);

@@ -21,17 +21,17 @@ interface Node extends SearchTreeNode {
   readonly key: string;
 }
 
-export type DecidedBy = 'state' | 'step' | 'deadlock';
+export type CheckedOn = 'state' | 'step' | 'deadlock';
 
 /** Whether each kind of property is checked on states, steps or deadlocks. Liveness properties have no entry. */
-export const DECIDED_BY: Readonly<Partial<Record<string, DecidedBy>>> = {
+export const CHECKED_ON: Readonly<Partial<Record<string, CheckedOn>>> = {
   invariant: 'state',
   reachable: 'state',
   'step-invariant': 'step',
   'reachable-step': 'step',
   refinement: 'step',
   'deadlock-free': 'deadlock',
-} satisfies Record<SafetyKind, DecidedBy>;
+} satisfies Record<SafetyKind, CheckedOn>;
 
 /** Explores the bounded state space. It checks state and step properties, but not liveness. */
 export class ReferenceSearch {
@@ -44,7 +44,7 @@ export class ReferenceSearch {
   /** How often each action, handler and fault was taken, by name. */
   readonly taken = new Map<string, number>();
   /** The lowest of those counts among the transitions of the current state. */
-  minTakenCount = Number.POSITIVE_INFINITY;
+  minActionCount = Number.POSITIVE_INFINITY;
   /** The kinds of message that were sent, with their receivers, excluding Byzantine messages. */
   readonly sent = new Receivers();
   /** A shortest execution that violates or witnesses each property, keyed by the property's index. */
@@ -80,8 +80,8 @@ export class ReferenceSearch {
   }
 
   /** Whether the canonical key of any state contains all these substrings. */
-  hasKeyContaining(parts: readonly string[]): boolean {
-    return [...this.#visited].some((key) => parts.every((part) => key.includes(part)));
+  hasKeyContaining(substrings: readonly string[]): boolean {
+    return [...this.#visited].some((key) => substrings.every((part) => key.includes(part)));
   }
 
   get currentState(): ModelState | undefined {
@@ -122,7 +122,7 @@ export class ReferenceSearch {
   /** Checks a state and its transitions, and returns the successors that are within the bounds. */
   #expand(node: Node): readonly Node[] {
     this.states++;
-    this.minTakenCount = Number.POSITIVE_INFINITY;
+    this.minActionCount = Number.POSITIVE_INFINITY;
     this.#check('state', node, { state: node.view });
     const successors = this.#system.successors(node.state);
     if (isDeadlock(successors)) this.#check('deadlock', node, { state: node.view });
@@ -136,7 +136,7 @@ export class ReferenceSearch {
       this.transitions++;
       const action = actionOf(successor.transition);
       const count = addCount(this.taken, action);
-      this.minTakenCount = Math.min(this.minTakenCount, count);
+      this.minActionCount = Math.min(this.minActionCount, count);
       if (action !== 'lie') this.#recordSent(successor.sent ?? []);
       if (target.key !== node.key) {
         const { step } = successor;
@@ -155,10 +155,10 @@ export class ReferenceSearch {
   }
 
   /** Evaluates the undecided properties of one category, and stores the execution for each that is violated or witnessed here. */
-  #check(category: DecidedBy, node: Node, input: PredicateInput): void {
+  #check(category: CheckedOn, node: Node, input: PredicateInput): void {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;
-      if (this.found.has(number) || DECIDED_BY[kind] !== category) continue;
+      if (this.found.has(number) || CHECKED_ON[kind] !== category) continue;
       const reason = callNamed(
         () => `property "${property.name}"`,
         () => reasonOf(property, input),

@@ -180,7 +180,7 @@ export class LocalGraph {
       effect: this.#effect(sends, event, fault),
       message,
       labels: [label],
-      properties: labels.decidedBy(label),
+      properties: labels.propertiesOf(label),
       prunedBy,
       failure: undefined,
     };

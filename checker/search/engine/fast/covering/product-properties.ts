@@ -22,8 +22,8 @@ import { internPair, pairInterner } from '../memo/pair-interner.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
 import {
   memoisedPredicate,
-  type PredicateView,
   processTuplesOf,
+  type StateDecoder,
 } from '../properties/predicate-view.ts';
 import { StateBounds } from '../properties/state-bounds.ts';
 import { SymmetryCheck } from '../reduction/symmetry-check.ts';
@@ -251,12 +251,14 @@ export class ProductProperties {
         resultOf: (state) => predicate.ask(state, tuple),
         result: (image, permutation, onRead) => {
           const processes = tuple.map((process) => symmetry.images.process(process, permutation));
-          return predicate.askWithReads(image, processes, onRead) === 1 ? 'decided' : 'not decided';
+          return predicate.evaluateWithReads(image, processes, onRead) === 1
+            ? 'decided'
+            : 'not decided';
         },
       });
     let currentState: Int32Array;
     const memo = new Memo(components, (reader) =>
-      predicate.askWithReads(currentState, tuple, (component, field) =>
+      predicate.evaluateWithReads(currentState, tuple, (component, field) =>
         reader.field(component, field),
       ),
     );
@@ -270,7 +272,7 @@ export class ProductProperties {
   }
 
   /** The view of the engine, with a world in which reading anything but the history throws. */
-  #viewWithoutNetwork(): PredicateView {
+  #viewWithoutNetwork(): StateDecoder {
     const { view } = this.#protocol;
     const get = (world: object, name: string | symbol) => {
       if (typeof name !== 'string' || !UNREPRESENTED.includes(name))

@@ -91,7 +91,7 @@ export class DiskSearch {
     });
     if (rows === undefined) throw new Error('the search did not create its store on disk');
     this.#rows = rows;
-    this.search.mustAdvance = true;
+    this.search.awaitsCheckpoint = true;
   }
 
   *start(): Generator<void, { readonly cursor: number; readonly end: number }, void> {
@@ -108,7 +108,7 @@ export class DiskSearch {
 
   *endRound(cursor: number, end: number): Generator<void, void, void> {
     const { search } = this;
-    const { maxStates } = search.goal;
+    const { maxStates } = search.limits;
     const startedAt = this.#seconds();
     if (search.size > maxStates && this.#evicted > 0) {
       yield* this.#store();
@@ -148,7 +148,7 @@ export class DiskSearch {
     const newCount = search.size - this.#storedCount;
     this.#inMemory += search.size - this.#size;
     this.#size = search.size;
-    const { mostKeys: maxFingerprints } = this.#options.disk ?? {};
+    const { maxFingerprints } = this.#options.disk ?? {};
     if (maxFingerprints !== undefined)
       return { isFull: this.#inMemory >= maxFingerprints, hasTooManyNew: false };
     if (!hasMemoryLeft(this.#options))
@@ -179,8 +179,8 @@ export class DiskSearch {
     // These paths depend on state numbers, which are about to change.
     for (; this.#fixedPaths < findings.length; this.#fixedPaths++)
       findings[this.#fixedPaths] = withFixedPath(findings[this.#fixedPaths]!);
-    const numbers = new Set(search.undecided);
-    search.undecided = [];
+    const numbers = new Set(search.unchecked);
+    search.unchecked = [];
     let number = first;
     for (let old = first; old < search.size; old++) {
       if (fingerprints.isKnown(old - first)) {
@@ -188,7 +188,7 @@ export class DiskSearch {
         expander.unreduced -= symmetry?.orbit ?? 0;
         continue;
       }
-      if (numbers.has(old)) search.undecided.push(number);
+      if (numbers.has(old)) search.unchecked.push(number);
       // The initial states were sampled when they were added.
       if (depth > 0 && number % samples.stride === 0) samples.add(number, search.stateAt(old));
       number++;
@@ -223,7 +223,7 @@ export class DiskSearch {
     };
     this.#folder.save(checkpoint, ['keys', 'origins', 'calls', ...this.#rows.filesFrom(cursor)]);
     this.savedStates = this.#storedCount;
-    this.search.mustAdvance = false;
+    this.search.awaitsCheckpoint = false;
   }
 
   *#restore(checkpoint: Checkpoint): Generator<void, void, void> {

@@ -104,7 +104,7 @@ export class Folder {
   static async open(
     path: string,
     inputs: SearchInputs,
-    { holds: version = '', isAlone = false }: Partial<DiskOptions> = {},
+    { holds: version = '', takesOver: isAlone = false }: Partial<DiskOptions> = {},
   ): Promise<Folder> {
     const folder = new Folder(path, inputs, version, await lockFolder(path, isAlone));
     try {

@@ -1,5 +1,5 @@
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
-import type { Episode, OpenStates } from '../../strategies.ts';
+import type { Episode, Frontier } from '../../strategies.ts';
 import type { Search } from '../search/search.ts';
 import { featureExtractors } from './features.ts';
 import { type EpisodeContext, RarestFirst } from './rarest-first.ts';
@@ -11,7 +11,7 @@ import { StepCauses } from './step-causes.ts';
  * several times (episodes), each time with another heuristic and an empty visited set. The memoised results of the model survive, so later
  * episodes are faster than separate searches would be. The last episode lasts until the search ends.
  */
-export class Episodes implements OpenStates {
+export class Episodes implements Frontier {
   readonly #context: EpisodeContext;
   readonly #remainingEpisodes: Episode[];
   #current: RarestFirst;

@@ -3,7 +3,7 @@
  * of their paths and by how often their features (coarse hashes of their processes) have been seen.
  */
 
-import type { Heuristic, OpenStates } from '../../strategies.ts';
+import type { Frontier, Heuristic } from '../../strategies.ts';
 import type { Search } from '../search/search.ts';
 import { BucketQueue } from './bucket-queue.ts';
 import type { Extractors } from './features.ts';
@@ -31,7 +31,7 @@ export interface EpisodeContext {
  * A frontier that prefers cheap states with rare features. After choosing such a state it dives: it follows the best successor for some steps,
  * whatever its rank, because the path from one rare state to the next leads through common ones. Chance breaks ties, and no state is dropped.
  */
-export class RarestFirst implements OpenStates {
+export class RarestFirst implements Frontier {
   length = 0;
   readonly #context: EpisodeContext;
   readonly #heuristic: Heuristic;

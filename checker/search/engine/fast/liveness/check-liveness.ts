@@ -46,7 +46,7 @@ export async function checkLiveness(
   results: Map<number, LivenessDecision>,
   seconds: () => number,
 ): Promise<void> {
-  if (!needsGraph(configuration, options) || search.hasEnough) return;
+  if (!needsGraph(configuration, options) || search.isDone) return;
   // The model's results for these states are memoised, so it need not run again.
   const expandedCount = search.isAborted ? search.states - search.frontier : search.states;
   if (!search.isAborted) {

@@ -71,7 +71,7 @@ function checkWalk(
     results.set(predicate.property, {
       kind: 'found',
       path: { ...path, loop: prefix.length + stem.length },
-      approach: { start, steps: prefix },
+      leadIn: { start, steps: prefix },
     });
   }
   return results.size > previousCount;

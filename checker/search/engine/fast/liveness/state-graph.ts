@@ -88,7 +88,7 @@ class Edges {
     let successor = next;
     for (; infos[INFO * successor + PARENT] === index; successor++) {
       const target = this.#index.numberOf(fingerprints, successor);
-      const rises = expander.risesAt(successor);
+      const rises = expander.increasesAt(successor);
       // Stuttering does not matter for liveness.
       if (target !== state || rises > 0)
         this.#push(target < 0 ? PRUNED : target, expander.labelOf(successor), rises);

@@ -4,23 +4,23 @@
  */
 
 /** The number of extra calls to model functions that the checks may make. */
-export interface Allowance {
+export interface Quota {
   /** Every call is tested until the checks have made this many calls in total. */
   readonly total: number;
   /** After that, a function is still tested in full up to this many calls, which covers rare functions and rare results. */
-  readonly perAccount: number;
+  readonly perFunction: number;
 }
 
 /** Protocol handlers have small read sets, so most searches stay within this quota. */
-export const FOR_PROTOCOLS: Allowance = { total: 1 << 19, perAccount: 1 << 13 };
+export const FOR_PROTOCOLS: Quota = { total: 1 << 19, perFunction: 1 << 13 };
 
 /** The actions of a state-machine model may run in nearly every state. */
-const FOR_SYSTEMS: Allowance = { total: 1 << 15, perAccount: 1 << 10 };
+const FOR_SYSTEMS: Quota = { total: 1 << 15, perFunction: 1 << 10 };
 
 /** For a search that only looks for counterexamples, which are replayed anyway. */
-const SAMPLES_ONLY: Allowance = { total: 0, perAccount: 0 };
+const SAMPLES_ONLY: Quota = { total: 0, perFunction: 0 };
 
-export function allowanceFor(kind: 'protocol' | 'system', isPartial = false): Allowance {
+export function quotaFor(kind: 'protocol' | 'system', isPartial = false): Quota {
   if (isPartial) return SAMPLES_ONLY;
   return kind === 'protocol' ? FOR_PROTOCOLS : FOR_SYSTEMS;
 }
@@ -29,7 +29,7 @@ export function allowanceFor(kind: 'protocol' | 'system', isPartial = false): Al
 const CALLS_PER_SAMPLE = 32;
 
 /** The calls that one check has spent on one function. Calls with empty and non-empty results are counted separately. */
-export class Account {
+export class QuotaUsage {
   tests = 0;
   runs = 0;
   /** The call count at which the next sample is due. */
@@ -40,28 +40,28 @@ export class Account {
 
 /** Decides which calls the checks test. It uses counts and never time, so that searches are reproducible. */
 export class CheckBudget {
-  readonly #allowance: Allowance;
+  readonly #quota: Quota;
   #runs = 0;
 
-  constructor(allowance: Allowance) {
-    this.#allowance = allowance;
+  constructor(quota: Quota) {
+    this.#quota = quota;
   }
 
   /** Whether every call is still tested. */
-  isFull({ runs }: Account): boolean {
-    return this.#runs < this.#allowance.total || runs < this.#allowance.perAccount;
+  isFull({ runs }: QuotaUsage): boolean {
+    return this.#runs < this.#quota.total || runs < this.#quota.perFunction;
   }
 
   /** Whether a test is due, given the number of calls so far. */
-  isDue(account: Account, calls: number): boolean {
-    return calls >= account.next || this.isFull(account);
+  isDue(usage: QuotaUsage, calls: number): boolean {
+    return calls >= usage.next || this.isFull(usage);
   }
 
   /** Records a test that made `runs` extra calls. */
-  charge(account: Account, calls: number, runs: number): void {
-    account.next = (this.isFull(account) ? calls : account.next) + CALLS_PER_SAMPLE * runs;
-    account.tests++;
-    account.runs += runs;
+  charge(usage: QuotaUsage, calls: number, runs: number): void {
+    usage.next = (this.isFull(usage) ? calls : usage.next) + CALLS_PER_SAMPLE * runs;
+    usage.tests++;
+    usage.runs += runs;
     this.#runs += runs;
   }
 }

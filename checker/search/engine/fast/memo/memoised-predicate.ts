@@ -98,10 +98,10 @@ export class MemoisedPredicate {
   }
 
   /** Like `ask`, but also reports the read set to `onRead`, as components of the state. */
-  askWithReads(state: Int32Array, tuple: readonly number[], onRead: ReadListener): number {
+  evaluateWithReads(state: Int32Array, tuple: readonly number[], onRead: ReadListener): number {
     const components = this.#components;
     components.tuple = tuple;
-    return this.#memo.askWithReads(state, (component, field) => {
+    return this.#memo.evaluateWithReads(state, (component, field) => {
       const absolute = components.absoluteComponent(component);
       if (absolute !== undefined) onRead(absolute, field);
     });

@@ -10,7 +10,7 @@ import type { Components } from '../memo/components.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 import type { TransformedStates } from '../reduction/symmetry-check.ts';
 import { memoiseStatePredicate } from './liveness-predicates.ts';
-import { memoisedPredicate, type PredicateView } from './predicate-view.ts';
+import { memoisedPredicate, type StateDecoder } from './predicate-view.ts';
 
 /** The predicates of a formula, in the order of `predicatesIn`. */
 export interface FormulaPredicates {
@@ -31,7 +31,7 @@ export interface FormulaPredicates {
 export const formulaPredicatesOf = (
   model: string,
   properties: readonly Property<Subject>[],
-  view: PredicateView,
+  view: StateDecoder,
   calls: ModelCalls,
   reductions: readonly TransformedStates[],
   stepComponents: Components,

@@ -14,9 +14,9 @@ import type { ModelCalls } from '../memo/model-calls.ts';
 import type { TransformedStates } from '../reduction/symmetry-check.ts';
 import {
   memoisedPredicate,
-  type PredicateView,
   predicateCheck,
   processTuplesOf,
+  type StateDecoder,
 } from './predicate-view.ts';
 
 /** The predicates of a liveness property, for one process, one pair of processes, or the whole state. */
@@ -35,7 +35,7 @@ type Evaluate = (state: Int32Array, tuple: readonly number[]) => boolean;
 export function memoiseStatePredicate(
   location: string,
   predicate: Predicate,
-  view: PredicateView,
+  view: StateDecoder,
   calls: ModelCalls,
   reductions: readonly TransformedStates[],
 ): Evaluate {
@@ -52,7 +52,7 @@ export function memoiseStatePredicate(
 export const livenessPredicatesOf = (
   model: string,
   properties: readonly Property<Subject>[],
-  view: PredicateView,
+  view: StateDecoder,
   calls: ModelCalls,
   reductions: readonly TransformedStates[],
 ): readonly LivenessPredicate[] =>
@@ -78,7 +78,7 @@ function subjectsOf(
   location: string,
   goal: Predicate,
   trigger: Predicate,
-  view: PredicateView,
+  view: StateDecoder,
 ): readonly (readonly number[])[] {
   const [first, second] = [goal, trigger].filter(({ type }) => type !== 'state');
   if (first === undefined) return [[]];

@@ -4,7 +4,7 @@ import { componentsReadBy, countComponentsReadBy } from '../memo/decision-tree.t
 import { Memo } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
 import { AbstractStates } from './abstract-states.ts';
-import type { PredicateView } from './predicate-view.ts';
+import type { StateDecoder } from './predicate-view.ts';
 
 /**
  * Checks that a model refines an abstract system (`refines`): each of its steps must map to an abstract step, or leave the abstract state
@@ -12,7 +12,7 @@ import type { PredicateView } from './predicate-view.ts';
  * pairs of abstract states.
  */
 export class RefinementChecker {
-  readonly #view: PredicateView;
+  readonly #view: StateDecoder;
   readonly #states: AbstractStates;
   readonly #map: Memo;
   /** The components that the map has read so far. */
@@ -24,7 +24,7 @@ export class RefinementChecker {
   constructor(
     location: string,
     { abstract, map }: Refinement,
-    view: PredicateView,
+    view: StateDecoder,
     calls: ModelCalls,
     width: number,
   ) {

@@ -286,7 +286,9 @@ export class LocalTransitions {
         decides,
         message,
         failure,
-        ...(this.#labels.targets && { taken: this.#coverageInfo(process, before, local, batches) }),
+        ...(this.#labels.coverageItems && {
+          taken: this.#coverageInfo(process, before, local, batches),
+        }),
       }),
       local,
       toSelf: batches.find(({ to }) => to === process),

@@ -3,13 +3,13 @@
 import { type ProtocolInstance, symmetricClasses } from '../../../../language/model/instance.ts';
 import { constantsOf } from '../../../diagnostics/hidden-state/constants-in-scope.ts';
 import type { EngineConfiguration } from '../engine-configuration.ts';
-import { allowanceFor } from '../memo/check-budget.ts';
+import { quotaFor } from '../memo/check-budget.ts';
 import { FieldIds } from '../memo/fields.ts';
 import { ModelCalls } from '../memo/model-calls.ts';
 import { PermutedProtocol } from '../reduction/symmetry/permuted-protocol.ts';
 import { ProtocolSymmetry } from '../reduction/symmetry/protocol-symmetry.ts';
 import { permutationsOf } from '../reduction/symmetry/symmetry.ts';
-import { CoverageTargets } from '../steps/coverage-targets.ts';
+import { CoverageItems } from '../steps/coverage-targets.ts';
 import { StepGuards } from '../steps/step-guards.ts';
 import { StepLabels } from '../steps/step-labels.ts';
 import { FaultStates } from './fault-states.ts';
@@ -29,7 +29,7 @@ export function createTables(
   const permutations = symmetric ? permutationsOf(symmetricClasses(instance)) : undefined;
   const calls = new ModelCalls(
     constantsOf(configuration),
-    allowanceFor('protocol', configuration.isPartial),
+    quotaFor('protocol', configuration.isPartial),
   );
   const values = new ProtocolValues(instance, environment);
   const processStates = processStatesOf(instance, permutations !== undefined);
@@ -39,7 +39,7 @@ export function createTables(
   const inFlightBound = bounds.findIndex(({ measure }) => measure.type === 'in-flight');
   return {
     calls,
-    labels: new StepLabels(covers && new CoverageTargets(covers, properties.length)),
+    labels: new StepLabels(covers && new CoverageItems(covers, properties.length)),
     values,
     processStates,
     faultStates,

@@ -25,7 +25,7 @@ export const checkedAction = (
       const outcomes: string[] = [];
       // A `forEach` over a Set with one slot per item has hundreds of parts, so this avoids `flatMap`, which is slow.
       for (const part of partsAfter(transform))
-        for (const writes of part.askWithReads(image, onRead))
+        for (const writes of part.evaluateWithReads(image, onRead))
           outcomes.push(
             formatChanges(
               changesOf(writes, image, onRead).map(([slot, id]) => mapBack(transform, slot, id)),

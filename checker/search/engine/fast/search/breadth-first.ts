@@ -22,7 +22,7 @@ interface Disk {
 
 /** Yields regularly, so that the caller can enforce limits. The stored states, in order of discovery, serve as the queue. */
 export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void, void> {
-  const { goal } = search;
+  const { limits: goal } = search;
   if (disk === undefined) search.start();
   let { cursor, end } = disk ? yield* disk.start() : { cursor: 0, end: search.size };
   while (cursor < search.size && !search.isOver) {

@@ -9,14 +9,14 @@ import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { SlotOverflow } from '../kernel/kernel-memory.ts';
 import { needsGraph } from '../liveness/check-liveness.ts';
-import { Search, type SearchFinding, type SearchStorage, withFixedPath } from './search.ts';
+import { type Discovery, Search, type SearchStorage, withFixedPath } from './search.ts';
 
 export function createSearch(
   compiled: CompiledModel,
   configuration: Configuration,
   options: SearchOptions,
   storage: Pick<SearchStorage, 'slotSize' | 'storeIn'>,
-  findings: readonly SearchFinding[] = [],
+  findings: readonly Discovery[] = [],
 ): Search {
   const { limits, strategy } = options;
   const goal = {
@@ -39,7 +39,7 @@ export async function retryWithWiderSlots<Result>(
   options: SearchOptions,
   run: (search: Search) => Promise<Result>,
 ): Promise<Result> {
-  let findings: readonly SearchFinding[] = [];
+  let findings: readonly Discovery[] = [];
   // Local states and inboxes take many values, and short rows gain nothing from narrow slots.
   const isWide = compiled.width <= 8 || compiled.slots > compiled.width + 1;
   for (const slotSize of isWide ? ([4] as const) : ([1, 2, 4] as const)) {

@@ -1,4 +1,4 @@
-import type { OpenStates } from '../../strategies.ts';
+import type { Frontier } from '../../strategies.ts';
 import { CompactIntList } from './compact-int-list.ts';
 import type { Search } from './search.ts';
 
@@ -6,8 +6,8 @@ import type { Search } from './search.ts';
 const SLICE = 512;
 
 /** The loop of depth-first and guided search: expands states one at a time, in the order that the frontier chooses. */
-export function* expandOneByOne(search: Search, frontier: OpenStates): Generator<void, void, void> {
-  const { goal } = search;
+export function* expandOneByOne(search: Search, frontier: Frontier): Generator<void, void, void> {
+  const { limits: goal } = search;
   const depths = new CompactIntList();
   const addNew = (depth: number) => {
     for (; depths.length < search.size; depths.push(depth)) frontier.push(depths.length);

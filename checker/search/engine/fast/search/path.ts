@@ -14,7 +14,7 @@ import type { CompiledModel } from '../compiled-model.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
 import type { Expander, IndexedStep } from './expander.ts';
 import type { IndexPath } from './parent-pointers.ts';
-import type { Search, SearchFinding } from './search.ts';
+import type { Discovery, Search } from './search.ts';
 
 /** A path through concrete, unreduced states, each a vector of value ids. */
 export interface VectorTrace {
@@ -26,13 +26,13 @@ export interface VectorTrace {
 export interface LassoPath {
   readonly path: SearchPath & { readonly loop: number };
   /** The beginning of the path, up to the source of the lasso. Any other trace to that state would serve as well. */
-  readonly approach: VectorTrace;
+  readonly leadIn: VectorTrace;
 }
 
 /** The trace on which a property was decided. */
-export function traceToFinding(
+export function traceToDiscovery(
   search: Search,
-  { property, indexPath, step }: SearchFinding,
+  { property, indexPath, step }: Discovery,
 ): VectorTrace {
   const { compiled, expander } = search;
   const trace = traceAlong(search, indexPath());
@@ -83,7 +83,7 @@ export function lassoPathOf(
     allSteps.push(findStep(expander, previous, isWanted));
   }
   const path = traceToPath(compiled, { start, steps: allSteps });
-  return { path: { ...path, loop: steps.length + stem.length }, approach: { start, steps } };
+  return { path: { ...path, loop: steps.length + stem.length }, leadIn: { start, steps } };
 }
 
 export const traceToPath = (

@@ -87,7 +87,7 @@ function* walk(
 ): Generator<void, number, void> {
   const states: RecordedWalk['states'][number][] = [];
   const steps: IndexedStep[] = [];
-  const { expander, goal } = search;
+  const { expander, limits: goal } = search;
   const maxLength = goal.maxDepth < Number.MAX_SAFE_INTEGER ? goal.maxDepth : DEFAULT_LENGTH;
   search.beginWalk(start);
   let state = search.stateAt(start);

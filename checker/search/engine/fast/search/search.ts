@@ -29,7 +29,7 @@ import { VisitedSet } from './visited-set.ts';
 export const PREDICATE_SLICE = 64;
 
 /** A violation of a property, or a witness for it. */
-export interface SearchFinding {
+export interface Discovery {
   readonly property: number;
   /** The path to the state that decides the property, or to the source of the step that does. */
   readonly indexPath: () => IndexPath;
@@ -38,7 +38,7 @@ export interface SearchFinding {
 }
 
 /** Computes the index path of a finding now, so that it no longer depends on the search's parent pointers. */
-export function withFixedPath(found: SearchFinding): SearchFinding {
+export function withFixedPath(found: Discovery): Discovery {
   const indexPath = found.indexPath();
   return { ...found, indexPath: () => indexPath };
 }
@@ -73,9 +73,9 @@ export interface SearchStorage {
  */
 export class Search implements Stoppable {
   readonly compiled: CompiledModel;
-  readonly goal: StopCondition;
+  readonly limits: StopCondition;
   /** The violations and witnesses so far. */
-  readonly found: SearchFinding[];
+  readonly found: Discovery[];
   readonly steps: Steps;
   readonly expander: Expander;
   readonly rows: StateStore['rows'];
@@ -84,7 +84,7 @@ export class Search implements Stoppable {
   /** The number of states still to be expanded, as counted by the strategy. */
   frontier = 0;
   stopped: Stop | undefined;
-  hasEnough = false;
+  isDone = false;
   size = 0;
   readonly #storage: SearchStorage;
   readonly #memory: KernelMemory;
@@ -92,27 +92,27 @@ export class Search implements Stoppable {
   readonly #filter: PropertyFilter;
   readonly #parents: StateStore['parents'];
   /** The numbers of new states that may decide a property. */
-  undecided: number[] = [];
+  unchecked: number[] = [];
   /** The states being expanded or checked, and the address of their rows. If a model function throws, it does so in one of these. */
   #current = { first: 0, count: 0, address: 0 };
   /** The index path of the current random walk, and the number of steps that all walks have taken, by label. */
   #walk: number[] | undefined;
   #walkCounts: number[] | undefined;
   readonly samples = new Samples();
-  /** Set only by a search on disk. `mustAdvance` lets it exceed the memory limit until its first checkpoint. */
+  /** Set only by a search on disk. `awaitsCheckpoint` lets it exceed the memory limit until its first checkpoint. */
   disk: DiskProgress | undefined;
   restored: Restored | undefined;
-  mustAdvance = false;
+  awaitsCheckpoint = false;
 
   /** @param found the findings of an earlier attempt whose slots (value ids) were too narrow */
   constructor(
     compiled: CompiledModel,
     goal: StopCondition,
     storage: SearchStorage,
-    found: readonly SearchFinding[] = [],
+    found: readonly Discovery[] = [],
   ) {
     this.compiled = compiled;
-    this.goal = goal;
+    this.limits = goal;
     this.found = [...found];
     this.#storage = storage;
     this.#memory = new KernelMemory(compiled.slots, storage.slotSize);
@@ -132,11 +132,11 @@ export class Search implements Stoppable {
 
   /** Ends the search because it has found enough. */
   end(): void {
-    this.hasEnough = true;
+    this.isDone = true;
   }
 
   get isOver(): boolean {
-    return this.hasEnough || this.stopped !== undefined;
+    return this.isDone || this.stopped !== undefined;
   }
 
   /**
@@ -149,7 +149,7 @@ export class Search implements Stoppable {
 
   /** The number of distinct states found, capped at the limit. */
   get states(): number {
-    return Math.min(this.size, this.goal.maxStates);
+    return Math.min(this.size, this.limits.maxStates);
   }
 
   get transitions(): number {
@@ -188,11 +188,9 @@ export class Search implements Stoppable {
     for (let number = 0; number < this.size; number++) {
       checkDeadline();
       const state = this.moveTo(number, this.size);
-      this.#decide(compiled.propertyChecker.decidedByInitial(state), () =>
-        this.indexPathTo(number),
-      );
+      this.#decide(compiled.propertyChecker.checkInitial(state), () => this.indexPathTo(number));
     }
-    if (this.size > this.goal.maxStates) this.stop('states');
+    if (this.size > this.limits.maxStates) this.stop('states');
   }
 
   /** Empties the visited set. A state that is found again gets another number, and counts again. */
@@ -241,7 +239,7 @@ export class Search implements Stoppable {
       index = end;
     }
     if (!this.#storage.keepsRows) rows.release(from);
-    if (this.size > this.goal.maxStates) this.stop('states');
+    if (this.size > this.limits.maxStates) this.stop('states');
   }
 
   /** Returns a visitor that checks the properties of state pairs on every step. */
@@ -251,7 +249,7 @@ export class Search implements Stoppable {
     const after = new Int32Array(width);
     return (index, state, first, end) => {
       for (let successor = first; successor < end; successor++) {
-        const properties = propertyChecker.decidedByTransition(
+        const properties = propertyChecker.checkTransition(
           state,
           expander.stateOf(successor, after),
         );
@@ -283,7 +281,7 @@ export class Search implements Stoppable {
     }
     const { rowSize } = this.#memory;
     for (const index of this.#filter.undecided(expander.rows, count))
-      this.undecided.push(this.size + index);
+      this.unchecked.push(this.size + index);
     // A search on disk samples later, once it knows which states are really new.
     const { stride } = this.samples;
     const first = this.#storage.storeIn ? Infinity : Math.ceil(this.size / stride) * stride;
@@ -295,7 +293,7 @@ export class Search implements Stoppable {
 
   #checkDeadlocks(from: number, start: number, end: number): void {
     for (let index = start; index < end; index++)
-      if (!this.expander.isAliveAt(index))
+      if (!this.expander.canStep(index))
         this.#checkDeadlock(this.#blockAt(index), () => this.indexPathTo(from + index));
   }
 
@@ -307,7 +305,7 @@ export class Search implements Stoppable {
     const { expander } = this;
     const { infos } = expander;
     for (let index = 0; index < infos.length; index += INFO) {
-      const decidedProperties = this.compiled.propertyChecker.decidedByLabel(
+      const decidedProperties = this.compiled.propertyChecker.checkLabel(
         expander.labelOf(index / INFO),
       );
       const number = from + infos[index + PARENT]!;
@@ -320,19 +318,19 @@ export class Search implements Stoppable {
   #checkStep(state: Int32Array, step: IndexedStep, indexPath: () => IndexPath): void {
     const { propertyChecker } = this.compiled;
     const { checksLabels, checksTransitions } = propertyChecker;
-    const byLabel = checksLabels ? propertyChecker.decidedByLabel(step.label) : [];
-    const byStates = checksTransitions ? propertyChecker.decidedByUnreduced(state, step.state) : [];
+    const byLabel = checksLabels ? propertyChecker.checkLabel(step.label) : [];
+    const byStates = checksTransitions ? propertyChecker.checkUnreduced(state, step.state) : [];
     this.#decide([...byLabel, ...byStates], indexPath, step.number);
   }
 
   /** Checks the properties of the states found since the last call. Yields regularly, because predicates may be slow. */
   *checkNewStates(): Generator<void, void, void> {
-    const { undecided } = this;
-    this.undecided = [];
+    const { unchecked: undecided } = this;
+    this.unchecked = [];
     const { rows } = this.expander;
     for (const [index, number] of undecided.entries()) {
       if (index % PREDICATE_SLICE === 0) yield;
-      if (this.isAborted || number >= this.goal.maxStates) break;
+      if (this.isAborted || number >= this.limits.maxStates) break;
       this.rows.copy(number, 1, rows);
       this.#current = { first: number, count: 1, address: rows };
       this.#decide(this.#filter.decidedBy(rows, number), () => this.indexPathTo(number));
@@ -342,7 +340,7 @@ export class Search implements Stoppable {
   #checkDeadlock(state: Int32Array, indexPath: () => IndexPath): void {
     const { propertyChecker } = this.compiled;
     if (propertyChecker.checksDeadlocks)
-      this.#decide(propertyChecker.decidedByDeadlock(state), indexPath);
+      this.#decide(propertyChecker.checkDeadlock(state), indexPath);
   }
 
   #decide(properties: readonly number[], indexPath: () => IndexPath, step?: number): void {
@@ -350,7 +348,7 @@ export class Search implements Stoppable {
       if (this.found.some((finding) => finding.property === property)) continue;
       this.compiled.propertyChecker.drop(property);
       this.found.push({ property, indexPath, step });
-      this.hasEnough ||= this.goal.isEnough(this.found.map((finding) => finding.property));
+      this.isDone ||= this.limits.isEnough(this.found.map((finding) => finding.property));
     }
   }
 
@@ -385,7 +383,7 @@ export class Search implements Stoppable {
   successorsOf(state: Int32Array): readonly IndexedStep[] {
     const steps = this.expander.stepsFrom(state, true);
     this.#throwIfFailed();
-    if (!this.expander.isAliveAt(0)) this.#checkDeadlock(state, this.#indexPathOfWalk());
+    if (!this.expander.canStep(0)) this.#checkDeadlock(state, this.#indexPathOfWalk());
     return steps;
   }
 
@@ -395,8 +393,8 @@ export class Search implements Stoppable {
     counts[step.label] = (counts[step.label] ?? 0) + 1;
     this.#checkStep(state, step, this.#indexPathOfWalk());
     this.#walk!.push(step.number);
-    const decidedProperties = this.compiled.propertyChecker.decidedByState(step.state);
-    if (this.#add(step.state) && this.size > this.goal.maxStates) this.stop('states');
+    const decidedProperties = this.compiled.propertyChecker.checkState(step.state);
+    if (this.#add(step.state) && this.size > this.limits.maxStates) this.stop('states');
     else this.#decide(decidedProperties, this.#indexPathOfWalk());
   }
 
@@ -433,7 +431,7 @@ export class Search implements Stoppable {
       const failures = expander.pruned.at(-1)!;
       const steps = expander.stepsFrom(state, true);
       if (expander.pruned.at(-1)! > failures) return true;
-      propertyChecker.evaluateAll(state, steps, !expander.isAliveAt(0));
+      propertyChecker.evaluateAll(state, steps, !expander.canStep(0));
       return false;
     } catch (error) {
       if (error instanceof FunctionFailed) return true;

@@ -41,6 +41,6 @@ export function startAfterPrefix(
         `step ${index + 1} (${descriptionOf(transition)}) of the trace gave a different result when it was repeated.\n${HIDDEN_STATE_REMEDY}`,
       );
   }
-  compiled.propertyChecker.startMidway();
+  compiled.propertyChecker.markAsContinuation();
   return { ...compiled, initial: endStates };
 }

@@ -59,7 +59,7 @@ export class LazyGraph {
     const failures = expander.pruned.at(-1);
     try {
       const steps = expander.stepsFrom(state, true);
-      if (expander.pruned.at(-1) === failures) return { steps, isDeadlock: !expander.isAliveAt(0) };
+      if (expander.pruned.at(-1) === failures) return { steps, isDeadlock: !expander.canStep(0) };
       // In a protocol, a step that throws is pruned.
       const { labels } = this.compiled;
       const [failure] = expander

@@ -72,7 +72,7 @@ export class ShortPaths {
   }
 
   /** The same lasso with a short approach, which is the path from an initial state to the lasso's start. */
-  ofLasso({ path, approach }: LassoPath): SearchPath {
+  ofLasso({ path, leadIn: approach }: LassoPath): SearchPath {
     const shortTrace = this.#shorten(approach, () => stateGoal(endOf(approach)), EFFORT);
     const steps = shortTrace.steps.concat(path.steps.slice(approach.steps.length));
     return { ...shortTrace, steps, loop: path.loop - (shortTrace.removed ?? 0) };

@@ -19,7 +19,7 @@ export const SYNTAX = setOf(`ArrayExpression ArrayPattern AssignmentPattern Bina
   TemplateElement TemplateLiteral ThrowStatement VariableDeclaration VariableDeclarator`);
 
 /** Loops that might not terminate for a member that the set lacks. */
-export const OPEN_LOOPS = setOf('DoWhileStatement ForStatement WhileStatement');
+export const UNBOUNDED_LOOPS = setOf('DoWhileStatement ForStatement WhileStatement');
 
 export const GLOBALS = setOf(`Array Boolean Error Infinity JSON Math NaN Number Object RangeError
   String TypeError undefined`);

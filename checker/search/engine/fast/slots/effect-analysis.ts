@@ -136,7 +136,7 @@ class FunctionChecker {
         return left.type === 'VariableDeclaration' && areSafe([left, iterated(right), body]);
       }
       default: {
-        const isLoop = owner === this.#root && allowed.OPEN_LOOPS.has(node.type);
+        const isLoop = owner === this.#root && allowed.UNBOUNDED_LOOPS.has(node.type);
         return (isLoop || allowed.SYNTAX.has(node.type)) && areSafe(childrenOf(node));
       }
     }

@@ -51,8 +51,8 @@ export function splitReviewer(
   restoredStates = 0,
 ): (states: number) => void {
   const isAutomatic = options.engine === 'auto' && canSplit(configuration, options);
-  const earlyThresholds = symmetry ? sizeLimits.earlyReviews : [];
-  const all = [...earlyThresholds, ...sizeLimits.reviews].sort((a, b) => a - b);
+  const earlyThresholds = symmetry ? sizeLimits.earlySplitThresholds : [];
+  const all = [...earlyThresholds, ...sizeLimits.splitThresholds].sort((a, b) => a - b);
   const pending = isAutomatic ? all.filter((states) => states > restoredStates) : [];
   return (states) => {
     if (states < (pending[0] ?? Infinity)) return;

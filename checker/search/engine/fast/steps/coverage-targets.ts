@@ -1,24 +1,24 @@
 import { getOrCreate } from '../../../../language/collections.ts';
-import type { CoverageFunction, TakenTransition } from '../../coverage-items.ts';
+import type { CoverageFunction, TransitionSummary } from '../../coverage-items.ts';
 
 /**
  * Numbers the coverage items of a search that generates test cases. Each item is treated as an extra witness property, so the search
  * records a shortest path to it.
  */
-export class CoverageTargets {
+export class CoverageItems {
   readonly numbers = new Map<string, number>();
-  readonly #targetsOf: CoverageFunction;
+  readonly #itemsOf: CoverageFunction;
   readonly #properties: number;
 
   /** @param properties the number of the spec's properties, which are numbered first */
-  constructor(targetsOf: CoverageFunction, properties: number) {
-    this.#targetsOf = targetsOf;
+  constructor(itemsOf: CoverageFunction, properties: number) {
+    this.#itemsOf = itemsOf;
     this.#properties = properties;
   }
 
   /** The numbers of the items that a transition covers. */
-  of(transition: TakenTransition): readonly number[] {
-    return this.#targetsOf(transition).map((name) =>
+  of(transition: TransitionSummary): readonly number[] {
+    return this.#itemsOf(transition).map((name) =>
       getOrCreate(this.numbers, name, () => this.#properties + this.numbers.size),
     );
   }

@@ -6,9 +6,9 @@
 import { addCount } from '../../../../language/collections.ts';
 import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
-import type { TakenTransition } from '../../coverage-items.ts';
+import type { TransitionSummary } from '../../coverage-items.ts';
 import type { SearchStatistics } from '../../result.ts';
-import type { CoverageTargets } from './coverage-targets.ts';
+import type { CoverageItems } from './coverage-targets.ts';
 
 const NONE: readonly number[] = [];
 
@@ -21,7 +21,7 @@ interface LabelInfo {
   /** The exception that a function of a protocol throws in them. */
   readonly failure?: FunctionFailed | undefined;
   /** The details of the transition that was taken, which only a search for coverage targets needs. */
-  readonly taken?: Omit<TakenTransition, 'name'> | undefined;
+  readonly taken?: Omit<TransitionSummary, 'name'> | undefined;
 }
 
 /** There is one label for each thing that can happen in a local state. */
@@ -35,10 +35,10 @@ export class StepLabels {
   readonly #decided = new Set<number>();
   readonly #messages: number[] = [];
   readonly #failures = new Map<number, FunctionFailed>();
-  readonly targets: CoverageTargets | undefined;
+  readonly coverageItems: CoverageItems | undefined;
 
-  constructor(targets?: CoverageTargets) {
-    this.targets = targets;
+  constructor(targets?: CoverageItems) {
+    this.coverageItems = targets;
   }
 
   /** Adds a label and returns its number. @param action the name under which it is counted */
@@ -48,7 +48,7 @@ export class StepLabels {
     this.#messages.push(message);
     this.#actions.push(action);
     if (failure) this.#failures.set(label, failure);
-    const targets = this.targets?.of({ name: action, ...(info.taken ?? { sent: [] }) });
+    const targets = this.coverageItems?.of({ name: action, ...(info.taken ?? { sent: [] }) });
     const decides = targets ? [...properties, ...targets] : properties;
     if (decides.length > 0) {
       this.#allProperties.set(label, decides);
@@ -58,7 +58,7 @@ export class StepLabels {
   }
 
   /** Whether any label decides a property that is still undecided. In most searches this soon becomes false. */
-  get anyDecides(): boolean {
+  get hasProperties(): boolean {
     return this.#undecided.size > 0;
   }
 
@@ -88,11 +88,11 @@ export class StepLabels {
     return this.#transitions[label]?.();
   }
 
-  decidedBy(label: number): readonly number[] {
+  propertiesOf(label: number): readonly number[] {
     return this.#undecided.get(label) ?? NONE;
   }
 
-  /** Unlike `decidedBy`, this also considers properties that are already decided. */
+  /** Unlike `propertiesOf`, this also considers properties that are already decided. */
   decides(label: number, property: number): boolean {
     return this.#allProperties.get(label)?.includes(property) === true;
   }

@@ -54,9 +54,9 @@ export class MemoisedAction {
   }
 
   /** Like `ask`, but also reports the read set to `onRead`. */
-  askWithReads(state: Int32Array, onRead: ReadListener): Alternatives {
+  evaluateWithReads(state: Int32Array, onRead: ReadListener): Alternatives {
     this.#isStored = true;
-    return this.#results[this.#memo.askWithReads(state, onRead)]!;
+    return this.#results[this.#memo.evaluateWithReads(state, onRead)]!;
   }
 
   #idOf(result: Alternatives): number {
@@ -76,9 +76,9 @@ export interface ActionContext {
 
 /** The memoised subactions of each action of a model; see `splitAction`. */
 export const memoisedActions = (model: SystemInstance, context: ActionContext) =>
-  model.actions.map((action) => memoisedParts(model, action, context));
+  model.actions.map((action) => memoisedSubactions(model, action, context));
 
-function memoisedParts(
+function memoisedSubactions(
   { name: model, replacements = [] }: SystemInstance,
   action: SystemAction,
   { slots, components, calls, labels }: ActionContext,

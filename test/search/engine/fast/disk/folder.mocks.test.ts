@@ -62,7 +62,7 @@ const searched = (managers = 5, options: Partial<SearchOptions> = {}) =>
     audit: false,
     seed: 0,
     limits: {},
-    disk: { folder, mostKeys: 1000, interval: 0 },
+    disk: { folder, maxFingerprints: 1000, interval: 0 },
     ...options,
   });
 
@@ -201,7 +201,7 @@ test('after another process has taken over, the first one cannot write', async (
   before.file('keys').add(Buffer.from('keys'));
   before.save(checkpoint, ['keys']);
   isSearching(1);
-  const after = await Folder.open(folder, {}, { isAlone: true });
+  const after = await Folder.open(folder, {}, { takesOver: true });
   expect(after.saved).toEqual(checkpoint);
   expect(() => before.save({ ...checkpoint, states: 2 }, [])).toThrow(
     'another process has taken over its search',

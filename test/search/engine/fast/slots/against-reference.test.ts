@@ -98,7 +98,7 @@ test('a search on disk with split collections resumes from any checkpoint', LONG
       const onTurn = () => {
         if (left-- === 0) throw new Error('killed');
       };
-      await searched(spec, { ...options, disk, onTurn }).catch(() => undefined);
+      await searched(spec, { ...options, disk, onSlice: onTurn }).catch(() => undefined);
       const resumed = await searched(spec, { ...options, disk });
       expect(resumed).toMatchObject({ states, transitions, properties });
     }),

@@ -1,4 +1,4 @@
-import { Account, type CheckBudget } from '../../memo/check-budget.ts';
+import { type CheckBudget, QuotaUsage } from '../../memo/check-budget.ts';
 import { internCounter } from '../../memo/intern-counter.ts';
 import type { CallCounts, ModelCalls } from '../../memo/model-calls.ts';
 import type { Symmetry } from './symmetry.ts';
@@ -16,8 +16,8 @@ export class PermutationSample {
   readonly #budget: CheckBudget;
   readonly #counts: CallCounts;
   /** States in which an action is enabled have a separate share of the budget (account), so that a rare action is still tested. */
-  readonly #steps = new Account();
-  readonly #others = new Account();
+  readonly #steps = new QuotaUsage();
+  readonly #others = new QuotaUsage();
   /** The account of the state last passed to `has`. */
   #account = this.#others;
 
