@@ -14,7 +14,7 @@ import {
   system,
   weak,
 } from '../../../checker/index.ts';
-import { PropertyChecker } from '../../../checker/search/engine/fast/properties/memoised-property-checker.ts';
+import { PropertyChecker } from '../../../checker/search/engine/fast/properties/property-checker.ts';
 import { Expander } from '../../../checker/search/engine/fast/search/expander.ts';
 import { VisitedSet } from '../../../checker/search/engine/fast/search/visited-set.ts';
 import { MemoisedAction } from '../../../checker/search/engine/fast/system/memoised-action.ts';

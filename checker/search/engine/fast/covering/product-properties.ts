@@ -20,11 +20,7 @@ import { Memo, type ReadListener } from '../memo/memo.ts';
 import type { MemoisedPredicate } from '../memo/memoised-predicate.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
-import {
-  memoisedPredicate,
-  processTuplesOf,
-  type StateDecoder,
-} from '../properties/predicate-view.ts';
+import { memoisedPredicate, processTuplesOf, type StateDecoder } from '../properties/predicates.ts';
 import { StateBounds } from '../properties/state-bounds.ts';
 import { SymmetryCheck } from '../reduction/symmetry-check.ts';
 import type { CoveringContents } from './draft.ts';

@@ -10,7 +10,7 @@ import type { Components } from '../memo/components.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 import type { TransformedStates } from '../reduction/symmetry-check.ts';
 import { memoiseStatePredicate } from './liveness-predicates.ts';
-import { memoisedPredicate, type StateDecoder } from './predicate-view.ts';
+import { memoisedPredicate, type StateDecoder } from './predicates.ts';
 
 /** The predicates of a formula, in the order of `predicatesIn`. */
 export interface FormulaPredicates {

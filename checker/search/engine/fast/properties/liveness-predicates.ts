@@ -17,7 +17,7 @@ import {
   predicateCheck,
   processTuplesOf,
   type StateDecoder,
-} from './predicate-view.ts';
+} from './predicates.ts';
 
 /** The predicates of a liveness property, for one process, one pair of processes, or the whole state. */
 export interface LivenessPredicate {

@@ -4,7 +4,7 @@ import { componentsReadBy, countComponentsReadBy } from '../memo/decision-tree.t
 import { Memo } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
 import { AbstractStates } from './abstract-states.ts';
-import type { StateDecoder } from './predicate-view.ts';
+import type { StateDecoder } from './predicates.ts';
 
 /**
  * Checks that a model refines an abstract system (`refines`): each of its steps must map to an abstract step, or leave the abstract state

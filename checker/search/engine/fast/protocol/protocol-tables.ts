@@ -9,7 +9,7 @@ import { ModelCalls } from '../memo/model-calls.ts';
 import { PermutedProtocol } from '../reduction/symmetry/permuted-protocol.ts';
 import { ProtocolSymmetry } from '../reduction/symmetry/protocol-symmetry.ts';
 import { permutationsOf } from '../reduction/symmetry/symmetry.ts';
-import { CoverageItems } from '../steps/coverage-targets.ts';
+import { CoverageItems } from '../steps/coverage-numbers.ts';
 import { StepGuards } from '../steps/step-guards.ts';
 import { StepLabels } from '../steps/step-labels.ts';
 import { FaultStates } from './fault-states.ts';

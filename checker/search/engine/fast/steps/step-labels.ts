@@ -8,7 +8,7 @@ import type { FunctionFailed } from '../../../../language/errors.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { TransitionSummary } from '../../coverage-items.ts';
 import type { SearchStatistics } from '../../result.ts';
-import type { CoverageItems } from './coverage-targets.ts';
+import type { CoverageItems } from './coverage-numbers.ts';
 
 const NONE: readonly number[] = [];
 

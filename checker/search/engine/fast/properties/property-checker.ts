@@ -33,7 +33,7 @@ import {
   predicateCheck,
   processTuplesOf,
   type StateDecoder,
-} from './predicate-view.ts';
+} from './predicates.ts';
 import { RefinementChecker } from './refinement-checker.ts';
 
 /** A property evaluated for one process, one pair of processes, or the whole state. */
