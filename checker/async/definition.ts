@@ -1,4 +1,4 @@
-/** The types of the argument of `inEveryOrder`, and of the views that tasks and properties get of its fakes. */
+/** The types of the argument of `inEveryOrder`, and of its fakes as tasks and properties see them. */
 
 import type {
   IntegerParameter,
@@ -10,10 +10,7 @@ import type { TaskFault } from './tasks/settings.ts';
 import type { TaskStatusOf } from './tasks/status.ts';
 import type { PropertyData } from './tasks/values/property-data.ts';
 
-/**
- * The client that a task receives for a fake: the methods of the fake and of its parts (nested objects with methods), each of which returns
- * a promise.
- */
+/** The client that a task receives for a fake: the methods of the fake and of its nested fakes, each of which returns a promise. */
 export type Client<Fake> = {
   readonly [Name in keyof Fake as Fake[Name] extends Method
     ? Name

@@ -210,7 +210,7 @@ const PARAMETERS: FaultParameters = {
   pause: budget,
 };
 
-/** A state's `beyond` names the bound that it exceeds. */
+/** The scheduler marks the states that exceed a bound. */
 const measureOf = (bound: TaskBound) => (view: unknown) =>
   (view as State)[HIDDEN_FIELD].exceededBound === bound ? Infinity : 0;
 

@@ -1,6 +1,6 @@
 /**
  * Implements the option `replaces` of `inEveryOrder`: while Holds runs a task, calls on an imported object, such as a database client, go
- * to a fake. A part of a fake is a nested object with methods, such as `prisma.order`.
+ * to a fake.
  */
 
 import { ModelError } from '../../language/errors.ts';
@@ -8,10 +8,10 @@ import { isObject } from '../../language/validators.ts';
 import { currentRuntime } from '../runtime/runtime.ts';
 import { isPart, membersOf, methodsOf } from '../tasks/values/members.ts';
 
-/** For each imported object, the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a part. */
+/** For each imported object, the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a nested fake. */
 export type ReplacedImports = ReadonlyMap<object, readonly string[]>;
 
-/** Redirects the imported objects, and their parts, to fakes. @throws ModelError if there is no fake of that name */
+/** Redirects the imported objects, and the objects nested in them, to fakes. @throws ModelError if there is no fake of that name */
 export function replaceImports(
   fakes: Readonly<Record<string, object>>,
   replaces: Readonly<Record<string, object | undefined>> = {},

@@ -1,8 +1,8 @@
 import { watchOperation } from './real-operations.ts';
 import { builtIn, shared } from './shared.ts';
 
-// Detects real I/O in the code under test, which the search reruns (replays) synchronously and so cannot wait for. Node.js announces every
-// promise and real operation as an async resource with an increasing id, and this module watches those that the code creates.
+// Detects real I/O in the code under test, which the search reruns (replays) synchronously and so cannot wait for. Node.js creates an async
+// resource with an increasing id for every promise and real operation, and this module watches those that the code creates.
 
 const hooks = builtIn?.('node:async_hooks');
 

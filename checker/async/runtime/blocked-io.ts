@@ -92,7 +92,7 @@ const CONSOLE_METHODS = ['log', 'info', 'warn', 'error', 'debug', 'trace', 'tabl
 const IMPORT_FIRST =
   'If this is an import(), import the module at the top of the spec as well, so that it is already loaded. Otherwise pass the code a fake instead.';
 
-/** Covers the operations for which Node.js announces no async resource. */
+/** Covers the operations for which Node.js creates no async resource. */
 function watchOtherThreads(): void {
   // Test runners load modules through these channels, and would break if a message were dropped. They save `process.send`, which calls
   // `_send`.

@@ -96,7 +96,7 @@ export function runAsChecker<Result>(run: () => Result): Result {
 export class UnlocatedOperation extends ModelError {}
 
 /**
- * Ends the search because the running code has started a real operation, which cannot be taken back.
+ * Ends the search because the running code has started a real operation, which cannot be undone.
  * @param message is called only for the first such operation
  */
 export function noteRealOperation(message: () => string): void {

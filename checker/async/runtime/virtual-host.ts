@@ -26,7 +26,7 @@ export class VirtualHost extends VirtualSources {
     });
   }
 
-  /** Announces a callback that no timer caused: see `VirtualTimers.beginCallback`. */
+  /** Records the start of a callback that no timer caused: see `VirtualTimers.beginCallback`. */
   beginCallback(isIo: boolean): void {
     this.advanceTo(0);
     this.timers.beginCallback(isIo);

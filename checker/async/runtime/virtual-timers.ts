@@ -122,7 +122,7 @@ export class VirtualTimers {
   }
 
   /**
-   * Announces a callback that no timer caused.
+   * Records the start of a callback that no timer caused.
    * @param isIo whether it is known to be an I/O callback, whose immediates run before its timers
    */
   beginCallback(isIo: boolean): void {

@@ -36,7 +36,7 @@ port.on('message', async ({ method, args }) => {
   Atomics.notify(done, 0);
 });`;
 
-/** The time after which the other thread is taken to have failed, in milliseconds. */
+/** The time after which the other thread is assumed to have failed, in milliseconds. */
 const THREAD_TIMEOUT = 60_000;
 
 interface Reply {

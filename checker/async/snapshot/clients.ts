@@ -1,7 +1,6 @@
 /**
  * Creates the clients through which tasks call snapshotted fakes. A client turns each method call into a request for the scheduler, and
- * hides the fake's fields. A part of a fake is a nested object with methods, such as `prisma.order`. A driver is the client half of a
- * built-in fake.
+ * hides the fake's fields.
  */
 
 import type { ReplacedImports } from '../modules/replace-imports.ts';
@@ -35,7 +34,7 @@ export const connectTo =
     };
   };
 
-/** A fake, or one of its parts. */
+/** Describes a fake, which may be nested in another, for error messages. */
 interface ClientInfo {
   readonly label: string;
   /** Receives the name of a member that a task reads and the fake lacks. */

@@ -1,4 +1,4 @@
-/** Warnings about how a task uses the client of a fake. A finding's `seen` says what was observed. */
+/** Warnings about how a task uses the client of a fake. */
 
 import type { Finding } from '../../language/findings/finding.ts';
 

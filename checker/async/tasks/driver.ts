@@ -1,5 +1,5 @@
 /**
- * Lets a built-in fake imitate its client library too, such as lazy queries and ordered connections. That half of a fake is its driver, and
+ * Lets a built-in fake imitate its client library too, such as lazy queries and ordered connections. Like a real database driver, this code
  * runs inside the task.
  */
 
@@ -14,7 +14,7 @@ export interface DriverContext {
   readonly fake: object;
   /** Sends a request as it is. */
   readonly send: SendRequest;
-  /** Makes another client of the same fake, which sends its requests in another way. */
+  /** Makes another client of the same fake, which sends its requests through another function. */
   readonly clientWith: (send: SendRequest) => object;
 }
 

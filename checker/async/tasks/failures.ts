@@ -1,7 +1,4 @@
-/**
- * Classifies the ways in which a task can fail or hang, and phrases the resulting violations and warnings for async code. A finding's
- * `seen` says what was observed.
- */
+/** Classifies the failures and hangs of tasks, and phrases the resulting violations and warnings for async code. */
 
 import type { Finding } from '../../language/findings/finding.ts';
 import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
@@ -55,7 +52,7 @@ export function classifyFailure(error: unknown, source: ErrorSource | undefined)
 /** Whether a failure violates the spec, unless a property accounts for it. */
 export const isViolation = (kind: FailureKind): boolean => kind !== 'error' && kind !== 'fault';
 
-/** A way in which a task has ended, or failed to end, in some execution. */
+/** Describes how a task has ended, or failed to end, in some execution. */
 export interface Diagnosis {
   /** The name of a task, or of a server and its request: `server.ann`. */
   readonly task: string;

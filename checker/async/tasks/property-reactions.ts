@@ -1,7 +1,4 @@
-/**
- * Determines whether a spec's properties take a task's failure or hang into account. Holds reports only those that no property expects.
- * `at` is a task's status.
- */
+/** Determines whether a spec's properties take a task's failure or hang into account. Holds reports only those that no property expects. */
 
 import { isCollection } from 'immutable';
 import type { PropertyTest } from '../../language/model/monitor.ts';
@@ -11,8 +8,8 @@ import { isPlain } from '../../language/values/canonical-key.ts';
 type TaskPath = readonly string[];
 
 /**
- * How the properties of a spec treat a failure. They ignore it, notice it (one of them reads the error, or takes another branch because of
- * the failure), or expect it (a witness or a goal is met only because of the failure).
+ * How the properties of a spec treat a failure. One of them may read the error or take another branch because of the failure, or even
+ * require it to meet a witness or a goal.
  */
 export type Reaction = (typeof REACTIONS)[number];
 
@@ -138,7 +135,7 @@ function evaluate(
   }
 }
 
-/** A view of a collection that reports each use of a field or a method. */
+/** A proxy of a collection that reports each use of a field or a method. */
 const onUse = (collection: object, note: () => void): object =>
   new Proxy(collection, {
     get(target, key) {
@@ -150,7 +147,9 @@ const onUse = (collection: object, note: () => void): object =>
 
 const isPlainData = (value: unknown): value is object => Array.isArray(value) || isPlain(value);
 
-/** A view of an object whose fields pass through a function. A proxy of the object itself could not replace frozen fields. */
+/**
+ * A stand-alone proxy for an object, whose fields pass through a function. A proxy of the object itself could not replace frozen fields.
+ */
 const overlay = (source: object, read: (key: string, value: unknown) => unknown): object =>
   new Proxy(Array.isArray(source) ? [...source] : {}, {
     get: (_, key) =>

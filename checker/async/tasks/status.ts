@@ -4,8 +4,7 @@ import { fromKeys } from '../../language/collections.ts';
 import type { Fields, PropertyData } from './values/property-data.ts';
 
 /**
- * The status of a task, as properties see it. `at` is its phase: an `idle` task may begin later, a task that is `down` has crashed, and
- * `error` is a message.
+ * The status of a task, as properties see it. An `idle` task may begin later, a task that is `down` has crashed, and `error` is a message.
  */
 export interface TaskStatus<Result = unknown> {
   readonly at: 'idle' | 'running' | 'done' | 'failed' | 'down';
@@ -42,7 +41,7 @@ export type CallStatuses = Readonly<Record<string, TaskStatus>>;
 /** The additional status of a server task that has not crashed. */
 interface ServerStatus {
   readonly isOver: boolean;
-  /** The fields that it shows to properties. */
+  /** The fields that it exposes to properties. */
   readonly exposed: Fields;
   readonly idle: readonly string[];
   readonly started: readonly string[];

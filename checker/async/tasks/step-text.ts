@@ -12,7 +12,7 @@ export const inCall = (call: string, text: string): string =>
 
 const MAX_STATEMENT_LENGTH = 130;
 
-/** Shortens a statement. Its outermost `WHERE` clause says which rows it is about, so the part before that gives way first. */
+/** Shortens a statement. Its outermost `WHERE` clause says which rows it is about, so the text before that is truncated first. */
 export function shortenStatement(text: string): string {
   let [depth, minDepth, where] = [0, Infinity, text.length];
   const tokens = text.length > MAX_STATEMENT_LENGTH ? text.matchAll(/'[^']*'|[()]| where /gi) : [];

@@ -12,10 +12,7 @@ import {
 import { type Reaction, stronger } from './property-reactions.ts';
 import { formatValue } from './values/format-value.ts';
 
-/**
- * A kind of failure of one task, and the strongest reaction of the properties to it so far: they ignore it, notice it (read it), or expect
- * it.
- */
+/** A kind of failure of one task, and the strongest reaction of the properties to it so far. */
 interface FailureRecord {
   readonly diagnosis: Diagnosis;
   readonly kind: FailureKind;

@@ -1,7 +1,4 @@
-/**
- * The rules of virtual time in async code: latencies, pauses, and the warning about a timer that never gets to fire before a response. A
- * finding's `seen` says what was observed.
- */
+/** Virtual time in async code: latencies, pauses, and the warning about a timer that never gets to fire before a response. */
 
 import type { Finding } from '../../language/findings/finding.ts';
 import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';

@@ -1,5 +1,5 @@
 /**
- * Stored states name their Record types. This guard rejects names that a minifier chose, because the next build could not read such states.
+ * Stored states name their Record types. This check rejects names that a minifier chose, because the next build could not read such states.
  */
 
 import { Record } from 'immutable';

@@ -22,7 +22,7 @@ export class ObservedTypes {
       if (type !== 'null') getOrCreate(this.#types, part, () => new Set<string>()).add(type);
   }
 
-  /** @throws ModelError for the first part whose type never occurred at its path */
+  /** @throws ModelError for the first nested value whose type never occurred at its path */
   validate(path: string, value: unknown): void {
     for (const [part, type] of typesByPath(value, path)) {
       const sampledTypes = this.#types.get(part);

@@ -16,10 +16,7 @@ import { typesByPath } from './observed-types.ts';
 /** How many functions of the model are called for the sample. */
 const MAX_CALLS = 3000;
 
-/**
- * A message's shape is its sender, receiver, kind and field types. Messages of one shape rarely lead to new shapes, so only a few of them
- * are delivered.
- */
+/** Messages with the same sender, receiver, kind and field types rarely lead to new types, so only a few of them are delivered. */
 const MAX_PER_SHAPE = 4;
 
 /** A sample of the messages of all processes, and of the states of one role. */

@@ -6,8 +6,8 @@ import { scopesOf } from '../../language/spec/scopes.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 
 /**
- * The faults that any real service must expect: it is restarted, and its network or queue loses and duplicates messages. Messages may be
- * reordered (`overtaking`), and may arrive although their sender or receiver has crashed since (`outliving`).
+ * The faults that any real service must expect: it is restarted, and its network or queue loses and duplicates messages. Messages may also
+ * be reordered (`never: ['overtaking']` rules that out), or arrive after a crash of their sender or receiver (`'outliving'`).
  */
 export type ServiceFault = (typeof COMMON_FAULTS)[number] | 'overtaking' | 'outliving';
 

@@ -1,7 +1,4 @@
-/**
- * Memoises the calls of a snapshotted fake. It runs each new call twice, to detect state that the snapshot lacks. An event is a timer or a
- * call, whose arguments are in `given`.
- */
+/** Memoises the calls of a snapshotted fake. It runs each new call twice, to detect state that the snapshot lacks. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';

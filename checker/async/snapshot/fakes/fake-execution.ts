@@ -1,7 +1,4 @@
-/**
- * Runs one method call or timer of a fake on a restored snapshot, and captures the result and the next snapshot. `given` holds the
- * arguments of a call. A host holds the virtual timers, clock and random numbers of a process.
- */
+/** Runs one method call or timer of a fake on a restored snapshot, and captures the result and the next snapshot. */
 
 import { ModelError, thrownMessage } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';

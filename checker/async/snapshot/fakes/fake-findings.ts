@@ -1,6 +1,6 @@
 /**
  * Warnings about snapshotted fakes that may hide bugs, such as a task that bypasses its client, or initial dates that do not fit the
- * virtual clock. A finding's `seen` says what was observed.
+ * virtual clock.
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';

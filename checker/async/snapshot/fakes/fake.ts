@@ -1,7 +1,4 @@
-/**
- * Wraps a user's fake object, so that the scheduler can compute the effect of a call in any state without changing that object. `given`
- * holds the arguments of a call.
- */
+/** Wraps a user's fake object, so that the scheduler can compute the effect of a call in any state without changing that object. */
 
 import { ModelError } from '../../../language/errors.ts';
 import type { RandomChoices } from '../../../language/sources/random-choices.ts';
@@ -49,9 +46,9 @@ export class Fake {
   /** The user's object. */
   readonly instance: object;
   readonly methods: readonly string[];
-  /** The methods of each part, such as `order` in `prisma.order.create(…)`. */
+  /** The methods of each nested fake, such as `order` in `prisma.order.create(…)`. */
   readonly parts: Readonly<Record<string, readonly string[]>>;
-  /** The methods that are async generators, including those of parts, as in `order.stream`. */
+  /** The methods that are async generators, including those of nested fakes, as in `order.stream`. */
   readonly generators: ReadonlySet<string>;
   /** The hidden field of a state that holds the `FakeState`. The field with the fake's name holds what properties see. */
   readonly field: string;
@@ -114,7 +111,7 @@ export class Fake {
     return !isBuiltIn && this.#data.sharingCalls.has(`${this.name}.${method}`);
   }
 
-  /** Calls a method; `waiting` is set if the call has already begun to sleep. Returns undefined if the call is blocked. */
+  /** Calls a method; `waiting` is set if the call is already sleeping. Returns undefined if the call is blocked. */
   after(state: Fields, call: Call, context: CallContext): CallEffect | undefined {
     const { method, args, waiting } = call;
     const run = (fields: Fields, age?: number) => {

@@ -51,10 +51,7 @@ export class HiddenVariables {
     throw this.#error;
   }
 
-  /**
-   * Finds the variables that hold data, through the methods and the local functions that they call. `pinned` objects are those that
-   * snapshots restore in place.
-   */
+  /** Finds the variables that hold data, through the methods and the local functions that they call. */
   #discover(): void {
     const instances = this.#data.pinned.filter((item) => kindOf(item) === undefined);
     const methods = instances.flatMap((item) => [...methodsOf(item).values()]);

@@ -22,7 +22,7 @@ const MIN_POLLS = 3;
 
 /** Functions that run one call in different states. */
 interface CallRunner {
-  /** Runs it in the present state, as if it had begun `age` milliseconds ago. */
+  /** Runs it in the present state, as if it had started `age` milliseconds ago. */
   run(age?: number): FakeEventResult;
   runInInitialState(): FakeEventResult;
   changesOf(execution: FakeEventResult): Fields;
@@ -31,7 +31,7 @@ interface CallRunner {
 }
 
 /**
- * Decides what the sleeps in a call mean; `waiting` records a sleep that has already begun. Latency is skipped, a poll blocks until it
+ * Decides what the sleeps in a call mean; `waiting` records a sleep that is in progress. Latency is skipped, a poll blocks until it
  * succeeds or gives up, and a long sleep may take its time.
  * @returns undefined if the call is blocked
  */

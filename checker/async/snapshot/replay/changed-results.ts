@@ -1,6 +1,6 @@
 /**
  * Warns about a task that mutates an object which a fake has returned. Holds copies results, so the fake would miss a change that it sees
- * in an ordinary test. A finding's `seen` says what was observed. `of` is the name of a fake.
+ * in an ordinary test.
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';
@@ -44,7 +44,7 @@ export class ChangedResults {
   }
 }
 
-/** Collects the results that the fakes also hold. A call of a fake is taken to save the changes to its earlier results. */
+/** Collects the results that the fakes also hold. A call of a fake is assumed to save the changes to its earlier results. */
 const watchResults =
   (connect: Connect, copies: Set<ResultCopy>): Connect =>
   (callFake) => {

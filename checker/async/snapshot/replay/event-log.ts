@@ -11,7 +11,7 @@ export type CallOutcome =
   | { readonly returned: unknown; readonly waiting?: Waiting }
   | { readonly threw: unknown; readonly isFault?: true };
 
-/** A call of a fake that has begun to sleep in virtual time. Its request stays pending. */
+/** A call of a fake that is sleeping in virtual time. Its request stays pending. */
 export interface Waiting {
   readonly since: number;
   /** When the sleep ends; undefined for a poll, which may end sooner. */
@@ -56,14 +56,14 @@ export interface FakeRequest {
 export interface ProcessSnapshot {
   readonly requests: ReadonlyMap<number, FakeRequest>;
   readonly timers: ReadonlyMap<number, PendingTimer>;
-  /** The calls of a server that have not begun, and those that have. Other tasks have none. */
+  /** The calls of a server that have not started, and those that have. Other tasks have none. */
   readonly calls: readonly string[];
   readonly started: readonly string[];
   /** The call that received the last event. It is empty unless the process is a server. */
   readonly current: string;
   /** The outcomes of its calls. The outcome of the task itself has an empty name. */
   readonly ended: ReadonlyMap<string, CallOutcome>;
-  /** The fields that a server shows to properties. It is undefined for other tasks. */
+  /** The fields that a server exposes to properties. It is undefined for other tasks. */
   readonly exposed: Readonly<Record<string, unknown>> | undefined;
   /** The uncaught error that ended the process. */
   readonly died: unknown;

@@ -5,7 +5,7 @@
 
 import { memberAt } from '../../tasks/values/members.ts';
 
-/** Whether a method of a fake, or of one of its parts, is declared without `async`. */
+/** Whether a method of a fake, which may be nested, is declared without `async`. */
 export function isPlainMethod(fake: object | undefined, method: string): boolean {
   const body = memberAt(fake, method.split('.'));
   return typeof body === 'function' && Object.getPrototypeOf(body) === Function.prototype;

@@ -1,8 +1,4 @@
-/**
- * Runs a task's code from the beginning and feeds it a log of responses and timer events, to find out what it does next. In a request, `of`
- * names the fake and `given` holds the arguments. A `call` names a request to a task that acts as a server, and is empty for the task
- * itself. In a log, `life` counts restarts and `began` is the start time.
- */
+/** Runs a task's code from the beginning and feeds it a log of responses and timer events, to find out what it does next. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { inCurrentContext } from '../../runtime/async-context.ts';

@@ -1,7 +1,4 @@
-/**
- * Memoises the replays of a task, and repeats a sample of them to detect hidden or shared mutable state. In a request, `of` names the fake
- * and `given` holds the arguments.
- */
+/** Memoises the replays of a task, and repeats a sample of them to detect hidden or shared mutable state. */
 
 import { ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
@@ -39,10 +36,7 @@ export class ReplayGroup {
   }
 }
 
-/**
- * The code of a process as a pure function from its event log to its snapshot. In a log, `life` counts restarts and `began` is the start
- * time.
- */
+/** The code of a process as a pure function from its event log to its snapshot. */
 export class Replayer {
   readonly #program: ProcessProgram;
   readonly #group: ReplayGroup;
@@ -120,7 +114,7 @@ const isStuck = ({ requests, timers, calls, started, ended, exposed, died }: Pro
   died === undefined &&
   (exposed === undefined ? [''] : started).some((call) => !ended.has(call));
 
-/** Describes all that can be observed of a process, including a server's fields (`exposed`) and an uncaught error (`died`). */
+/** Describes all that can be observed of a process, including a server's fields and an uncaught error. */
 function describeProcess({ requests, timers, ended, exposed = {}, died }: ProcessSnapshot): string {
   const parts = [
     ...Array.from(

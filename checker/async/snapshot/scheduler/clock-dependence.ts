@@ -1,7 +1,4 @@
-/**
- * Detects tasks whose behaviour depends on how long requests take, for the warning `clock-stands-still`. A task's `progress` is its event
- * log and scheduling state. `of` is the name of a fake.
- */
+/** Detects tasks whose behaviour depends on how long requests take, for the warning `clock-stands-still`. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { ORDINARY_LATENCY } from '../../tasks/time.ts';

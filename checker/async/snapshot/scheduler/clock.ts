@@ -41,7 +41,7 @@ export function nextEventTime(processes: readonly ClockClient[], state: State): 
   return deadlines.length === 0 ? next : Math.max(next, state[HIDDEN_FIELD].time);
 }
 
-/** How far ahead Holds looks for the end of a wait: a little over a year, in milliseconds. */
+/** How far into the future Holds looks for the end of a wait: a little over a year, in milliseconds. */
 const LONGEST_WAIT = 2 ** 35;
 
 /** The time at which a blocked request can continue if nothing else changes, as after a visibility timeout; Infinity if there is none. */

@@ -8,10 +8,7 @@ import { nextEventTime } from './clock.ts';
 import type { Process } from './process-steps.ts';
 import { prunedStep, type State, type TaskStep, withShared } from './state.ts';
 
-/**
- * The steps in which the timers of a fake fire after the calls that started them have returned. `words` is the description of a step. A
- * finding's `seen` says what was observed.
- */
+/** The steps in which the timers of a fake fire after the calls that started them have returned. */
 export class FakeTimers {
   readonly name: string;
   readonly #fake: Fake;

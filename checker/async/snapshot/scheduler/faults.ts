@@ -1,7 +1,4 @@
-/**
- * The transitions that inject faults into async tasks with snapshotted fakes: crashes, restarts, duplicates, lost requests and pauses.
- * `words` is the description of a step. A task's `progress` is its event log and scheduling state. `at` is a task's status.
- */
+/** The transitions that inject faults into async tasks with snapshotted fakes: crashes, restarts, duplicates, lost requests and pauses. */
 
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import type { TaskFault } from '../../tasks/settings.ts';
@@ -93,7 +90,7 @@ const NO_RESPONSE: CallOutcome = {
   isFault: true,
 };
 
-/** A request throws, and its caller cannot know whether it has taken effect, never will, or is still on its way. */
+/** A request throws, and its caller cannot know whether it has taken effect, never will, or is still in flight. */
 function lossSteps(process: Process, live: LiveProcess, ready: ReadyEvent): readonly TaskStep[] {
   const { state, progress, snapshot } = live;
   const [id] = ready.event;

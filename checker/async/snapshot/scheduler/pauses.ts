@@ -1,6 +1,5 @@
 /**
- * The transitions of the fault `pause`, in which virtual time jumps ahead while a task could continue, so that timeouts and leases expire.
- * `words` is the description of a step. A task's `progress` is its event log and scheduling state.
+ * The transitions of the fault `pause`, in which virtual time advances although a task could continue, so that timeouts and leases expire.
  */
 
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
@@ -58,7 +57,7 @@ function lateStarts(
 const isDelayVisible = (process: Process, live: LiveProcess, { event }: ReadyEvent): boolean =>
   live.snapshot.timers.size > 0 || process.after(live, event).snapshot.hasReadClock;
 
-/** Times in the years around `START` have 13 digits. A number that only looks like one adds a pause that is possible anyway. */
+/** Times in the years around `START` have 13 digits. A number that only looks like one adds a pause that is also possible. */
 const TIMESTAMP = /(?<!\d)\d{13}(?!\d)/g;
 
 /** A pause lasts an hour, or until a pending timer is due, or until just after a time that a fake has stored, such as the end of a lease. */

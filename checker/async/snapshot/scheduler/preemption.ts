@@ -1,14 +1,11 @@
-/**
- * Counts preemptions for async code with snapshotted fakes, whose search is bounded by their number in each process. A `call` names a
- * request to a task that acts as a server, and is empty for the task itself.
- */
+/** Counts preemptions for async code with snapshotted fakes, whose search is bounded by their number in each process. */
 
 import { readyTimers } from '../../runtime/virtual-timers.ts';
 import { type LiveProcess, parallelismOf, type ReadyEvent } from './ready-events.ts';
 
 /**
  * The events that need no preemption. The current call continues for as long as it can, and then any other call may. Within a call the
- * oldest event comes first, so a response that overtakes another counts as a preemption too.
+ * oldest event comes first, so a response that arrives before an older one counts as a preemption too.
  */
 export function withoutPreemption({ ready, snapshot }: LiveProcess): ReadonlySet<ReadyEvent> {
   const oldest = new Map<string, ReadyEvent>();

@@ -1,8 +1,4 @@
-/**
- * Computes the transitions of one task with snapshotted fakes, by replaying its code with each event that it could receive next. `words` is
- * the description of a step. A task's `progress` is its event log and scheduling state. `HIDDEN_FIELD` keys the state that properties
- * cannot see.
- */
+/** Computes the transitions of one task with snapshotted fakes, by replaying its code with each event that it could receive next. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
@@ -66,7 +62,7 @@ export class Process {
   /** The state has the status of each task in the field of its name. */
   taskIn = (state: State): TaskState => state[this.name] as TaskState;
 
-  /** The event log and what it leads to; undefined if the process has finished, has crashed or has not begun. */
+  /** The event log and what it leads to; undefined if the process has finished, has crashed or has not started. */
   replayedIn(state: State): Replayed | undefined {
     const progress = this.taskIn(state)[HIDDEN_FIELD];
     if (progress === undefined || !('events' in progress)) return undefined;
@@ -152,10 +148,7 @@ export class Process {
     return snapshot.died === undefined ? changed : this.dropConnections(live, changed);
   }
 
-  /**
-   * The process after an event. `life` counts its restarts, `began` is its start time, and `earlier` has its results before a crash. The
-   * log records the time only if the code reads the clock.
-   */
+  /** The process after an event. The log records the time only if the code reads the clock. */
   after(live: LiveProcess, event: TaskEvent, preemptions = 0): Replayed {
     const { events, life: incarnation, began: startTime, earlier, usesClock } = live.progress;
     const delayed =

@@ -1,6 +1,6 @@
 /**
  * Lists the events that a task can receive next in a state: responses, timers, and new requests if it is a server. The scheduler branches
- * on them. `words` is the description of a step. In a request, `of` names the fake and `given` holds the arguments.
+ * on them.
  */
 
 import { START } from '../../runtime/virtual-host.ts';
@@ -100,7 +100,7 @@ export function readyEvents(
   return [...others, ...responses];
 }
 
-/** The connection of a request to a fake or to one of its parts; undefined if the request may overtake all others. */
+/** The connection of a request to a fake, which may be nested; undefined if the request may overtake all others. */
 function connectionIn({ fakes }: Caller, { fake, method }: FakeRequest) {
   const path = method.split('.').slice(0, -1);
   return driverOf(memberAt(fakes.get(fake)?.instance, path))?.keepsOrder
@@ -151,7 +151,7 @@ function requestEvents(caller: Caller, id: number, request: FakeRequest): readon
 }
 
 /**
- * The synchronous calls that must wait for an earlier one to the same fake. A call is taken to be synchronous, as to a logger or a cache,
+ * The synchronous calls that must wait for an earlier one to the same fake. A call is assumed to be synchronous, as to a logger or a cache,
  * if the method returns no promise and the code waits for none.
  */
 export function heldBackCalls(caller: Caller, requests: readonly PendingRequest[]) {

@@ -1,7 +1,4 @@
-/**
- * Describes the steps of tasks with snapshotted fakes for traces: the request, its response, and what the code did next. In a request, `of`
- * names the fake and `given` holds the arguments.
- */
+/** Describes the steps of tasks with snapshotted fakes for traces: the request, its response, and what the code did next. */
 
 import { clip } from '../../../output/report/layout.ts';
 import { originalCall } from '../../tasks/driver.ts';
@@ -29,10 +26,7 @@ export function responseText(outcome: CallOutcome, isRead: boolean): string {
   return outcome.returned === undefined && !isRead ? '' : ` → ${formatValue(outcome.returned)}`;
 }
 
-/**
- * Describes what the code did after an event, apart from its requests (`exposed` has a server's fields, `died` an uncaught error): `returns
- * 'booked'`, `throws Error('taken')`, `size 0 → 1`.
- */
+/** Describes what the code did after an event, apart from its requests: `returns 'booked'`, `throws Error('taken')`, `size 0 → 1`. */
 export function progressText(now: ProcessSnapshot, before?: ProcessSnapshot): readonly string[] {
   const ended = [...now.ended].filter(([call]) => !before?.ended.has(call));
   const { exposed = {}, died } = now;

@@ -1,7 +1,4 @@
-/**
- * Watches a search of async code with snapshotted fakes for tasks that fail or hang, which the spec's own properties may not notice. `at`
- * is a task's status.
- */
+/** Watches a search of async code with snapshotted fakes for tasks that fail or hang, which the spec's own properties may not notice. */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Monitor, PropertyTest, SearchSummary } from '../../../language/model/monitor.ts';
@@ -26,9 +23,8 @@ import { requestText } from './step-text.ts';
 import { unexploredIn } from './unexplored.ts';
 
 /**
- * Records how tasks end in the reachable states of one search, and turns that into violations and warnings. A wait or failure is noticed if
- * a property reacts to it. The search evaluates the `probes` in each state, and `refuted` lists the findings of other scopes that it
- * disproves.
+ * Records how tasks end in the reachable states of one search, and turns that into violations and warnings. It reports only the waits and
+ * failures that no property accounts for.
  */
 export class TaskMonitor implements Monitor {
   readonly probes: readonly ((state: State) => boolean)[];
@@ -139,7 +135,7 @@ export class TaskMonitor implements Monitor {
   }
 }
 
-/** The calls that have begun but not ended, each with what it waits for. */
+/** The calls that have started but not ended, each with what it waits for. */
 function unfinishedCalls(process: Process, state: State): readonly (readonly [string, string])[] {
   const snapshot = process.replayedIn(state)?.snapshot;
   if (snapshot === undefined) return [];

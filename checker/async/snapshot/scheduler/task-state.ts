@@ -1,6 +1,6 @@
 /**
  * The part of a state that belongs to one task with snapshotted fakes: its visible status and its hidden event log. The field names appear
- * in saved traces. `at` is a task's status.
+ * in saved traces.
  */
 
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
@@ -24,7 +24,7 @@ interface DelayedResponse {
   readonly age: number;
 }
 
-/** The hidden state that a task may have at any time. Calls are keyed by their names, and the task itself by the empty string. */
+/** The hidden state that a task may have in any status. Calls are keyed by their names, and the task itself by the empty string. */
 interface Bookkeeping {
   /** How often it has restarted. */
   readonly life?: number;
@@ -45,10 +45,7 @@ export type TaskState = TaskStatus & { readonly [HIDDEN_FIELD]?: Bookkeeping | P
 
 export const STARTED: TaskState = { at: 'running', [HIDDEN_FIELD]: { events: [] } };
 
-/**
- * The status of a task after its events, where `exposed` has a server's fields and `died` an uncaught error. A finished task drops its
- * event log, so that all paths to the same result are one state.
- */
+/** The status of a task after its events. A finished task drops its event log, so that all paths to the same result are one state. */
 export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskState {
   const { requests, timers, calls, started, ended, exposed, died } = snapshot;
   const { earlier = {}, usesClock } = progress;

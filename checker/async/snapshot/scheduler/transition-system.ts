@@ -1,7 +1,4 @@
-/**
- * Assembles tasks, fakes and faults into an ordinary state-machine model, which the engine can search like any other. `words` is the
- * description of a step.
- */
+/** Assembles tasks, fakes and faults into an ordinary state-machine model, which the engine can search like any other. */
 
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';

@@ -1,6 +1,6 @@
 /**
  * Warnings about executions that a search with snapshotted fakes leaves out, for example because of a bound or because requests take no
- * time. A finding's `seen` says what was observed. A task's `progress` is its event log and scheduling state.
+ * time.
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';

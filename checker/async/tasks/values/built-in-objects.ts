@@ -209,7 +209,7 @@ export const kindOf = (object: object): KindName | undefined =>
 export const keysOf = (object: object, kind: KindName | undefined): readonly (string | symbol)[] =>
   (kind && KINDS[kind].keys?.(object)) ?? Reflect.ownKeys(object);
 
-/** Returns a function that puts back the present contents and properties of an object, without copying its parts. */
+/** Returns a function that puts back the present contents and properties of an object, without copying their values. */
 export function checkpoint(object: object): () => void {
   const kind = kindOf(object);
   const contents = kind && KINDS[kind].read(object);

@@ -1,7 +1,6 @@
 /**
  * Serialises a graph of JavaScript objects to a JSON tree, so that a fake's data, arguments and results can be stored in a state.
- * `rebuild.ts` is the inverse. An identity is a class, function or symbol, which is stored by key, and a flaw is the reason why a value
- * cannot be copied.
+ * `rebuild.ts` is the inverse.
  */
 
 import { isImmutable } from 'immutable';
@@ -49,7 +48,7 @@ export interface Captured {
 /**
  * Converts a value to a tree.
  * @param label names the value in errors
- * @throws ModelError with the path of a part that cannot be copied
+ * @throws ModelError with the path of a value that cannot be copied
  */
 export function capture(value: unknown, label: string, policy: CapturePolicy): Captured {
   const serialiser = new Serialiser(label, policy);

@@ -1,7 +1,4 @@
-/**
- * Classes, functions and symbols cannot be copied into a snapshot, so a snapshot refers to them by keys that this table assigns. A replay
- * is one run of a task's code from its start.
- */
+/** Classes, functions and symbols cannot be copied into a snapshot, so a snapshot refers to them by keys that this table assigns. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { currentRuntime } from '../../runtime/runtime.ts';
@@ -13,13 +10,13 @@ export type Identity = object | symbol;
 const REGISTERED = '@';
 
 /**
- * Gives the classes, functions and symbols in the snapshots of one fake their keys. A key is a name and a count of earlier identities with that
- * name, as in `Row#1`, so it is the same in every process. Global classes need no table, and have no count.
+ * Interns the classes, functions and symbols in the snapshots of one fake. Keys consist of a name and a count of earlier entries with that
+ * name, as in `Row#1`, so they are the same in every process. Global classes need no table, and have no count.
  */
 export class ClassTable {
   readonly #byKey = new Map<string, Identity>();
   readonly #keys = new Map<Identity, string>();
-  /** The keys of identities that are known to outlive a replay. */
+  /** The keys of entries that are known to outlive a replay. */
   readonly #stable = new Set<string>();
   /** What each replay of a task has passed to the fake, by key. */
   readonly #byReplay = new WeakMap<object, Map<string, Identity>>();

@@ -1,7 +1,4 @@
-/**
- * Saves and restores the data of a fake, so that each call can run on the fake as it is in a given state. A `Tree` is the JSON encoding of
- * an object graph, and a flaw is the reason why an instance cannot be copied.
- */
+/** Saves and restores the data of a fake, so that each call can run on the fake as it is in a given state. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { RandomChoices } from '../../../language/sources/random-choices.ts';
@@ -160,7 +157,7 @@ const valuesOf = (object: object): readonly unknown[] =>
     name === 'constructor' ? [] : [value ?? get],
   );
 
-/** The fake and its parts; each object with a function of its own; and the fields of such an object, which a closure may share. */
+/** The fake and its nested fakes; each object with a function of its own; and the fields of such an object, which a closure may share. */
 function pinsOf(fake: object, objects: readonly object[]): readonly object[] {
   const holders = objects.filter(
     (item) =>
@@ -175,7 +172,10 @@ function canOverwrite(object: object): boolean {
   return Object.isExtensible(object) && (kind === undefined || KINDS[kind].fill !== undefined);
 }
 
-/** Whether a new object is a way back into the fake, like a record with `save()`: it has async methods and refers to the fake's data, or it refers to the fake itself. */
+/**
+ * Whether a new object gives access to the fake, like a record with `save()`: it has async methods and refers to the fake's data, or it
+ * refers to the fake itself.
+ */
 function isHandle(instance: object, fake: object, fakeObjects: Captured['objects']): boolean {
   const shared = valuesOf(instance).filter(
     (part) => isObject(part) && fakeObjects.has(part) && kindOf(part) !== 'Date',

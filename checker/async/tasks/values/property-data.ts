@@ -1,7 +1,4 @@
-/**
- * Converts the snapshot of a value to the plain, immutable data that properties read. A `Tree` is the JSON encoding of an object graph; an
- * `identity` in it refers to a class, function or symbol, and a `flaw` marks a property that could not be copied.
- */
+/** Converts the snapshot of a value to the plain, immutable data that properties read. */
 
 import { OrderedMap, OrderedSet } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';

@@ -1,7 +1,4 @@
-/**
- * Recreates a graph of objects from the JSON tree that `capture.ts` produced, so that code can run on a copy of a snapshot. An `identity`
- * refers to a class, function or symbol, and a `flaw` says why a property could not be copied.
- */
+/** Recreates a graph of objects from the JSON tree that `capture.ts` produced, so that code can run on a copy of a snapshot. */
 
 import { abortSearch } from '../../runtime/runtime.ts';
 import { clearProperties, KINDS, type Kind } from './built-in-objects.ts';

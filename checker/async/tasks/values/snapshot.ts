@@ -1,6 +1,6 @@
 /**
  * Snapshots of the values that pass between tasks and fakes. A snapshot is immutable, so it can be part of a state, and `restore` makes a
- * fresh copy of it. A `Tree` is the JSON encoding of an object graph, and a flaw is the reason why a value cannot be copied.
+ * fresh copy of it.
  */
 
 import { ModelError } from '../../../language/errors.ts';
@@ -109,7 +109,7 @@ export const dataOf = (value: unknown, label: string, isExposed = false): unknow
 
 const DATA_ONLY: CapturePolicy = { keyOf: nameOf, allows: () => true, propertiesOf };
 
-/** An instance without public fields, such as a `Response`, shows the primitives that its getters return. */
+/** An instance without public fields, such as a `Response`, exposes the primitives that its getters return. */
 function propertiesOf(object: object, kind: KindName | undefined): PropertyDescriptorMap {
   if (kind !== undefined && kind !== 'Error' && kind !== 'DOMException') return {};
   const names = kind ? Object.getOwnPropertyNames(object) : Object.keys(object);

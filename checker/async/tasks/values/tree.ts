@@ -7,7 +7,7 @@ import type { KindName } from './built-in-objects.ts';
 
 /**
  * A graph of objects as JSON. It is the same for two graphs exactly if code cannot distinguish them. Objects are numbered in the order in
- * which they begin, and each later occurrence is a `ref` to that number. An `identity` refers to a class, function or symbol by its key.
+ * which they begin, and each later occurrence is a `ref` to that number. Classes, functions and symbols are interned, and appear by key.
  */
 export type Tree = string | number | boolean | null | Leaf | ObjectTree;
 
@@ -51,7 +51,7 @@ export const isLeaf = (tree: Tree): tree is Leaf => Array.isArray(tree);
 
 export const UNDEFINED: Leaf = ['undefined'];
 
-/** The value of a leaf that is neither an object nor an identity. */
+/** The value of a leaf that is neither an object nor interned. */
 export function primitiveOf(leaf: Leaf): number | bigint | undefined {
   if (leaf[0] === 'number') return Number(leaf[1]);
   return leaf[0] === 'bigint' ? BigInt(leaf[1]) : undefined;

@@ -27,7 +27,7 @@ export type Select<Row> = { readonly [Column in keyof Row]?: boolean | undefined
 const ARITHMETIC = ['increment', 'decrement'];
 
 /**
- * The operations of Prisma on scalars and relations. Without a schema, an object that has only these keys is not taken for a Json value.
+ * The operations of Prisma on scalars and relations. Without a schema, an object that has only these keys is not treated as a Json value.
  */
 const OPERATIONS = [
   ...[...ARITHMETIC, 'multiply', 'divide', 'set', 'push'],

@@ -14,10 +14,10 @@ import { copyOf, setHidden } from './values.ts';
 /** The transaction to which a request belongs. */
 type TransactionSession = Pick<Transaction, 'owner' | 'id' | 'isolation'>;
 
-/** Whether a request starts a statement, resumes one that has had to wait, or asks for a serialization failure if one is possible. */
+/** Whether a request starts a statement, resumes one that has had to wait, or requests a serialization failure if one is possible. */
 export type StatementMode = 'start' | 'resume' | 'fail';
 
-/** The response to a statement that has begun to wait. Its sender asks to resume it, and that request blocks. */
+/** The response to a statement that has started to wait. Its sender then requests to resume it, and that request blocks. */
 export const WAITS = 'waitsForLockOf';
 
 export const isRead = (method: string): boolean =>
@@ -28,7 +28,7 @@ const OPEN = '$open';
 
 const blockForever = () => new Promise<never>(() => {});
 
-/** A stateless view of a fake. All data stays in the fake itself, so that it is part of each snapshot. */
+/** A stateless facade over a fake. All data stays in the fake itself, so that it is part of each snapshot. */
 export class FakeDatabase {
   readonly #fake: object;
   readonly #tables: Readonly<Record<string, Heap>>;
@@ -65,7 +65,7 @@ export class FakeDatabase {
     if (mode === 'fail' && (tx.waitsFor !== null || !mayFail(tx, next))) return blockForever();
     if (tx.isAborted) throw transactionAborted();
     if (tx.waitsFor !== null && !this.#isDeadlocked(tx)) return blockForever();
-    // Whichever member of a deadlock is resumed first becomes its victim.
+    // Whichever transaction in a deadlock is resumed first becomes its victim.
     const fails = mode === 'fail' || tx.waitsFor !== null;
     return this.#respond(tx, () =>
       fails ? Promise.reject(writeConflict()) : this.#run(tx, table, method, args),

@@ -42,7 +42,7 @@ export class FakePrisma<Tables> {
     );
   }
 
-  /** Receives a statement, or the end of a transaction, from the driver (the client half of this fake). It is not part of Prisma's API. */
+  /** Receives a statement, or the end of a transaction, from the client-side driver. It is not part of Prisma's API. */
   async $execute(
     id: number,
     mode: StatementMode,

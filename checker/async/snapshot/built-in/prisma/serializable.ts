@@ -11,7 +11,7 @@ import type { ReadWriteSets, TableAccess, Transaction } from './transaction.ts';
 type Heaps = Readonly<Record<string, Heap>>;
 type ByTable = ReadWriteSets['rows'];
 
-/** The footprint (read and write sets) that a transaction would leave if it committed now. */
+/** The read and write sets that a transaction would leave if it committed now. */
 export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps): ReadWriteSets {
   const byTable = (select: (access: TableAccess, heap: Heap) => readonly object[]) =>
     mapValues(tables, (access, name) => select(access, heaps[name]!));

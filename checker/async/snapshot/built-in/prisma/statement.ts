@@ -1,6 +1,6 @@
 /**
  * Runs one statement of `fakePrisma` inside a transaction: decides which row versions it sees, takes its row locks, and collects its
- * writes. A slot is the index of a committed row.
+ * writes.
  */
 
 import { uniqueViolation, writeConflict } from './errors.ts';
@@ -31,7 +31,7 @@ export class LockWait {
   }
 }
 
-/** Whether a subclass has no part in a call, so that the call changes no row in place and reads only what its filter says. */
+/** Whether a call involves no method of a subclass, so that the call changes no row in place and reads only what its filter says. */
 export const isBuiltIn = (table: object, method: string): boolean =>
   [method, 'findMany', 'findFirst'].every(
     (name) => Reflect.get(table, name) === Reflect.get(FakeTable.prototype, name),
@@ -39,7 +39,7 @@ export const isBuiltIn = (table: object, method: string): boolean =>
 
 /**
  * The effect of one call on one table while transactions are open. The table is filled with the rows that the caller sees, the method runs,
- * and the difference becomes the writes of the transaction. So a method of a subclass needs to know nothing of transactions.
+ * and its changes become the writes of the transaction. So a method of a subclass needs to know nothing of transactions.
  */
 export class Statement implements Observer {
   /** The last row that has violated a unique constraint. */
@@ -175,7 +175,9 @@ function slotToWrite(version: Version): Slot | null {
 
 const isEqual = (a: object, b: object): boolean => a === b || toJsonb(a) === toJsonb(b);
 
-/** Finds and removes the version that a subclass has replaced by a new object: one with the same id or, lacking that, the same columns. */
+/**
+ * Finds and removes the version that a subclass has replaced by a new object: one with the same id or, if there is no id, the same columns.
+ */
 function takeReplacedVersion(missing: Set<Version | undefined>, row: object): Version | undefined {
   const idOf = (stored: object) => sqlValue(columnOf(stored, 'id')) ?? toJsonb(stored);
   const version = [...missing].find((old) => old !== undefined && idOf(old.row) === idOf(row));

@@ -58,7 +58,7 @@ export function coerce(value: unknown, sample: unknown): unknown {
   return value;
 }
 
-/** A copy that shares no arrays, literals or Dates with the original. Other instances are taken to be immutable. */
+/** A copy that shares no arrays, literals or Dates with the original. Other instances are assumed to be immutable. */
 export function copyOf<Value>(value: Value): Value;
 export function copyOf(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(copyOf);
