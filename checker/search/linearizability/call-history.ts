@@ -1,6 +1,6 @@
 /**
  * The history variable that `calls()` adds to a protocol: the operations of all clients, without timestamps, so that executions with the
- * same history share a state. An operation's response is stored as `answer`.
+ * same history share a state.
  */
 
 import { List, Map, Record, type RecordOf } from 'immutable';
@@ -49,7 +49,7 @@ const NO_OPERATION = HistoryOperation();
 /** The completion of a client's call, the invocation of another, or both in this order, in one step. */
 export interface CallEvent {
   readonly client: ProcessId;
-  /** How the pending call ends: with a response (`answered`), by a crash (`abandoned`), or not at all. */
+  /** How the pending call ends: with a response, by a crash, or not at all. */
   readonly ends: 'answered' | 'abandoned' | null;
   /** The response, if the call completed. */
   readonly answer?: unknown;

@@ -1,6 +1,6 @@
 /**
- * `calls()`: makes a protocol record the calls of its clients in a history variable, which `linearizable` and `sequentiallyConsistent` then
- * check. The user supplies the functions `invoked` and `answered`, which detect a call's invocation and its response.
+ * `calls()`: makes a protocol record the invocations and responses of its clients in a history variable, which `linearizable` and
+ * `sequentiallyConsistent` then check.
  */
 
 import { fromKeys } from '../../language/collections.ts';
@@ -63,7 +63,9 @@ interface CallsDefinition<Locals, C extends Call, Response, State> {
 }
 
 /** A definition with its types erased. Its functions receive only states, calls and responses of their own types. */
-type Observation = Required<CallsDefinition<Record<string, unknown>, Call, unknown, unknown>>;
+export type Observation = Required<
+  CallsDefinition<Record<string, unknown>, Call, unknown, unknown>
+>;
 
 type Clients = Observation['clients'];
 

@@ -1,6 +1,6 @@
 /**
  * Converts plain objects and arrays to Immutable.js values and back, so that the linearizability monitor can keep them in sets, which would
- * otherwise compare them by identity. That monitor is the history variable of `keep: 'monitor'`.
+ * otherwise compare them by identity.
  */
 
 import { isCollection, Map, Record } from 'immutable';

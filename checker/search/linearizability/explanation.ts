@@ -27,8 +27,8 @@ export function explainNonLinearizable(
 }
 
 /**
- * The calls of an execution as plain data for a trace, with the order that must be respected (`keeps`), each call's position in a longest
- * linearization (`place`), and its result there if that differs from the recorded one (`instead`).
+ * The calls of an execution as plain data for a trace, with the order that must be respected, each call's position in a longest
+ * linearization, and its result there if that differs from the recorded one.
  */
 export function serializeCalls(
   calls: readonly TimedCall[],

@@ -5,13 +5,12 @@ import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import { aString, createdWith, validateArguments } from '../../language/validators.ts';
 import type { CallHistory } from './call-history.ts';
-import { extractCalls, initialClients, type ProtocolWithCalls } from './calls.ts';
+import { extractCalls, initialClients, type Observation, type ProtocolWithCalls } from './calls.ts';
 import { explainNonLinearizable, serializeCalls } from './explanation.ts';
 import { Linearizer, type Order } from './linearizer.ts';
 import type { PossibleLinearizations } from './possible-linearizations.ts';
 
 type SubjectWithCalls<Locals> = ProtocolSubject<Locals, CallHistory | PossibleLinearizations>;
-type Observation = ProtocolWithCalls<unknown, unknown>['observation'];
 
 /**
  * Every call appears to take effect at one moment between its invocation and its response (Herlihy and Wing, "Linearizability", 1990). A

@@ -36,7 +36,7 @@ export class Linearizer {
     return true;
   }
 
-  /** The main thread of each client, then one thread for each call that a crash interrupted (`abandoned`). */
+  /** The main thread of each client, then one thread for each call that a crash interrupted. */
   #threadsOf(history: CallHistory): readonly Thread[] {
     const clients: ProcessId[] = [];
     const histories: ClientHistory[] = [];

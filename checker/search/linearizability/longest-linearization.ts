@@ -51,7 +51,7 @@ export function linearize(
   return { isLinearizable: isLinearizable === true, order };
 }
 
-/** One thread for the calls of each client, then one for each call that a crash interrupted (status `cut off`). */
+/** One thread for the calls of each client, then one for each call that a crash interrupted. */
 function threadsOf(calls: readonly TimedCall[]): readonly (readonly TimedCall[])[] {
   const isInterrupted = (call: TimedCall) => callStatus(call) === 'cut off';
   const clients = new Set(calls.map(({ client }) => client));

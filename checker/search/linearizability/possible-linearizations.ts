@@ -1,6 +1,6 @@
 /**
  * The linearizability monitor of `keep: 'monitor'`: a history variable that tracks where the linearizations of the calls so far can end,
- * instead of the calls themselves. A call ends with a response (`answered`, `answer`), or is interrupted by a crash (`abandoned`).
+ * instead of the calls themselves.
  */
 
 import { Map, Record, type RecordOf, Set } from 'immutable';

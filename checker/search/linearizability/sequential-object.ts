@@ -20,7 +20,7 @@ export interface SequentialObject<C extends Call, Response, State = unknown> {
     state: State,
     call: C,
     client: ProcessId,
-  ) => readonly [state: State, answer: Response] | undefined;
+  ) => readonly [state: State, response: Response] | undefined;
   /** Calls with different keys do not affect one another. A recorded history is then checked key by key, which is much faster. */
   readonly key?: (call: C) => unknown;
   /** Whether 'ok' means that a call returns no value, so that a real store may return anything for it. */
@@ -44,7 +44,7 @@ export interface TimedCall<C extends Call = Call, Client = ProcessId> {
   readonly answer?: unknown;
 }
 
-/** Whether a call in a model got a response (`answered`), was interrupted by a crash (`cut off`), or is still pending. */
+/** Whether a call in a model got a response, was interrupted by a crash, or is still pending. */
 export const callStatus = ({ to, answer }: TimedCall): CallJson['end'] => {
   if (to === undefined) return 'pending';
   return answer === undefined ? 'cut off' : 'answered';

@@ -8,7 +8,7 @@ import { callStatus, type TimedCall } from './sequential-object.ts';
  *     client-1  |- write A -|      |- read: A -|
  *     client-2        |- read: " " -|
  *
- * A pending call ends in …, and one that a crash interrupted (`cut off`) ends in ×.
+ * A pending call ends in …, and one that a crash interrupted ends in ×.
  */
 export function drawCallChart(
   calls: readonly TimedCall[],

@@ -1,6 +1,4 @@
-/**
- * Translates a temporal formula (LTL) into a Büchi automaton, which the liveness search multiplies with the state graph.
- */
+/** Translates a temporal formula (LTL) into a Büchi automaton, whose product with the state graph the liveness search explores. */
 
 import { ModelError } from '../../language/errors.ts';
 import { type Formula, formatFormula, predicatesIn } from '../../language/property/formula.ts';
@@ -111,7 +109,7 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
         eventuality: eventuality(entry.eventuality),
       })),
     }));
-    moves.push(uniqueBy(outgoing, (move) => JSON.stringify(move)));
+    moves.push(uniqueBy(outgoing, (transition) => JSON.stringify(transition)));
   }
   return { moves, eventualities: eventualities.length };
 }
@@ -171,7 +169,7 @@ function expand(
   }
 }
 
-/** Leaves out the recurrences literals that a partial transition excludes. An eventuality without any is postponed. */
+/** Removes the literals of recurrences that a partial transition contradicts. An eventuality without any is postponed. */
 function withoutImpossible(move: PartialMove): PartialMove {
   const { stateLiterals, stepLiterals, changeLiterals, postponed } = move;
   const all = move.recurrences.map((entry) => ({

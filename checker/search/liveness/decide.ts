@@ -37,7 +37,7 @@ export function decide(
 }
 
 /**
- * The nearest fair execution that stays in a subgraph (region) forever; undefined if there is none.
+ * The nearest fair execution that stays in a subgraph forever; undefined if there is none.
  * @param isAccepting the cycle must visit at least one such state, or the execution must stop in one
  */
 export function nearestLasso(

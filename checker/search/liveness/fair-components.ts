@@ -10,7 +10,7 @@ import { StrongComponents } from './strong-components.ts';
  * cycle. One in which a strongly fair class is enabled and never taken has no fair cycle through the states that enable
  * it: these are removed, and the rest is decomposed again, until nothing is removed (as for Streett automata).
  *
- * @param states the states of the part
+ * @param states the states of the subgraph
  * @param isAccepting each component must contain at least one such state
  * @returns for each state of the graph the id of its component, or 0
  */

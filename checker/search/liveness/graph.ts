@@ -34,7 +34,7 @@ export interface FairnessConstraints {
   /** For each class whether it is strongly fair. */
   readonly strong: readonly boolean[];
   /**
-   * For each class of transitions with a certain message, the families of rising numbers in that message, as bits. If their minimum rises
+   * For each class of transitions with a certain message, the families of rising numbers in that message, as bits. If their minimum grows
    * forever, it passes the message's numbers, so the message is not in flight forever.
    */
   readonly families?: readonly number[];
@@ -56,7 +56,7 @@ export function hasPrunedTransition({ starts, targets }: Graph, state: number): 
   return false;
 }
 
-/** Whether a state has a transition of a wanted class. Pruned transitions count. */
+/** Whether a state has a transition of a selected fairness class. Pruned transitions count. */
 export function enables(
   graph: Graph,
   fairness: FairnessConstraints,
@@ -72,7 +72,7 @@ export function enables(
 export const canStop = (graph: Graph, fairness: FairnessConstraints, state: number): boolean =>
   !hasPrunedTransition(graph, state) && !enables(graph, fairness, state, () => true);
 
-/** Whether a class is fair wherever the minima of these families rise forever. */
+/** Whether a fairness class is satisfied wherever the minima of these families of rising numbers grow forever. */
 export const isTriviallyFair = (
   { families }: FairnessConstraints,
   fairClass: number,

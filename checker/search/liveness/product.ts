@@ -12,7 +12,7 @@ import {
 } from './graph.ts';
 import type { Literal } from './recurrence.ts';
 
-/** Evaluates the literals of a formula in the states (`now`) and transitions (`step`) of a graph. */
+/** Evaluates the literals of a formula in the states and edges of a graph. */
 export interface Valuation {
   now(literal: Literal, state: number): boolean;
   step(literal: Literal, edge: number): boolean;
@@ -20,7 +20,7 @@ export interface Valuation {
 
 /**
  * The synchronous product of a graph and an automaton. Acceptance is encoded as fairness: each eventuality is a class that is always
- * enabled, and is taken by the automaton's transitions (transitions) that do not postpone it. The fair executions of the product are therefore
+ * enabled, and is taken by the automaton's transitions that do not postpone it. The fair executions of the product are therefore
  * the fair executions that the automaton accepts.
  */
 export interface Product {
@@ -86,9 +86,7 @@ class ProductBuilder {
     this.#roots = Int32Array.from(graph.roots, (root) => this.#numberOf(root, 0));
   }
 
-  /**
-   * Adds the transitions from a state of the product. A transition's `every` literals constrain a step, and its `some` literals also require one.
-   */
+  /** Adds the transitions from a state of the product. */
   expand(number: number): void {
     const graph = this.#graph;
     const state = this.states[number]!;
@@ -104,10 +102,7 @@ class ProductBuilder {
         this.#add(this.#numberOf(state, move.to), STUTTER, this.#postponed(move, state, STUTTER));
   }
 
-  /**
-   * The eventualities that a transition postpones when it reads a state and a transition from it. An `recurrences` one is postponed unless one of its
-   * literals holds, in the state (`now`) or for the step (`some`).
-   */
+  /** The eventualities that a transition of the automaton postpones when it reads a state and an edge from it. */
   #postponed(
     { postponed, recurrences }: AutomatonMove,
     state: number,
@@ -125,7 +120,7 @@ class ProductBuilder {
   }
 
   #follow(state: number, edge: number, moves: readonly AutomatonMove[]): void {
-    // A class is enabled where the graph enables it, whether or not the automaton has a transition.
+    // A fairness class is enabled where the graph enables it, whether or not the automaton has a transition.
     if (classesAt(this.#graph, this.#fairness, edge).length > 0) this.#add(PRUNED, edge);
     const target = this.#graph.targets[edge]!;
     if (target < 0) return;
@@ -138,7 +133,7 @@ class ProductBuilder {
         this.#add(this.#numberOf(target, move.to), edge, this.#postponed(move, state, edge));
   }
 
-  /** @param postponed the eventualities that the transition postpones; omitted if there is no transition */
+  /** @param postponed the eventualities that the automaton's transition postpones; omitted if the automaton has none */
   #add(target: number, edge: number, postponed?: readonly number[]): void {
     const label = edge === STUTTER ? -1 : this.#graph.labels[edge]!;
     this.#targets.push(target);
@@ -198,7 +193,7 @@ class LabelTable {
     this.#eventualities = range(0, eventualities);
   }
 
-  /** @param postponed the eventualities that the transition postpones; omitted if there is no transition */
+  /** @param postponed the eventualities that the automaton's transition postpones; omitted if the automaton has none */
   idOf(label: number, postponed: readonly number[] = this.#eventualities): number {
     const key = `${label} ${postponed.join()}`;
     const known = this.#ids.get(key);

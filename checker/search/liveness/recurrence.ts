@@ -1,7 +1,4 @@
-/**
- * Recognises the `[]<>` and `<>[]` patterns that fairness conditions produce in a formula, so that its Büchi automaton stays small. In a
- * formula, `is` is the operator, `of` its operands, `now` a state predicate, and `some step` TLA+'s `<><<A>>_vars`.
- */
+/** Recognises the `[]<>` and `<>[]` patterns that fairness conditions produce in a formula, so that its Büchi automaton stays small. */
 
 import type { Formula } from '../../language/property/formula.ts';
 
@@ -14,7 +11,7 @@ export interface Literal {
 /** An atomic subformula. */
 export type AtomicFormula = Extract<Formula, { readonly predicate: unknown }>;
 
-/** A requirement that one of these literals holds infinitely often, in a state (`now`) or for a step (`some`). */
+/** A requirement that one of these literals holds infinitely often, in a state or for a step that changes the state. */
 export interface Recurrence {
   readonly stateLiterals: readonly Literal[];
   readonly changeLiterals: readonly Literal[];

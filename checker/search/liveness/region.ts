@@ -2,10 +2,7 @@ import type { Graph } from './graph.ts';
 import type { Obligation } from './obligation.ts';
 import { type GraphPath, ShortestPaths } from './shortest-paths.ts';
 
-/**
- * The subgraph in which an execution may violate an obligation, which is a liveness property for one process or for the whole system. The
- * search for fair cycles is restricted to it.
- */
+/** The subgraph in which an execution may violate a liveness obligation. The search for fair cycles is restricted to it. */
 export interface Region {
   /** The states in which a violating execution may stay forever, nearest first. */
   readonly states: Int32Array;
@@ -16,7 +13,7 @@ export interface Region {
 }
 
 /**
- * Computes the region of an obligation. For `eventually`, it has the states of executions that have not met it since their start. For
+ * Computes the subgraph for an obligation. For `eventually`, it has the states of executions that have not met it since their start. For
  * `leads-to`, it has those that have not met it since it was triggered; if no state triggers it, all states count as pending, since a bound
  * may have pruned one that does. The other obligations are pending in all states, since no finite prefix settles them.
  */

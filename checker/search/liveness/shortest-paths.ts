@@ -10,7 +10,7 @@ export interface GraphPath {
   readonly stem: readonly number[];
 }
 
-/** Breadth-first searches through parts of a graph. */
+/** Breadth-first searches through subgraphs. */
 export class ShortestPaths {
   readonly #graph: Graph;
   /** For each state the number of the search that last reached it. */

@@ -6,7 +6,7 @@ type Edges = Pick<Graph, 'size' | 'starts' | 'targets'>;
 const DONE = 0x7fffffff;
 
 /**
- * Finds the strongly connected components of parts of a graph (Tarjan, "Depth-First Search and Linear Graph Algorithms",
+ * Finds the strongly connected components of subgraphs (Tarjan, "Depth-First Search and Linear Graph Algorithms",
  * 1972), without recursion, so the depth of the graph is not limited. The liveness search looks for fair cycles in them.
  */
 export class StrongComponents {
@@ -35,10 +35,10 @@ export class StrongComponents {
   }
 
   /**
-   * The components of a part that have a cycle: more than one state, or a transition from a state to itself. Each comes after all that it leads to.
+   * The components of a subgraph that have a cycle: more than one state, or a transition from a state to itself. Each comes after all that it leads to.
    *
-   * @param states the states of the part
-   * @param part for each state of the graph the id of its part
+   * @param states the states of the subgraph
+   * @param subgraphOf for each state of the graph the id of its subgraph
    */
   within(states: Int32Array, part: Int32Array, id: number): readonly Int32Array[] {
     const found: Int32Array[] = [];
