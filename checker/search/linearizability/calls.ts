@@ -63,16 +63,16 @@ interface CallsDefinition<Locals, C extends Call, Response, State> {
 }
 
 /** A definition with its types erased. Its functions receive only states, calls and responses of their own types. */
-export type Observation = Required<
+export type CallsConfig = Required<
   CallsDefinition<Record<string, unknown>, Call, unknown, unknown>
 >;
 
-type Clients = Observation['clients'];
+type Clients = CallsConfig['clients'];
 
 /** A protocol with a history variable of its calls. */
 export interface ProtocolWithCalls<Locals, Parameters, R extends Rules = Rules>
   extends Protocol<Locals, Parameters, CallHistory | PossibleLinearizations, R> {
-  readonly observation: Observation;
+  readonly observation: CallsConfig;
 }
 
 /** Adds a history variable to a protocol: the calls of a shared object, with their responses. */
@@ -91,10 +91,9 @@ export function calls<
 ): ProtocolWithCalls<Locals, Parameters, R> {
   validateArguments('calls', CALLS_ARGUMENTS, { protocol, definition });
   // Its functions receive only local states of their own role, and calls, responses and states that they returned.
-  const observation = { keep: 'history', ...definition } as unknown as Observation;
-  const createVariable = (instance: ProtocolInstance) =>
-    createHistoryVariable(instance, observation);
-  return { ...withHistoryVariable(protocol, createVariable), observation };
+  const config = { keep: 'history', ...definition } as unknown as CallsConfig;
+  const createVariable = (instance: ProtocolInstance) => createHistoryVariable(instance, config);
+  return { ...withHistoryVariable(protocol, createVariable), observation: config };
 }
 
 const CALLS_ARGUMENTS = {
@@ -117,7 +116,7 @@ const CALLS_ARGUMENTS = {
 /** The history variable of the calls of all clients. */
 function createHistoryVariable(
   { processes }: ProtocolInstance,
-  { object, clients, keep }: Observation,
+  { object, clients, keep }: CallsConfig,
 ): HistoryVariable {
   const callers = processes.filter(({ roleName }) => Object.hasOwn(clients, roleName));
   const ids = callers.map(({ id }) => id);
@@ -149,7 +148,7 @@ function createHistoryVariable(
 }
 
 /** @throws MissingResponse if the object, in its initial state, returns undefined for a call */
-function rejectMissingResponse(object: Observation['object'], { client, call }: CallEvent): void {
+function rejectMissingResponse(object: CallsConfig['object'], { client, call }: CallEvent): void {
   if (call === undefined) return;
   try {
     // `invoked` returns the calls of this object.
@@ -173,19 +172,16 @@ function stepEvent(
   { role, before, after, self: client, kind }: ProcessStep,
 ): CallEvent | undefined {
   if (kind === 'crash') return startEvent(clients, client, after);
-  const answer = clients[role]?.answered(before, after, client);
+  const response = clients[role]?.answered(before, after, client);
   const call = clients[role]?.invoked(before, after, client) || undefined;
-  if (answer === undefined && call === undefined) return undefined;
-  return { client, ends: answer === undefined ? null : 'answered', answer, call };
+  if (response === undefined && call === undefined) return undefined;
+  return { client, ends: response === undefined ? null : 'answered', answer: response, call };
 }
 
 /** The calls of an execution, client by client. */
-export function extractCalls(
-  observation: Observation,
-  execution: ProcessTrace,
-): readonly TimedCall[] {
-  const { clients } = observation;
-  const starts = initialClients(observation, execution);
+export function extractCalls(config: CallsConfig, execution: ProcessTrace): readonly TimedCall[] {
+  const { clients } = config;
+  const starts = initialClients(config, execution);
   const startEvents = starts.map(([id, local]) => [0, startEvent(clients, id, local)] as const);
   const stepEvents = execution.steps
     .filter(({ role }) => Object.hasOwn(clients, role))
@@ -196,6 +192,6 @@ export function extractCalls(
 
 /** The clients of an execution, with their initial states. */
 export const initialClients = (
-  { clients }: Observation,
+  { clients }: CallsConfig,
   { start }: ProcessTrace,
 ): ReturnType<ProcessTrace['start']> => Object.keys(clients).flatMap(start);

@@ -34,7 +34,7 @@ export function fromComparable(value: unknown): unknown {
 }
 
 /** A record or a collection with each of its values replaced. The keys of a map are comparable as they are. */
-function mapValues(value: object, convert: (part: unknown) => unknown): unknown {
+function mapValues(value: object, convert: (child: unknown) => unknown): unknown {
   if (Record.isRecord(value))
     return value.merge(Map(Object.entries(value.toObject())).map(convert));
   return isCollection(value) ? value.map(convert) : value;

@@ -33,11 +33,11 @@ export function explainNonLinearizable(
 export function serializeCalls(
   calls: readonly TimedCall[],
   object: AnyObject,
-  keeps: Order,
+  ordering: Order,
 ): CallsJson {
-  const order = longestLinearization(calls, object, keeps);
+  const order = longestLinearization(calls, object, ordering);
   const serialize = (timed: TimedCall): CallJson => {
-    const { client, call, from, to, answer } = timed;
+    const { client, call, from, to, answer: response } = timed;
     const index = order.findIndex((other) => other.client === client && other.from === from);
     const linearized = order[index];
     return {
@@ -48,10 +48,10 @@ export function serializeCalls(
       end: callStatus(timed),
       ...(linearized && { place: index + 1 }),
       ...(linearized &&
-        !isSame(answer, linearized.answer) && { instead: formatResult(call, linearized.answer) }),
+        !isSame(response, linearized.answer) && { instead: formatResult(call, linearized.answer) }),
     };
   };
-  return { keeps, calls: calls.map(serialize) };
+  return { keeps: ordering, calls: calls.map(serialize) };
 }
 
 /**
@@ -61,7 +61,7 @@ export function serializeCalls(
 function longestLinearization(
   calls: readonly TimedCall[],
   object: AnyObject,
-  keeps: Order,
+  ordering: Order,
 ): readonly TimedCall[] {
   const last = lastResponseStep(calls);
   const before = calls.flatMap((timed): readonly TimedCall[] => {
@@ -69,8 +69,8 @@ function longestLinearization(
     if (from >= last) return [];
     return to < last ? [timed] : [{ client, call, from }];
   });
-  const longest = linearize(before, object, keeps);
-  return longest.isLinearizable ? longest.order : linearize(calls, object, keeps).order;
+  const longest = linearize(before, object, ordering);
+  return longest.isLinearizable ? longest.order : linearize(calls, object, ordering).order;
 }
 
 const lastResponseStep = (calls: readonly TimedCall[]): number =>

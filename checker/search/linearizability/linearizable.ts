@@ -5,7 +5,7 @@ import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import { aString, createdWith, validateArguments } from '../../language/validators.ts';
 import type { CallHistory } from './call-history.ts';
-import { extractCalls, initialClients, type Observation, type ProtocolWithCalls } from './calls.ts';
+import { type CallsConfig, extractCalls, initialClients, type ProtocolWithCalls } from './calls.ts';
 import { explainNonLinearizable, serializeCalls } from './explanation.ts';
 import { Linearizer, type Order } from './linearizer.ts';
 import type { PossibleLinearizations } from './possible-linearizations.ts';
@@ -35,20 +35,20 @@ export const sequentiallyConsistent = <Locals, Parameters>(
   protocol: ProtocolWithCalls<Locals, Parameters>,
 ): Property<SubjectWithCalls<Locals>> => {
   validateArguments('sequentiallyConsistent', ARGUMENTS, { name, protocol });
-  const { observation } = protocol;
-  if (observation.keep === 'monitor')
+  const { observation: config } = protocol;
+  if (config.keep === 'monitor')
     throw new ModelError(
       `"${name}": a monitor keeps only enough to check linearizability. Observe the calls with keep: 'history'.`,
     );
-  return consistencyInvariant(name, observation, 'program');
+  return consistencyInvariant(name, config, 'program');
 };
 
 function consistencyInvariant<Locals>(
   name: string,
-  observation: Observation,
+  config: CallsConfig,
   order: Order,
 ): Property<SubjectWithCalls<Locals>> {
-  const { object, keep } = observation;
+  const { object, keep } = config;
   const linearizer = new Linearizer(object, order);
   const holds = (history: unknown) =>
     // `keep` determines the type of the history variable.
@@ -65,10 +65,10 @@ function consistencyInvariant<Locals>(
       // The world of a protocol with calls includes their history.
       holds: (_, world) => holds((world as { readonly history: unknown }).history),
       explain: (execution) => {
-        const clients = initialClients(observation, execution).map(([client]) => client);
-        return explainNonLinearizable(extractCalls(observation, execution), clients, object, order);
+        const clients = initialClients(config, execution).map(([client]) => client);
+        return explainNonLinearizable(extractCalls(config, execution), clients, object, order);
       },
-      calls: (execution) => serializeCalls(extractCalls(observation, execution), object, order),
+      calls: (execution) => serializeCalls(extractCalls(config, execution), object, order),
     },
   };
 }

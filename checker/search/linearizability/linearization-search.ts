@@ -6,9 +6,9 @@ export interface ThreadOperation {
   /** Undefined if the operation has no response. It may then take effect or not, with any result. */
   readonly response: number | undefined;
   /** For each of the first threads, how many of its operations must come before this one. */
-  readonly after: readonly number[];
+  readonly minCounts: readonly number[];
   /** For each of the first threads, how many of its operations may come before this one. Only for operations without a response. */
-  readonly until?: readonly number[];
+  readonly maxCounts?: readonly number[];
   /** Whether the operation, which has no response, may take effect any number of times. This shortens the search. */
   readonly isRepeatable?: boolean;
 }
@@ -59,13 +59,13 @@ export class LinearizationSearch {
   /**
    * Returns whether the operations are linearizable, or undefined if that is still unknown after `limit` configurations in total. Another
    * call resumes the search.
-   * @param atDeadEnd called whenever no operation can come next
+   * @param onDeadEnd called whenever no operation can come next
    */
-  succeeds(limit: number = Number.POSITIVE_INFINITY, atDeadEnd?: () => void): boolean | undefined {
+  succeeds(limit: number = Number.POSITIVE_INFINITY, onDeadEnd?: () => void): boolean | undefined {
     while (this.remaining > 0) {
       if (this.#candidate === 0 && this.#visited.size >= limit) return undefined;
       if ((this.#candidate > 0 || !this.#checkVisited()) && this.#tryExtend()) continue;
-      atDeadEnd?.();
+      onDeadEnd?.();
       if (!this.#backtrack()) return false;
     }
     return true;
@@ -131,10 +131,12 @@ export class LinearizationSearch {
     return thread < this.#threads.length ? thread : 0;
   }
 
-  #mayComeNext({ after, until }: ThreadOperation): boolean {
-    for (let thread = 0; thread < after.length; thread++)
-      if (this.counts[thread]! < after[thread]!) return false;
-    return until === undefined || until.every((limit, thread) => this.counts[thread]! <= limit);
+  #mayComeNext({ minCounts, maxCounts }: ThreadOperation): boolean {
+    for (let thread = 0; thread < minCounts.length; thread++)
+      if (this.counts[thread]! < minCounts[thread]!) return false;
+    return (
+      maxCounts === undefined || maxCounts.every((limit, thread) => this.counts[thread]! <= limit)
+    );
   }
 
   /** Marks the current configuration as visited, and returns whether it already was. */

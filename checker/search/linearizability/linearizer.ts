@@ -74,13 +74,13 @@ export class Linearizer {
 
   #toThreadOperation(
     client: ProcessId,
-    { call, answer, after }: HistoryOperation,
+    { call, answer: response, after }: HistoryOperation,
   ): ThreadOperation {
     return {
       // A history has only calls that are declared for its object.
       operation: this.#object.operationId(client, call as Call),
-      response: answer === undefined ? undefined : this.#object.responses.idOf(answer),
-      after: this.#clients.map((other) =>
+      response: response === undefined ? undefined : this.#object.responses.idOf(response),
+      minCounts: this.#clients.map((other) =>
         this.#order === 'real-time' || other === client ? (after.get(other) ?? -1) + 1 : 0,
       ),
     };

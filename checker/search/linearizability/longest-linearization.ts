@@ -70,5 +70,6 @@ const countBefore = (
   ordering: Order,
 ): number =>
   ordering === 'real-time' || others[0]?.client === client
-    ? others.filter(({ answer, to = Infinity }) => answer !== undefined && to <= from).length
+    ? others.filter(({ answer: response, to = Infinity }) => response !== undefined && to <= from)
+        .length
     : 0;

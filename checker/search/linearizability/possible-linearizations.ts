@@ -74,7 +74,7 @@ export function linearizationsAfter(
 function withCompletion(
   before: PossibleLinearizations,
   call: Call,
-  { client, ends, answer }: CallEvent,
+  { client, ends, answer: response }: CallEvent,
   object: MemoisedObject,
 ): PossibleLinearizations {
   const pending = before.pending.set(client, null);
@@ -82,7 +82,7 @@ function withCompletion(
     const { effects, abandoned } = outcome;
     if (
       ends === 'answered' &&
-      !(effects.has(client) && isSame(effects.get(client), toComparable(answer)))
+      !(effects.has(client) && isSame(effects.get(client), toComparable(response)))
     )
       return [];
     if (effects.has(client)) return [outcome.set('effects', effects.remove(client))];

@@ -26,13 +26,16 @@ export function drawCallChart(
         return before + drawBar(call, end - start);
       }, ''),
   );
-  const bands = Math.max(1, Math.ceil(Math.max(...lines.map(({ length }) => length)) / MAX_WIDTH));
-  return Array.from({ length: bands }, (_, band) =>
+  const pageCount = Math.max(
+    1,
+    Math.ceil(Math.max(...lines.map(({ length }) => length)) / MAX_WIDTH),
+  );
+  return Array.from({ length: pageCount }, (_, page) =>
     clients.map((client, index) => {
-      const part = lines[index]?.slice(band * MAX_WIDTH, (band + 1) * MAX_WIDTH) ?? '';
-      return `${String(client).padEnd(margin)}${part}`.trimEnd();
+      const segment = lines[index]?.slice(page * MAX_WIDTH, (page + 1) * MAX_WIDTH) ?? '';
+      return `${String(client).padEnd(margin)}${segment}`.trimEnd();
     }),
-  ).flatMap((band, index) => (index === 0 ? band : ['', ...band]));
+  ).flatMap((page, index) => (index === 0 ? page : ['', ...page]));
 }
 
 /** Charts with more columns continue below. */

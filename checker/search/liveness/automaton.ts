@@ -21,15 +21,15 @@ interface Label {
   readonly changeLiterals: readonly Literal[];
 }
 
-export interface AutomatonMove extends Label {
+export interface AutomatonTransition extends Label {
   readonly to: number;
   /** The eventualities that the transition postpones. */
   readonly postponed: readonly number[];
   /** The eventualities that it postpones unless one of their literals holds, in the state or for a step that changes it. */
-  readonly recurrences: readonly AwaitedEventuality<number>[];
+  readonly recurrences: readonly NamedRecurrence<number>[];
 }
 
-interface AwaitedEventuality<Name> extends Recurrence {
+interface NamedRecurrence<Name> extends Recurrence {
   readonly eventuality: Name;
 }
 
@@ -39,7 +39,7 @@ interface AwaitedEventuality<Name> extends Recurrence {
  */
 export interface Automaton {
   /** The transitions from each state. */
-  readonly moves: readonly (readonly AutomatonMove[])[];
+  readonly transitions: readonly (readonly AutomatonTransition[])[];
   readonly eventualities: number;
 }
 
@@ -47,14 +47,14 @@ export interface Automaton {
 const MAX_STATES = 4096;
 
 /** A transition under construction, with the formulas for the next state and the keys of those already expanded. */
-interface PartialMove extends Label {
+interface PartialTransition extends Label {
   readonly postponed: readonly string[];
-  readonly recurrences: readonly AwaitedEventuality<string>[];
+  readonly recurrences: readonly NamedRecurrence<string>[];
   readonly next: ReadonlyMap<string, Formula>;
   readonly expanded: ReadonlySet<string>;
 }
 
-const EMPTY_MOVE: PartialMove = {
+const EMPTY_TRANSITION: PartialTransition = {
   stateLiterals: [],
   stepLiterals: [],
   changeLiterals: [],
@@ -78,15 +78,15 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
       formatFormula(subformula, (predicate) => `${predicates.indexOf(predicate)}`),
     literal: ({ predicate, expected }) => ({ predicate: predicates.indexOf(predicate), expected }),
   };
-  const numbers = new Map<string, number>();
+  const ids = new Map<string, number>();
   const states: (readonly Formula[])[] = [];
-  const numberOf = (all: ReadonlyMap<string, Formula>): number => {
+  const idOf = (all: ReadonlyMap<string, Formula>): number => {
     const key = [...all.keys()].sort().join();
-    const known = numbers.get(key);
+    const known = ids.get(key);
     if (known !== undefined) return known;
     if (states.length === MAX_STATES)
       throw new ModelError(`formula "${name}" is too large. Split it into several properties.`);
-    numbers.set(key, states.length);
+    ids.set(key, states.length);
     return states.push([...all.values()]) - 1;
   };
   const eventualities: string[] = [];
@@ -94,14 +94,14 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
     const known = eventualities.indexOf(key);
     return known >= 0 ? known : eventualities.push(key) - 1;
   };
-  const moves: (readonly AutomatonMove[])[] = [];
+  const transitions: (readonly AutomatonTransition[])[] = [];
   const normalised = mergePersistent(formula);
-  numberOf(new Map([[encoder.keyOf(normalised), normalised]]));
+  idOf(new Map([[encoder.keyOf(normalised), normalised]]));
   for (let state = 0; state < states.length; state++) {
     yield;
-    const partials = expand(encoder, states[state]!, EMPTY_MOVE).map(withoutImpossible);
+    const partials = expand(encoder, states[state]!, EMPTY_TRANSITION).map(withoutContradictions);
     const outgoing = partials.map(({ next, postponed, recurrences, expanded: _, ...label }) => ({
-      to: numberOf(next),
+      to: idOf(next),
       ...label,
       postponed: postponed.map(eventuality).sort((a, b) => a - b),
       recurrences: recurrences.map((entry) => ({
@@ -109,9 +109,9 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
         eventuality: eventuality(entry.eventuality),
       })),
     }));
-    moves.push(uniqueBy(outgoing, (transition) => JSON.stringify(transition)));
+    transitions.push(uniqueBy(outgoing, (transition) => JSON.stringify(transition)));
   }
-  return { moves, eventualities: eventualities.length };
+  return { transitions, eventualities: eventualities.length };
 }
 
 /** Encodes subformulas as keys, and predicates as numbered literals. */
@@ -124,28 +124,28 @@ interface Encoder {
 function expand(
   encoder: Encoder,
   [first, ...rest]: readonly Formula[],
-  move: PartialMove,
-): readonly PartialMove[] {
-  if (first === undefined) return [move];
+  partial: PartialTransition,
+): readonly PartialTransition[] {
+  if (first === undefined) return [partial];
   const key = encoder.keyOf(first);
-  const continueWith = (formulas: readonly Formula[], to: PartialMove) =>
+  const continueWith = (formulas: readonly Formula[], to: PartialTransition) =>
     expand(encoder, formulas, to);
-  if (move.expanded.has(key)) return continueWith(rest, move);
-  const expanded = new Set([...move.expanded, key]);
-  const next = new Map([...move.next, [key, first]]);
+  if (partial.expanded.has(key)) return continueWith(rest, partial);
+  const expanded = new Set([...partial.expanded, key]);
+  const next = new Map([...partial.next, [key, first]]);
   const recurrence = recurrenceOf(first, encoder.literal);
   if (recurrence !== undefined) {
-    const recurrences = [...move.recurrences, { ...recurrence, eventuality: key }];
-    return continueWith(rest, { ...move, expanded, next, recurrences });
+    const recurrences = [...partial.recurrences, { ...recurrence, eventuality: key }];
+    return continueWith(rest, { ...partial, expanded, next, recurrences });
   }
   const postpone = () =>
-    continueWith(rest, { ...move, expanded, next, postponed: [...move.postponed, key] });
-  const require = (field: keyof Label, atom: AtomicFormula, obligations = move.next) => {
+    continueWith(rest, { ...partial, expanded, next, postponed: [...partial.postponed, key] });
+  const require = (field: keyof Label, atom: AtomicFormula, obligations = partial.next) => {
     const all = {
-      ...move,
+      ...partial,
       expanded,
       next: obligations,
-      [field]: [...move[field], encoder.literal(atom)],
+      [field]: [...partial[field], encoder.literal(atom)],
     };
     return isConsistent(all) ? continueWith(rest, all) : [];
   };
@@ -157,22 +157,22 @@ function expand(
     case 'some step':
       return [...require('changeLiterals', first), ...postpone()];
     case 'and':
-      return continueWith([...first.operands, ...rest], { ...move, expanded });
+      return continueWith([...first.operands, ...rest], { ...partial, expanded });
     case 'or':
       return first.operands.flatMap((disjunct) =>
-        continueWith([disjunct, ...rest], { ...move, expanded }),
+        continueWith([disjunct, ...rest], { ...partial, expanded }),
       );
     case 'always':
-      return continueWith([first.operand, ...rest], { ...move, expanded, next });
+      return continueWith([first.operand, ...rest], { ...partial, expanded, next });
     case 'eventually':
-      return [...continueWith([first.operand, ...rest], { ...move, expanded }), ...postpone()];
+      return [...continueWith([first.operand, ...rest], { ...partial, expanded }), ...postpone()];
   }
 }
 
 /** Removes the literals of recurrences that a partial transition contradicts. An eventuality without any is postponed. */
-function withoutImpossible(move: PartialMove): PartialMove {
-  const { stateLiterals, stepLiterals, changeLiterals, postponed } = move;
-  const all = move.recurrences.map((entry) => ({
+function withoutContradictions(partial: PartialTransition): PartialTransition {
+  const { stateLiterals, stepLiterals, changeLiterals, postponed } = partial;
+  const all = partial.recurrences.map((entry) => ({
     ...entry,
     stateLiterals: entry.stateLiterals.filter((literal) => !contradicts([literal], stateLiterals)),
     changeLiterals: entry.changeLiterals.filter(
@@ -182,11 +182,15 @@ function withoutImpossible(move: PartialMove): PartialMove {
   const isPossible = (recurrence: Recurrence) =>
     recurrence.stateLiterals.length + recurrence.changeLiterals.length > 0;
   const others = all.filter((entry) => !isPossible(entry)).map(({ eventuality }) => eventuality);
-  return { ...move, recurrences: all.filter(isPossible), postponed: [...postponed, ...others] };
+  return { ...partial, recurrences: all.filter(isPossible), postponed: [...postponed, ...others] };
 }
 
 /** Whether no predicate must be both true and false, in the state or of a step that changes it. */
-const isConsistent = ({ stateLiterals, stepLiterals, changeLiterals }: PartialMove): boolean =>
+const isConsistent = ({
+  stateLiterals,
+  stepLiterals,
+  changeLiterals,
+}: PartialTransition): boolean =>
   !contradicts(stateLiterals, stateLiterals) &&
   !contradicts(changeLiterals, [...changeLiterals, ...stepLiterals]);
 

@@ -1,13 +1,13 @@
 /** Constructs the cycle of a liveness counterexample, once a strongly connected component with a fair cycle is known. */
 
-import { FairnessTally } from './fairness-tally.ts';
+import { FairnessCounter } from './fairness-tally.ts';
 import {
-  classesAt,
+  classesOfEdge,
   enables,
   type FairnessConstraints,
+  familiesRaisedBy,
   type Graph,
   isTriviallyFair,
-  risesIn,
 } from './graph.ts';
 import { ShortestPaths } from './shortest-paths.ts';
 
@@ -28,7 +28,7 @@ export function findFairCycle(
   isAccepting: (state: number) => boolean,
 ): readonly number[] {
   const paths = new ShortestPaths(graph);
-  const tally = new FairnessTally(graph, fairness);
+  const counter = new FairnessCounter(graph, fairness);
   /**
    * A class is satisfied by taking it, by a state that disables it if it is weakly fair, or trivially, because rising numbers make its
    * message obsolete.
@@ -38,8 +38,8 @@ export function findFairCycle(
     if (requirement === 'visit') return isAccepting(target);
     const { fairClass } = requirement;
     return (
-      classesAt(graph, fairness, edge).includes(fairClass) ||
-      isTriviallyFair(fairness, fairClass, risesIn(graph, edge)) ||
+      classesOfEdge(graph, fairness, edge).includes(fairClass) ||
+      isTriviallyFair(fairness, fairClass, familiesRaisedBy(graph, edge)) ||
       (!fairness.strong[fairClass] &&
         !enables(graph, fairness, target, (candidate) => candidate === fairClass))
     );
@@ -59,7 +59,7 @@ export function findFairCycle(
     }
     if (current !== start || cycle.length === 0)
       cycle.push(...paths.pathFrom(current, isInside, (_, target) => target === start));
-    const newRequirements = unmetRequirements(graph, tally, cycle, isAccepting);
+    const newRequirements = unmetRequirements(graph, counter, cycle, isAccepting);
     if (newRequirements.length === 0) return cycle;
     requirements.push(...newRequirements);
   }
@@ -67,13 +67,13 @@ export function findFairCycle(
 
 function unmetRequirements(
   graph: Graph,
-  tally: FairnessTally,
+  counter: FairnessCounter,
   cycle: readonly number[],
   isAccepting: (state: number) => boolean,
 ): readonly Requirement[] {
   const edges = new Set(cycle);
   const states = Int32Array.from(new Set(cycle.map((edge) => graph.targets[edge]!)));
-  tally.count(states, (edge) => edges.has(edge));
-  const requirements = tally.unfairClasses.map((fairClass): Requirement => ({ fairClass }));
+  counter.count(states, (edge) => edges.has(edge));
+  const requirements = counter.unfairClasses.map((fairClass): Requirement => ({ fairClass }));
   return states.some(isAccepting) ? requirements : [...requirements, 'visit'];
 }

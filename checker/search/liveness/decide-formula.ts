@@ -3,7 +3,13 @@ import { type Automaton, buildAutomaton } from './automaton.ts';
 import { type Lasso, type LivenessVerdict, nearestLasso } from './decide.ts';
 import { findFairComponents } from './fair-components.ts';
 import { type FairnessConstraints, type Graph, hasPrunedTransition } from './graph.ts';
-import { buildProduct, movesAt, type Product, STUTTER, type Valuation } from './product.ts';
+import {
+  buildProduct,
+  enabledTransitions,
+  type Product,
+  STUTTER,
+  type Valuation,
+} from './product.ts';
 import { ShortestPaths } from './shortest-paths.ts';
 
 /**
@@ -25,9 +31,9 @@ export function* decideFormula(
   if (lasso !== undefined) return { verdict: 'violated', lasso };
   const liveStates = yield* liveStatesOf(automaton);
   const isUndecided = product.states.some(
-    (state, number) =>
+    (state, id) =>
       hasPrunedTransition(graph, state) &&
-      movesAt(automaton, valuation, state, product.automatonStates[number]!).some(({ to }) =>
+      enabledTransitions(automaton, valuation, state, product.automatonStates[id]!).some(({ to }) =>
         liveStates.has(to),
       ),
   );
@@ -39,11 +45,11 @@ const alwaysTrue = () => true;
 /** The nearest accepted execution, without its stuttering steps. */
 function findAcceptedLasso({ graph, fairness, states, edges }: Product): Lasso | undefined {
   const paths = new ShortestPaths(graph, (edge) => edges[edge] === STUTTER);
-  const region = {
+  const subgraph = {
     states: paths.reachable(graph.roots, alwaysTrue),
     pathTo: (state: number) => paths.pathTo(state),
   };
-  const lasso = nearestLasso(graph, fairness, region, alwaysTrue);
+  const lasso = nearestLasso(graph, fairness, subgraph, alwaysTrue);
   if (lasso === undefined) return undefined;
   const steps = (productEdges: readonly number[]) =>
     productEdges.map((edge) => edges[edge]!).filter((edge) => edge !== STUTTER);
@@ -65,11 +71,11 @@ function* liveStatesOf(automaton: Automaton): Generator<void, ReadonlySet<number
   const { graph, fairness, automatonStates } = product;
   const allStates = Int32Array.from(automatonStates.keys());
   const componentIds = findFairComponents(graph, fairness, allStates, alwaysTrue);
-  const live = new Set(automatonStates.filter((_, number) => componentIds[number] !== 0));
+  const live = new Set(automatonStates.filter((_, id) => componentIds[id] !== 0));
   for (let previousSize = -1; previousSize < live.size; ) {
     previousSize = live.size;
-    for (const [automatonState, moves] of automaton.moves.entries())
-      if (moves.some(({ to }) => live.has(to))) live.add(automatonState);
+    for (const [automatonState, transitions] of automaton.transitions.entries())
+      if (transitions.some(({ to }) => live.has(to))) live.add(automatonState);
   }
   return live;
 }

@@ -4,7 +4,7 @@ import { findFairCycle } from './cycle.ts';
 import { findFairComponents } from './fair-components.ts';
 import { canStop, type FairnessConstraints, type Graph, hasPrunedTransition } from './graph.ts';
 import type { Obligation } from './obligation.ts';
-import { type Region, regionOf } from './region.ts';
+import { type Subgraph, subgraphFor } from './region.ts';
 import type { GraphPath } from './shortest-paths.ts';
 
 /** An infinite execution: a path from a reachable state, then a cycle forever. If the cycle is empty, the execution stops. */
@@ -28,10 +28,10 @@ export function decide(
   fairness: FairnessConstraints,
   obligation: Obligation,
 ): LivenessVerdict {
-  const region = regionOf(graph, obligation);
-  const lasso = nearestLasso(graph, fairness, region, (state) => !obligation.isMet(state));
+  const subgraph = subgraphFor(graph, obligation);
+  const lasso = nearestLasso(graph, fairness, subgraph, (state) => !obligation.isMet(state));
   if (lasso !== undefined) return { verdict: 'violated', lasso };
-  return region.pending.some((state) => hasPrunedTransition(graph, state))
+  return subgraph.pending.some((state) => hasPrunedTransition(graph, state))
     ? { verdict: 'undecided', isEverTriggered: obligation.isEverTriggered }
     : { verdict: 'holds' };
 }
@@ -43,7 +43,7 @@ export function decide(
 export function nearestLasso(
   graph: Graph,
   fairness: FairnessConstraints,
-  { states, pathTo }: Pick<Region, 'states' | 'pathTo'>,
+  { states, pathTo }: Pick<Subgraph, 'states' | 'pathTo'>,
   isAccepting: (state: number) => boolean,
 ): Lasso | undefined {
   const componentIds = findFairComponents(graph, fairness, states, isAccepting);

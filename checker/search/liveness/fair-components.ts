@@ -1,4 +1,4 @@
-import { FairnessTally } from './fairness-tally.ts';
+import { FairnessCounter } from './fairness-tally.ts';
 import { enables, type FairnessConstraints, type Graph } from './graph.ts';
 import { StrongComponents } from './strong-components.ts';
 
@@ -21,37 +21,37 @@ export function findFairComponents(
   isAccepting: (state: number) => boolean,
 ): Int32Array {
   const components = new StrongComponents(graph);
-  const tally = new FairnessTally(graph, fairness);
-  const part = new Int32Array(graph.size);
+  const counter = new FairnessCounter(graph, fairness);
+  const subgraphOf = new Int32Array(graph.size);
   const fair = new Int32Array(graph.size);
-  let parts = 0;
+  let lastId = 0;
   /** Marks a component as fair, or returns the rest of it that must be decomposed again. */
   const refine = (component: Int32Array): readonly Int32Array[] => {
-    setAll(part, component, ++parts);
+    setAll(subgraphOf, component, ++lastId);
     if (!component.some(isAccepting)) return [];
-    tally.count(component, (edge) => {
+    counter.count(component, (edge) => {
       const target = graph.targets[edge]!;
-      return target >= 0 && part[target] === parts;
+      return target >= 0 && subgraphOf[target] === lastId;
     });
-    const unfair = new Set(tally.unfairClasses);
+    const unfair = new Set(counter.unfairClasses);
     if ([...unfair].some((fairClass) => !fairness.strong[fairClass])) return [];
     if (unfair.size === 0) {
-      setAll(fair, component, parts);
+      setAll(fair, component, lastId);
       return [];
     }
     const isUnfair = (fairClass: number) => unfair.has(fairClass);
     const isRemoved = (state: number) => enables(graph, fairness, state, isUnfair);
-    setAll(part, component.filter(isRemoved), 0);
-    return [component.filter((state) => part[state] !== 0)];
+    setAll(subgraphOf, component.filter(isRemoved), 0);
+    return [component.filter((state) => subgraphOf[state] !== 0)];
   };
-  setAll(part, states, ++parts);
+  setAll(subgraphOf, states, ++lastId);
   const pending: Int32Array[] = [states];
   for (let subgraph = pending.pop(); subgraph !== undefined; subgraph = pending.pop())
-    for (const component of components.within(subgraph, part, part[subgraph[0] ?? 0]!))
+    for (const component of components.within(subgraph, subgraphOf, subgraphOf[subgraph[0] ?? 0]!))
       pending.push(...refine(component));
   return fair;
 }
 
-function setAll(into: Int32Array, states: Int32Array, value: number): void {
-  for (const state of states) into[state] = value;
+function setAll(array: Int32Array, states: Int32Array, value: number): void {
+  for (const state of states) array[state] = value;
 }

@@ -1,16 +1,16 @@
 import {
-  classesAt,
+  classesOfEdge,
   type FairnessConstraints,
+  familiesRaisedBy,
   type Graph,
   isTriviallyFair,
-  risesIn,
 } from './graph.ts';
 
 /**
  * Finds the fairness classes that an execution would starve if it stayed in a set of states forever, by counting where each class is
  * enabled and whether it is taken within the set.
  */
-export class FairnessTally {
+export class FairnessCounter {
   readonly #graph: Graph;
   readonly #fairness: FairnessConstraints;
   /** For each class the number of states that enable it. */
@@ -46,18 +46,18 @@ export class FairnessTally {
     this.#classes = [];
     this.#size = states.length;
     this.#risingFamilies = 0;
-    const { starts } = this.#graph;
+    const { offsets } = this.#graph;
     for (const state of states) {
-      for (let edge = starts[state]!; edge < starts[state + 1]!; edge++) {
+      for (let edge = offsets[state]!; edge < offsets[state + 1]!; edge++) {
         const isTaken = isInner(edge);
-        if (isTaken) this.#risingFamilies |= risesIn(this.#graph, edge);
+        if (isTaken) this.#risingFamilies |= familiesRaisedBy(this.#graph, edge);
         this.#countTransition(state, edge, isTaken);
       }
     }
   }
 
   #countTransition(state: number, edge: number, isTaken: boolean): void {
-    for (const fairClass of classesAt(this.#graph, this.#fairness, edge)) {
+    for (const fairClass of classesOfEdge(this.#graph, this.#fairness, edge)) {
       if (this.#lastCounted[fairClass] !== state + 1) {
         if (this.#lastCounted[fairClass] === 0) this.#classes.push(fairClass);
         this.#lastCounted[fairClass] = state + 1;

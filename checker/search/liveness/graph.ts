@@ -12,7 +12,7 @@ export interface Graph {
   /** The initial states. */
   readonly roots: Int32Array;
   /** The index of each state's first transition. Its transitions end where those of the next state begin. */
-  readonly starts: Int32Array;
+  readonly offsets: Int32Array;
   /** The target state of each transition, or PRUNED. */
   readonly targets: Int32Array;
   /** For each transition its label, an index into `FairnessConstraints.classesOf`. */
@@ -21,7 +21,7 @@ export interface Graph {
    * If rising numbers are normalised: for each transition the families of numbers whose minimum it raises, as bits. A
    * minimum never falls.
    */
-  readonly rises?: Int32Array;
+  readonly raisedFamilies?: Int32Array;
 }
 
 /**
@@ -43,15 +43,15 @@ export interface FairnessConstraints {
 const NO_CLASSES: readonly number[] = [];
 
 /** The fairness classes of the transition with this index. */
-export const classesAt = (
+export const classesOfEdge = (
   graph: Graph,
   { classesOf }: FairnessConstraints,
   edge: number,
 ): readonly number[] => classesOf[graph.labels[edge]!] ?? NO_CLASSES;
 
 /** Whether some transition from a state was pruned. */
-export function hasPrunedTransition({ starts, targets }: Graph, state: number): boolean {
-  for (let edge = starts[state]!; edge < starts[state + 1]!; edge++)
+export function hasPrunedTransition({ offsets, targets }: Graph, state: number): boolean {
+  for (let edge = offsets[state]!; edge < offsets[state + 1]!; edge++)
     if (targets[edge] === PRUNED) return true;
   return false;
 }
@@ -61,10 +61,10 @@ export function enables(
   graph: Graph,
   fairness: FairnessConstraints,
   state: number,
-  isWanted: (fairClass: number) => boolean,
+  isSelected: (fairClass: number) => boolean,
 ): boolean {
-  for (let edge = graph.starts[state]!; edge < graph.starts[state + 1]!; edge++)
-    if (classesAt(graph, fairness, edge).some(isWanted)) return true;
+  for (let edge = graph.offsets[state]!; edge < graph.offsets[state + 1]!; edge++)
+    if (classesOfEdge(graph, fairness, edge).some(isSelected)) return true;
   return false;
 }
 
@@ -80,4 +80,5 @@ export const isTriviallyFair = (
 ): boolean => risingFamilies !== 0 && ((families?.[fairClass] ?? 0) & risingFamilies) !== 0;
 
 /** The families of rising numbers whose minimum a transition raises, as bits. */
-export const risesIn = ({ rises }: Graph, edge: number): number => rises?.[edge] ?? 0;
+export const familiesRaisedBy = ({ raisedFamilies }: Graph, edge: number): number =>
+  raisedFamilies?.[edge] ?? 0;

@@ -1,21 +1,21 @@
 /** Builds the product of a state graph and the Büchi automaton of a negated formula. A fair cycle in the product is a counterexample. */
 
 import { range } from '../../language/collections.ts';
-import type { Automaton, AutomatonMove } from './automaton.ts';
+import type { Automaton, AutomatonTransition } from './automaton.ts';
 import {
   canStop,
-  classesAt,
+  classesOfEdge,
   type FairnessConstraints,
+  familiesRaisedBy,
   type Graph,
   PRUNED,
-  risesIn,
 } from './graph.ts';
 import type { Literal } from './recurrence.ts';
 
 /** Evaluates the literals of a formula in the states and edges of a graph. */
 export interface Valuation {
-  now(literal: Literal, state: number): boolean;
-  step(literal: Literal, edge: number): boolean;
+  holdsIn(literal: Literal, state: number): boolean;
+  holdsOn(literal: Literal, edge: number): boolean;
 }
 
 /**
@@ -47,9 +47,9 @@ export function* buildProduct(
   valuation: Valuation,
 ): Generator<void, Product, void> {
   const builder = new ProductBuilder(graph, fairness, automaton, valuation);
-  for (let number = 0; number < builder.states.length; number++) {
-    if (number % STATES_PER_YIELD === 0) yield;
-    builder.expand(number);
+  for (let id = 0; id < builder.states.length; id++) {
+    if (id % STATES_PER_YIELD === 0) yield;
+    builder.expand(id);
   }
   return builder.product;
 }
@@ -62,10 +62,10 @@ class ProductBuilder {
   readonly #targets: number[] = [];
   readonly #labels: number[] = [];
   /** For each transition, the families of rising numbers whose minimum it raises, as bits. */
-  readonly #rises: number[] = [];
+  readonly #raisedFamilies: number[] = [];
   readonly #edges: number[] = [];
   /** The number of each product state plus one, indexed by the automaton's state and then the graph's. */
-  readonly #numbers: Int32Array[] = [];
+  readonly #ids: Int32Array[] = [];
   readonly #labelTable: LabelTable;
   readonly #graph: Graph;
   readonly #fairness: FairnessConstraints;
@@ -83,54 +83,67 @@ class ProductBuilder {
     this.#automaton = automaton;
     this.#valuation = valuation;
     this.#labelTable = new LabelTable(fairness, automaton.eventualities);
-    this.#roots = Int32Array.from(graph.roots, (root) => this.#numberOf(root, 0));
+    this.#roots = Int32Array.from(graph.roots, (root) => this.#idOf(root, 0));
   }
 
   /** Adds the transitions from a state of the product. */
-  expand(number: number): void {
+  expand(id: number): void {
     const graph = this.#graph;
-    const state = this.states[number]!;
-    const moves = movesAt(this.#automaton, this.#valuation, state, this.#automatonStates[number]!);
+    const state = this.states[id]!;
+    const transitions = enabledTransitions(
+      this.#automaton,
+      this.#valuation,
+      state,
+      this.#automatonStates[id]!,
+    );
     this.#starts.push(this.#edges.length);
     // An eventuality can be met everywhere.
     this.#add(PRUNED, STUTTER, []);
-    for (let edge = graph.starts[state]!; edge < graph.starts[state + 1]!; edge++)
-      this.#follow(state, edge, moves);
+    for (let edge = graph.offsets[state]!; edge < graph.offsets[state + 1]!; edge++)
+      this.#follow(state, edge, transitions);
     if (!canStop(graph, this.#fairness, state)) return;
-    for (const move of moves)
-      if (move.changeLiterals.length === 0)
-        this.#add(this.#numberOf(state, move.to), STUTTER, this.#postponed(move, state, STUTTER));
+    for (const transition of transitions)
+      if (transition.changeLiterals.length === 0)
+        this.#add(
+          this.#idOf(state, transition.to),
+          STUTTER,
+          this.#postponed(transition, state, STUTTER),
+        );
   }
 
   /** The eventualities that a transition of the automaton postpones when it reads a state and an edge from it. */
   #postponed(
-    { postponed, recurrences }: AutomatonMove,
+    { postponed, recurrences }: AutomatonTransition,
     state: number,
     edge: number,
   ): readonly number[] {
     const valuation = this.#valuation;
     const unmet = recurrences.filter(
       ({ stateLiterals, changeLiterals }) =>
-        !stateLiterals.some((literal) => valuation.now(literal, state)) &&
-        !(edge !== STUTTER && changeLiterals.some((literal) => valuation.step(literal, edge))),
+        !stateLiterals.some((literal) => valuation.holdsIn(literal, state)) &&
+        !(edge !== STUTTER && changeLiterals.some((literal) => valuation.holdsOn(literal, edge))),
     );
     return unmet.length === 0
       ? postponed
       : [...postponed, ...unmet.map(({ eventuality }) => eventuality)];
   }
 
-  #follow(state: number, edge: number, moves: readonly AutomatonMove[]): void {
+  #follow(state: number, edge: number, transitions: readonly AutomatonTransition[]): void {
     // A fairness class is enabled where the graph enables it, whether or not the automaton has a transition.
-    if (classesAt(this.#graph, this.#fairness, edge).length > 0) this.#add(PRUNED, edge);
+    if (classesOfEdge(this.#graph, this.#fairness, edge).length > 0) this.#add(PRUNED, edge);
     const target = this.#graph.targets[edge]!;
     if (target < 0) return;
-    for (const move of moves)
+    for (const transition of transitions)
       if (
-        [...move.stepLiterals, ...move.changeLiterals].every((literal) =>
-          this.#valuation.step(literal, edge),
+        [...transition.stepLiterals, ...transition.changeLiterals].every((literal) =>
+          this.#valuation.holdsOn(literal, edge),
         )
       )
-        this.#add(this.#numberOf(target, move.to), edge, this.#postponed(move, state, edge));
+        this.#add(
+          this.#idOf(target, transition.to),
+          edge,
+          this.#postponed(transition, state, edge),
+        );
   }
 
   /** @param postponed the eventualities that the automaton's transition postpones; omitted if the automaton has none */
@@ -138,18 +151,18 @@ class ProductBuilder {
     const label = edge === STUTTER ? -1 : this.#graph.labels[edge]!;
     this.#targets.push(target);
     this.#labels.push(this.#labelTable.idOf(label, postponed));
-    this.#rises.push(edge === STUTTER ? 0 : risesIn(this.#graph, edge));
+    this.#raisedFamilies.push(edge === STUTTER ? 0 : familiesRaisedBy(this.#graph, edge));
     this.#edges.push(edge);
   }
 
-  #numberOf(state: number, automatonState: number): number {
-    this.#numbers[automatonState] ??= new Int32Array(this.#graph.size);
-    const numbers = this.#numbers[automatonState];
-    if (numbers[state] === 0) {
+  #idOf(state: number, automatonState: number): number {
+    this.#ids[automatonState] ??= new Int32Array(this.#graph.size);
+    const ids = this.#ids[automatonState];
+    if (ids[state] === 0) {
       this.#automatonStates.push(automatonState);
-      numbers[state] = this.states.push(state);
+      ids[state] = this.states.push(state);
     }
-    return numbers[state]! - 1;
+    return ids[state]! - 1;
   }
 
   get product(): Product {
@@ -157,10 +170,12 @@ class ProductBuilder {
       graph: {
         size: this.states.length,
         roots: this.#roots,
-        starts: Int32Array.from([...this.#starts, this.#edges.length]),
+        offsets: Int32Array.from([...this.#starts, this.#edges.length]),
         targets: Int32Array.from(this.#targets),
         labels: Int32Array.from(this.#labels),
-        ...(this.#graph.rises && { rises: Int32Array.from(this.#rises) }),
+        ...(this.#graph.raisedFamilies && {
+          raisedFamilies: Int32Array.from(this.#raisedFamilies),
+        }),
       },
       fairness: this.#labelTable.fairness,
       states: this.states,
@@ -171,14 +186,14 @@ class ProductBuilder {
 }
 
 /** The transitions of an automaton that a state of the graph allows. */
-export const movesAt = (
-  { moves }: Automaton,
+export const enabledTransitions = (
+  { transitions }: Automaton,
   valuation: Valuation,
   state: number,
   automatonState: number,
-): readonly AutomatonMove[] =>
-  moves[automatonState]!.filter(({ stateLiterals }) =>
-    stateLiterals.every((literal) => valuation.now(literal, state)),
+): readonly AutomatonTransition[] =>
+  transitions[automatonState]!.filter(({ stateLiterals }) =>
+    stateLiterals.every((literal) => valuation.holdsIn(literal, state)),
   );
 
 /** The labels of a product: each is a label of the graph with the eventualities that are not postponed. */

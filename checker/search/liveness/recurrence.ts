@@ -23,11 +23,11 @@ export function recurrenceOf(
   literal: (atom: AtomicFormula) => Literal,
 ): Recurrence | undefined {
   if (formula.operator === 'or') {
-    const parts = formula.operands.map((disjunct) => recurrenceOf(disjunct, literal));
-    if (!parts.every((part) => part !== undefined)) return undefined;
+    const recurrences = formula.operands.map((disjunct) => recurrenceOf(disjunct, literal));
+    if (!recurrences.every((operand) => operand !== undefined)) return undefined;
     return {
-      stateLiterals: parts.flatMap(({ stateLiterals }) => stateLiterals),
-      changeLiterals: parts.flatMap(({ changeLiterals }) => changeLiterals),
+      stateLiterals: recurrences.flatMap(({ stateLiterals }) => stateLiterals),
+      changeLiterals: recurrences.flatMap(({ changeLiterals }) => changeLiterals),
     };
   }
   if (formula.operator !== 'always') return undefined;
@@ -49,10 +49,10 @@ export function mergePersistent(formula: Formula): Formula {
     case 'and': {
       const conjuncts = formula.operands
         .map(mergePersistent)
-        .flatMap((part) => (part.operator === 'and' ? part.operands : part));
-      const persistent = conjuncts.flatMap((part) => persistentOperand(part) ?? []);
+        .flatMap((operand) => (operand.operator === 'and' ? operand.operands : operand));
+      const persistent = conjuncts.flatMap((operand) => persistentOperand(operand) ?? []);
       if (persistent.length < 2) return { operator: 'and', operands: conjuncts };
-      const others = conjuncts.filter((part) => persistentOperand(part) === undefined);
+      const others = conjuncts.filter((operand) => persistentOperand(operand) === undefined);
       const merged: Formula = {
         operator: 'always',
         operand: { operator: 'and', operands: persistent },

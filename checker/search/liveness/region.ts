@@ -3,7 +3,7 @@ import type { Obligation } from './obligation.ts';
 import { type GraphPath, ShortestPaths } from './shortest-paths.ts';
 
 /** The subgraph in which an execution may violate a liveness obligation. The search for fair cycles is restricted to it. */
-export interface Region {
+export interface Subgraph {
   /** The states in which a violating execution may stay forever, nearest first. */
   readonly states: Int32Array;
   /** The states in which the obligation may be pending: triggered and not yet met. */
@@ -17,12 +17,12 @@ export interface Region {
  * `leads-to`, it has those that have not met it since it was triggered; if no state triggers it, all states count as pending, since a bound
  * may have pruned one that does. The other obligations are pending in all states, since no finite prefix settles them.
  */
-export function regionOf(graph: Graph, obligation: Obligation): Region {
+export function subgraphFor(graph: Graph, obligation: Obligation): Subgraph {
   const { operator, isMet, isTriggered, isEverTriggered } = obligation;
   const allStates = Int32Array.from({ length: graph.size }, (_, state) => state);
   const isUnmet = (state: number) => !isMet(state);
   const pathTo = (state: number): GraphPath => ({ source: state, stem: [] });
-  const unmetSince = (sources: Int32Array): Region => {
+  const unmetSince = (sources: Int32Array): Subgraph => {
     const paths = new ShortestPaths(graph);
     const states = paths.reachable(sources.filter(isUnmet), isUnmet);
     return { states, pending: states, pathTo: (state) => paths.pathTo(state) };

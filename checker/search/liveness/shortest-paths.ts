@@ -68,13 +68,13 @@ export class ShortestPaths {
     isInside: StatePredicate,
     isEnd: (edge: number, target: number) => boolean,
   ): readonly number[] | undefined {
-    const { starts, targets } = this.#graph;
+    const { offsets, targets } = this.#graph;
     this.#searchCount++;
     this.#queueLength = 0;
     for (const source of sources) this.#reach(source, -1, -1, isInside);
     for (let head = 0; head < this.#queueLength; head++) {
       const state = this.#queue[head]!;
-      for (let edge = starts[state]!; edge < starts[state + 1]!; edge++) {
+      for (let edge = offsets[state]!; edge < offsets[state + 1]!; edge++) {
         const target = targets[edge]!;
         if (target < 0 || !isInside(target)) continue;
         if (isEnd(edge, target)) return [...this.pathTo(state).stem, edge];
@@ -92,8 +92,8 @@ export class ShortestPaths {
     this.#previous[state] = previous;
     this.#queue[this.#queueLength++] = state;
     if (this.#hasZeroLength === undefined) return;
-    const { starts, targets } = this.#graph;
-    for (let zeroEdge = starts[state]!; zeroEdge < starts[state + 1]!; zeroEdge++) {
+    const { offsets, targets } = this.#graph;
+    for (let zeroEdge = offsets[state]!; zeroEdge < offsets[state + 1]!; zeroEdge++) {
       const target = targets[zeroEdge]!;
       if (target >= 0 && this.#hasZeroLength(zeroEdge) && isInside(target))
         this.#reach(target, zeroEdge, state, isInside);

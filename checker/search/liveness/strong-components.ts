@@ -40,14 +40,14 @@ export class StrongComponents {
    * @param states the states of the subgraph
    * @param subgraphOf for each state of the graph the id of its subgraph
    */
-  within(states: Int32Array, part: Int32Array, id: number): readonly Int32Array[] {
+  within(states: Int32Array, subgraphOf: Int32Array, id: number): readonly Int32Array[] {
     const found: Int32Array[] = [];
     for (const state of states) this.#index[state] = 0;
     this.#lastIndex = 0;
     for (const state of states) {
       if (this.#index[state] !== 0) continue;
       this.#visit(state);
-      while (this.#pathLength > 0) this.#step(part, id, found);
+      while (this.#pathLength > 0) this.#step(subgraphOf, id, found);
     }
     return found;
   }
@@ -56,22 +56,22 @@ export class StrongComponents {
     this.#lastIndex++;
     this.#index[state] = this.#lastIndex;
     this.#low[state] = this.#lastIndex;
-    this.#next[state] = this.#graph.starts[state]!;
+    this.#next[state] = this.#graph.offsets[state]!;
     this.#stack[this.#stackSize++] = state;
     this.#path[this.#pathLength++] = state;
   }
 
   /** Follows one transition of the last state of the path, or leaves that state. */
-  #step(part: Int32Array, id: number, found: Int32Array[]): void {
-    const { starts, targets } = this.#graph;
+  #step(subgraphOf: Int32Array, id: number, found: Int32Array[]): void {
+    const { offsets, targets } = this.#graph;
     const state = this.#path[this.#pathLength - 1]!;
     const edge = this.#next[state]!++;
-    if (edge >= starts[state + 1]!) {
+    if (edge >= offsets[state + 1]!) {
       this.#leave(state, found);
       return;
     }
     const target = targets[edge]!;
-    if (target < 0 || part[target] !== id) return;
+    if (target < 0 || subgraphOf[target] !== id) return;
     const index = this.#index[target]!;
     if (index === 0) this.#visit(target);
     else if (index < this.#low[state]!) this.#low[state] = index;
@@ -96,7 +96,7 @@ export class StrongComponents {
 
   /** Whether a state has a transition to itself; with normalised rising numbers, one that only raises them. */
   #hasLoop(state: number): boolean {
-    const { starts, targets } = this.#graph;
-    return targets.subarray(starts[state], starts[state + 1]).includes(state);
+    const { offsets, targets } = this.#graph;
+    return targets.subarray(offsets[state], offsets[state + 1]).includes(state);
   }
 }

@@ -31,15 +31,15 @@ export function abstractFairnessFormula(
 ): Formula {
   const terms = new FairTerms(refinement.abstract);
   const actions = refinement.abstract.actions.map(transitionOf);
-  const parts = fairness.flatMap(({ strength, terms: assumedTerms }) =>
+  const conjuncts = fairness.flatMap(({ strength, terms: assumedTerms }) =>
     assumedTerms
-      .flatMap((term) => classesOf(term, terms, actions))
+      .flatMap((term) => fairnessClasses(term, terms, actions))
       .map((fairClass) => fairnessFormula(refinement, fairClass, strength)),
   );
-  return { operator: 'and', operands: parts };
+  return { operator: 'and', operands: conjuncts };
 }
 
-function classesOf(
+function fairnessClasses(
   term: FairTerm,
   terms: FairTerms,
   actions: readonly Transition[],
@@ -58,7 +58,7 @@ function fairnessFormula(
   strength: Fairness['strength'],
 ): Formula {
   /** The abstract states to which the class leads from the one that a state is mapped to. */
-  const targets = (state: MappingInput): readonly string[] => {
+  const successors = (state: MappingInput): readonly string[] => {
     const current = stringifyJson(abstractJson(refinement, state));
     return enabledAbstractSteps(refinement, state)
       .filter(({ transition }) => includes(transition))
@@ -68,13 +68,13 @@ function fairnessFormula(
   const isEnabled: StateAtom = {
     type: 'state',
     name: `${name} is possible`,
-    holds: (view, world) => targets({ view, world }).length > 0,
+    holds: (view, world) => successors({ view, world }).length > 0,
   };
   const isTaken: StepAtom = {
     type: 'transition',
     name,
     holds: (before, after, worldBefore, worldAfter) =>
-      targets({ view: before, world: worldBefore }).includes(
+      successors({ view: before, world: worldBefore }).includes(
         stringifyJson(abstractJson(refinement, { view: after, world: worldAfter })),
       ),
   };

@@ -39,7 +39,7 @@ export function buildThreads(
   const threads = chains.map((chain) =>
     chain.map((call): ThreadOperation => {
       const response = object.responses.idOf(call.answer);
-      return { operation: object.operationOf(call), response, after: predecessorCounts(call) };
+      return { operation: object.operationOf(call), response, minCounts: predecessorCounts(call) };
     }),
   );
   const rest = new Map<unknown, ThreadOperation[]>();
@@ -52,7 +52,7 @@ export function buildThreads(
       addTo(rest, operation, step);
     } else {
       const until = chains.map((chain) => countWhile(chain, ({ from }) => from <= to));
-      rest.set(call, [{ ...step, until }]);
+      rest.set(call, [{ ...step, maxCounts: until }]);
     }
   }
   return [...threads, ...rest.values()];

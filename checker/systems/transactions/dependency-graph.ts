@@ -48,7 +48,15 @@ class GraphBuilder {
       labels[edge] = label;
     }
     const infoOf = (edge: number) => this.#info[labels[edge]!]!;
-    return { size, roots: new Int32Array(0), starts, targets, labels, transactions, infoOf };
+    return {
+      size,
+      roots: new Int32Array(0),
+      offsets: starts,
+      targets,
+      labels,
+      transactions,
+      infoOf,
+    };
   }
 }
 

@@ -13,7 +13,7 @@ export function findRealTimeViolation(
   history: readonly RecordedTransaction[],
   graph: DependencyGraph,
 ): Anomaly | undefined {
-  const { size, starts, targets } = graph;
+  const { size, offsets: starts, targets } = graph;
   const inDegree = new Int32Array(size);
   for (const target of targets) inDegree[target]!++;
   const ready = [...inDegree.keys()].filter((node) => inDegree[node] === 0);

@@ -83,7 +83,7 @@ function compact({ size, roots, edges, strong, operator, met, raised }: Problem)
     graph: {
       size,
       roots: Int32Array.from(roots),
-      starts: Int32Array.from({ length: size + 1 }, (_, state) => before(state)),
+      offsets: Int32Array.from({ length: size + 1 }, (_, state) => before(state)),
       targets: Int32Array.from(sorted, ({ to }) => to ?? PRUNED),
       labels: Int32Array.from(sorted.keys()),
     },

@@ -40,7 +40,7 @@ export function* condense(
   for (const [index, { length }] of edges.entries()) starts[index + 1] = starts[index]! + length;
   const indexLists = new StrongComponents({
     size: nodes.length,
-    starts,
+    offsets: starts,
     targets: Int32Array.from(edges.flat()),
   }).within(Int32Array.from(nodes.keys()), new Int32Array(nodes.length), 0);
   const componentOf = new Map(

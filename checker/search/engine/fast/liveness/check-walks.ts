@@ -110,7 +110,7 @@ function graphOf({ states: recording }: RecordedWalk): {
     graph: {
       size: distinct.length + 1,
       roots: Int32Array.of(0),
-      starts: Int32Array.from(starts),
+      offsets: Int32Array.from(starts),
       targets: Int32Array.from(targets),
       labels: Int32Array.from(labels),
     },

@@ -13,7 +13,7 @@ export function* evaluateLetters(
   graph: Graph,
   { predicates }: FormulaPredicates,
 ): Generator<void, Valuation, void> {
-  const { starts, targets } = graph;
+  const { offsets: starts, targets } = graph;
   const truthValues = predicates.map(
     ({ type }) => new BitSet(type === 'state' ? graph.size : targets.length),
   );
@@ -35,7 +35,7 @@ export function* evaluateLetters(
       evaluate('transition', edge, statePair);
     }
   }
-  const literalHolds: Valuation['now'] = ({ predicate, expected }, number) =>
+  const literalHolds: Valuation['holdsIn'] = ({ predicate, expected }, number) =>
     truthValues[predicate]!.has(number) === expected;
-  return { now: literalHolds, step: literalHolds };
+  return { holdsIn: literalHolds, holdsOn: literalHolds };
 }

@@ -36,7 +36,7 @@ export function* buildStateGraph(
     starts[state + 1] = Math.max(starts[state]!, starts[state + 1]!);
   return {
     size,
-    starts,
+    offsets: starts,
     ...edges.ints,
     roots: Int32Array.from(new Set(roots.filter((root) => root >= 0))),
   };

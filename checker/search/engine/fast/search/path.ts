@@ -7,7 +7,7 @@
 import { sumOf } from '../../../../language/collections.ts';
 import { stringifyJson } from '../../../../language/values/canonical.ts';
 import type { Lasso } from '../../../liveness/decide.ts';
-import { type Graph, risesIn } from '../../../liveness/graph.ts';
+import { familiesRaisedBy, type Graph } from '../../../liveness/graph.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { SearchPath } from '../../../trace/trace.ts';
 import type { CompiledModel } from '../compiled-model.ts';
@@ -76,7 +76,7 @@ export function lassoPathOf(
     const isOfEdge = ({ label, state }: VectorSuccessor): boolean =>
       orbits === undefined
         ? label === edgeLabel
-        : orbits.risenBetween(previous, state) === risesIn(graph, edge) &&
+        : orbits.risenBetween(previous, state) === familiesRaisedBy(graph, edge) &&
           signatureOf(labels.transitionOf(label)) === signature;
     const isWanted = (step: IndexedStep) =>
       areEqual(representative(compiled, step.state), target) && isOfEdge(step);
