@@ -1,6 +1,6 @@
 /** Constructs the cycle of a liveness counterexample, once a strongly connected component with a fair cycle is known. */
 
-import { FairnessCounter } from './fairness-tally.ts';
+import { FairnessCounter } from './fairness-counter.ts';
 import {
   classesOfEdge,
   enables,

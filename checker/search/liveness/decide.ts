@@ -4,8 +4,8 @@ import { findFairCycle } from './cycle.ts';
 import { findFairComponents } from './fair-components.ts';
 import { canStop, type FairnessConstraints, type Graph, hasPrunedTransition } from './graph.ts';
 import type { Obligation } from './obligation.ts';
-import { type Subgraph, subgraphFor } from './region.ts';
 import type { GraphPath } from './shortest-paths.ts';
+import { type Subgraph, subgraphFor } from './subgraph.ts';
 
 /** An infinite execution: a path from a reachable state, then a cycle forever. If the cycle is empty, the execution stops. */
 export interface Lasso extends GraphPath {

@@ -1,4 +1,4 @@
-import { FairnessCounter } from './fairness-tally.ts';
+import { FairnessCounter } from './fairness-counter.ts';
 import { enables, type FairnessConstraints, type Graph } from './graph.ts';
 import { StrongComponents } from './strong-components.ts';
 
