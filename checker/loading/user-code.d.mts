@@ -37,7 +37,7 @@ export interface Probe {
   /** The id of the enclosing probe, or -1. */
   readonly parent: number;
   /** The id of the last probe that must run before it, or -1. */
-  readonly after: number;
+  readonly predecessor: number;
   /** Undefined for code that the bundler generated. */
   span(): Span | undefined;
   /** Undefined if the code is not expected to run: it is a default, reports a failure, or is a function other than a callback. */

@@ -22,7 +22,7 @@ export interface ExecutorResult
     DiagnosticEvidence {
   readonly properties: readonly PropertyResult[];
   /** The number of steps that each bound pruned, by its name. */
-  readonly cuts: Readonly<Record<string, number>>;
+  readonly prunedCounts: Readonly<Record<string, number>>;
 }
 
 /** The language layer knows an executor only as an object. */

@@ -75,7 +75,7 @@ function resultAfterLimit(
     transitions: 0,
     depth: 0,
     actions: [],
-    cuts: {},
+    prunedCounts: {},
     properties: properties.map(({ name, kind }) => ({ name, kind, status: 'undecided' })),
     reexecution: { completedCost: -1, caveats: [] },
   };
@@ -114,7 +114,7 @@ function collectResult(search: ScheduleSearch, context: Context): ExecutorResult
     states: search.executions,
     transitions: search.steps,
     actions: faults.map((name) => ({ name, taken: search.faults.get(name) ?? 0 })),
-    cuts: {
+    prunedCounts: {
       [FORMER_NAMES.preemptions]: schedules.pruned,
       [FORMER_NAMES.maxSteps]: runner.prunedCount,
     },

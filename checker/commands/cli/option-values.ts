@@ -162,18 +162,20 @@ function parseRange(item: string): { readonly size: number; values(): readonly s
 
 /** One of several shares of the work, numbered from 1, so that it can be spread over machines. */
 export interface Shard {
-  readonly part: number;
-  readonly of: number;
+  readonly number: number;
+  readonly total: number;
 }
 
 /** The items that belong to a shard. */
-export const inShard = <Item>(items: readonly Item[], { part, of }: Shard): readonly Item[] =>
-  items.filter((_, index) => index % of === part - 1);
+export const inShard = <Item>(
+  items: readonly Item[],
+  { number: part, total: of }: Shard,
+): readonly Item[] => items.filter((_, index) => index % of === part - 1);
 
 /** Parses `--shard 1/4`. @throws UsageError unless the first number is from 1 to the second */
 export function parseShard(text: string): Shard {
   const [, part = 0, of = 0] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
-  if (part >= 1 && part <= of) return { part, of };
+  if (part >= 1 && part <= of) return { number: part, total: of };
   throw new UsageError(
     `--shard ${text} is invalid: for the first of four shards, write --shard 1/4.`,
   );

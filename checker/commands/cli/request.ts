@@ -59,7 +59,7 @@ const sweepRequest = (
   return { command: 'sweep', ...selectionAndFlags(spec, options), format, sweep } as const;
 };
 
-const ONLY_SHARD: Shard = { part: 1, of: 1 };
+const ONLY_SHARD: Shard = { number: 1, total: 1 };
 
 /** `check --all`: checks every spec and variant, or those of one spec, against its declaration. */
 const regressionRequest = (spec: string | undefined, options: Options<'check'>) => {

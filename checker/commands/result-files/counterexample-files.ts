@@ -107,12 +107,12 @@ export async function readCommittedTrace(spec: string, variant: string, files: F
  */
 export async function findObsoleteFiles(
   specs: readonly Spec[],
-  known: { readonly hasAllSpecs: boolean; readonly holding: readonly string[] },
+  known: { readonly hasAllSpecs: boolean; readonly passing: readonly string[] },
   files: Files,
 ): Promise<readonly string[]> {
   const expected = new Set(
     specs.flatMap(({ name, normalRun = [], variants, properties }) => {
-      const violated = known.holding.includes(name)
+      const violated = known.passing.includes(name)
         ? []
         : properties.map((property) => property.name);
       return [normalRun, Object.keys(variants), violated]

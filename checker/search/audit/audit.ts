@@ -99,7 +99,7 @@ function explore(
 function searchGraph(graph: AuditedGraph, exploration: Exploration): boolean {
   const { states, transitions, depth, symmetry, initialStates: engineInitialStates } = exploration;
   const budget = BASE_BUDGET + BUDGET_PER_TRANSITION * transitions;
-  const hasAllInitial = graph.start(engineInitialStates?.(), budget / 2);
+  const hasAllInitial = graph.addInitial(engineInitialStates?.(), budget / 2);
   const breadthFirst = (until: number) => {
     for (const node of graph.nodes.values()) {
       if (node.next !== undefined) continue;

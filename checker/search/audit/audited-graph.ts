@@ -75,7 +75,7 @@ export class AuditedGraph {
   }
 
   /** Adds the initial states, as many as the budget allows. Returns whether those are all. */
-  start(engineStates: readonly SearchedState[] | undefined, budget: number): boolean {
+  addInitial(engineStates: readonly SearchedState[] | undefined, budget: number): boolean {
     const engineIndex = engineStates && new EngineStateIndex(engineStates);
     for (const [index, state] of this.#system.initial.entries()) {
       if (this.cost >= budget) return false;

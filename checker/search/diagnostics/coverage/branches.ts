@@ -47,7 +47,8 @@ export function findUnreachedBranches(results: readonly CheckResult[]): readonly
     const hasRun = (id: number) => ownHits.has(id) || (isShared(id) && allHits.has(id));
     return probes
       .filter(
-        ({ id, parent: within, after }) => !hasRun(id) && ownHits.has(within) && ownHits.has(after),
+        ({ id, parent: within, predecessor: after }) =>
+          !hasRun(id) && ownHits.has(within) && ownHits.has(after),
       )
       .flatMap((probe) => toUnreachedBranch(probe, allHits) ?? []);
   };
