@@ -1,4 +1,4 @@
-import { conditionOf } from './coverage/guards.mjs';
+import { conditionOf } from './coverage/conditions.mjs';
 import { Probes } from './coverage/probes.mjs';
 import { Syntax } from './coverage/syntax.mjs';
 import { UserModule } from './user-module.mjs';

@@ -5,7 +5,7 @@ import { violates } from '../engine/combined-result.ts';
 import { startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import { combineRounds, WITHOUT_DETAILS } from './combine-rounds.ts';
-import { optionsOfRound } from './schedule.ts';
+import { optionsOfRound } from './portfolio.ts';
 
 /** Clears the report that a limit stopped the search. */
 const ENDED_BY_VIOLATION = { stopped: undefined, ...WITHOUT_DETAILS };

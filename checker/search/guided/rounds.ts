@@ -16,7 +16,7 @@ import {
 } from '../engine/result.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { combineRounds } from './combine-rounds.ts';
-import { roundAt } from './schedule.ts';
+import { roundAt } from './portfolio.ts';
 
 /** A round that waited for a worker has an outdated time limit. It is aborted this many seconds after the real one. */
 const GRACE_SECONDS = 4;

@@ -4,7 +4,7 @@ import { isLiveness } from '../../../checker/language/property/property.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { CheckResult } from '../../../checker/search/engine/result.ts';
-import { roundAt } from '../../../checker/search/guided/schedule.ts';
+import { roundAt } from '../../../checker/search/guided/portfolio.ts';
 import { expectCompleteResult, expectPaths, searching } from '../../reference/agreement.ts';
 import { explore } from '../../reference/explorer.ts';
 import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';

@@ -8,8 +8,8 @@ import {
   type SearchOptions,
   type Stop,
 } from '../../../checker/search/engine/result.ts';
+import { roundAt } from '../../../checker/search/guided/portfolio.ts';
 import { searchInRounds } from '../../../checker/search/guided/rounds.ts';
-import { roundAt } from '../../../checker/search/guided/schedule.ts';
 import { searching } from '../../reference/agreement.ts';
 
 const configuration = configure(
