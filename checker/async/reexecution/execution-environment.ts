@@ -1,7 +1,4 @@
-/**
- * The state that all tasks and fakes of one execution share when code runs against real servers or live fakes. A host holds the virtual
- * timers, clock and random numbers of a process.
- */
+/** The state that all tasks and fakes of one execution share when code runs against real servers or live fakes. */
 
 import type { ModelError } from '../../language/errors.ts';
 import type { RandomChoices } from '../../language/sources/random-choices.ts';
@@ -27,7 +24,7 @@ export interface ExecutionMode {
   readonly isPerturbed?: boolean;
   /** Whether the log is known to become a trace. */
   readonly isTraced?: boolean;
-  /** Is set if the statements of the execution are explained, which is slow. */
+  /** Captures the stack of each request, to annotate a counterexample. That is slow. */
   readonly origins?: { ofRequest(): RequestOrigin } | undefined;
   /** Notes which servers the tasks queue for, and says which responses may therefore be late. */
   readonly sharing?: ConnectionSharing;
@@ -35,7 +32,7 @@ export interface ExecutionMode {
   readonly choices?: Pick<RandomChoices, 'note'> | undefined;
 }
 
-/** Code that runs in an execution: a task, or a call of a fake. */
+/** The runtime of a task, or of a call of a fake. */
 export interface LiveRuntime extends Runtime {
   readonly environment: ExecutionEnvironment;
 }
@@ -110,7 +107,7 @@ export class ExecutionEnvironment {
     return this.#hosts.some(({ hasReadDate }) => hasReadDate);
   }
 
-  /** The hooks of the runtime, for an owner with its own implementation of `fetch`. */
+  /** The hooks of a runtime that has this implementation of `fetch`. */
   hooks(fetch: (request: Request) => Promise<Response>): NonNullable<Runtime['live']> {
     const { reject, mode, quiescence } = this;
     return {

@@ -1,7 +1,4 @@
-/**
- * Runs the tasks once against real servers or live fakes. The search repeatedly asks for the possible steps, and
- * takes one. An actor is a task or one of its concurrent requests.
- */
+/** Runs the tasks once against real servers or live fakes. The search repeatedly asks for the enabled steps, and takes one. */
 
 import type { Servers } from '../servers/contract.ts';
 import type { LiveFault } from '../tasks/settings.ts';
@@ -46,7 +43,7 @@ export class Execution implements StepContext {
   current: TaskActor | undefined;
   /** The task to which code is attributed if its async context names none. */
   lastTask: Task | undefined;
-  /** The responses of servers and fakes in the last step, without values (their `label`). */
+  /** The signatures of the responses from servers and fakes in the last step. */
   observed: string[] = [];
   readonly #fakeSteps = new FakeSteps(this);
   readonly #budgets: Record<LiveFault, number>;
@@ -79,7 +76,7 @@ export class Execution implements StepContext {
 
   hasBudget = (fault: LiveFault): boolean => this.#budgets[fault] > 0;
 
-  observe = (label: string): void => void this.observed.push(label);
+  observe = (signature: string): void => void this.observed.push(signature);
 
   log({ task, call }: TaskActor, text: () => string): void {
     this.environment.log.add(task.name, () => inCall(call, text()));
@@ -92,7 +89,7 @@ export class Execution implements StepContext {
     this.lastTask = actor.task;
   }
 
-  /** The steps that are possible now, with the faults last. It is empty at the end. */
+  /** The steps that are possible now, with the faults last. There are none at the end. */
   steps(): readonly NamedStep[] {
     const names = this.tasks.map(({ name }) => name);
     if (this.#isOver) return [];

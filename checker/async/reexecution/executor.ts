@@ -1,6 +1,6 @@
 /**
  * The entry point of the executor for real servers and live fakes. It rejects unsupported options, searches the schedules, and assembles
- * the result. A finding's `seen` says what was observed.
+ * the result.
  */
 
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';

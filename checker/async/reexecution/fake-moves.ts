@@ -1,7 +1,6 @@
 /**
- * Lists the steps that concern live fakes: when a call takes effect, when its response arrives, and whether a fault
- * strikes in between. A `label` is a description without values, which is equal in every repetition. A deferral delays a response without a
- * fault, and a `stray` is a request that takes effect after its timeout.
+ * Lists the enabled steps that concern live fakes, for the search over schedules: a call takes effect, its response arrives, or a fault
+ * strikes in between.
  */
 
 import type { FakeCall, LiveCallOutcome } from './live-fakes.ts';
@@ -15,7 +14,6 @@ import {
 import type { StepContext } from './move-context.ts';
 import { valueText } from './serialise.ts';
 
-/** The steps in which calls of live fakes take effect and return. */
 export class FakeSteps {
   readonly #context: StepContext;
   /** Calls that have timed out for their task, but may still take effect. */
@@ -47,7 +45,7 @@ export class FakeSteps {
     const send = (fault?: ResponseFault) => this.#send(call, fault);
     const direct: EnabledStep = { actor: call, label, kind: 'progress', take: send };
     const steps = [direct];
-    // Within a process, a response can be overtaken without any fault.
+    // Within a process, responses can be reordered without any fault.
     const canBeReordered =
       calls.some((other) => other !== call && other.task === task) ||
       task.idleCalls.length + task.unfinishedCalls.length > 1 ||

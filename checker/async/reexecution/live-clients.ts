@@ -1,7 +1,4 @@
-/**
- * Creates the proxies through which a task calls live fakes, so that each call waits until the scheduler lets it run. A part of a fake is a
- * nested object with methods, such as `prisma.order`.
- */
+/** Creates the proxies through which a task calls live fakes, so that each call waits until the scheduler lets it run. */
 
 import { getOrCreate } from '../../language/collections.ts';
 import { isObject } from '../../language/validators.ts';
@@ -38,7 +35,7 @@ export class LiveClients {
     this.#runCallback = runCallback;
   }
 
-  /** Every call of a method of the fake, or of one of its parts, is a step. */
+  /** Every call of a method of the fake, or of a nested object such as `prisma.order`, is a step. */
   of(fake: object, label: string): object {
     return this.#clientOf(fake, () =>
       typeof fake === 'function'

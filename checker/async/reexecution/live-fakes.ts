@@ -1,7 +1,6 @@
 /**
  * Holds the live fakes of one execution: the user's own objects, created afresh and never copied. Their calls stay pending until the
- * scheduler runs them. A host holds the virtual timers, clock and random numbers of a process. An owner is the task or fake to which
- * running code belongs.
+ * scheduler runs them.
  */
 
 import { mapValues } from '../../language/collections.ts';

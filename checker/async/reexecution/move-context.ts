@@ -8,8 +8,8 @@ import type { Task } from './task.ts';
 export type Connection = ServerConnection<Task>;
 
 /**
- * The view of a running execution that the `*-steps.ts` files use to list and take scheduling decisions. It is separate from `Execution` to
- * avoid an import cycle.
+ * The interface of a running execution that the `*-steps.ts` files use to list and take steps. It is separate from `Execution` to avoid an
+ * import cycle.
  */
 export interface StepContext {
   readonly environment: ExecutionEnvironment;
@@ -17,15 +17,15 @@ export interface StepContext {
   readonly fakes: LiveFakes;
   /** The present incarnation of each task. */
   readonly tasks: readonly Task[];
-  /** The actor (a task or one of its requests) whose step this is. */
+  /** The task or request whose step this is. */
   readonly current: TaskActor | undefined;
   /** Sentences that the verdict must include because of this execution. */
   readonly caveats: Set<string>;
   hasBudget(fault: LiveFault): boolean;
   /** Attributes the following code to an actor. After undefined, no switch is a preemption. */
   switchTo(actor: TaskActor | undefined): void;
-  /** Notes what a server or a fake has done in this step, without values (its `label`). A repetition must observe the same. */
-  observe(label: string): void;
+  /** Notes a response of a server or a fake in this step, without its values. A repetition must observe the same. */
+  observe(signature: string): void;
   /** Adds a line to the trace, if the execution is logged. */
   log(actor: TaskActor, text: () => string): void;
   /** Lets the code and the servers work until they are quiescent. */

@@ -1,6 +1,6 @@
 /**
- * A step is one scheduling decision in re-executed code, such as letting a request proceed or injecting a fault. A schedule is a list of
- * the names of steps.
+ * The steps among which the search chooses in re-executed code, such as letting a request proceed or injecting a fault, and the names under
+ * which a schedule lists them.
  */
 
 import { addCount } from '../../language/collections.ts';
@@ -8,7 +8,7 @@ import type { LiveFault } from '../tasks/settings.ts';
 import { callName } from '../tasks/status.ts';
 import type { Task } from './task.ts';
 
-/** A request to a server, or the task itself if `call` is empty. Preemptions are switches between actors. */
+/** A task, or if `call` is not empty, one of the concurrent requests that it handles. A preemption is a switch between two of these. */
 export interface TaskActor {
   readonly task: Task;
   readonly call: string;
@@ -23,7 +23,7 @@ export interface EnabledStep {
   /**
    * - `progress` lets the code continue. It is a preemption unless it is the oldest one of the actor that is running, or of any actor if
    *   that one cannot continue.
-   * - `deferral` leaves a request half done, and always counts as a preemption.
+   * - `deferral` postpones a commit or a response, and always counts as a preemption.
    * - `choice` is up to the server, and is free.
    * - `fault` need never happen.
    */
@@ -34,11 +34,11 @@ export interface EnabledStep {
   readonly label: string;
   /** The budget that it spends. */
   readonly budget?: LiveFault;
-  /** Whether it only completes the deferral of the previous step, which equals the step without the deferral. */
+  /** Whether it only completes what the previous step has deferred, which equals not deferring at all. */
   readonly endsDeferral?: boolean;
   /** Whether a saved schedule takes it unless it names one of the alternatives. */
   readonly isDefault?: boolean;
-  /** Makes a deferral conditional: it delays the response of this other step, and is tried only if a message turns out to follow that. */
+  /** If set, this step only delays the response of that one, and is tried only if a message turns out to follow that response. */
   readonly delayedStep?: EnabledStep | undefined;
   take(): unknown;
 }

@@ -57,7 +57,7 @@ export class PendingOperations {
 
   get isPending(): boolean {
     for (const [id, { type, resource }] of this.#pending) {
-      // A synchronous hash is announced too, but has no callback.
+      // A synchronous hash is reported too, but has no callback.
       const isSynchronous = type.endsWith('REQUEST') && !Reflect.get(resource, 'ondone');
       if (isSynchronous || Reflect.get(resource, '_destroyed')) this.#pending.delete(id);
     }

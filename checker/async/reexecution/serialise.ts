@@ -26,8 +26,8 @@ export const serialiseLiveValue = (value: unknown): Json =>
   canonicalJson(dataOrName(value) ?? null);
 
 /**
- * The tables or keys of a server in a trace. `exact` replaces incomplete values. Rows have no order, so a table is a set, and a trace shows
- * the rows that come and go.
+ * The tables or keys of a server in a trace, with their exact values. Rows have no order, so a table is a set, and a trace shows the rows
+ * that come and go.
  */
 export function serialiseServer(view: unknown, previous?: Json): Json {
   const { exact = {} } = detailsOf(view);

@@ -1,7 +1,6 @@
 /**
- * Lists the steps that concern real servers: when a request is sent, when a response or message arrives, and which
- * transaction a deadlock aborts. A `label` is a description without values, which is equal in every repetition. An actor is a task or one
- * of its concurrent requests. A deferral delays a commit or a response without a fault.
+ * Lists the enabled steps that concern real servers, for the search over schedules: a request is sent, a response or a message arrives, or
+ * a fault strikes in between.
  */
 
 import type { Response, ServerRequest } from '../servers/contract.ts';
@@ -24,14 +23,13 @@ import type { Task } from './task.ts';
 /** Drivers reconnect within this many milliseconds, during which the other tasks would not stand still. */
 const RECONNECT = 250;
 
-/** The steps in which requests reach real servers, and responses and messages reach their clients. */
 export class ServerSteps {
   readonly #context: StepContext;
   readonly #requests: RequestTracker;
   readonly #blocked: BlockedRequests;
   /** The connection whose commit or response the last step has deferred. */
   #justDeferred: Connection | undefined;
-  /** The requests whose responses are late only so that a message can overtake them. */
+  /** The requests whose responses are late only so that a message can arrive first. */
   readonly #awaitingMessage = new Set<ServerRequest<Task>>();
   /** The lines about each connection's present statement. */
   readonly #lines = new Map<Connection, readonly LoggedStep[]>();

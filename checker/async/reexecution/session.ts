@@ -1,6 +1,6 @@
 /**
  * Sets up and tears down one check with real servers or live fakes: it opens the servers, takes over the sockets, and restores the data
- * after each execution. A step is one scheduling decision. An owner is the task or fake to which running code belongs.
+ * after each execution.
  */
 
 import type { Finding } from '../../language/findings/finding.ts';

@@ -1,13 +1,12 @@
 /**
- * Lists the steps that concern the life cycle of re-executed tasks. A `call` names a request to a task that acts as
- * a server, and is empty for the task itself. A `label` is a description without values, which is equal in every repetition.
+ * Lists the enabled steps in the life cycle of re-executed tasks, for the search over schedules: a task or a request to it begins, or a
+ * task crashes, restarts or is delivered again.
  */
 
 import type { EnabledStep } from './move.ts';
 import type { StepContext } from './move-context.ts';
 import type { Task } from './task.ts';
 
-/** The steps in which tasks and requests begin, and in which tasks crash, restart or are delivered again. */
 export const taskSteps = (context: StepContext): readonly EnabledStep[] =>
   context.tasks.flatMap((task) => [
     ...startSteps(context, task),

@@ -1,7 +1,6 @@
 /**
- * Runs the code of one task against real servers or live fakes, and tracks its status, failures and requests. A `call` names a request to a
- * task that acts as a server, and is empty for the task itself. A host holds the virtual timers, clock and random numbers of a process.
- * `at` is a task's status.
+ * Runs the code of one task against real servers or live fakes, and tracks its status and failures. If the task acts as a server, it also
+ * tracks the calls of its request handlers.
  */
 
 import { ModelError } from '../../language/errors.ts';
@@ -42,7 +41,10 @@ interface TaskDefinition {
   readonly connect: (task: Task) => Clients;
 }
 
-/** One incarnation of a task, from its start to its end or crash. It is also the runtime of its code. Its own call has the empty name. */
+/**
+ * One incarnation of a task, from its start to its end or crash. It is also the runtime of its code. The call of its main function has the
+ * empty name.
+ */
 export class Task implements LiveRuntime {
   readonly definition: TaskDefinition;
   readonly name: string;

@@ -1,7 +1,4 @@
-/**
- * Lists the steps that concern virtual time in re-executed code. A host holds the virtual timers, clock and random
- * numbers of a process.
- */
+/** Lists the enabled steps that concern virtual time in re-executed code, for the search over schedules. */
 
 import { getOrCreate } from '../../language/collections.ts';
 import type { Finding } from '../../language/findings/finding.ts';
@@ -134,7 +131,7 @@ export class TimerSteps {
     );
   }
 
-  /** An actor that could continue stalls instead: for an hour, or with fakes alone also until a timer is due. */
+  /** A task or request that could continue stalls instead: for an hour, or with fakes alone also until a timer is due. */
   pauses(actor: TaskActor): readonly EnabledStep[] {
     const { environment } = this.#context;
     const timers = environment.hasServers ? [] : this.#pending();

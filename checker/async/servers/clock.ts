@@ -8,7 +8,7 @@ import type { Finding } from '../../language/findings/finding.ts';
 /** An execution takes about this many real milliseconds anyway, so a real clock that lags by less is as good as a virtual one. */
 const TOLERANCE = 10;
 
-/** The virtual time of the current execution. Its findings accumulate over the whole check; `seen` is what a finding observed. */
+/** The virtual time of the current execution. Its findings accumulate over the whole check. */
 export class ServerClock {
   /** The date at which the execution began, in milliseconds since 1970. */
   origin = Date.now();

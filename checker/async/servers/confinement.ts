@@ -3,9 +3,9 @@ import { currentOwner } from '../runtime/live-context.ts';
 import { type QuarantineStatus, runInSandbox, sandboxedName } from './quarantine.ts';
 
 /**
- * Confines code outside tasks, such as `reset` and `atEnd`, to the servers of the check's world. Its requests are not scheduled, but a
- * client with the wrong URL would wipe a database that no guard has accepted, or check one that the tasks never touched. After a rejected
- * request, that code is quarantined: blocked from the network for good.
+ * Restricts code outside tasks, such as `reset` and `atEnd`, to the servers of the check's world. Its requests are not scheduled, but a
+ * client with the wrong URL would wipe a database that is not known to be for tests, or check one that the tasks never touched. After a
+ * rejected request, that code is blocked from the network for good.
  */
 export class Sandbox implements QuarantineStatus {
   isQuarantined = false;
@@ -17,7 +17,7 @@ export class Sandbox implements QuarantineStatus {
   #running: { readonly name: string; readonly abort: (error: Error) => void } | undefined;
 
   /**
-   * The name of the calling code, if it is confined. Code that Holds has not started is unrestricted until a rejection, after which a
+   * The name of the calling code, if it is sandboxed. Code that Holds has not started is unrestricted until a rejection, after which a
    * client may reconnect in any context.
    */
   get subject(): string | undefined {
@@ -39,7 +39,7 @@ export class Sandbox implements QuarantineStatus {
     this.#running.abort(this.#abandoned);
   }
 
-  /** Confines the code, and whatever it leaves running. */
+  /** Sandboxes the code, and whatever it leaves running. */
   watch<Result>(name: string, code: () => Result): Result {
     return runInSandbox(this, name, code);
   }

@@ -1,7 +1,6 @@
 /**
- * A client's connection to a real server, as the search sees it: each request and response is held back until the executor, which runs the
- * tasks, releases it as a step. Such an intercepted connection is called proxied. A request of kind `setting` or `housekeeping` touches no
- * data, and passes without a step.
+ * An in-process proxy for a client's connection to a real server. It holds back each request and response until the executor, which runs
+ * the tasks, releases it as a step. Requests that touch no data, such as handshakes, pass without a step.
  */
 
 import type { Socket } from 'node:net';
@@ -20,7 +19,7 @@ import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
 export interface ProxyState<Task extends TaskRef> {
   readonly scheduler: Scheduler<Task>;
   readonly activity: Activity;
-  /** Restricts code outside tasks to the servers of the world. A request's `subject` names its sender. */
+  /** Restricts code outside tasks to the servers of the world. */
   readonly sandbox: Sandbox;
   readonly clock: ServerClock;
   /** For each crashed task, how many more of its requests fail. Some code retries forever. */
@@ -119,12 +118,12 @@ export abstract class ProxiedConnection<
     return request;
   }
 
-  /** Whether the request in flight is only the first half of a step, such as the preparation of a statement. */
+  /** Whether the request in flight only prepares a statement, which the same step then executes. */
   protected get isPreparing(): boolean {
     return false;
   }
 
-  /** Whether this request completes a step that has begun. */
+  /** Whether this request executes the statement that the present step has prepared. */
   protected executesPrepared(_request: Wire): boolean {
     return false;
   }

@@ -1,7 +1,6 @@
 /**
- * The interface between the executor of async code and real servers. While a check runs, Holds intercepts the sockets of its own
- * process, so it sees each request of any client library, and decides when the request reaches the server and when its response reaches the
- * client.
+ * The interface between the executor of async code and real servers. While a check runs, Holds intercepts the sockets of its own process,
+ * so it sees each request of any client library, and decides when the request reaches the server and when its response reaches the client.
  */
 
 import type { ModelError } from '../../language/errors.ts';
@@ -75,7 +74,7 @@ export interface Pending<Task extends TaskRef = TaskRef> {
   readonly blockers: readonly ServerConnection<Task>[];
 }
 
-/** A client's connection, which has at most one request in the server. After each method, call `advance` until nothing moves. */
+/** A client's connection, which has at most one request in the server. After each method, call `advance` until it returns false. */
 export interface ServerConnection<Task extends TaskRef = TaskRef> {
   /** The server's name in the world. */
   readonly server: string;
@@ -142,7 +141,7 @@ export interface Servers<Task extends TaskRef = TaskRef> {
   /** The error for the first forbidden action of the code in this execution, such as using TLS or a server outside the world. */
   readonly rejection: ModelError | undefined;
   readonly clock: ServerClock;
-  /** The time on `clock` at which a server will next do something by itself, such as end a wait or announce an expiry, or Infinity. */
+  /** The time on `clock` at which a server will next do something by itself, such as end a wait or publish an expiry, or Infinity. */
   readonly nextDeadline: number;
   /** The warnings about unexplored behaviour. */
   readonly findings: readonly Finding[];
@@ -159,7 +158,7 @@ export interface Servers<Task extends TaskRef = TaskRef> {
    */
   runSandboxed<Result>(name: string, code: () => Promise<Result>): Promise<Result>;
   /**
-   * Does everything that involves no scheduling choice: handshakes, `SET`, the second half of a prepared statement, errors for crashed
+   * Does everything that involves no scheduling choice: handshakes, `SET`, the execution of a prepared statement, errors for crashed
    * tasks. It waits until each request in a server has its response or is blocked there, and until all notifications have arrived.
    * @returns whether a client received something. If so, let the code run and call it again.
    * @throws ModelError `rejection`, once

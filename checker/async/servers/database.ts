@@ -1,7 +1,6 @@
 /**
- * The interface that each kind of real server (PostgreSQL, Redis) implements, so that a check can verify that a database is for tests, save
- * and restore its data, and intercept its connections. Checks use a database exclusively, one at a time; a check's turn is its period
- * of exclusive use.
+ * The interface that each kind of real server (PostgreSQL, Redis) implements, so that a check can lock a database for its exclusive use,
+ * verify that it is for tests, save and restore its data, and intercept its connections.
  */
 
 import type { Socket } from 'node:net';
@@ -28,7 +27,7 @@ export interface ServerDatabase<Task extends TaskRef> {
   readonly nextDeadline: number;
 
   connect(): Promise<void>;
-  /** Lets other checks know that the connections proxied so far are waiting for their turn. */
+  /** Lets other checks know that the connections intercepted so far are idle until this check has the lock. */
   registerConnections(): Promise<void>;
   acquireLock(signal?: AbortSignal): Promise<void>;
   /** @throws ModelError if the database may matter to someone, or Holds lacks the rights to restore it */

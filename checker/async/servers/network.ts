@@ -1,7 +1,6 @@
 /**
- * The socket policy during a check: intercepts the sockets that lead to the real servers in its world, and keeps tasks away from all
- * others, except servers inside this process (`localServers`). Hooks such as `reset` are restricted likewise (`sandbox`). Code whose
- * socket was destroyed for breaking this policy (`cutConnection`) stays blocked from the network (`quarantine`).
+ * The socket policy during a check: intercepts the sockets that lead to the real servers in its world, and keeps tasks and hooks such as
+ * `reset` away from all others, except servers inside this process. Code that breaks this policy stays blocked from the network.
  */
 
 import type { Socket } from 'node:net';
@@ -74,7 +73,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
     return this.#databasesAt(socket).length === 0 && !this.localServers.listenAt(address);
   }
 
-  /** Adopts, that is, starts to proxy, the connections that clients opened before the check. */
+  /** Intercepts the connections that clients opened before the check. */
   async adoptOpenSockets(): Promise<void> {
     const { Socket } = process.getBuiltinModule('node:net');
     const open = new Set([...sockets.connected, ...activeHandles()]);

@@ -1,7 +1,6 @@
 /**
- * Opens the real servers of a check: connects, waits for exclusive use (its turn), verifies that the databases are for tests, saves the
- * data, and arranges its restoration on exit. The `proxy` is the shared state of the intercepted connections, whose `sandbox` keeps hooks
- * from other servers.
+ * Opens the real servers of a check: connects, locks the databases against other checks, verifies that they are for tests, saves the data,
+ * and arranges its restoration on exit.
  */
 
 import { DeadlinePassed, ModelError } from '../../language/errors.ts';
@@ -39,7 +38,7 @@ async function awaitEarlierChecks(): Promise<() => void> {
 const locationOf = ({ endpoint }: ServerDatabase<TaskRef>) =>
   `${endpoint.address}/${endpoint.database}`;
 
-/** Sorted by location, so that two checks never wait for each other's turn. */
+/** Sorted by location, so that two checks never wait for each other's locks. */
 function createDatabases<Task extends TaskRef>(
   world: Readonly<Record<string, ServerSettings>>,
   proxy: ProxyState<Task>,

@@ -1,6 +1,6 @@
 /**
- * Tracks the process's own servers, which listen inside it, such as the application's HTTP server, so that tasks may connect to them, and
- * the executor can wait until their traffic has arrived.
+ * Tracks the servers that listen inside this process, such as the application's HTTP server, so that tasks may connect to them, and the
+ * executor can wait until their traffic has arrived.
  */
 
 import type { Server, Socket } from 'node:net';

@@ -1,7 +1,6 @@
 /**
  * Rejecting a connection ends a check, but not the code that the check has started: a pool still has statements in its queue, and a client
- * reconnects and sends its command again. This module follows that code by its async context, and keeps it off the network for good
- * (quarantine). Confined code is code that a check has started, and restricts to its own servers.
+ * reconnects and sends its command again. This module follows that code by its async context, and keeps it off the network for good.
  */
 
 import type { Socket } from 'node:net';

@@ -1,7 +1,6 @@
 /**
- * The implementation of `Servers`: coordinates the proxied connections and real databases of one check, for the executor that
- * runs async tasks. While it is holding, requests wait to be scheduled. The `sandbox` restricts the user's code to the servers of the
- * world.
+ * The implementation of `Servers`: coordinates the proxied connections and real databases of one check, for the executor that runs async
+ * tasks.
  */
 
 import { ModelError } from '../../language/errors.ts';

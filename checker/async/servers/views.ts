@@ -1,4 +1,4 @@
-/** The data of real servers as properties see it (a view), and hidden details, such as a key's type, for `keyDetails` and traces. */
+/** The data of real servers as properties see it, and hidden metadata, such as a key's type, for `keyDetails` and traces. */
 
 import { ModelError } from '../../language/errors.ts';
 import { aString, validateArguments } from '../../language/validators.ts';
@@ -28,7 +28,7 @@ export interface KeyDetails {
   }[];
 }
 
-/** The information that traces and `serializable` need, but that a view omits for the convenience of properties. */
+/** The information that traces and `serializable` need, but that the plain data omits for the convenience of properties. */
 interface Details {
   /** Replacements for the tables or keys whose plain values are incomplete. */
   readonly exact?: Readonly<Record<string, unknown>>;
@@ -39,7 +39,7 @@ interface Details {
 
 const DETAILS = Symbol.for('holds.details');
 
-/** The details are not enumerable, so a comparison of the view with a literal ignores them. */
+/** The details are not enumerable, so a comparison of the data with a literal ignores them. */
 export const withDetails = <View extends object>(view: View, details: Details): View =>
   Object.defineProperty(view, DETAILS, { value: details });
 

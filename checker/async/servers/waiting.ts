@@ -110,7 +110,7 @@ export class WaitLimit {
     return withoutPasswords(this.#otherCheck ?? this.waits?.awaited ?? 'its modules to load');
   }
 
-  /** Waits for exclusive use of a database (this check's turn) while another check has it. That is not a stall. */
+  /** Waits until another check has finished with a database or with this process. That is not a stall. */
   async awaitOtherCheck(other: string, done: Promise<unknown>): Promise<void> {
     this.#otherCheck = other;
     await new Promise((resolve, reject) => {

@@ -18,9 +18,7 @@ import { sourcesOf } from './origins.ts';
 /** A longer reason does not list the tables that the property has read, but only their changes. */
 const MAX_REASON_LENGTH = 100;
 
-/**
- * The annotations of a trace whose path has a step for each logged line. `focus` lists the tables to display, and `words` describes a step.
- */
+/** The annotations of a trace whose path has a step for each logged line: the tables to display, and a description of each step. */
 export function explain(
   { initial, steps }: SearchPath,
   lines: readonly LoggedStep[],

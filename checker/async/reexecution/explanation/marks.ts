@@ -6,7 +6,7 @@
 import { rowOf, tableOf } from '../../../output/render/statements/rows.ts';
 import { BEGINS, type LoggedStep, WAITS } from '../step-log.ts';
 
-/** A step with its number in the trace, and the name of its task or request (`actor`). Its `problem` is a wait, error or fault. */
+/** A step with its number in the trace, and the name of its task or request. */
 interface Step extends LoggedStep {
   readonly number: number;
   readonly actor: string | undefined;
@@ -59,7 +59,7 @@ const readsOf = (step?: Step) => step?.statement?.footprint?.reads ?? [];
 const writesOf = (step?: Step) => step?.statement?.footprint?.writes ?? [];
 const markIf = (step: Step | undefined, reason: string): Mark[] => (step ? [[step, reason]] : []);
 
-/** The conflicts between the task that a switch interrupts and those that run meanwhile. */
+/** The conflicts between the task that a switch preempts and those that run before it resumes. */
 function raceAfter(last: Step, steps: readonly Step[], propertyTables: readonly string[]) {
   const { actor, number, statement } = last;
   const actorSteps = steps.filter((step) => step.actor === actor);

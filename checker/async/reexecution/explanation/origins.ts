@@ -65,8 +65,8 @@ const isInUserCode = ({ error }: Capture): boolean =>
   userFrames({ stack: error.stack?.split('    at async ')[0] }).length > 0;
 
 /**
- * The line that has issued each statement. A helper such as `query` issues many, so the frame with the fewest distinct `label`s (statements
- * without their values) is chosen.
+ * The line that has issued each statement. A helper such as `query` issues many, so the frame with the fewest distinct statements is
+ * chosen.
  */
 export function sourcesOf(lines: readonly LoggedStep[]): readonly (SourceLocation | undefined)[] {
   const stacks = lines.map(({ statement }) => statement?.origin?.() ?? []);

@@ -1,6 +1,4 @@
-/**
- * The built-in properties of re-executed code: no task fails unexpectedly, hangs, or leaves a transaction open. `at` is a task's status.
- */
+/** The built-in properties of re-executed code: no task fails unexpectedly, hangs, or leaves a transaction open. */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { PropertyTest } from '../../../language/model/monitor.ts';

@@ -26,7 +26,7 @@ export interface PropertyEvidence {
   readonly stack?: readonly StackFrame[];
   /** Whether the predicate of a witness has thrown, which is a violation too. */
   readonly hasThrown?: boolean;
-  /** The tables and keys that the property has read, and the reason without their contents if it has them (`brief`). */
+  /** The tables and keys that the property has read, and the reason without their contents, if it has them. */
   readonly tables?: readonly string[];
   readonly brief?: string;
 }

@@ -115,7 +115,7 @@ export class Mask {
   }
 }
 
-/** A part of an outcome that another one lacks or has with a different value. */
+/** A value that one outcome lacks, or that differs between two. */
 interface DataDifference {
   readonly path: string;
   readonly actual: Json | undefined;

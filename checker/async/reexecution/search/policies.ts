@@ -20,7 +20,7 @@ export interface Policy {
 const CLOCK =
   'The code reads the clock, and beside a server Date.now() begins each execution at the real time. A cache from an earlier execution may therefore have expired. If so, create or clear that cache in the task.';
 
-/** A repetition has not reached the same point as before. The message has the difference. */
+/** A repetition has not reached the same point as before. The message compares the two. */
 export class Divergence extends Error {
   /** Whether the server had a choice in the last step, so that the code is not to blame. */
   readonly isByServer: boolean;
@@ -48,7 +48,7 @@ export class PrefixPolicy implements Policy {
   hasLeftPrefix = false;
   #path: readonly Choice[];
   readonly #schedules: Schedules | undefined;
-  /** The last choice of each actor (task or request), with its task. */
+  /** The last choice of each task or request, with its task. */
   readonly #latest = new Map<string, readonly [Task, Choice]>();
   /** The keys of the messages that could be received before the last step. */
   #messages: readonly string[] = [];
@@ -82,8 +82,8 @@ export class PrefixPolicy implements Policy {
   }
 
   /**
-   * A new message could have overtaken the last response of each actor, so this queues (`wake`) the schedules that delay those. For another
-   * task than its receiver, that matters only if the two share memory. It counts as two preemptions there, or it would double the
+   * A new message could have arrived before the last response of each task or request, so this queues the schedules that delay those. For
+   * another task than its receiver, that matters only if the two share memory. It counts as two preemptions there, or it would double the
    * executions of every program with a listener.
    */
   #noteMessages(steps: readonly NamedStep[]): void {

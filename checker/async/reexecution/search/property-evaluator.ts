@@ -61,7 +61,7 @@ export class PropertyEvaluator {
 
   /**
    * The violations of an execution in which nothing more can happen.
-   * @param release lets the code of `atEnd` use the servers; `confine` keeps it to the test databases
+   * @param release lets the code of `atEnd` use the servers
    */
   async atEnd(execution: Execution, release: () => void): Promise<readonly PropertyVerdict[]> {
     const hang = hangIn(execution);

@@ -46,7 +46,7 @@ export class StateRecorder {
     if (last !== undefined) last.state = state;
   }
 
-  /** If no state was noted, the recording has only the steps, and each task's status (`at`) is `running`. */
+  /** If no state was noted, the recording has only the steps, and each task's status is `running`. */
   recordingOf({ environment, schedule, tasks }: Execution): Recording {
     const running = tasks.map(({ name }) => [name, { at: 'running' }]);
     return {
@@ -58,7 +58,7 @@ export class StateRecorder {
   }
 }
 
-/** The result of a decided property, with its trace. In a trace, `words` describes a step, and `focus` lists the tables to display. */
+/** The result for a violated property or a reached witness, with its trace. */
 export function resultOf(
   configuration: Configuration,
   verdict: PropertyVerdict,

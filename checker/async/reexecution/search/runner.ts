@@ -29,7 +29,7 @@ interface RunOptions {
   onVerdict(verdict: PropertyVerdict, recording: Recording): boolean;
 }
 
-/** How often a schedule is repeated before its differences count: a cache of a driver may have been cold, or the server may have chosen. */
+/** How often a schedule is repeated before a divergence counts: a cache of a driver may have been cold, or the server may have chosen. */
 export const ATTEMPTS = 8;
 
 /** Runs executions, evaluates the properties in them, and keeps what the verdict must say about all of them. */

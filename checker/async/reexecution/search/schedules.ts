@@ -1,7 +1,4 @@
-/**
- * The work list of the search over schedules. Each entry is a prefix of steps that no execution has tried yet. A
- * `label` is a description without values, which is equal in every repetition.
- */
+/** The work list of the search over schedules. Each entry is a prefix of steps that no execution has tried yet. */
 
 import { sumOf } from '../../../language/collections.ts';
 import type { Execution } from '../execution.ts';
@@ -18,7 +15,7 @@ export interface Choice {
   readonly cost: number;
   /** The signatures that the server's own choices have led to after it. */
   serverChoices?: Set<string>;
-  /** The key of the step that delays its response (a deferral). That step is dormant: it is not queued until `wake` is called. */
+  /** The key of the step that delays its response. That step is not queued until `queueDelay` is called. */
   dormant?: string | undefined;
 }
 
@@ -91,7 +88,7 @@ export class Schedules {
     return first;
   }
 
-  /** Queues the dormant deferral of a choice, which counts as `weight` preemptions. */
+  /** Queues the step that delays the response of a choice, which counts as `weight` preemptions. */
   wake(choice: Choice, weight: number): void {
     const { previous, signature, dormant: key } = choice;
     if (key === undefined) return;
@@ -108,15 +105,15 @@ export class Schedules {
   }
 }
 
-/** A deferral that ends at once equals the direct step, which is tried anyway. */
+/** To defer something and complete it at once equals the direct step, which is tried anyway. */
 const withoutRedundant = (steps: readonly NamedStep[]): readonly NamedStep[] =>
   steps.some((step) => isNonFault(step) && !step.endsDeferral)
     ? steps.filter(({ endsDeferral }) => !endsDeferral)
     : steps;
 
 /**
- * The steps that cost no preemption. The running actor (task or request) continues with its oldest step for as long as it can, and then any
- * other may.
+ * The steps that cost no preemption. The running task or request continues with its oldest step for as long as it can, and then any other
+ * may.
  */
 function freeSteps(steps: readonly NamedStep[], { current }: Execution): readonly NamedStep[] {
   const oldest = new Map<string, NamedStep>();

@@ -1,6 +1,6 @@
 /**
  * The main loop for real servers and live fakes: a stateless search that runs the code once for each schedule, fewest preemptions first,
- * and confirms each violation by repeating it. A step is one scheduling decision.
+ * and confirms each violation by repeating it.
  */
 
 import { addCount } from '../../../language/collections.ts';
@@ -173,7 +173,7 @@ export class ScheduleSearch {
     }
   }
 
-  /** Repeats the execution that has decided a property, and this time records its states. */
+  /** Repeats the execution that has violated a property or reached a witness, and this time records its states. */
   async #confirm({ verdict, last, recording }: Candidate, candidates: Map<string, Candidate>) {
     const { name } = verdict;
     if ([...candidates.keys()].some(this.#endsSearch)) return this.#record(verdict, recording);

@@ -1,7 +1,4 @@
-/**
- * Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. A step is
- * one scheduling decision.
- */
+/** Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. */
 
 import { ModelError } from '../../../language/errors.ts';
 import { type Json, stringifyJson } from '../../../language/values/canonical.ts';
@@ -62,7 +59,7 @@ export class SerialOutcomes {
     this.#mask = new Mask(ignore);
   }
 
-  /** What the verdict must say about the comparison. */
+  /** The limitations of the comparison, which the verdict must state. */
   get caveats(): readonly string[] {
     if (this.#outcomes.size === 0) return [];
     const ignored = this.#mask.paths.join(', ') || 'nothing';

@@ -5,7 +5,7 @@ import { isLocalServer } from '../own-servers.ts';
 import { memorySockets } from './memory-socket.ts';
 
 /**
- * Routes the requests that tasks make with `node:http` and `node:https` to the check's live fakes (`live`), so that HTTP clients work
+ * Routes the requests that tasks make with `node:http` and `node:https` to the check's live fakes, so that HTTP clients work
  * unchanged without a network. Requests to a server of this process are left alone.
  */
 export function redirectAgents(): void {

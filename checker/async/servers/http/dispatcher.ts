@@ -1,4 +1,4 @@
-/** Routes the real `fetch` of tasks through `node:http`, where `agents.ts` can pass it to a live fake (`live`). */
+/** Routes the real `fetch` of tasks through `node:http`, where `agents.ts` can pass it to a live fake. */
 
 import { wrapMethod } from '../../runtime/patch.ts';
 

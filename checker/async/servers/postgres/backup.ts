@@ -12,10 +12,7 @@ import { queryMessage } from './messages.ts';
 import { type SavedRelation, saveSequence, saveTable } from './saved-relations.ts';
 import { literal } from './sql.ts';
 
-/**
- * A table or sequence with its checksum at the start of the check. It has SQL that cheaply detects a change (`probe`), deletes its rows
- * (`empty`), and puts the saved contents back (`refill`).
- */
+/** A table or sequence with its checksum at the start of the check. */
 type Saved = SavedRelation & { readonly original: string | undefined };
 
 const arrayOf = (queries: readonly string[]) =>

@@ -1,6 +1,6 @@
 /**
  * Groups the PostgreSQL wire messages of an intercepted connection into whole requests and responses, and tracks the session's protocol
- * state, so that each statement can be one step of the search. A request's `signature` is its SQL without values.
+ * state, so that each statement can be one step of the search.
  */
 
 import type { Codec, CodecListener, WireRequest } from '../wire.ts';

@@ -1,7 +1,6 @@
 /**
  * Recognizes PostgreSQL requests that run several statements. A real server would interleave these with other sessions, so Holds splits off
- * a final `COMMIT`, or warns that it explored them as one step. A request's `signature` is its SQL without values, and `seen` is what a finding
- * observed.
+ * a final `COMMIT`, or warns that it explored them as one step.
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';

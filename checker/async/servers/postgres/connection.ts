@@ -1,7 +1,6 @@
 /**
- * The PostgreSQL side of an proxied connection: commits that are deferred to a step of their own, virtual timeouts, injected
- * errors, and the reset of the session after an execution. A response's `signature` is its command tag or error code, `awaitsExecute` means that a
- * statement is prepared but not yet run, and `sandbox.reject` ends the check with an error.
+ * The PostgreSQL side of a proxied connection: commits that are deferred to a step of their own, virtual timeouts, injected errors, and the
+ * reset of the session after an execution.
  */
 
 import type { Socket } from 'node:net';

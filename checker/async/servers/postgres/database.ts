@@ -30,9 +30,8 @@ import { readChangingView, readView, viewQuery } from './view.ts';
 const MAX_LISTED_OBJECTS = 8;
 
 /**
- * A real PostgreSQL database in the world of a check. Holds waits for exclusive use (its turn), verifies that it is for tests (`guards`),
- * saves it, intercepts its connections, restores it between executions, and queries it for lock waits. The user's `reset` may reach
- * only the world's servers (`sandbox`).
+ * A real PostgreSQL database in the world of a check. Holds locks it against other checks, verifies that it is for tests, saves it,
+ * intercepts its connections, restores it between executions, and queries it for lock waits.
  */
 export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Task>, Backends {
   readonly name: string;
@@ -102,7 +101,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
     await this.dependencies.load(this.#client);
     await this.#client.run(PREPARE_WAITS);
     if (this.#reset !== undefined) return;
-    await this.#client.run(`PREPARE holds_view AS ${viewQuery(this.#tables)}`);
+    await this.#client.run(`PREPARE holds_rows AS ${viewQuery(this.#tables)}`);
     this.#changedObjects = await watchUnsaved(this.#client);
     this.#relations = await this.#client.run(
       `PREPARE holds_relations AS ${RELATIONS_CHECKSUM}`,
@@ -187,7 +186,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
 
   view(): Promise<unknown> {
     if (this.#reset || this.#mayHaveOtherSchema) return readChangingView(this.#client, this.name);
-    return readView(this.#client, this.#tables, 'EXECUTE holds_view');
+    return readView(this.#client, this.#tables, 'EXECUTE holds_rows');
   }
 
   footprintOf = (source: string) => queryFootprint(this.#client, this.name, source);

@@ -1,7 +1,4 @@
-/**
- * Formats PostgreSQL's responses and notifications for the steps of a trace, such as `→ 1 row`. A response's `signature` is its summary without
- * values, and `named` formats its rows with column names.
- */
+/** Formats PostgreSQL's responses and notifications for the steps of a trace, such as `→ 1 row`. */
 
 import { printable, type WireResponse } from '../wire.ts';
 import { bytesOf, cellsOf, findServerError, type PostgresMessage } from './messages.ts';

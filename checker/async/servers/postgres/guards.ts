@@ -1,6 +1,6 @@
 /**
- * The safety checks that a PostgreSQL database must pass before Holds may rewrite it. Nothing here writes to it. Checks use a database one
- * at a time; a check's turn is its period of exclusive use.
+ * The preconditions that a PostgreSQL database must meet before Holds may rewrite it, and the lock that lets only one check use it at a
+ * time. Nothing here writes to it.
  */
 
 import { ModelError } from '../../../language/errors.ts';
@@ -15,7 +15,7 @@ const OLDEST_VERSION = 14;
 /** How long another test file may take to close its connections after its check. */
 const CLOSING_SECONDS = 3;
 
-/** The first key of Holds's advisory locks: "hold" in ASCII. The second is 0 for the turn, or the pid of a waiting check's connection. */
+/** The first key of Holds's advisory locks: "hold" in ASCII. The second is 0 for the database, or the pid of a waiting check's connection. */
 const LOCKS = 0x686f6c64;
 
 export function requireTestName({ label }: Endpoint, database: string): void {
@@ -39,7 +39,7 @@ export async function requireSuitableServer(client: PostgresClient, endpoint: En
     );
 }
 
-/** Marks connections as those of a check, which are idle while another check has its turn. */
+/** Marks connections as those of a check, which are idle while another check has the lock. */
 export async function registerConnections(
   client: PostgresClient,
   pids: readonly number[],

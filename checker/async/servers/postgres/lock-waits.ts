@@ -23,7 +23,7 @@ const LOCK_TAG = [
 ];
 const tagOf = (alias: string) => `(${LOCK_TAG.map((column) => `${alias}.${column}`)})::text`;
 
-/** Leaves out the waits for a process that is merely ahead in the lock's queue. */
+/** Leaves out the waits for a process that merely comes earlier in the lock's queue. */
 const WAITS_FOR_HOLDERS = `WITH locks AS MATERIALIZED (TABLE pg_locks)
   SELECT coalesce(json_object_agg(waiter.pid, array(
     SELECT holder.pid FROM locks holder

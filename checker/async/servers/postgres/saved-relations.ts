@@ -18,7 +18,7 @@ export interface SavedRelation {
   readonly truncates?: readonly string[];
   /** Whether VACUUM must count the rows again after a refill. */
   readonly needsRecount?: boolean;
-  /** The statements of `refill` for `psql`, without Holds's temporary tables. */
+  /** The statements of `restoreSql` for `psql`, without Holds's temporary tables. */
   readonly dump: string;
 }
 

@@ -7,12 +7,12 @@ import type { SessionChanges } from '../sessions/changes.ts';
 import type { PostgresRequest } from './codec.ts';
 import { SHIFT } from './timeouts.ts';
 
-/** The parts of a session's state. Each key is the statement that removes a part, and its value is the one that sets it. */
+/** The entries of a session's state. Each key is the statement that removes an entry, and its value is the one that sets it. */
 type State = ReadonlyMap<string, string>;
 
 interface Change {
   readonly key: string;
-  /** Undefined if the part was removed. */
+  /** Undefined if the entry was removed. */
   readonly value: string | undefined;
   /** The statements that may have made the change. */
   readonly causes: readonly string[];
@@ -93,7 +93,7 @@ export class PostgresSession {
     return this.#causes.length > 0;
   }
 
-  /** Takes the parts that Holds has not seen so far as initial ones. */
+  /** Takes the entries that Holds has not seen so far as initial ones. */
   async adopt(): Promise<void> {
     const state = await this.#queryState();
     for (const [key, value] of state) if (!this.#state.has(key)) this.#initial.set(key, value);

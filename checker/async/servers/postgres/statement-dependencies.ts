@@ -1,6 +1,6 @@
 /**
  * Finds the code that a PostgreSQL statement may run through functions, views, policies, defaults and triggers, so that Holds can warn if
- * it uses the real clock, random numbers or several statements. A statement's `signature` is its SQL without constants.
+ * it uses the real clock, random numbers or several statements.
  */
 
 import { getOrCreate, groupBy } from '../../../language/collections.ts';

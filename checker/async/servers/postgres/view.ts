@@ -1,6 +1,6 @@
 /**
- * Reads the committed rows of a real PostgreSQL database as plain data, which is the state that properties see (the view). Hidden details
- * (`withDetails`) keep exact numbers and primary keys for traces.
+ * Reads the committed rows of a real PostgreSQL database as plain data, which is the state that properties see. Hidden metadata keeps exact
+ * numbers and primary keys for traces.
  */
 
 import { ModelError } from '../../../language/errors.ts';

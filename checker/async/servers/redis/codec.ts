@@ -1,7 +1,6 @@
 /**
  * Groups the RESP frames of an intercepted Redis connection into whole requests and responses, and tracks its transactions and
- * subscriptions, so that each command can be one step of the search. A response's `signature` is its summary without values, and a
- * `housekeeping` request needs no step.
+ * subscriptions, so that each command can be one step of the search.
  */
 
 import type { SessionChanges } from '../sessions/changes.ts';

@@ -1,6 +1,6 @@
 /**
  * Classifies the commands of an intercepted Redis connection: which are steps of the search, which block, and which are forbidden because
- * Holds cannot undo them. A request's `signature` is its description without arguments.
+ * Holds cannot undo them.
  */
 
 import { printable, type WireRequest } from '../wire.ts';

@@ -1,5 +1,5 @@
 /**
- * The Redis side of an proxied connection: keeps commands within the test database, translates them to virtual time, and
+ * The Redis side of a proxied connection: keeps commands within the test database, translates them to virtual time, and
  * resets the session after an execution.
  */
 
@@ -23,7 +23,7 @@ export interface RedisServer {
   call(command: Command): Promise<unknown>;
   /** Whether the TTLs of a database follow virtual time, which they do once its keys are saved. */
   isVirtual(database: string): boolean;
-  /** Gives the keys of a database real TTLs until the next response, for a script whose source is unknown (`runsUnknownScript`). */
+  /** Gives the keys of a database real TTLs until the next response, for a script whose source is unknown. */
   useRealTtls(database: string): Promise<void> | undefined;
 }
 

@@ -15,8 +15,8 @@ import { learnEarlierScripts, UNKNOWN_SCRIPT } from './translation.ts';
 import { readKeys } from './view.ts';
 
 /**
- * One numbered database of a real Redis server in the world of a check. Holds waits for exclusive use (its turn), verifies that it is for
- * tests (`guards`), saves it, intercepts its connections, restores it between executions, and expires its keys in virtual time.
+ * One numbered database of a real Redis server in the world of a check. Holds locks it against other checks, verifies that it is for tests,
+ * saves it, intercepts its connections, restores it between executions, and expires its keys in virtual time.
  */
 export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task> {
   readonly name: string;
@@ -29,7 +29,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
   #databaseWithData: string | undefined;
   #restoration: readonly Command[] = [];
   #file: BackupFile | undefined;
-  /** Restores the keys with virtual lifetimes (TTLs), as each execution needs them. */
+  /** Restores the keys with virtual TTLs, as each execution needs them. */
   #reset: readonly Command[] | undefined;
   #publishesExpiry = false;
   #hasRealTtls = false;
@@ -167,7 +167,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
     return this.#reset !== undefined;
   }
 
-  /** Changing a lifetime would abort a WATCH, so a script then sees the virtual one. */
+  /** Changing a TTL would abort a WATCH, so a script then sees the virtual one. */
   async useRealTtls(): Promise<void> {
     if (!this.#open.some(({ isWatching }) => isWatching)) await this.#lifetimes.makeReal();
     this.#hasRealTtls = true;

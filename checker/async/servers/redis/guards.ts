@@ -1,6 +1,6 @@
 /**
- * The safety checks that a Redis database must pass before Holds may empty it. Nothing here writes to it. The key `MARKER_KEY` marks a database
- * as meant for tests, and a check's turn is its period of exclusive use.
+ * The preconditions that a Redis database must meet before Holds may empty it, and the lock that lets only one check use it at a time.
+ * Nothing here writes to it.
  */
 
 import { ModelError } from '../../../language/errors.ts';

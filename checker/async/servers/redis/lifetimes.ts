@@ -1,7 +1,7 @@
 /**
- * Makes the lifetimes (TTLs) of Redis keys and hash fields follow virtual time. The server stores each virtual deadline as a date in the
- * far future, so nothing expires in real time, and no key is touched before its deadline. Lua code translates the commands that set or read
- * a lifetime, and those that let the server choose the id of a stream entry from its clock.
+ * Makes the TTLs of Redis keys and hash fields follow virtual time. The server stores each virtual deadline as a date in the far future, so
+ * nothing expires in real time, and no key is touched before its deadline. Lua code translates the commands that set or read a TTL, and
+ * those that let the server choose the id of a stream entry from its clock.
  */
 
 import type { ServerClock } from '../clock.ts';
@@ -75,7 +75,7 @@ export const PRELUDE = `local redis = (function() ${EXPIRY}
   ' ',
 );
 
-/** Hash fields have lifetimes from Redis 7.4 and Valkey 9 on. Valkey always reports version 7.2, so the script tries the command. */
+/** Hash fields have TTLs from Redis 7.4 and Valkey 9 on. Valkey always reports version 7.2, so the script tries the command. */
 const LIST = `${EXPIRY} local all = {} for _, key in ipairs(redis.call('KEYS', '*')) do
   local date = expiry(redis.call, key)
   if date >= 0 then all[#all + 1] = { date, redis.call('PTTL', key), key } end
@@ -96,7 +96,7 @@ const lifetimeCommand = ({ key, field }: Lifetime, name: string, ...amount: numb
     ? [name, key, ...amount.map(String)]
     : [`H${name}`, key, ...amount.map(String), 'FIELDS', '1', field];
 
-/** The lifetimes in one database. */
+/** The TTLs in one database. */
 export class Lifetimes {
   readonly #client: RedisClient;
   readonly #clock: ServerClock;
@@ -106,7 +106,7 @@ export class Lifetimes {
     this.#clock = clock;
   }
 
-  /** Turns real lifetimes into virtual ones, and returns whether there were any. */
+  /** Turns real TTLs into virtual ones, and returns whether there were any. */
   makeVirtual(): Promise<boolean> {
     return this.#change((lifetime) =>
       lifetime.date >= EPOCH
@@ -115,7 +115,7 @@ export class Lifetimes {
     );
   }
 
-  /** Turns virtual lifetimes into real ones, for a script that cannot be translated. */
+  /** Turns virtual TTLs into real ones, for a script that cannot be translated. */
   makeReal(): Promise<boolean> {
     return this.#change((lifetime) =>
       lifetimeCommand(lifetime, 'PEXPIRE', Math.ceil(lifetime.date - this.#now)),
@@ -128,7 +128,7 @@ export class Lifetimes {
     return ((await this.#list())[0]?.date ?? Infinity) - EPOCH;
   }
 
-  /** @param isAnnounced whether to let the server itself expire each one, which takes a millisecond but publishes the right event */
+  /** @param mustPublish whether to let the server itself expire each one, which takes a millisecond but publishes the right event */
   async expire(isAnnounced: boolean): Promise<void> {
     await this.makeVirtual();
     for (const lifetime of await this.#list()) {

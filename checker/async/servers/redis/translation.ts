@@ -1,5 +1,5 @@
 /**
- * Makes Redis commands and scripts follow virtual time: rewrites those that may set or read a key's lifetime (TTL), so that they run behind
+ * Makes Redis commands and scripts follow virtual time: rewrites those that may set or read a key's TTL, so that they run behind
  * the Lua prelude of `lifetimes.ts`.
  */
 

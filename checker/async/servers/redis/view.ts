@@ -1,7 +1,6 @@
 /**
- * Reads the keys of a real Redis database as plain data, which is the state that properties see. Each key has a `plain` value for
- * properties, hidden `details` such as its type, and `exact` rows if the plain value is incomplete. The key `MARKER_KEY`, which marks a test
- * database, is omitted.
+ * Reads the keys of a real Redis database as plain data, which is the state that properties see. Traces also get hidden metadata: each
+ * key's type, and its exact contents if the plain value is incomplete. The key that marks a test database is omitted.
  */
 
 import { type KeyDetails, type Keys, withDetails } from '../views.ts';

@@ -1,4 +1,4 @@
-/** The warnings about behaviour of real database sessions that a check did not explore. `seen` says what was observed. */
+/** The warnings about behaviour of real database sessions that a check did not explore. */
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { truncateLine } from '../../tasks/step-text.ts';
