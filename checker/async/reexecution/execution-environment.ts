@@ -6,7 +6,7 @@ import { HOLDS, runAs } from '../runtime/live-context.ts';
 import type { Runtime } from '../runtime/runtime.ts';
 import { builtIn } from '../runtime/shared.ts';
 import { type HostOptions, VirtualHost } from '../runtime/virtual-host.ts';
-import type { RequestOrigin } from '../servers/contract.ts';
+import type { RequestStack } from '../servers/contract.ts';
 import type { ConnectionSharing } from './connection-sharing.ts';
 import type { Quiescence } from './quiescence.ts';
 import { StepLog } from './step-log.ts';
@@ -25,7 +25,7 @@ export interface ExecutionMode {
   /** Whether the log is known to become a trace. */
   readonly isTraced?: boolean;
   /** Captures the stack of each request, to annotate a counterexample. That is slow. */
-  readonly origins?: { ofRequest(): RequestOrigin } | undefined;
+  readonly origins?: { ofRequest(): RequestStack } | undefined;
   /** Notes which servers the tasks queue for, and says which responses may therefore be late. */
   readonly sharing?: ConnectionSharing;
   /** Notes the random choices of the code. */

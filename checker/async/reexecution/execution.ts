@@ -9,8 +9,8 @@ import { FakeSteps } from './fake-moves.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import {
   type EnabledStep,
-  isBeginning,
   isNonFault,
+  isStart,
   type NamedStep,
   nameSteps,
   type TaskActor,
@@ -44,13 +44,13 @@ export class Execution implements StepContext {
   /** The task to which code is attributed if its async context names none. */
   lastTask: Task | undefined;
   /** The signatures of the responses from servers and fakes in the last step. */
-  observed: string[] = [];
+  responses: string[] = [];
   readonly #fakeSteps = new FakeSteps(this);
   readonly #budgets: Record<LiveFault, number>;
   /** Every incarnation, and those of them that the servers and fakes know to be gone. */
   readonly #incarnations: Task[];
   readonly #disconnected = new Set<Task>();
-  #isOver = false;
+  #isFinished = false;
 
   constructor(
     program: LiveProgram,
@@ -76,7 +76,7 @@ export class Execution implements StepContext {
 
   hasBudget = (fault: LiveFault): boolean => this.#budgets[fault] > 0;
 
-  observe = (signature: string): void => void this.observed.push(signature);
+  observe = (signature: string): void => void this.responses.push(signature);
 
   log({ task, call }: TaskActor, text: () => string): void {
     this.environment.log.add(task.name, () => inCall(call, text()));
@@ -92,7 +92,7 @@ export class Execution implements StepContext {
   /** The steps that are possible now, with the faults last. There are none at the end. */
   steps(): readonly NamedStep[] {
     const names = this.tasks.map(({ name }) => name);
-    if (this.#isOver) return [];
+    if (this.#isFinished) return [];
     const choices = this.serverSteps.choices();
     if (choices.length > 0) return nameSteps(choices, names);
     const candidates = [
@@ -104,14 +104,15 @@ export class Execution implements StepContext {
     const ready = this.environment.mode.isSerial ? this.#withoutOverlap(candidates) : candidates;
     // A restart may come at any time, so it does not keep the clock from moving.
     const running = ready.filter((step) => isNonFault(step) && step.budget === undefined);
-    const timeSteps = running.length === 0 ? this.timerSteps.afterWaiting() : this.#pauses(running);
+    const timeSteps =
+      running.length === 0 ? this.timerSteps.enabledAfterWaiting() : this.#pauses(running);
     const all = [...ready, ...timeSteps];
     return nameSteps(all.length === 0 || all.some(isNonFault) ? all : [this.#end(), ...all], names);
   }
 
   #withoutOverlap(steps: readonly EnabledStep[]): readonly EnabledStep[] {
     const direct = steps.filter(({ kind }) => kind !== 'fault' && kind !== 'deferral');
-    const continuing = direct.filter((step) => !isBeginning(step));
+    const continuing = direct.filter((step) => !isStart(step));
     const isWaiting = this.tasks.some(({ unfinishedCalls }) => unfinishedCalls.length > 0);
     return isWaiting || continuing.length > 0 ? continuing : direct;
   }
@@ -127,14 +128,14 @@ export class Execution implements StepContext {
   /** The alternative to faults that could still happen when all else is done. */
   #end(): EnabledStep {
     const take = () => {
-      this.#isOver = true;
+      this.#isFinished = true;
     };
     return { actor: undefined, kind: 'progress', tag: 'end', label: '', take };
   }
 
   async take(step: NamedStep): Promise<void> {
     this.schedule.push(step.key);
-    this.observed = [];
+    this.responses = [];
     if (step.budget !== undefined) this.#budgets[step.budget]--;
     if (step.actor !== undefined) step.actor.task.steps++;
     this.switchTo(step.actor);

@@ -38,7 +38,7 @@ export const reexecutorOf = (program: LiveProgram): Executor => ({
         if (error !== limit.signal.reason || !limit.expiry?.cause) throw error;
         search.stopped = limit.expiry.cause;
       });
-      const isComplete = !search.isOver && search.stopped === undefined;
+      const isComplete = !search.isFinished && search.stopped === undefined;
       if (isComplete || (session.hasServers && isViolatedAtEnd(search, configuration)))
         rejectIdle(search, session.hasServers);
       const isReplay = schedule !== undefined;
@@ -121,7 +121,7 @@ function collectResult(search: ScheduleSearch, context: Context): ExecutorResult
     properties: [
       ...builtIn,
       ...declared.map(
-        (property) => results.get(property.name) ?? undecided(property, isComplete, search),
+        (property) => results.get(property.name) ?? defaultResult(property, isComplete, search),
       ),
     ],
     findings: [
@@ -147,7 +147,7 @@ function collectResult(search: ScheduleSearch, context: Context): ExecutorResult
 
 const ONE_STEP = 'A statement or a script is one step, so races inside it were not explored.';
 
-function undecided(
+function defaultResult(
   { name, kind, atEnd }: Property<Subject>,
   isComplete: boolean,
   { evaluator }: ScheduleSearch,

@@ -71,7 +71,7 @@ export class FakeSteps {
     if (outcome === undefined) return [];
     const label = `the response to ${call.label}`;
     const text = () => `receives the response to ${call.text()}${outcomeText(outcome)}`;
-    const take = (fault?: ResponseFault) => this.#arrive(call, outcome, fault, text);
+    const take = (fault?: ResponseFault) => this.#receive(call, outcome, fault, text);
     return [
       { actor: call, label, kind: 'progress', endsDeferral: call === this.#justDelayed, take },
       ...responseFaultSteps(call, label, ['crash', 'loss'], take),
@@ -85,10 +85,10 @@ export class FakeSteps {
     context.fakes.invoke(call);
     await context.settle();
     const { outcome } = call;
-    await this.#arrive(call, outcome, fault, () => request + outcomeText(outcome));
+    await this.#receive(call, outcome, fault, () => request + outcomeText(outcome));
   }
 
-  async #arrive(
+  async #receive(
     call: FakeCall,
     outcome: LiveCallOutcome | undefined,
     fault: ResponseFault | undefined,

@@ -40,7 +40,7 @@ export class LiveClients {
     return this.#clientOf(fake, () =>
       typeof fake === 'function'
         ? this.#step(label, undefined, fake)
-        : viewOf(fake, (name, member) => {
+        : proxyOf(fake, (name, member) => {
             if (!(name in fake || IMPLICIT_MEMBERS.includes(name)))
               this.#onMissing(`${label}.${name}`);
             if (typeof member === 'function') return this.#step(`${label}.${name}`, fake, member);
@@ -57,7 +57,7 @@ export class LiveClients {
   #wrapResult(value: unknown, label: string): unknown {
     if (!isObject(value) || (!this.#clients.has(value) && !isHandle(value))) return value;
     return this.#clientOf(value, () =>
-      viewOf(value, (name, member) => {
+      proxyOf(value, (name, member) => {
         if (typeof member !== 'function') return member;
         return isAsyncFunction(member)
           ? this.#step(`${label}(…).${name}`, value, member)
@@ -107,7 +107,7 @@ export class LiveClients {
 }
 
 /** An object whose members pass through a function. A proxy of the object itself could not replace frozen members. */
-const viewOf = (object: object, read: (name: string, member: unknown) => unknown): object =>
+const proxyOf = (object: object, read: (name: string, member: unknown) => unknown): object =>
   new Proxy(Object.create(Object.getPrototypeOf(object)), {
     get(_, name) {
       const member = Reflect.get(object, name);

@@ -123,11 +123,11 @@ export class LiveFakes {
   }
 
   notifyOfCrash(task: Task): void {
-    const owner = this.#runtimeFor(task);
+    const runtime = this.#runtimeFor(task);
     for (const fake of Object.values(this.byName)) {
       const method: unknown = Reflect.get(fake, onCrash);
       if (typeof method !== 'function') continue;
-      runAs(owner, async () => method.call(fake, task.name)).catch(this.#onUncaught);
+      runAs(runtime, async () => method.call(fake, task.name)).catch(this.#onUncaught);
     }
   }
 
@@ -154,7 +154,7 @@ export class LiveFakes {
   async #fetch(task: Task, request: Request): Promise<Response> {
     const { method, signal } = request;
     const { origin, pathname } = new URL(request.url);
-    const [target, fake] =
+    const [fakeName, fake] =
       responderTo(request.url, this.byName) ??
       abortSearch(
         `${task.name} requests ${origin}${pathname}, but no fake answers it. Add one with a method fetch(request) to the world, and give it the field origin: '${origin}' if there are several. If a server of this process should answer, do not unref() it before the check.`,
@@ -170,7 +170,7 @@ export class LiveFakes {
       new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason))),
     ]);
     if (response instanceof Response) return response;
-    return abortSearch(`${target}.fetch returned ${valueText(response)}. Return a Response.`);
+    return abortSearch(`${fakeName}.fetch returned ${valueText(response)}. Return a Response.`);
   }
 
   #replacementIn(fakes: object, imported: object): object | undefined {

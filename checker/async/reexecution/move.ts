@@ -51,7 +51,7 @@ export interface NamedStep extends EnabledStep {
 export const isNonFault = ({ kind }: EnabledStep): boolean => kind !== 'fault';
 
 /** Whether a task or a request to a server begins with this step. */
-export const isBeginning = ({ label }: EnabledStep): boolean => label === 'begins';
+export const isStart = ({ label }: EnabledStep): boolean => label === 'begins';
 
 export const actorNameOf = ({ actor }: EnabledStep): string =>
   actor === undefined ? '' : nameOf(actor);

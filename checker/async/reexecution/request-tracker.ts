@@ -67,10 +67,10 @@ export class RequestTracker {
   async deliver(connection: Connection, sender: Task, lines: readonly LoggedStep[]): Promise<void> {
     const deliver = () => sender.run(() => connection.deliver());
     if (!this.#context.environment.mode.isTraced && !this.#mayHaveQueued()) return deliver();
-    return findIssuingTask(deliver, (issuer) => {
-      if (issuer === sender || issuer.environment !== sender.environment) return;
+    return findIssuingTask(deliver, (issuingTask) => {
+      if (issuingTask === sender || issuingTask.environment !== sender.environment) return;
       for (const line of lines) {
-        line.lane = issuer.name;
+        line.lane = issuingTask.name;
         if (line.statement) line.statement = { ...line.statement, origin: undefined };
       }
       this.#noteQueue(connection);

@@ -29,15 +29,15 @@ export const serialiseLiveValue = (value: unknown): Json =>
  * The tables or keys of a server in a trace, with their exact values. Rows have no order, so a table is a set, and a trace shows the rows
  * that come and go.
  */
-export function serialiseServer(view: unknown, previous?: Json): Json {
-  const { exact = {} } = detailsOf(view);
-  const entries = Object.entries(Object.getOwnPropertyDescriptors(view)).flatMap(
+export function serialiseServer(data: unknown, previous?: Json): Json {
+  const { exact = {} } = detailsOf(data);
+  const entries = Object.entries(Object.getOwnPropertyDescriptors(data)).flatMap(
     ([name, { value }]) => {
       // A locked table has no value, and keeps the rows that it last had.
       const json: Json | undefined =
         value === undefined
           ? Object(previous)[name]
-          : serialisePart(Object.hasOwn(exact, name) ? exact[name] : value);
+          : serialiseEntry(Object.hasOwn(exact, name) ? exact[name] : value);
       return json === undefined ? [] : [[name, json] as const];
     },
   );
@@ -47,8 +47,8 @@ export function serialiseServer(view: unknown, previous?: Json): Json {
 /**
  * Adds the expiry and type of Redis keys, which traces omit. `#` tags are no part of a path, so whatever ignores a key ignores this too.
  */
-export function withKeyMetadata(json: Json, view: unknown): Json {
-  const { keys } = detailsOf(view);
+export function withKeyMetadata(json: Json, data: unknown): Json {
+  const { keys } = detailsOf(data);
   if (keys === undefined) return json;
   const annotate = (text: string, has: (details: KeyDetails) => boolean) =>
     Object.fromEntries([...keys].flatMap(([key, details]) => (has(details) ? [[key, text]] : [])));
@@ -59,7 +59,7 @@ export function withKeyMetadata(json: Json, view: unknown): Json {
   };
 }
 
-const serialisePart = (part: unknown): Json =>
-  Array.isArray(part) && part.every((row) => typeof row === 'object')
-    ? { '#set': part.map(canonicalJson) }
-    : canonicalJson(part);
+const serialiseEntry = (value: unknown): Json =>
+  Array.isArray(value) && value.every((row) => typeof row === 'object')
+    ? { '#set': value.map(canonicalJson) }
+    : canonicalJson(value);

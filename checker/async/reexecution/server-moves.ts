@@ -47,7 +47,7 @@ export class ServerSteps {
   /** The choices that a server must make before anything else happens. */
   choices(): readonly EnabledStep[] {
     return this.#blocked.choices((connection, actor) =>
-      this.#arrive(connection, actor, 'is the victim of a deadlock'),
+      this.#receive(connection, actor, 'is the victim of a deadlock'),
     );
   }
 
@@ -73,7 +73,7 @@ export class ServerSteps {
       await this.#context.settle();
       // A driver that prepares a statement first sends its parameters in a second request.
       const { text } = connection.pending?.request ?? request;
-      await this.#arrive(connection, actor, shortenStatement(text), fault, request);
+      await this.#receive(connection, actor, shortenStatement(text), fault, request);
       if (isDeferred) this.#justDeferred = connection;
     };
     const lose = () => {
@@ -120,7 +120,7 @@ export class ServerSteps {
     if (!request || !actor || !response || actor.task.isDown) return [];
     const label = `the response to ${request.signature}`;
     const endsDeferral = connection === this.#justDeferred || this.#awaitingMessage.has(request);
-    const take = (fault?: ResponseFault) => this.#arrive(connection, actor, 'resumes', fault);
+    const take = (fault?: ResponseFault) => this.#receive(connection, actor, 'resumes', fault);
     return [
       { actor, label, kind: 'progress', endsDeferral, take },
       ...responseFaultSteps(actor, label, ['crash', 'loss'], take),
@@ -142,7 +142,7 @@ export class ServerSteps {
     return [{ actor, kind: 'progress', tag: 'message', label: 'receives a message', take }];
   }
 
-  async #arrive(
+  async #receive(
     connection: Connection,
     actor: TaskActor,
     text: string,
@@ -182,7 +182,7 @@ export class ServerSteps {
   }
 
   /** Logs a request that passes without a step of its own. */
-  logPassed(request: ServerRequest<Task>, response: Response): void {
+  logForwarded(request: ServerRequest<Task>, response: Response): void {
     const actor = this.#requests.actorOf(request);
     if (actor !== undefined && !actor.task.isDown)
       this.#context.log(actor, () => truncateLine(`${request.text} ${response.text}`, 110));

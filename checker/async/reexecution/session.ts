@@ -31,7 +31,7 @@ import { LiveFakes } from './live-fakes.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
 import { Quiescence } from './quiescence.ts';
 import { Task } from './task.ts';
-import { createWorld, guardAgainstReuse } from './world.ts';
+import { createWorld, reuseDetector } from './world.ts';
 
 /** Re-execution takes over the sockets and the async contexts of the process, so its checks run one at a time. */
 const queue = shared('holds.reexecution', () => ({ last: Promise.resolve() }));
@@ -74,7 +74,7 @@ export class CheckSession {
     const members = createWorld(program);
     const replaced = replaceImports(members.fakes, program.replaces);
     const hasServers = Object.keys(members.servers).length > 0;
-    const rejectReused = guardAgainstReuse(members.fakes);
+    const rejectReused = reuseDetector(members.fakes);
     const active = new ActiveExecution();
     limit.progress = () => `${active.executions} ${active.execution?.schedule.length}`;
     const servers = await openServers(members.servers, active, limit);
@@ -102,7 +102,7 @@ export class CheckSession {
     mode: ExecutionMode,
     drive: (execution: Execution) => Promise<Result>,
   ): Promise<Result> {
-    return this.#world.servers.watch(() => this.#execute(mode, drive));
+    return this.#world.servers.sandboxExecution(() => this.#execute(mode, drive));
   }
 
   async #execute<Result>(mode: ExecutionMode, drive: (execution: Execution) => Promise<Result>) {
@@ -192,7 +192,7 @@ class ActiveExecution implements Scheduler<Task> {
     };
   }
 
-  acting(): Task | undefined {
+  currentTask(): Task | undefined {
     const owner = this.#resolve(currentOwner());
     return owner === undefined || owner instanceof Task ? owner : this.execution?.lastTask;
   }
@@ -204,7 +204,7 @@ class ActiveExecution implements Scheduler<Task> {
   }
 
   readonly onPassed: Scheduler<Task>['onPassed'] = (request, response) =>
-    this.execution?.serverSteps.logPassed(request, response);
+    this.execution?.serverSteps.logForwarded(request, response);
 }
 
 const isRuntimeIn = (owner: object, environment: ExecutionEnvironment): owner is LiveRuntime =>

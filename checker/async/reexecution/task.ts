@@ -207,8 +207,8 @@ export class Task implements LiveRuntime {
 
   replacementFor = (object: object): object | undefined => this.#clients.replacementFor(object);
 
-  callFake(of: string, method: string, args: readonly unknown[]): unknown {
-    const client = Reflect.get(this.#clients.byName, of);
+  callFake(fakeName: string, method: string, args: readonly unknown[]): unknown {
+    const client = Reflect.get(this.#clients.byName, fakeName);
     return Reflect.apply(Reflect.get(client, method), client, args);
   }
 

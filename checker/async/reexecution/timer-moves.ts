@@ -44,8 +44,8 @@ export class TimerSteps {
     const { fakes, tasks } = this.#context;
     let count = 0;
     return () => {
-      const owners = ofTasks ? tasks : [];
-      const timer = [...owners.flatMap(timersOf), ...timersIn(fakes.host)].find(
+      const eligible = ofTasks ? tasks : [];
+      const timer = [...eligible.flatMap(timersOf), ...timersIn(fakes.host)].find(
         ({ wait, isNext, task }) => wait <= 1 && (isNext || task !== undefined),
       );
       if (timer === undefined || count++ >= MAX_TIMERS_PER_STEP) return false;
@@ -73,7 +73,7 @@ export class TimerSteps {
   }
 
   /** The steps for which time must pass, because nothing else can happen. */
-  afterWaiting(): readonly EnabledStep[] {
+  enabledAfterWaiting(): readonly EnabledStep[] {
     const { tasks, environment, fakes, servers } = this.#context;
     const isAwaited = (task: Task) =>
       task.isActive ||

@@ -58,7 +58,7 @@ function asFake(name: string, member: unknown): object {
 }
 
 /** Returns a function that rejects a later world if it has the same fake as this one, with other data. */
-export function guardAgainstReuse(first: WorldMembers): (nextWorld: WorldMembers) => void {
+export function reuseDetector(first: WorldMembers): (nextWorld: WorldMembers) => void {
   const dataOf = (fake: object) => stringifyJson(serialiseLiveValue(fake));
   const initial = new Map(Object.values(first).map((fake) => [fake, dataOf(fake)]));
   return (nextWorld) => {

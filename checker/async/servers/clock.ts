@@ -17,7 +17,7 @@ export class ServerClock {
   readonly findings = new Map<string, Finding>();
 
   /** Notes that a request depends on a real clock of a server, which is wrong only once virtual time has passed. */
-  noteReading(subject: string, remedy: string): void {
+  noteClockRead(subject: string, remedy: string): void {
     if (this.elapsed >= TOLERANCE) this.warn(subject, remedy);
   }
 

@@ -40,7 +40,7 @@ export class Sandbox implements QuarantineStatus {
   }
 
   /** Sandboxes the code, and whatever it leaves running. */
-  watch<Result>(name: string, code: () => Result): Result {
+  enter<Result>(name: string, code: () => Result): Result {
     return runInSandbox(this, name, code);
   }
 
@@ -51,7 +51,7 @@ export class Sandbox implements QuarantineStatus {
       this.#running = { name, abort };
     });
     try {
-      const result = await Promise.race([aborted, this.watch(name, code)]);
+      const result = await Promise.race([aborted, this.enter(name, code)]);
       if (this.rejection) throw this.rejection;
       return result;
     } finally {

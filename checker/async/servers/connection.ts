@@ -13,7 +13,7 @@ import type { Scheduler, ServerConnection, TaskRef } from './contract.ts';
 import type { SessionChanges } from './sessions/changes.ts';
 import { abandonedRequestWarning } from './sessions/findings.ts';
 import type { Activity } from './waiting.ts';
-import type { Codec, Queued, WireRequest, WireResponse } from './wire.ts';
+import type { Codec, QueuedRequest, WireRequest, WireResponse } from './wire.ts';
 
 /** The state that all proxied connections of one check share. */
 export interface ProxyState<Task extends TaskRef> {
@@ -36,7 +36,7 @@ export interface ProxyState<Task extends TaskRef> {
 
 /** The request that is in the server, or whose response the client has not received. */
 interface InFlightRequest<Task extends TaskRef, Wire extends WireRequest> {
-  readonly request: Queued<Task, Wire>;
+  readonly request: QueuedRequest<Task, Wire>;
   /** Whether the executor delivers its response. */
   isScheduled: boolean;
   response: WireResponse | undefined;
@@ -50,7 +50,7 @@ export abstract class ProxiedConnection<
   Wire extends WireRequest = WireRequest,
 > implements ServerConnection<Task>
 {
-  readonly queue: Queued<Task, Wire>[] = [];
+  readonly queue: QueuedRequest<Task, Wire>[] = [];
   /** Held-back notifications, each with the undelivered response that the server had sent before it, if any. */
   readonly messages: (WireResponse & { readonly after: WireResponse | undefined })[] = [];
   readonly channel: Channel<Wire>;
@@ -128,7 +128,7 @@ export abstract class ProxiedConnection<
     return false;
   }
 
-  get next(): Queued<Task, Wire> | undefined {
+  get next(): QueuedRequest<Task, Wire> | undefined {
     const [request] = this.queue;
     const isReady = request && !this.inFlight && !this.#hasCrashed(request);
     return isReady && !this.#needsNoStep(request) ? request : undefined;
@@ -159,10 +159,15 @@ export abstract class ProxiedConnection<
 
   /** Receives the bytes that the client writes. */
   write(bytes: Buffer): void {
-    const task = this.proxy.scheduler.acting();
-    const subject = task?.name ?? this.proxy.sandbox.subject;
+    const task = this.proxy.scheduler.currentTask();
+    const sender = task?.name ?? this.proxy.sandbox.subject;
     for (const request of this.#codec.readRequests(bytes))
-      this.queue.push({ ...request, task, subject, origin: this.proxy.scheduler.origin?.() });
+      this.queue.push({
+        ...request,
+        task,
+        subject: sender,
+        origin: this.proxy.scheduler.origin?.(),
+      });
     this.proxy.hasUnseenRequest ||= this.next === undefined;
     this.#continue();
   }
@@ -211,7 +216,7 @@ export abstract class ProxiedConnection<
     await this.cancel();
     // A request that had not begun to wait misses the first cancellation.
     while (this.channel.isOpen && !inFlight.response)
-      if (!(await this.proxy.activity.within(100))) await this.cancel();
+      if (!(await this.proxy.activity.occursWithin(100))) await this.cancel();
   }
 
   /** Ends a crashed task's transaction and session state in the server. A pending request fails. */
@@ -284,7 +289,7 @@ export abstract class ProxiedConnection<
     else this.proxy.scheduler.runAs(task, () => this.channel.toClient(bytes));
   }
 
-  #launch(request: Queued<Task, Wire>, isScheduled: boolean, wire: Wire = request): void {
+  #launch(request: QueuedRequest<Task, Wire>, isScheduled: boolean, wire: Wire = request): void {
     this.inFlight = { request, isScheduled, response: undefined, isBlocked: false, blockers: [] };
     this.user = request.task ?? this.user;
     this.proxy.hasChanged = true;
@@ -312,7 +317,7 @@ export abstract class ProxiedConnection<
   }
 
   /** The error comes later, because a client does not expect a response while it is still writing. */
-  #failIfOutsideWorld(request: Queued<Task, Wire>): boolean {
+  #failIfOutsideWorld(request: QueuedRequest<Task, Wire>): boolean {
     const outsideAccess = request.subject && this.outsideAccessOf(request);
     if (!outsideAccess) return false;
     this.proxy.sandbox.reject(`${request.subject} ${outsideAccess}`);
@@ -321,19 +326,19 @@ export abstract class ProxiedConnection<
     return true;
   }
 
-  #needsNoStep(request: Queued<Task, Wire>): boolean {
+  #needsNoStep(request: QueuedRequest<Task, Wire>): boolean {
     return request.kind !== 'step' || request.task === undefined || this.executesPrepared(request);
   }
 
-  #isHarmless(request: Queued<Task, Wire>): boolean {
+  #isHarmless(request: QueuedRequest<Task, Wire>): boolean {
     return request.kind === 'housekeeping' && this.#rejectionOf(request) === undefined;
   }
 
-  #hasCrashed({ task }: Queued<Task, Wire>): boolean {
+  #hasCrashed({ task }: QueuedRequest<Task, Wire>): boolean {
     return task !== undefined && this.proxy.crashed.has(task);
   }
 
-  #rejectionOf(request: Queued<Task, Wire>): string | undefined {
+  #rejectionOf(request: QueuedRequest<Task, Wire>): string | undefined {
     const { task, forbidden } = request;
     if (task === undefined) return undefined;
     if (forbidden !== undefined)
@@ -342,7 +347,7 @@ export abstract class ProxiedConnection<
     return outsideAccess && `${task.name} ${outsideAccess}`;
   }
 
-  #rejectIfForbidden(request: Queued<Task, Wire>): void {
+  #rejectIfForbidden(request: QueuedRequest<Task, Wire>): void {
     const rejection = this.#rejectionOf(request);
     if (rejection !== undefined) throw new ModelError(rejection);
   }

@@ -16,9 +16,9 @@ export interface TaskRef {
 /** The services that the executor provides to the proxy. */
 export interface Scheduler<Task extends TaskRef = TaskRef> {
   /** The task whose code is running. It is undefined for Holds's own code, and for all code between executions. */
-  acting(): Task | undefined;
+  currentTask(): Task | undefined;
   /** Captures the stack of the running code, in an execution that is replayed to explain a counterexample. */
-  origin?(): RequestOrigin | undefined;
+  origin?(): RequestStack | undefined;
   /** Runs code in the async context of a task, or without one in that of Holds, which has real timers. */
   runAs<Result>(task: Task | undefined, code: () => Result): Result;
   /** Something has happened on a connection: a new request, a response, a message or its end. */
@@ -28,7 +28,7 @@ export interface Scheduler<Task extends TaskRef = TaskRef> {
 }
 
 /** Returns the frames of the user's code that has made a request. */
-export type RequestOrigin = () => readonly StackFrame[];
+export type RequestStack = () => readonly StackFrame[];
 
 /** The tables that a statement only reads, those that it writes, and the columns of its result, as the server reports them. */
 export type StatementFootprint = Readonly<
@@ -45,7 +45,7 @@ export interface ServerRequest<Task extends TaskRef = TaskRef> {
   readonly signature: string;
   /** The SQL as the client wrote it. */
   readonly source?: string;
-  readonly origin?: RequestOrigin | undefined;
+  readonly origin?: RequestStack | undefined;
   /** For a blocking command such as `BLPOP`: the milliseconds after which the executor must call `timeOut`, or Infinity. */
   readonly timeout?: number;
 }
@@ -61,12 +61,12 @@ export interface Response {
    */
   readonly rows?: {
     readonly text: string;
-    named(relevant: ReadonlySet<string>, known?: readonly string[]): string;
+    withNames(relevant: ReadonlySet<string>, known?: readonly string[]): string;
   };
 }
 
 /** A request that `send` has passed to the server, and whose response the client has not received. */
-export interface Pending<Task extends TaskRef = TaskRef> {
+export interface PendingRequest<Task extends TaskRef = TaskRef> {
   readonly request: ServerRequest<Task>;
   /** Once `advance` has nothing more to do, this is undefined only if the request waits in the server. */
   readonly response: Response | undefined;
@@ -84,7 +84,7 @@ export interface ServerConnection<Task extends TaskRef = TaskRef> {
   readonly queue: readonly ServerRequest<Task>[];
   /** The request that `send` would send. There is none while another is pending, or if its task has crashed. */
   readonly next: ServerRequest<Task> | undefined;
-  readonly pending: Pending<Task> | undefined;
+  readonly pending: PendingRequest<Task> | undefined;
   /** The timeout of the session that will end the wait of `pending` when virtual time passes. */
   readonly timeout?: { readonly wait: number; readonly due: number } | undefined;
   /** The oldest notification or published message that the client has not received. */
@@ -147,7 +147,7 @@ export interface Servers<Task extends TaskRef = TaskRef> {
   readonly findings: readonly Finding[];
 
   /** Runs an execution in such a way that code which it leaves running cannot reach a server outside the world either. */
-  watch<Result>(execution: () => Result): Result;
+  sandboxExecution<Result>(execution: () => Result): Result;
   /** Begins an execution: from now on, requests wait for `send`. */
   hold(): void;
   /** Lets requests pass by themselves again, as `atEnd` needs. Undelivered messages are discarded. */

@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import { ModelError } from '../../language/errors.ts';
 import { peerOf, sockets } from './sockets.ts';
 import type { Endpoint } from './url.ts';
-import { type Fallback, startWatchdog } from './watchdog.ts';
+import { type ConfirmableBackup, startWatchdog } from './watchdog.ts';
 
 /** How long Holds waits for a connection, and for a response to a request of its own. */
 const CONNECT_SECONDS = 10;
@@ -72,7 +72,7 @@ export class ControlSocket<Reply> {
   }
 
   /** Makes a watchdog process send these bytes if this thread dies before `close` or `dismissWatchdog`. */
-  sendOnDeath(bytes: Buffer, fallback?: Fallback): void {
+  sendOnDeath(bytes: Buffer, fallback?: ConfirmableBackup): void {
     this.#dismissWatchdog = startWatchdog(this.socket, bytes, fallback);
   }
 

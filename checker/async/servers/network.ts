@@ -43,7 +43,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
 
   connect(socket: Socket, address: string): boolean {
     this.connections.delete(socket);
-    if (!this.#isTaskActing && quarantine.connect(socket, address)) return true;
+    if (!this.#isTaskRunning && quarantine.connect(socket, address)) return true;
     const isInWorld = this.#databases.some(({ endpoint }) => endpoint.address === address);
     if (!isEncrypted(socket) && (isInWorld || this.localServers.admits(socket, address)))
       return false;
@@ -53,7 +53,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
   write(socket: Socket, bytes: () => Buffer): boolean {
     if (this.#evicted.has(socket)) this.rejectTask(new ModelError(EVICTED));
     const isNew = !this.connections.has(socket);
-    if (isNew && !this.#isTaskActing && quarantine.write(socket, bytes)) return true;
+    if (isNew && !this.#isTaskRunning && quarantine.write(socket, bytes)) return true;
     const connection = this.connections.get(socket) ?? this.#interceptNew(socket, bytes);
     if (connection) {
       markLeaked(socket, false);
@@ -70,7 +70,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
     if (!(socket instanceof process.getBuiltinModule('node:net').Socket)) return false;
     if (this.connections.has(socket) || isAccepted(socket)) return false;
     const address = addressOfSocket(socket);
-    return this.#databasesAt(socket).length === 0 && !this.localServers.listenAt(address);
+    return this.#databasesAt(socket).length === 0 && !this.localServers.listensAt(address);
   }
 
   /** Intercepts the connections that clients opened before the check. */
@@ -110,8 +110,8 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
   }
 
   /** A client that outlives a check may serve a task of a later one in the old context. */
-  get #isTaskActing(): boolean {
-    return this.#proxy.scheduler.acting() !== undefined;
+  get #isTaskRunning(): boolean {
+    return this.#proxy.scheduler.currentTask() !== undefined;
   }
 
   #databasesAt(socket: Socket): readonly ServerDatabase<Task>[] {
@@ -127,7 +127,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
       const connection = database.intercept(socket, bytes());
       if (connection === undefined) continue;
       this.connections.set(socket, connection);
-      if (this.#isTaskActing) this.#opened.push(socket);
+      if (this.#isTaskRunning) this.#opened.push(socket);
       return connection;
     }
     return undefined;
@@ -153,7 +153,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
     if (connection === undefined) return;
     const unsent = connection.queue.splice(0);
     if (isAdopted && connection.isInWorld) exemptFromQuarantine(socket);
-    if (this.#proxy.sandbox.hasRejected && unsent.some(({ subject }) => subject))
+    if (this.#proxy.sandbox.hasRejected && unsent.some(({ subject: sender }) => sender))
       cutConnection(socket);
     for (const { bytes } of unsent) writeDirectly(socket, bytes);
     connection.channel.detach();
@@ -161,11 +161,11 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
 
   /** Keeps a task from using a socket, and `reset` and `atEnd` from using one that leads to a server. Other code may use any. */
   #rejectSocket(socket: Socket): boolean {
-    const task = this.#proxy.scheduler.acting();
+    const task = this.#proxy.scheduler.currentTask();
     const { sandbox } = this.#proxy;
-    const subject = task?.name ?? (addressOfSocket(socket) && sandbox.subject);
-    if (subject === undefined || socket.destroyed) return false;
-    const message = `${subject} ${this.#describeForbiddenUse(socket)}`;
+    const sender = task?.name ?? (addressOfSocket(socket) && sandbox.subject);
+    if (sender === undefined || socket.destroyed) return false;
+    const message = `${sender} ${this.#describeForbiddenUse(socket)}`;
     if (task === undefined) sandbox.reject(message);
     else this.rejectTask(new ModelError(message));
     cutConnection(socket, task !== undefined);

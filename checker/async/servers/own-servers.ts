@@ -19,7 +19,7 @@ const instances = shared('holds.ownServers', () => new Set<LocalServers>());
 export function isLocalServer(url: string): boolean {
   const { protocol, hostname, port } = new URL(url);
   const address = addressOf(hostname, port || 80);
-  return protocol === 'http:' && [...instances].some((servers) => servers.listenAt(address));
+  return protocol === 'http:' && [...instances].some((servers) => servers.listensAt(address));
 }
 
 export class LocalServers {
@@ -44,7 +44,7 @@ export class LocalServers {
     };
   }
 
-  listenAt(address: string | undefined): boolean {
+  listensAt(address: string | undefined): boolean {
     return [...this.#servers.keys()].some((server) => {
       const info = server.address();
       return typeof info === 'object' && info && addressOf(info.address, info.port) === address;
@@ -54,7 +54,7 @@ export class LocalServers {
   /** Returns whether one of the servers listens at this address, and if so follows the socket's traffic. */
   admits(socket: Socket, address: string | undefined): boolean {
     if (this.#clients.has(socket)) return true;
-    if (!this.listenAt(address)) return false;
+    if (!this.listensAt(address)) return false;
     this.#clients.add(socket);
     return true;
   }

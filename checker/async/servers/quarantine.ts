@@ -14,7 +14,7 @@ export interface QuarantineStatus {
   isQuarantined: boolean;
 }
 
-interface Origin {
+interface Context {
   readonly status: QuarantineStatus;
   readonly name: string;
 }
@@ -22,13 +22,13 @@ interface Origin {
 const { AsyncLocalStorage } = process.getBuiltinModule('node:async_hooks');
 
 const state = shared('holds.quarantine', () => ({
-  origins: new AsyncLocalStorage<Origin>(),
+  origins: new AsyncLocalStorage<Context>(),
   /** Sockets that led to the world of a check. Their events keep its context, even when they serve later code. */
   exempt: new WeakSet<Socket>(),
   isNeeded: false,
 }));
 
-const QUARANTINED: Origin = { status: { isQuarantined: true }, name: 'a client' };
+const QUARANTINED: Context = { status: { isQuarantined: true }, name: 'a client' };
 
 export const runInSandbox = <Result>(
   status: QuarantineStatus,

@@ -120,8 +120,8 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
     }
   }
 
-  watch<Result>(execution: () => Result): Result {
-    return this.#proxy.sandbox.watch('a task', execution);
+  sandboxExecution<Result>(execution: () => Result): Result {
+    return this.#proxy.sandbox.enter('a task', execution);
   }
 
   runSandboxed<Result>(name: string, code: () => Promise<Result>): Promise<Result> {
@@ -183,10 +183,10 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
   }
 
   async view(): Promise<Record<string, unknown>> {
-    const views = this.#databases.map(
+    const entries = this.#databases.map(
       async (database) => [database.name, await database.view()] as const,
     );
-    return Object.fromEntries(await Promise.all(views));
+    return Object.fromEntries(await Promise.all(entries));
   }
 
   footprintOf = async (server: string, source: string) =>
@@ -291,7 +291,7 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
       inFlight && !inFlight.response ? inFlight.request.timeout !== undefined : holdsLocks;
     // Most responses come sooner than the server could say whether they are blocked.
     const waitMilliseconds = open.length > 1 || this.connections.some(mayBlock) ? 1 : 20;
-    if (!open.every(isBlocked) && (await this.#proxy.activity.within(waitMilliseconds)))
+    if (!open.every(isBlocked) && (await this.#proxy.activity.occursWithin(waitMilliseconds)))
       return false;
     await Promise.all(this.#databases.map((database) => database.findBlocked()));
     return open.every(isBlocked);

@@ -40,15 +40,15 @@ function parseUrl(text: string) {
     const url = new URL(text.replace('@/', '@localhost/'));
     if (url.username === '' && url.password === '' && text.includes('@')) return undefined;
     if (`${url.pathname}${url.hash}`.includes('@')) return undefined;
-    const part = (name: string, encoded: string) =>
+    const component = (name: string, encoded: string) =>
       url.searchParams.get(name) ?? (decodeURIComponent(encoded) || undefined);
     return {
       url,
-      host: part('host', url.hostname) ?? 'localhost',
-      port: Number(part('port', url.port) ?? 0),
+      host: component('host', url.hostname) ?? 'localhost',
+      port: Number(component('port', url.port) ?? 0),
       database: decodeURIComponent(url.pathname.slice(1)),
-      user: part('user', url.username),
-      password: part('password', url.password),
+      user: component('user', url.username),
+      password: component('password', url.password),
     };
   } catch {
     return undefined;
@@ -68,22 +68,31 @@ export function parseEndpoint(name: string, { kind, url }: ServerSettings): Endp
     throw new ModelError(
       `${name}: the URL passed to ${kind}() is ${url === '' ? 'empty' : 'undefined'}. If it comes from an environment variable, set that to a server for tests, such as ${example}.`,
     );
-  const parts = typeof url === 'string' ? parseUrl(url) : undefined;
-  if (parts === undefined || !schemes.includes(parts.url.protocol) || Number.isNaN(parts.port))
+  const parsed = typeof url === 'string' ? parseUrl(url) : undefined;
+  if (parsed === undefined || !schemes.includes(parsed.url.protocol) || Number.isNaN(parsed.port))
     throw new ModelError(
       `${name}: the URL passed to ${kind}() is not valid. Write it like ${example}, and percent-encode special characters in the password.`,
     );
-  const { host, user, password } = parts;
-  const port = parts.port || defaultPort;
-  const database = parts.database || (kind === 'redis' ? '0' : '');
+  const { host, user, password } = parsed;
+  const port = parsed.port || defaultPort;
+  const database = parsed.database || (kind === 'redis' ? '0' : '');
   const path = host.startsWith('/') ? `${host.replace(/\/$/, '')}/.s.PGSQL.${port}` : undefined;
   const address = path ?? addressOf(host, port);
   const label = `${name} (${product} at ${address}/${database})`;
   notePassword(password, `${label} ${user}`);
-  if (asksForTls(parts.url))
+  if (asksForTls(parsed.url))
     throw new ModelError(
       `${label}: the URL asks for TLS, but Holds must read the traffic to schedule it. Use a local server for tests, without TLS.`,
     );
-  const target = path === undefined ? { host: host.replace(/^\[|\]$/g, ''), port } : { path };
-  return { label, address, target, database, user, password, parameters: parts.url.searchParams };
+  const connectOptions =
+    path === undefined ? { host: host.replace(/^\[|\]$/g, ''), port } : { path };
+  return {
+    label,
+    address,
+    target: connectOptions,
+    database,
+    user,
+    password,
+    parameters: parsed.url.searchParams,
+  };
 }

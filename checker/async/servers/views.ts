@@ -40,7 +40,7 @@ interface Details {
 const DETAILS = Symbol.for('holds.details');
 
 /** The details are not enumerable, so a comparison of the data with a literal ignores them. */
-export const withDetails = <View extends object>(view: View, details: Details): View =>
+export const withDetails = <Data extends object>(view: Data, details: Details): Data =>
   Object.defineProperty(view, DETAILS, { value: details });
 
 export const detailsOf = (view: unknown): Details => Reflect.get(Object(view), DETAILS) ?? {};

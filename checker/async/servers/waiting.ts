@@ -40,7 +40,7 @@ export class Activity {
   }
 
   /** Whether something happens within this time. */
-  within(milliseconds: number): Promise<boolean> {
+  occursWithin(milliseconds: number): Promise<boolean> {
     const previousWake = this.#wake;
     return new Promise((resolve) => {
       const timer = setTimeout(() => {

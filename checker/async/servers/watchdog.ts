@@ -4,7 +4,7 @@ import type { Socket } from 'node:net';
 import type { BackupFile } from './backup-file.ts';
 
 /** The copy of the data, which may be deleted once the response to the last request contains `confirmation`. */
-export interface Fallback extends BackupFile {
+export interface ConfirmableBackup extends BackupFile {
   readonly confirmation: string;
 }
 
@@ -29,7 +29,7 @@ process.on('exit', () => {
 export function startWatchdog(
   socket: Socket,
   lastRequest: Buffer,
-  fallback?: Fallback,
+  fallback?: ConfirmableBackup,
 ): () => void {
   // Passing the socket itself would make Node.js stop reading from it.
   const descriptor: unknown = Reflect.get(socket, '_handle')?.fd;

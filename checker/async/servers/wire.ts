@@ -11,7 +11,7 @@ export interface WireRequest extends Omit<ServerRequest, 'task'> {
   readonly forbidden?: string | undefined;
 }
 
-export type Queued<Task extends TaskRef, Wire extends WireRequest> = Wire &
+export type QueuedRequest<Task extends TaskRef, Wire extends WireRequest> = Wire &
   ServerRequest<Task> & {
     /** The name of the task or hook that has written it. */
     readonly subject?: string | undefined;

@@ -32,7 +32,7 @@ export class ByHand {
   static async run<Result>(world: World, use: (hand: ByHand) => Promise<Result>): Promise<Result> {
     const passed: string[] = [];
     const servers = await openServers<Task>(world, {
-      acting: () => context.getStore(),
+      currentTask: () => context.getStore(),
       runAs: (task, code) => context.run(task, code),
       onActivity: () => undefined,
       onPassed: ({ text }) => passed.push(text),

@@ -23,7 +23,7 @@ export function explain(
   { initial, steps }: SearchPath,
   lines: readonly LoggedStep[],
   keys: NonNullable<Trace['primaryKeys']>,
-  { reason, brief, tables = [] }: PropertyEvidence,
+  { reason, shortReason: brief, tables = [] }: PropertyEvidence,
 ) {
   const tasks = lines.flatMap(({ lane }) => lane ?? []);
   const [first = {}, ...states] = [initial, ...steps.map(({ state }) => state)].map((state) =>
@@ -46,12 +46,12 @@ export function explain(
     focus: [...new Set([...focus, ...tables])],
     steps: steps.map(({ transition }, index) => {
       const { text = '', statement: { rows, footprint } = {} } = lines[index] ?? {};
-      const words = rows
-        ? text.replace(rows.text, () => rows.named(columns, footprint?.columns))
+      const description = rows
+        ? text.replace(rows.text, () => rows.withNames(columns, footprint?.columns))
         : text;
       const [mark, source] = [marks.get(index + 1), sources[index]];
       return {
-        transition: { ...transition, words },
+        transition: { ...transition, words: description },
         ...(mark && { mark }),
         ...(source && { source }),
       };

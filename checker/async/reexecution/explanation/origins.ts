@@ -5,7 +5,7 @@ import { formatLocation, type SourceLocation } from '../../../language/findings/
 import { userFrames } from '../../../language/findings/stack.ts';
 import { currentOwner } from '../../runtime/live-context.ts';
 import { builtIn } from '../../runtime/shared.ts';
-import type { RequestOrigin } from '../../servers/contract.ts';
+import type { RequestStack } from '../../servers/contract.ts';
 import type { LoggedStep } from '../step-log.ts';
 import { Task } from '../task.ts';
 
@@ -21,7 +21,7 @@ interface Capture {
 }
 
 /** Finds the user's code behind a request. A driver mostly writes in a later callback, so each callback records its stack. That is slow. */
-export class Origins {
+export class CallSites {
   readonly #byResource = new WeakMap<object, Capture>();
   /** The captures since the last request. */
   #recent: Capture[] = [];
@@ -31,13 +31,13 @@ export class Origins {
     },
   });
 
-  during<Result>(execution: () => Promise<Result>): Promise<Result> {
+  trackDuring<Result>(execution: () => Promise<Result>): Promise<Result> {
     this.#hook?.enable();
     return execution().finally(() => this.#hook?.disable());
   }
 
   /** Is called while a client writes. If that callback was scheduled before the query, as in postgres.js, the code that ran last counts. */
-  ofRequest(): RequestOrigin {
+  captureRequest(): RequestStack {
     const [current, recent] = [this.#capture(), this.#recent];
     this.#recent = [];
     return () => {

@@ -34,7 +34,7 @@ export class BuiltInChecks {
    * Notes the tasks of an execution that has ended, and returns the reason if one of them has failed in a way that no property expects.
    * @param reads the fields of statuses that `atEnd` has read, such as `ann.error`
    */
-  note({ tasks, fakes }: Execution, view: object, reads: ReadonlySet<string>): string | undefined {
+  note({ tasks, fakes }: Execution, state: object, reads: ReadonlySet<string>): string | undefined {
     const violations = tasks.flatMap((task) => {
       const { original } = task.definition;
       for (const [call, { result }] of task.succeeded)
@@ -43,7 +43,7 @@ export class BuiltInChecks {
         const { kind } = failure;
         const name = callName(original, call);
         const reaction = runAs(fakes.runtime, () =>
-          this.#reactionTo({ task, call }, kind, view, reads),
+          this.#reactionTo({ task, call }, kind, state, reads),
         );
         this.#outcomes.noteFailure(name, kind, reaction, () => describeFailure(name, failure));
         const isIgnored = this.#outcomes.violates(name, kind);
@@ -57,7 +57,7 @@ export class BuiltInChecks {
   #reactionTo(
     actor: TaskActor,
     kind: FailureKind,
-    view: object,
+    state: object,
     reads: ReadonlySet<string>,
   ): Reaction {
     const path = pathOf(actor.task.name, actor.call);
@@ -65,7 +65,7 @@ export class BuiltInChecks {
       ? [['running', 'done'], ['error']]
       : [['running'], ['error', 'at']];
     const isRead = fields.some((field) => reads.has(`${nameOf(actor)}.${field}`));
-    return stronger(reactionTo(this.#tests, view, path, statuses), isRead ? 'notices' : 'ignores');
+    return stronger(reactionTo(this.#tests, state, path, statuses), isRead ? 'notices' : 'ignores');
   }
 
   /** The findings after a complete search. @param witnesses whether each witness was reached */
@@ -79,7 +79,7 @@ export class BuiltInChecks {
 }
 
 /** Describes the tasks that still wait at the end of an execution, if there are any. */
-export function hangIn(execution: Execution): string | undefined {
+export function describeHang(execution: Execution): string | undefined {
   const waits = execution.tasks
     .filter(({ isDown }) => !isDown)
     .flatMap((task) =>
@@ -104,7 +104,7 @@ function describeWait({ servers, fakes }: Execution, task: Task, call: string): 
 }
 
 /** Describes the task that has left a transaction open at the end of an execution, if there is one. */
-export function openTransactionIn({ servers, environment }: Execution): string | undefined {
+export function describeOpenTransaction({ servers, environment }: Execution): string | undefined {
   const open = servers.connections.find(
     ({ isInTransaction, user }) =>
       isInTransaction && user?.environment === environment && !user.isDown,

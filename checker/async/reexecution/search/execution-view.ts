@@ -28,7 +28,7 @@ export interface PropertyEvidence {
   readonly hasThrown?: boolean;
   /** The tables and keys that the property has read, and the reason without their contents, if it has them. */
   readonly tables?: readonly string[];
-  readonly brief?: string;
+  readonly shortReason?: string;
 }
 
 /** The state at one point of an execution: the data of the servers, the fakes themselves, and the status of each task. */
@@ -114,15 +114,17 @@ export class ExecutionState {
     if (verdict instanceof Because) return { reason: verdict.reason, tables };
     const names = Object.keys(this.view).filter((name) => reads.has(name));
     const maxLength = MAX_STATE_LENGTH / names.length;
-    const parts = Object.entries(this.serialise(names)).map(([name, json]) => {
-      const read = Object.entries(Object(json)).filter(([part]) => reads.has(`${name}.${part}`));
+    const descriptions = Object.entries(this.serialise(names)).map(([name, json]) => {
+      const read = Object.entries(Object(json)).filter(([key]) => reads.has(`${name}.${key}`));
       const included = name in this.#servers && read.length > 0 ? Object.fromEntries(read) : json;
       return `${name} ${formatAbbreviated(Object(included), maxLength)}`;
     });
     const reasonWith = (included: readonly string[]) =>
       `the condition is ${verdict}${included.length === 0 ? '' : ` with ${included.join(', ')}`}`;
-    const brief = reasonWith(parts.filter((_, index) => !(String(names[index]) in this.#servers)));
-    return { reason: reasonWith(parts), tables, brief };
+    const brief = reasonWith(
+      descriptions.filter((_, index) => !(String(names[index]) in this.#servers)),
+    );
+    return { reason: reasonWith(descriptions), tables, shortReason: brief };
   }
 
   /** Fakes stay unwrapped, because a proxy would hide their private fields. */

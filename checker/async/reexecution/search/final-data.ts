@@ -32,9 +32,9 @@ function contentsOf(outcome: FinalData) {
     if (!isObject(json)) addTo(values, path, stringifyJson(json));
     else if (areRows(json)) for (const row of json) visit(row, path);
     else
-      for (const [key, part] of Object.entries<Json>(json)) {
+      for (const [key, child] of Object.entries<Json>(json)) {
         addTo(keys, path, key);
-        visit(part, childPath(path, key));
+        visit(child, childPath(path, key));
       }
   }
   visit(outcome, '');
@@ -116,21 +116,21 @@ export class Mask {
 }
 
 /** A value that one outcome lacks, or that differs between two. */
-interface DataDifference {
+interface DiffEntry {
   readonly path: string;
   readonly actual: Json | undefined;
   readonly serial: Json | undefined;
 }
 
 /** Compares two masked outcomes. Of a table, only the rows that differ are kept. */
-export function differences(actual?: Json, serial?: Json, path = ''): readonly DataDifference[] {
+export function diff(actual?: Json, serial?: Json, path = ''): readonly DiffEntry[] {
   if (areEqualJson(actual, serial)) return [];
   if (actual === undefined || serial === undefined) return [{ path, actual, serial }];
   if (areRows(actual) && areRows(serial))
     return [{ path, actual: without(actual, serial), serial: without(serial, actual) }];
   if (!isRecord(actual) || !isRecord(serial)) return [{ path, actual, serial }];
   return Object.keys({ ...actual, ...serial }).flatMap((key) =>
-    differences(actual[key], serial[key], childPath(path, key)),
+    diff(actual[key], serial[key], childPath(path, key)),
   );
 }
 
@@ -148,16 +148,16 @@ function without(rows: readonly Json[], others: readonly Json[]): Json[] {
 const MAX_LISTED = 3;
 
 /** Of a single wide row, only the columns that differ are shown. */
-function byColumn(difference: DataDifference): readonly DataDifference[] {
-  const [actual, serial] = [difference.actual, difference.serial].map((rows) =>
+function byColumn(entry: DiffEntry): readonly DiffEntry[] {
+  const [actual, serial] = [entry.actual, entry.serial].map((rows) =>
     Array.isArray(rows) && rows.length === 1 && Object.keys(rows[0]).length > 4
       ? rows[0]
       : undefined,
   );
-  return actual && serial ? differences(actual, serial, difference.path) : [difference];
+  return actual && serial ? diff(actual, serial, entry.path) : [entry];
 }
 
-export function differencesText(all: readonly DataDifference[]): string {
+export function formatDiff(all: readonly DiffEntry[]): string {
   const format = (json: Json | undefined) =>
     json === undefined || areEqualJson(json, []) ? 'nothing' : formatAbbreviated(json, 120);
   const lines = all

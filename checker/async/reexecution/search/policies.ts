@@ -92,7 +92,7 @@ export class PrefixPolicy implements Policy {
     this.#messages = messages.map(({ key }) => key);
     if (added.length === 0) return;
     for (const [task, choice] of this.#latest.values())
-      this.#schedules?.wake(choice, added.some(({ actor }) => actor?.task === task) ? 1 : 2);
+      this.#schedules?.queueDelay(choice, added.some(({ actor }) => actor?.task === task) ? 1 : 2);
   }
 
   /** A new choice of the server is explored too, once. */
@@ -120,8 +120,8 @@ export class ReplayPolicy implements Policy {
   isNew = (): boolean => true;
 
   choose(steps: readonly NamedStep[], execution: Execution): NamedStep | undefined {
-    const implied = steps.find(({ isDefault }) => isDefault);
-    if (implied && !steps.some(({ key }) => key === this.#keys[0])) return implied;
+    const preferred = steps.find(({ isDefault }) => isDefault);
+    if (preferred && !steps.some(({ key }) => key === this.#keys[0])) return preferred;
     for (let key = this.#keys.shift(); key !== undefined; key = this.#keys.shift()) {
       const isOfTask = (step: NamedStep) =>
         isNonFault(step) &&

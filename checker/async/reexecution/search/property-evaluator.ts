@@ -12,7 +12,7 @@ import type { Subject } from '../../../language/model/subject.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
 import type { Execution } from '../execution.ts';
-import { BuiltInChecks, hangIn, openTransactionIn } from './built-in-checks.ts';
+import { BuiltInChecks, describeHang, describeOpenTransaction } from './built-in-checks.ts';
 import { ExecutionState, type PropertyEvidence } from './execution-view.ts';
 
 /** A violation, or a witness that is reached. */
@@ -23,7 +23,7 @@ export interface PropertyVerdict extends PropertyEvidence {
 
 /** Compares the end of an execution with those of serial executions. */
 interface Comparison {
-  evaluate(execution: Execution, view: ExecutionState): PropertyEvidence | undefined;
+  evaluate(execution: Execution, state: ExecutionState): PropertyEvidence | undefined;
 }
 
 /** Evaluates the declared and the built-in properties in the executions of one search. */
@@ -47,10 +47,10 @@ export class PropertyEvaluator {
   ): Promise<readonly PropertyVerdict[]> {
     const undecided = this.#properties.filter(({ name, atEnd }) => !atEnd && isUndecided(name));
     if (undecided.length === 0) return [];
-    const view = await ExecutionState.of(execution);
+    const state = await ExecutionState.of(execution);
     return undecided.flatMap((property): readonly PropertyVerdict[] => {
       const { name, kind } = property;
-      const evidence = view.evaluate(property);
+      const evidence = state.evaluate(property);
       if (evidence === undefined) return [];
       if (kind !== 'reachable') return [{ ...evidence, name, kind: 'invariant' }];
       if (!evidence.hasThrown) return [{ ...evidence, name, kind }];
@@ -64,19 +64,19 @@ export class PropertyEvaluator {
    * @param release lets the code of `atEnd` use the servers
    */
   async atEnd(execution: Execution, release: () => void): Promise<readonly PropertyVerdict[]> {
-    const hang = hangIn(execution);
+    const hang = describeHang(execution);
     if (hang !== undefined) await execution.environment.quiescence.confirmHang('a task');
-    const transaction = hang === undefined ? openTransactionIn(execution) : undefined;
-    const view = await ExecutionState.of(execution);
+    const transaction = hang === undefined ? describeOpenTransaction(execution) : undefined;
+    const state = await ExecutionState.of(execution);
     const reads = new Set<string>();
     const declared: PropertyVerdict[] = [];
     if (hang === undefined && transaction === undefined) {
       this.hasReachedEnd = true;
       // This comes first, because an `atEnd` may change the fakes.
-      const serialViolation = this.#serial?.evaluate(execution, view);
+      const serialViolation = this.#serial?.evaluate(execution, state);
       if (execution.environment.hasServers) release();
       for (const property of this.#properties.filter(({ atEnd }) => atEnd)) {
-        const evaluate = () => view.evaluateAtEnd(property, reads);
+        const evaluate = () => state.evaluateAtEnd(property, reads);
         const evidence = property.serial
           ? serialViolation
           : await execution.servers.runSandboxed(`atEnd "${property.name}"`, evaluate);
@@ -85,7 +85,7 @@ export class PropertyEvaluator {
     }
     // A failed task is the likely cause of whatever else is wrong.
     return [
-      ...violation(NO_TASK_FAILURE, this.builtIns.note(execution, view.view, reads)),
+      ...violation(NO_TASK_FAILURE, this.builtIns.note(execution, state.view, reads)),
       ...violation(NO_HANG, hang),
       ...violation(NO_OPEN_TRANSACTION, transaction),
       ...declared,

@@ -30,11 +30,11 @@ export class StateRecorder {
 
   async note(execution: Execution): Promise<void> {
     const { servers, environment } = execution;
-    const views = await servers.view();
-    const state = new ExecutionState(execution, views).serialise(undefined, this.#latest);
+    const contents = await servers.view();
+    const state = new ExecutionState(execution, contents).serialise(undefined, this.#latest);
     const unquoted = (name: string) => name.replaceAll('"', '');
-    for (const [server, view] of Object.entries(views))
-      for (const { id, primaryKey } of detailsOf(view).tables ?? [])
+    for (const [server, data] of Object.entries(contents))
+      for (const { id, primaryKey } of detailsOf(data).tables ?? [])
         if (primaryKey[0])
           this.#primaryKeys[`${server}.${unquoted(id)}`] = primaryKey.map(unquoted);
     for (const { statement } of environment.mode.origins ? environment.log.lines : [])

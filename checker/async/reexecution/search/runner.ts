@@ -9,7 +9,7 @@ import { beginCall, endCall } from '../../../search/engine/limits/running-call.t
 import { ConnectionSharing } from '../connection-sharing.ts';
 import type { Execution } from '../execution.ts';
 import type { ExecutionMode } from '../execution-environment.ts';
-import { Origins } from '../explanation/origins.ts';
+import { CallSites } from '../explanation/origins.ts';
 import type { NamedStep } from '../move.ts';
 import type { CheckSession } from '../session.ts';
 import { Divergence, type Policy, ReplayPolicy } from './policies.ts';
@@ -58,14 +58,19 @@ export class Runner {
 
   /** Runs one execution, and returns its steps, or how it has left its prefix. */
   async run(options: RunOptions): Promise<readonly NamedStep[] | Divergence> {
-    const origins = options.isAnnotated && this.#session.hasServers ? new Origins() : undefined;
-    const mode = { ...options.mode, isTraced: options.isRecorded, sharing: this.sharing, origins };
+    const callSites = options.isAnnotated && this.#session.hasServers ? new CallSites() : undefined;
+    const mode = {
+      ...options.mode,
+      isTraced: options.isRecorded,
+      sharing: this.sharing,
+      origins: callSites,
+    };
     let schedule: readonly string[] = [];
     const steps = await this.#session.execute(mode, async (execution) => {
       schedule = execution.schedule;
       try {
         const drive = () => this.#drive(execution, options);
-        return await (origins?.during(drive) ?? drive());
+        return await (callSites?.trackDuring(drive) ?? drive());
       } catch (error) {
         if (error instanceof Divergence) return error;
         throw error;
@@ -120,7 +125,7 @@ export class Runner {
 
   async #take(step: NamedStep, execution: Execution): Promise<void> {
     await takeStep(step, execution);
-    this.hasRequests ||= execution.observed.length > 0;
+    this.hasRequests ||= execution.responses.length > 0;
     this.hasTimers ||= step.tag === 'timer';
   }
 
@@ -147,7 +152,7 @@ export async function takeStep(step: NamedStep, execution: Execution): Promise<v
   }
 }
 
-export const notRepeatable = (difference: string): ModelError =>
+export const notRepeatable = (divergence: string): ModelError =>
   new ModelError(
-    `the same schedule takes a different course when it is repeated. ${difference}\nEvery execution must begin in the same state. Look for a variable or a cache that outlives an execution, a connection that is never released, a fake created outside world: () => ({ … }), or a branch on a random value or the time from the server.`,
+    `the same schedule takes a different course when it is repeated. ${divergence}\nEvery execution must begin in the same state. Look for a variable or a cache that outlives an execution, a connection that is never released, a fake created outside world: () => ({ … }), or a branch on a random value or the time from the server.`,
   );

@@ -16,7 +16,7 @@ export interface Choice {
   /** The signatures that the server's own choices have led to after it. */
   serverChoices?: Set<string>;
   /** The key of the step that delays its response. That step is not queued until `queueDelay` is called. */
-  dormant?: string | undefined;
+  delayKey?: string | undefined;
 }
 
 export function pathTo(last: Choice | undefined): readonly Choice[] {
@@ -26,7 +26,10 @@ export function pathTo(last: Choice | undefined): readonly Choice[] {
 }
 
 /** Describes the last responses and the possible steps, one line each. A repetition of the same prefix must produce the same signature. */
-export const signatureOf = ({ observed }: Execution, steps: readonly NamedStep[]): string =>
+export const signatureOf = (
+  { responses: observed }: Execution,
+  steps: readonly NamedStep[],
+): string =>
   [
     `the last step gave ${observed.join(', ') || 'no response'}`,
     ...steps.flatMap(({ key, label, delayedStep }) =>
@@ -79,8 +82,8 @@ export class Schedules {
       const isPreemption = isNonFault(step) && !free.includes(step);
       const preemptions = (previous?.preemptions ?? 0) + Number(isPreemption);
       const cost = (previous?.cost ?? 0) + Number(!free.includes(step));
-      const dormant = steps.find(({ delayedStep }) => delayedStep === step)?.key;
-      const choice = { previous, key: step.key, signature, preemptions, cost, dormant };
+      const delayKey = steps.find(({ delayedStep }) => delayedStep === step)?.key;
+      const choice = { previous, key: step.key, signature, preemptions, cost, dormant: delayKey };
       if (preemptions > this.#bound) this.pruned++;
       else if (step === free[0]) first = choice;
       else this.#queue(choice);
@@ -89,10 +92,10 @@ export class Schedules {
   }
 
   /** Queues the step that delays the response of a choice, which counts as `weight` preemptions. */
-  wake(choice: Choice, weight: number): void {
-    const { previous, signature, dormant: key } = choice;
+  queueDelay(choice: Choice, weight: number): void {
+    const { previous, signature, delayKey: key } = choice;
     if (key === undefined) return;
-    choice.dormant = undefined;
+    choice.delayKey = undefined;
     const preemptions = (previous?.preemptions ?? 0) + weight;
     const cost = (previous?.cost ?? 0) + weight;
     if (preemptions > this.#bound) this.pruned++;

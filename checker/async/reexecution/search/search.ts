@@ -75,7 +75,7 @@ export class ScheduleSearch {
   }
 
   /** Whether a violation has ended the search. A variant is searched until it violates the property that it names. */
-  get isOver(): boolean {
+  get isFinished(): boolean {
     const { violates } = this.#configuration;
     return [...this.results.values()].some(
       ({ name, status }) =>
@@ -92,11 +92,11 @@ export class ScheduleSearch {
     if (this.#hasServers) await this.#warmUp();
     await this.#collectSerialOutcomes(seconds);
     if (this.stopped !== undefined) return;
-    for (let reportedAt = 0; this.schedules.size > 0 && !this.isOver; ) {
+    for (let reportedAt = 0; this.schedules.size > 0 && !this.isFinished; ) {
       this.stopped = this.#limitAfter(seconds());
       if (this.stopped !== undefined) return;
       await this.#explore(this.schedules.take());
-      if (!this.isOver && this.runner.sharing.update())
+      if (!this.isFinished && this.runner.sharing.update())
         this.schedules = new Schedules(this.#preemptions);
       if (seconds() - reportedAt < PROGRESS_INTERVAL) continue;
       reportedAt = seconds();
@@ -108,7 +108,7 @@ export class ScheduleSearch {
   async replay(schedule: readonly string[]): Promise<void> {
     await this.#collectSerialOutcomes(startStopwatch());
     if (this.stopped !== undefined) return;
-    for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isOver; attempt++) {
+    for (let attempt = 0; attempt < (this.#hasServers ? 2 : 1) && !this.isFinished; attempt++) {
       const steps = await this.runner.run({
         policy: new ReplayPolicy(schedule),
         isRecorded: true,
@@ -125,7 +125,7 @@ export class ScheduleSearch {
   }
 
   async #collectSerialOutcomes(seconds: () => number): Promise<void> {
-    if (this.isOver) return;
+    if (this.isFinished) return;
     await this.serial?.collect(() => {
       this.stopped = this.#limitAfter(seconds());
       return this.stopped !== undefined;
@@ -148,7 +148,7 @@ export class ScheduleSearch {
   }
 
   async #explore(prefix: Choice | undefined): Promise<void> {
-    for (let attempt = 1; !this.isOver; attempt++) {
+    for (let attempt = 1; !this.isFinished; attempt++) {
       const policy = new PrefixPolicy(prefix, this.schedules);
       const candidates = new Map<string, Candidate>();
       const steps = await this.runner.run({

@@ -5,12 +5,12 @@ import { type Json, stringifyJson } from '../../../language/values/canonical.ts'
 import { sleep } from '../../servers/waiting.ts';
 import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import type { Execution } from '../execution.ts';
-import { actorNameOf, isBeginning } from '../move.ts';
+import { actorNameOf, isStart } from '../move.ts';
 import { withKeyMetadata } from '../serialise.ts';
 import type { CheckSession } from '../session.ts';
-import { hangIn } from './built-in-checks.ts';
+import { describeHang } from './built-in-checks.ts';
 import { ExecutionState, type PropertyEvidence } from './execution-view.ts';
-import { differences, differencesText, type FinalData, Mask } from './final-data.ts';
+import { diff, type FinalData, formatDiff, Mask } from './final-data.ts';
 import { Divergence, type Policy, PrefixPolicy, ReplayPolicy } from './policies.ts';
 import { ATTEMPTS, notRepeatable, takeStep } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
@@ -95,19 +95,19 @@ export class SerialOutcomes {
   }
 
   /** Returns why the end of an execution is not serializable. */
-  evaluate(execution: Execution, view: ExecutionState): PropertyEvidence | undefined {
-    const actual = this.#mask.apply(outcomeOf(execution, view));
+  evaluate(execution: Execution, state: ExecutionState): PropertyEvidence | undefined {
+    const actual = this.#mask.apply(outcomeOf(execution, state));
     if (this.#outcomes.has(stringifyJson(actual))) return undefined;
     const names = (json: Json) => Object.keys(Object(json)).sort().join();
     const [nearest] = Array.from(this.#outcomes.values(), ({ order, json }) => ({
       order,
-      all: differences(actual, json),
+      all: diff(actual, json),
       hasOtherTasks: Number(names(json) !== names(actual)),
     })).sort((a, b) => a.hasOtherTasks - b.hasOtherTasks || a.all.length - b.all.length);
     if (nearest === undefined) return undefined;
     const order = nearest.order.join(', then ') || 'running no task';
     return {
-      reason: `no serial order has this outcome. Compared with the nearest (${order}), ${differencesText(nearest.all)}`,
+      reason: `no serial order has this outcome. Compared with the nearest (${order}), ${formatDiff(nearest.all)}`,
     };
   }
 
@@ -137,11 +137,11 @@ export class SerialOutcomes {
     while (schedule.length < this.#settings.maxSteps * (tasks.length + 1)) {
       const steps = execution.steps();
       const step = policy.choose(steps, execution);
-      if (step === undefined && hangIn(execution) !== undefined) break;
-      if (step === undefined || isBeginning(step)) {
-        const view = await ExecutionState.of(execution);
-        this.#rejectUnknown(Object.keys(view.view));
-        prefixes.push({ order: [...order], outcome: outcomeOf(execution, view) });
+      if (step === undefined && describeHang(execution) !== undefined) break;
+      if (step === undefined || isStart(step)) {
+        const state = await ExecutionState.of(execution);
+        this.#rejectUnknown(Object.keys(state.view));
+        prefixes.push({ order: [...order], outcome: outcomeOf(execution, state) });
         if (step === undefined) return { schedule, prefixes };
         order.push(actorNameOf(step));
       }
@@ -164,17 +164,17 @@ export class SerialOutcomes {
 }
 
 /** A task that has failed is absent, like one that has not run. */
-function outcomeOf({ tasks }: Execution, view: ExecutionState): FinalData {
-  const world = Object.keys(view.view).filter((name) => !tasks.some((task) => task.name === name));
+function outcomeOf({ tasks }: Execution, state: ExecutionState): FinalData {
+  const world = Object.keys(state.view).filter((name) => !tasks.some((task) => task.name === name));
   const results = tasks.flatMap(({ name, succeeded }) =>
     succeeded.map(([call]) => {
-      const status: Json = Object(view.serialise([name])[name]);
+      const status: Json = Object(state.serialise([name])[name]);
       return call === '' ? [name, status] : [`${name}.${call}`, Object(status)[call]];
     }),
   );
-  const data = Object.entries(view.serialise(world)).map(([name, json]) => [
+  const data = Object.entries(state.serialise(world)).map(([name, json]) => [
     name,
-    withKeyMetadata(json, view.view[name]),
+    withKeyMetadata(json, state.view[name]),
   ]);
   return Object.fromEntries([...data, ...results]);
 }

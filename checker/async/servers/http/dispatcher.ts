@@ -48,7 +48,7 @@ function dispatch({ origin, path, method, headers, body }: Dispatch, handler: Ha
   const fail = (error: Error) => notify('onError', [error], 'onResponseError');
   request.on('error', fail).on('response', (response) => {
     const { statusCode: status, statusMessage: text } = response;
-    rawHeaders.push(...response.rawHeaders.map((part) => Buffer.from(part, 'latin1')));
+    rawHeaders.push(...response.rawHeaders.map((header) => Buffer.from(header, 'latin1')));
     const head = [status, rawHeaders, controller.resume, text];
     notify('onHeaders', head, 'onResponseStart', [status, response.headers, text]);
     response.on('error', fail).on('data', (chunk) => notify('onData', [chunk], 'onResponseData'));

@@ -13,7 +13,7 @@ import { type SavedRelation, saveSequence, saveTable } from './saved-relations.t
 import { literal } from './sql.ts';
 
 /** A table or sequence with its checksum at the start of the check. */
-type Saved = SavedRelation & { readonly original: string | undefined };
+type RelationWithChecksum = SavedRelation & { readonly originalChecksum: string | undefined };
 
 const arrayOf = (queries: readonly string[]) =>
   `ARRAY[${queries.map((query) => `(${query})`)}]::text[]`;
@@ -29,13 +29,17 @@ const DUMP_SETTINGS = `SELECT format('SET client_encoding = UTF8; SET session_re
 export class Backup {
   readonly file: BackupFile;
   readonly #client: PostgresClient;
-  readonly #parts: readonly Saved[];
+  readonly #relations: readonly RelationWithChecksum[];
   /** The results of the probes after the last restoration. */
   #restored: readonly string[] = [];
 
-  private constructor(client: PostgresClient, parts: readonly Saved[], file: BackupFile) {
+  private constructor(
+    client: PostgresClient,
+    relations: readonly RelationWithChecksum[],
+    file: BackupFile,
+  ) {
     this.#client = client;
-    this.#parts = parts;
+    this.#relations = relations;
     this.file = file;
   }
 
@@ -47,40 +51,44 @@ export class Backup {
       ...stored.map((table) => saveTable(client, table, stored)),
       ...sequences.map((sequence) => saveSequence(client, sequence)),
     ];
-    const withChecksum = async (part: SavedRelation) => ({
-      ...part,
-      original: await client.run(part.checksum),
+    const withChecksum = async (relation: SavedRelation) => ({
+      ...relation,
+      original: await client.run(relation.checksum),
     });
-    const parts = await Promise.all((await Promise.all(saving)).map(withChecksum));
-    await tryRestoration(client, endpoint, parts);
-    const probes = arrayOf(parts.map(({ probe }) => probe));
+    const relations = await Promise.all((await Promise.all(saving)).map(withChecksum));
+    await tryRestoration(client, endpoint, relations);
+    const probes = arrayOf(relations.map(({ probe }) => probe));
     // Autovacuum may change the statistics of a table that no task writes to.
     await client.run(`PREPARE holds_probe AS SELECT to_json(array(
       SELECT probe || ':' || (SELECT reltuples FROM pg_class WHERE oid = id)
-      FROM unnest(${probes}, ARRAY[${parts.map(({ id }) => literal(id))}]::regclass[]) parts (probe, id)))`);
-    const digest = `SELECT md5(${arrayOf(parts.map(({ checksum }) => checksum))}::text)`;
+      FROM unnest(${probes}, ARRAY[${relations.map(({ id }) => literal(id))}]::regclass[]) parts (probe, id)))`);
+    const digest = `SELECT md5(${arrayOf(relations.map(({ checksum }) => checksum))}::text)`;
     const confirmation = String(await client.run(digest));
-    const dump = [await client.run(DUMP_SETTINGS), ...parts.map(({ dump }) => dump), ''];
+    const dump = [await client.run(DUMP_SETTINGS), ...relations.map(({ dump }) => dump), ''];
     const file = writeBackupFile(endpoint, dump.join(';\n'), 'sql', 'psql YOUR_URL -f');
-    const lastRequest = queryMessage(`${emergencyRestoreScript(parts)}; COMMIT; ${digest}`).bytes;
+    const lastRequest = queryMessage(
+      `${emergencyRestoreScript(relations)}; COMMIT; ${digest}`,
+    ).bytes;
     client.control.sendOnDeath(lastRequest, { ...file, confirmation });
-    return new Backup(client, parts, file);
+    return new Backup(client, relations, file);
   }
 
   /** Restores the relations that have changed. The first call rewrites everything, so that all executions begin with the same pages. */
   async restore(): Promise<void> {
     const current = await this.#client.json<readonly string[]>('EXECUTE holds_probe');
-    const changed = this.#parts.filter((_, index) => current[index] !== this.#restored[index]);
+    const changed = this.#relations.filter((_, index) => current[index] !== this.#restored[index]);
     if (changed.length === 0) return;
     const truncated = new Set(changed.flatMap(({ truncates = [] }) => truncates));
-    const stale = this.#parts.filter((part) => changed.includes(part) || truncated.has(part.id));
-    const emptied = stale.filter(({ id, empty }) => empty && !truncated.has(id));
+    const stale = this.#relations.filter(
+      (relation) => changed.includes(relation) || truncated.has(relation.id),
+    );
+    const emptied = stale.filter(({ id, deleteSql: empty }) => empty && !truncated.has(id));
     const truncation = truncated.size > 0 ? `TRUNCATE ONLY ${[...truncated].join(', ONLY ')}` : '';
     // Without VACUUM, rows would land at other positions each time, and a query without ORDER BY would not repeat its result.
     this.#restored = await this.#client.json(
-      emptied.map(({ empty }) => empty).join(';'),
+      emptied.map(({ deleteSql: empty }) => empty).join(';'),
       ...vacuum(emptied),
-      [truncation, ...stale.map(({ refill }) => refill)].join(';'),
+      [truncation, ...stale.map(({ restoreSql: refill }) => refill)].join(';'),
       ...vacuum(stale.filter(({ needsRecount }) => needsRecount)),
       'EXECUTE holds_probe',
     );
@@ -88,12 +96,17 @@ export class Backup {
 
   /** Does not wait for the server. The watchdog process, which restores the data if this one dies, stays to see whether it has worked. */
   restoreBeforeExit(): void {
-    this.#client.run(emergencyRestoreScript(this.#parts)).catch(() => undefined);
+    this.#client.run(emergencyRestoreScript(this.#relations)).catch(() => undefined);
   }
 
   /** Refills each relation that differs from the original, and describes those that still do. If there are none, it deletes the file. */
   async finish(): Promise<readonly string[]> {
-    const repair = async ({ id, checksum, refill, original }: Saved) => {
+    const repair = async ({
+      id,
+      checksum,
+      restoreSql: refill,
+      originalChecksum: original,
+    }: RelationWithChecksum) => {
       try {
         if ((await this.#client.run(checksum)) === original) return [];
         if ((await this.#client.run(refill, checksum)) === original) return [];
@@ -103,7 +116,7 @@ export class Backup {
         throw error;
       }
     };
-    const lost = (await Promise.all(this.#parts.map(repair))).flat();
+    const lost = (await Promise.all(this.#relations.map(repair))).flat();
     if (lost.length === 0) removeBackupFile(this.file);
     return lost;
   }
@@ -113,16 +126,18 @@ export class Backup {
 async function tryRestoration(
   client: PostgresClient,
   { label }: Endpoint,
-  parts: readonly Saved[],
+  relations: readonly RelationWithChecksum[],
 ) {
   const rejection = (reason: string) =>
     new ModelError(
       `${label}: Holds restores tables by deleting their rows and inserting them again, but in a trial, ${reason}. The database is unchanged. Correct those rows or the constraint, or say how to reset the database: postgres(url, { reset }).`,
     );
   try {
-    await client.run(['BEGIN', ...parts.map(({ refill }) => refill)].join(';'));
-    const checksums = await Promise.all(parts.map(({ checksum }) => client.run(checksum)));
-    const changed = parts.filter(({ original }, index) => checksums[index] !== original);
+    await client.run(['BEGIN', ...relations.map(({ restoreSql: refill }) => refill)].join(';'));
+    const checksums = await Promise.all(relations.map(({ checksum }) => client.run(checksum)));
+    const changed = relations.filter(
+      ({ originalChecksum: original }, index) => checksums[index] !== original,
+    );
     if (changed.length > 0)
       throw rejection(`the rows of ${changed.map(({ id }) => id).join(', ')} came back changed`);
   } catch (error) {
@@ -136,11 +151,11 @@ async function tryRestoration(
  * One statement that restores every relation that it can, and does nothing if it is sent again. Its locks make it wait for the statements
  * that a dead process has left running.
  */
-function emergencyRestoreScript(parts: readonly SavedRelation[]): string {
-  const locks = parts.flatMap(({ id, empty }) =>
+function emergencyRestoreScript(relations: readonly SavedRelation[]): string {
+  const locks = relations.flatMap(({ id, deleteSql: empty }) =>
     empty ? `LOCK ONLY ${id} IN EXCLUSIVE MODE` : [],
   );
-  const attempts = [...locks, ...parts.map(({ refill }) => refill)].map(
+  const attempts = [...locks, ...relations.map(({ restoreSql: refill }) => refill)].map(
     (sql) => `BEGIN EXECUTE ${literal(sql)}; EXCEPTION WHEN OTHERS THEN END;`,
   );
   return `DO ${literal(`BEGIN IF current_setting('holds.restored', true) = 'on' THEN RETURN; END IF;

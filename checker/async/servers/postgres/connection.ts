@@ -51,10 +51,10 @@ const DEADLOCK_DETECTION = 1000;
 
 const TOO_MANY_CONNECTIONS = '53300';
 
-const MARK = 'holds_session';
+const MARKER = 'holds_session';
 const SESSION = `SELECT json_build_object(
   'pid', pg_backend_pid(), 'database', current_database(),
-  'statements', (SELECT coalesce(json_object_agg(name, statement), '{}') FROM pg_prepared_statements))::text AS ${MARK}`;
+  'statements', (SELECT coalesce(json_object_agg(name, statement), '{}') FROM pg_prepared_statements))::text AS ${MARKER}`;
 
 interface Session {
   readonly pid: number;
@@ -63,7 +63,7 @@ interface Session {
 }
 
 /** A statement that Holds has wrapped in a transaction of which the client knows nothing. */
-interface Deferral {
+interface DeferredCommit {
   /** The statement's response, which the client gets together with that of the commit. */
   withheld?: readonly PostgresMessage[];
   commit?: PostgresRequest;
@@ -80,7 +80,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
   readonly codec: PostgresCodec;
   readonly timeouts = new SessionTimeouts((sql) => this.channel.inject(this.#query(sql)));
   readonly #backends: Backends;
-  #deferral: Deferral | undefined;
+  #deferred: DeferredCommit | undefined;
   readonly #session: PostgresSession;
 
   constructor(socket: Socket, isNew: boolean, proxy: ProxyState<Task>, backends: Backends) {
@@ -122,7 +122,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
   }
 
   get hasDeferredCommit(): boolean {
-    return this.#deferral?.commit !== undefined && this.next !== undefined;
+    return this.#deferred?.commit !== undefined && this.next !== undefined;
   }
 
   get timeout(): Timeout | undefined {
@@ -148,7 +148,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
 
   async adopt(): Promise<boolean> {
     const matches = ({ bytes, signature }: WireResponse) =>
-      bytes.includes(MARK) || signature === '25P02';
+      bytes.includes(MARKER) || signature === '25P02';
     const response = await this.channel.inject(this.#query(SESSION), matches);
     const session: Session | null = JSON.parse(
       firstValue(parseMessages(response?.bytes)) ?? 'null',
@@ -173,12 +173,12 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
   }
 
   async rollBack(): Promise<void> {
-    this.#deferral = undefined;
+    this.#deferred = undefined;
     this.codec.awaitsExecute = false;
     // A Sync alone would commit the implicit transaction, so an error aborts it first.
     if (this.codec.needsSync)
       await this.channel.inject(
-        this.codec.requestOf([message('E', `${MARK}\0\0\0\0\0`), message('S')]),
+        this.codec.requestOf([message('E', `${MARKER}\0\0\0\0\0`), message('S')]),
       );
     if (this.isInTransaction) await this.channel.inject(this.#query('ROLLBACK'));
     await this.timeouts.restore();
@@ -189,17 +189,17 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
   }
 
   override deliver(): void {
-    const deferral = this.#deferral;
+    const deferred = this.#deferred;
     const { inFlight } = this;
-    if (deferral?.withheld === undefined || deferral.commit || !inFlight?.response) {
-      if (deferral?.commit) this.#deferral = undefined;
+    if (deferred?.withheld === undefined || deferred.commit || !inFlight?.response) {
+      if (deferred?.commit) this.#deferred = undefined;
       super.deliver();
       return;
     }
     const kind = this.codec.status === 'T' ? 'step' : 'housekeeping';
-    deferral.commit = { ...this.#query('COMMIT'), text: 'the write is committed', kind };
+    deferred.commit = { ...this.#query('COMMIT'), text: 'the write is committed', kind };
     this.inFlight = undefined;
-    this.queue.unshift({ ...deferral.commit, task: inFlight.request.task });
+    this.queue.unshift({ ...deferred.commit, task: inFlight.request.task });
   }
 
   protected outsideAccessOf(): undefined {}
@@ -231,7 +231,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
     const split = deferCommit ? splitOffCommit(request, this.isInTransaction) : undefined;
     if (deferCommit) {
       if (split === undefined) await this.channel.inject(this.#query('BEGIN'));
-      this.#deferral = { isSplit: split !== undefined };
+      this.#deferred = { isSplit: split !== undefined };
     }
     return split ? this.#query(split.head) : request;
   }
@@ -261,19 +261,19 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
       );
     if (finding) this.warn(finding);
     // After an error, the server would have skipped the client's COMMIT.
-    if (this.#deferral?.isSplit && !this.#deferral.commit && this.codec.status !== 'T')
-      this.#deferral = undefined;
-    const deferral = this.#deferral;
-    if (deferral === undefined) return response;
+    if (this.#deferred?.isSplit && !this.#deferred.commit && this.codec.status !== 'T')
+      this.#deferred = undefined;
+    const deferred = this.#deferred;
+    if (deferred === undefined) return response;
     const messages = parseMessages(response.bytes);
-    if (deferral.withheld) {
-      const relevant = messages.filter(({ type }) => deferral.isSplit || type !== 'C');
-      return { ...response, bytes: toWireResponse([...deferral.withheld, ...relevant]).bytes };
+    if (deferred.withheld) {
+      const relevant = messages.filter(({ type }) => deferred.isSplit || type !== 'C');
+      return { ...response, bytes: toWireResponse([...deferred.withheld, ...relevant]).bytes };
     }
     if (messages.at(-1)?.type !== 'Z') return response;
     const beforeStatus = messages.slice(0, -1);
     if (this.codec.awaitsExecute) return toWireResponse([...beforeStatus, message('Z', 'I')]);
-    deferral.withheld = beforeStatus;
+    deferred.withheld = beforeStatus;
     if (this.codec.status !== 'T') return response;
     return { ...response, text: [response.text, 'not yet committed'].filter(Boolean).join(', ') };
   }
@@ -302,7 +302,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
     const confirmations = actual.filter(({ type }) => type === '1');
     const ready = /[QS]/.test(types) ? [message('Z', status)] : [];
     const error = [...confirmations, errorMessage(code, text)];
-    if (this.#deferral?.withheld && !this.#deferral.commit) this.#deferral.withheld = error;
+    if (this.#deferred?.withheld && !this.#deferred.commit) this.#deferred.withheld = error;
     return toWireResponse([...error, ...ready]);
   }
 

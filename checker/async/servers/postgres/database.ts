@@ -24,7 +24,7 @@ import { awaitedLock, PREPARE_WAITS, queryLockWaits } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
 import { literal, type Sql } from './sql.ts';
 import { SqlDependencies } from './statement-dependencies.ts';
-import { readChangingView, readView, viewQuery } from './view.ts';
+import { readCurrentTables, readRows, rowsQuery } from './view.ts';
 
 /** The maximum number of changed objects that an error lists. */
 const MAX_LISTED_OBJECTS = 8;
@@ -101,7 +101,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
     await this.dependencies.load(this.#client);
     await this.#client.run(PREPARE_WAITS);
     if (this.#reset !== undefined) return;
-    await this.#client.run(`PREPARE holds_rows AS ${viewQuery(this.#tables)}`);
+    await this.#client.run(`PREPARE holds_rows AS ${rowsQuery(this.#tables)}`);
     this.#changedObjects = await watchUnsaved(this.#client);
     this.#relations = await this.#client.run(
       `PREPARE holds_relations AS ${RELATIONS_CHECKSUM}`,
@@ -185,8 +185,8 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
   }
 
   view(): Promise<unknown> {
-    if (this.#reset || this.#mayHaveOtherSchema) return readChangingView(this.#client, this.name);
-    return readView(this.#client, this.#tables, 'EXECUTE holds_rows');
+    if (this.#reset || this.#mayHaveOtherSchema) return readCurrentTables(this.#client, this.name);
+    return readRows(this.#client, this.#tables, 'EXECUTE holds_rows');
   }
 
   footprintOf = (source: string) => queryFootprint(this.#client, this.name, source);

@@ -72,9 +72,9 @@ export function toWireResponse(messages: readonly PostgresMessage[]): WireRespon
   const rows = messages.filter(({ type }) => type === 'D');
   if (rows.length === 0) return { bytes, text: formatTag(tag), signature: tag };
   const text = formatRows(rows);
-  const named = (relevant: ReadonlySet<string>, knownNames: readonly string[] = []) =>
+  const withNames = (relevant: ReadonlySet<string>, knownNames: readonly string[] = []) =>
     formatRows(rows, knownNames.length > 0 ? knownNames : columnNames(messages), relevant);
-  return { bytes, text, signature: tag, rows: { text, named } };
+  return { bytes, text, signature: tag, rows: { text, withNames } };
 }
 
 /** A notification has the sender's process id, the channel and the payload. */

@@ -71,7 +71,7 @@ export async function requireNoOtherClients(
   signal?: AbortSignal,
 ): Promise<void> {
   let others: readonly { readonly pid: number }[] = [];
-  const isAlone = async () => {
+  const hasNoOthers = async () => {
     // A role sees no backend type for other roles, but background workers have no user.
     others = await client.rows(`SELECT pid FROM pg_stat_activity
       WHERE datname = current_database() AND coalesce(backend_type = 'client backend', usename IS NOT NULL)
@@ -79,7 +79,7 @@ export async function requireNoOtherClients(
         AND pid::oid NOT IN (SELECT objid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${LOCKS})`);
     return others.length === 0;
   };
-  if (await poll(isAlone, { seconds: CLOSING_SECONDS, interval: 20, signal })) return;
+  if (await poll(hasNoOthers, { seconds: CLOSING_SECONDS, interval: 20, signal })) return;
   throw new ModelError(
     `${label}: the database has connections that Holds cannot control (pid ${others.map(({ pid }) => pid).join(', ')} in pg_stat_activity), so its data may matter to someone. Close other programs that use it. If they belong to another test file, give each file a database, or run Vitest with --no-file-parallelism. If they belong to this process, turn TLS off, and call postgres() before they connect.`,
   );

@@ -48,7 +48,7 @@ export async function watchUnsaved(client: PostgresClient) {
   const definitions = Object.entries({ ...Object.fromEntries(ownIds), ...DEPENDENT_CATALOGS });
   async function inventory(): Promise<Inventory> {
     const relations = await client.rows<Record<'oid' | 'id', string>>(UNSAVED_RELATIONS);
-    const parts = [
+    const queries = [
       ...definitions.map(definitionsQuery),
       ...relations.map(
         ({ oid, id }) => `SELECT 'pg_class', ${oid}, (${checksumQuery(id, `${id}.*`)})`,
@@ -56,7 +56,7 @@ export async function watchUnsaved(client: PostgresClient) {
       `SELECT 'pg_largeobject', oid, md5(lo_get(oid)) FROM pg_largeobject_metadata WHERE pg_has_role(lomowner, 'USAGE')`,
     ];
     return client.json(`SELECT coalesce(json_object_agg(type || ' ' || identity, checksum ORDER BY class <> 'pg_class'::regclass, identity), '{}')
-      FROM (SELECT class, id, sum(hashtext(part))::text AS checksum FROM (${parts.join(' UNION ALL ')}) parts (class, id, part) GROUP BY 1, 2) objects,
+      FROM (SELECT class, id, sum(hashtext(part))::text AS checksum FROM (${queries.join(' UNION ALL ')}) parts (class, id, part) GROUP BY 1, 2) objects,
         pg_identify_object(class, id, 0) WHERE identity !~ '(^| )pg_(temp|toast)'`);
   }
   const before = await inventory();

@@ -11,9 +11,9 @@ export interface SavedRelation {
   /** A query whose result depends only on the contents. */
   readonly checksum: string;
   /** The statements that delete all rows. Undefined for a sequence. */
-  readonly empty?: string;
+  readonly deleteSql?: string;
   /** The statements that replace the contents with the saved ones. */
-  readonly refill: string;
+  readonly restoreSql: string;
   /** The tables to truncate together with this one, instead of emptying and vacuuming it. */
   readonly truncates?: readonly string[];
   /** Whether VACUUM must count the rows again after a refill. */
@@ -63,8 +63,8 @@ export async function saveTable(
     id,
     probe: `SELECT count(*) || ':' || coalesce(sum(xmin::text::bigint), 0) FROM ONLY ${id}`,
     checksum: checksumQuery(id, [...columns, ...table.generatedColumns].join()),
-    empty: withoutTriggers(remove),
-    refill: withoutTriggers(remove, `${insert} TABLE ${copy}`, statistics ?? ''),
+    deleteSql: withoutTriggers(remove),
+    restoreSql: withoutTriggers(remove, `${insert} TABLE ${copy}`, statistics ?? ''),
     truncates: isTruncated ? referrers : [],
     needsRecount: !statistics && estimatedRows > 0,
     dump: withoutTriggers(
@@ -79,6 +79,6 @@ export async function saveSequence(
   { id }: Sequence,
 ): Promise<SavedRelation> {
   const probe = `SELECT last_value || ', ' || is_called FROM ${id}`;
-  const refill = `SELECT setval(${literal(id)}, ${await client.run(probe)})`;
-  return { id, probe, checksum: probe, refill, dump: refill };
+  const restoreSql = `SELECT setval(${literal(id)}, ${await client.run(probe)})`;
+  return { id, probe, checksum: probe, restoreSql, dump: restoreSql };
 }

@@ -130,15 +130,15 @@ export class PostgresSession {
     const isPermanent = ({ causes }: Change) =>
       causes.length > 0 && !causes.some((cause) => this.#changes.mustUndo(cause));
     this.#history = this.#history.filter(isPermanent);
-    const target = new Map(this.#initial);
+    const desired = new Map(this.#initial);
     for (const { key, value } of this.#history)
-      if (value === undefined) target.delete(key);
-      else target.set(key, value);
+      if (value === undefined) desired.delete(key);
+      else desired.set(key, value);
     // A trigger can take a lock during any statement.
-    const keys = new Set([...changedKeys(this.#state, target), ...(this.#isUsed ? [UNLOCK] : [])]);
-    const statements = Array.from(keys, (key) => target.get(key) ?? key);
+    const keys = new Set([...changedKeys(this.#state, desired), ...(this.#isUsed ? [UNLOCK] : [])]);
+    const statements = Array.from(keys, (key) => desired.get(key) ?? key);
     if (statements.length > 0) await this.#run(statements.join('; '));
-    this.#state = target;
+    this.#state = desired;
     this.#isUsed = false;
     this.#isReused = true;
   }

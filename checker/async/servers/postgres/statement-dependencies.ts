@@ -67,9 +67,9 @@ export class SqlDependencies {
     const source = this.sourceOf(sql);
     if (RANDOM.test(source)) clock.noteRandom('random() in PostgreSQL');
     const mayBeStale = sql.writes && clock.elapsed >= TIMESTAMP_TOLERANCE;
-    if (CLOCK.test(source)) clock.noteReading('now() in PostgreSQL', REMEDY);
+    if (CLOCK.test(source)) clock.noteClockRead('now() in PostgreSQL', REMEDY);
     else if (mayBeStale && CLOCK.test(this.#expand(sql, true)))
-      clock.noteReading(
+      clock.noteClockRead(
         'now() in a default or a trigger',
         `${REMEDY} If the timestamp is only stored, accept this warning.`,
       );

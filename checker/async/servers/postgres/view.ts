@@ -9,15 +9,15 @@ import { withDetails } from '../views.ts';
 import { nameOf, type PostgresTable, queryVisibleTables } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
 
-type View = Record<string, unknown>;
+type RowsByTable = Record<string, unknown>;
 
 /** A query for the committed rows of these tables, each sorted by its primary key. */
-export function viewQuery(tables: readonly PostgresTable[]): string {
-  const parts = tables.map(({ id, primaryKey }) => {
+export function rowsQuery(tables: readonly PostgresTable[]): string {
+  const queries = tables.map(({ id, primaryKey }) => {
     const order = primaryKey.length > 0 ? primaryKey.join() : 'holds_row::text';
     return `(SELECT coalesce(json_agg(holds_row ORDER BY ${order}), '[]') FROM ${id} holds_row)`;
   });
-  return `SELECT to_json(ARRAY[${parts}]::json[])`;
+  return `SELECT to_json(ARRAY[${queries}]::json[])`;
 }
 
 const digitsOf = (number: string) => number.replace(/e.*|\D/gi, '').replace(/^0+|0+$/g, '');
@@ -33,18 +33,18 @@ function isExact(token: string): boolean {
 const isSafeAsNumber = (token: string) =>
   Math.abs(Number(token)) <= Number.MAX_SAFE_INTEGER || isExact(token);
 
-export async function readView(
+export async function readRows(
   client: PostgresClient,
   tables: readonly PostgresTable[],
-  query = viewQuery(tables),
-): Promise<View> {
+  query = rowsQuery(tables),
+): Promise<RowsByTable> {
   const text = String(await client.run(query));
-  const viewOf = (rows: unknown) =>
+  const byTable = (rows: unknown) =>
     Object.fromEntries(tables.map((table, index) => [nameOf(table), Object(rows)[index]]));
   // A double represents any 15 digits exactly.
-  if (!/[\d.]{16}/.test(text)) return withDetails(viewOf(JSON.parse(text)), { tables });
-  const exact = viewOf(parseExactJson(text, isExact));
-  return withDetails(viewOf(parseExactJson(text, isSafeAsNumber)), { exact, tables });
+  if (!/[\d.]{16}/.test(text)) return withDetails(byTable(JSON.parse(text)), { tables });
+  const exact = byTable(parseExactJson(text, isExact));
+  return withDetails(byTable(parseExactJson(text, isSafeAsNumber)), { exact, tables });
 }
 
 const EXCLUSIVELY_LOCKED = `SELECT relation::regclass::text AS id FROM pg_locks
@@ -52,21 +52,24 @@ const EXCLUSIVELY_LOCKED = `SELECT relation::regclass::text AS id FROM pg_locks
     AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`;
 
 /** Reads whatever tables exist now. Reading one that a task has locked would wait forever, so it becomes an error to access it. */
-export async function readChangingView(client: PostgresClient, server: string): Promise<View> {
+export async function readCurrentTables(
+  client: PostgresClient,
+  server: string,
+): Promise<RowsByTable> {
   const [tables, locks] = await Promise.all([
     queryVisibleTables(client),
     client.rows<{ readonly id: string }>(EXCLUSIVELY_LOCKED),
   ]);
   const isLocked = (table: PostgresTable) => locks.some(({ id }) => id === table.id);
   const unlocked = tables.filter((table) => !isLocked(table));
-  const view = await readView(client, unlocked);
+  const data = await readRows(client, unlocked);
   for (const name of tables.filter(isLocked).map(nameOf))
-    Object.defineProperty(view, name, {
+    Object.defineProperty(data, name, {
       get() {
         throw new ModelError(
           `A property reads ${server}.${name} while a task holds an exclusive lock on that table. Check it with atEnd instead.`,
         );
       },
     });
-  return view;
+  return data;
 }

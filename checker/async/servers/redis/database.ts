@@ -9,7 +9,7 @@ import { RedisClient } from './client.ts';
 import { RedisConnection, type RedisServer } from './connection.ts';
 import * as preflight from './guards.ts';
 import { agePendingEntries, backUp } from './keys.ts';
-import { Lifetimes } from './lifetimes.ts';
+import { VirtualTtls } from './lifetimes.ts';
 import { type Command, encode, itemsOf, stringOf } from './resp.ts';
 import { learnEarlierScripts, UNKNOWN_SCRIPT } from './translation.ts';
 import { readKeys } from './view.ts';
@@ -60,8 +60,8 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
     return this.#controlClient;
   }
 
-  get #lifetimes(): Lifetimes {
-    return new Lifetimes(this.#client, this.#proxy.clock);
+  get #ttls(): VirtualTtls {
+    return new VirtualTtls(this.#client, this.#proxy.clock);
   }
 
   /** Whether a client may be notified that a key expires. Otherwise the exact moment does not matter. */
@@ -102,7 +102,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
     this.#client.control.sendOnDeath(script, fallback);
     // A server that is short of memory rejects the transaction as a whole, so it is tried while the keys are still there.
     await this.restore();
-    await this.#lifetimes.makeVirtual();
+    await this.#ttls.makeVirtual();
     this.#reset = await backUp(this.#client, 'ABSTTL');
     const events = await this.#client
       .call(['CONFIG', 'GET', 'notify-keyspace-events'])
@@ -169,19 +169,19 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
 
   /** Changing a TTL would abort a WATCH, so a script then sees the virtual one. */
   async useRealTtls(): Promise<void> {
-    if (!this.#open.some(({ isWatching }) => isWatching)) await this.#lifetimes.makeReal();
+    if (!this.#open.some(({ isWatching }) => isWatching)) await this.#ttls.makeReal();
     this.#hasRealTtls = true;
   }
 
   async findDeadlines(): Promise<void> {
-    if (this.#hasRealTtls && (await this.#lifetimes.makeVirtual()))
+    if (this.#hasRealTtls && (await this.#ttls.makeVirtual()))
       this.#proxy.clock.warn(...UNKNOWN_SCRIPT);
     this.#hasRealTtls = false;
-    this.nextDeadline = this.#isExpiryObserved ? await this.#lifetimes.next() : Infinity;
+    this.nextDeadline = this.#isExpiryObserved ? await this.#ttls.next() : Infinity;
   }
 
   async passTime(milliseconds: number): Promise<void> {
-    await this.#lifetimes.expire(this.#isExpiryObserved);
+    await this.#ttls.expire(this.#isExpiryObserved);
     await agePendingEntries(this.#client, milliseconds);
   }
 

@@ -83,7 +83,7 @@ const LIST = `${EXPIRY} local all = {} for _, key in ipairs(redis.call('KEYS', '
     local function ask(command) return redis.pcall(command, key, 'FIELDS', 1, field)[1] or -1 end
     if ask('HPTTL') >= 0 then all[#all + 1] = { ask('HPEXPIRETIME'), ask('HPTTL'), key, field } end end end end return all`;
 
-interface Lifetime {
+interface Ttl {
   readonly date: number;
   /** The real milliseconds until that date. */
   readonly remaining: number;
@@ -91,13 +91,13 @@ interface Lifetime {
   readonly field: Buffer | undefined;
 }
 
-const lifetimeCommand = ({ key, field }: Lifetime, name: string, ...amount: number[]): Command =>
+const ttlCommand = ({ key, field }: Ttl, name: string, ...amount: number[]): Command =>
   field === undefined
     ? [name, key, ...amount.map(String)]
     : [`H${name}`, key, ...amount.map(String), 'FIELDS', '1', field];
 
 /** The TTLs in one database. */
-export class Lifetimes {
+export class VirtualTtls {
   readonly #client: RedisClient;
   readonly #clock: ServerClock;
 
@@ -108,18 +108,14 @@ export class Lifetimes {
 
   /** Turns real TTLs into virtual ones, and returns whether there were any. */
   makeVirtual(): Promise<boolean> {
-    return this.#change((lifetime) =>
-      lifetime.date >= EPOCH
-        ? undefined
-        : lifetimeCommand(lifetime, 'PEXPIREAT', this.#now + lifetime.remaining),
+    return this.#change((ttl) =>
+      ttl.date >= EPOCH ? undefined : ttlCommand(ttl, 'PEXPIREAT', this.#now + ttl.remaining),
     );
   }
 
   /** Turns virtual TTLs into real ones, for a script that cannot be translated. */
   makeReal(): Promise<boolean> {
-    return this.#change((lifetime) =>
-      lifetimeCommand(lifetime, 'PEXPIRE', Math.ceil(lifetime.date - this.#now)),
-    );
+    return this.#change((ttl) => ttlCommand(ttl, 'PEXPIRE', Math.ceil(ttl.date - this.#now)));
   }
 
   /** The virtual time of the next expiry, or Infinity. */
@@ -129,14 +125,12 @@ export class Lifetimes {
   }
 
   /** @param mustPublish whether to let the server itself expire each one, which takes a millisecond but publishes the right event */
-  async expire(isAnnounced: boolean): Promise<void> {
+  async expire(mustPublish: boolean): Promise<void> {
     await this.makeVirtual();
-    for (const lifetime of await this.#list()) {
-      if (lifetime.date > this.#now) return;
-      await this.#client.call(lifetimeCommand(lifetime, 'PEXPIRE', Number(isAnnounced)));
-      const exists = lifetime.field
-        ? ['HEXISTS', lifetime.key, lifetime.field]
-        : ['EXISTS', lifetime.key];
+    for (const ttl of await this.#list()) {
+      if (ttl.date > this.#now) return;
+      await this.#client.call(ttlCommand(ttl, 'PEXPIRE', Number(mustPublish)));
+      const exists = ttl.field ? ['HEXISTS', ttl.key, ttl.field] : ['EXISTS', ttl.key];
       const isGone = async () => stringOf(await this.#client.call(exists)) === '0';
       await poll(isGone, { seconds: 10, interval: 1 });
     }
@@ -146,7 +140,7 @@ export class Lifetimes {
     return EPOCH + this.#clock.elapsed;
   }
 
-  async #change(commandFor: (lifetime: Lifetime) => Command | undefined): Promise<boolean> {
+  async #change(commandFor: (ttl: Ttl) => Command | undefined): Promise<boolean> {
     const commands = (await this.#list())
       .map(commandFor)
       .filter((command) => command !== undefined);
@@ -154,9 +148,9 @@ export class Lifetimes {
     return commands.length > 0;
   }
 
-  async #list(): Promise<readonly Lifetime[]> {
+  async #list(): Promise<readonly Ttl[]> {
     return itemsOf(await this.#client.call(['EVAL', LIST, '0']))
-      .map((item): Lifetime => {
+      .map((item): Ttl => {
         const [date, remaining, key = Buffer.alloc(0), field] = buffersOf(item);
         return { date: Number(stringOf(date)), remaining: Number(stringOf(remaining)), key, field };
       })

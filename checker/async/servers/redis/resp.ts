@@ -25,12 +25,12 @@ type Parsed = { readonly value: Value; readonly end: number } | undefined;
 const CRLF = Buffer.from('\r\n');
 
 export function encode(command: Command): Buffer {
-  const parts = command.flatMap((part) => [
-    Buffer.from(`$${Buffer.byteLength(part)}\r\n`),
-    Buffer.from(part),
+  const chunks = command.flatMap((arg) => [
+    Buffer.from(`$${Buffer.byteLength(arg)}\r\n`),
+    Buffer.from(arg),
     CRLF,
   ]);
-  return Buffer.concat([Buffer.from(`*${command.length}\r\n`), ...parts]);
+  return Buffer.concat([Buffer.from(`*${command.length}\r\n`), ...chunks]);
 }
 
 function parseItems(bytes: Buffer, start: number, count: number): Parsed {

@@ -46,8 +46,8 @@ export function translateToVirtualTime(request: RedisRequest, clock: ServerClock
   const [random] = RANDOM.exec(source ?? name) ?? [];
   if (random) clock.noteRandom(`${random} in Redis`);
   if (REAL_CLOCK.test(text))
-    clock.noteReading(`${name} in Redis`, 'Store timestamps from Date.now(), and compare those.');
-  if (runsUnknownScript(request)) clock.noteReading(...UNKNOWN_SCRIPT);
+    clock.noteClockRead(`${name} in Redis`, 'Store timestamps from Date.now(), and compare those.');
+  if (runsUnknownScript(request)) clock.noteClockRead(...UNKNOWN_SCRIPT);
   const isTimed =
     TIMED.test(name) ||
     (name === 'SET' && args.length > 3) ||
