@@ -5,9 +5,9 @@
 
 import { abandonedRequestWarning } from '../servers/sessions/findings.ts';
 import { shortenStatement } from '../tasks/step-text.ts';
-import { byLabel, type EnabledStep, type TaskActor } from './move.ts';
-import type { Connection, StepContext } from './move-context.ts';
+import { byLabel, type EnabledStep, type TaskActor } from './enabled-step.ts';
 import type { RequestTracker } from './request-tracker.ts';
+import type { Connection, StepContext } from './step-context.ts';
 import type { Task } from './task.ts';
 
 /** Gives the victim of a deadlock its error. */

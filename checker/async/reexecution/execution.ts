@@ -4,9 +4,6 @@ import type { Servers } from '../servers/contract.ts';
 import type { LiveFault } from '../tasks/settings.ts';
 import { inCall } from '../tasks/step-text.ts';
 import { BlockedRequests } from './blocked-requests.ts';
-import type { ExecutionEnvironment } from './execution-environment.ts';
-import { FakeSteps } from './fake-moves.ts';
-import type { LiveFakes } from './live-fakes.ts';
 import {
   type EnabledStep,
   isNonFault,
@@ -14,15 +11,18 @@ import {
   type NamedStep,
   nameSteps,
   type TaskActor,
-} from './move.ts';
-import type { StepContext } from './move-context.ts';
+} from './enabled-step.ts';
+import type { ExecutionEnvironment } from './execution-environment.ts';
+import { FakeSteps } from './fake-steps.ts';
+import type { LiveFakes } from './live-fakes.ts';
 import type { LiveProgram } from './program.ts';
 import { RequestTracker } from './request-tracker.ts';
-import { ServerSteps } from './server-moves.ts';
+import { ServerSteps } from './server-steps.ts';
+import type { StepContext } from './step-context.ts';
 import type { LoggedStep } from './step-log.ts';
 import { Task } from './task.ts';
-import { taskSteps } from './task-moves.ts';
-import { TimerSteps } from './timer-moves.ts';
+import { taskSteps } from './task-steps.ts';
+import { TimerSteps } from './timer-steps.ts';
 
 /** How often an abandoned task that keeps retrying gets more errors or timers. */
 const UNWINDING_ROUNDS = 20;

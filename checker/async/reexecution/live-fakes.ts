@@ -20,9 +20,9 @@ import {
 } from '../tasks/failures.ts';
 import { truncateLine } from '../tasks/step-text.ts';
 import { memberAt } from '../tasks/values/members.ts';
+import type { TaskActor } from './enabled-step.ts';
 import type { ExecutionEnvironment, LiveRuntime } from './execution-environment.ts';
 import { LiveClients } from './live-clients.ts';
-import type { TaskActor } from './move.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
 import { valueText } from './serialise.ts';
 import type { Clients, Task } from './task.ts';

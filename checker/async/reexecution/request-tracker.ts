@@ -7,8 +7,8 @@ import { ModelError } from '../../language/errors.ts';
 import { currentOwner } from '../runtime/live-context.ts';
 import { builtIn } from '../runtime/shared.ts';
 import type { ServerRequest } from '../servers/contract.ts';
-import type { TaskActor } from './move.ts';
-import type { Connection, StepContext } from './move-context.ts';
+import type { TaskActor } from './enabled-step.ts';
+import type { Connection, StepContext } from './step-context.ts';
 import type { LoggedStep } from './step-log.ts';
 import { Task } from './task.ts';
 

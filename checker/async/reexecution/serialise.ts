@@ -1,7 +1,7 @@
 /** Converts live fakes and the contents of real servers to canonical JSON, for traces and for comparing the outcomes of executions. */
 
 import { canonicalJson, type Json } from '../../language/values/canonical.ts';
-import { detailsOf, type KeyDetails } from '../servers/views.ts';
+import { detailsOf, type KeyDetails } from '../servers/server-data.ts';
 import { messageOf } from '../tasks/status.ts';
 import { formatValue } from '../tasks/values/format-value.ts';
 import { dataOf } from '../tasks/values/snapshot.ts';

@@ -5,7 +5,7 @@
 import { describeValue, ModelError, thrownMessage } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { stringifyJson } from '../../language/values/canonical.ts';
-import { isLocalServer } from '../servers/own-servers.ts';
+import { isLocalServer } from '../servers/local-servers.ts';
 import { isServer, type Server } from '../servers/server.ts';
 import { driverOf } from '../tasks/driver.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';

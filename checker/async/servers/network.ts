@@ -8,7 +8,7 @@ import { ModelError } from '../../language/errors.ts';
 import type { ProxiedConnection, ProxyState } from './connection.ts';
 import type { TaskRef } from './contract.ts';
 import type { ServerDatabase } from './database.ts';
-import { activeHandles, isAccepted, LocalServers } from './own-servers.ts';
+import { activeHandles, isAccepted, LocalServers } from './local-servers.ts';
 import { closeSandbox, cutConnection, exemptFromQuarantine, quarantine } from './quarantine.ts';
 import { hasReader } from './socket-reader.ts';
 import { addressOfSocket, type Interceptor, peerOf, sockets, writeDirectly } from './sockets.ts';

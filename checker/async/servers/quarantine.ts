@@ -6,7 +6,7 @@
 import type { Socket } from 'node:net';
 import { HOLDS, runAs } from '../runtime/live-context.ts';
 import { shared } from '../runtime/shared.ts';
-import { isAccepted } from './own-servers.ts';
+import { isAccepted } from './local-servers.ts';
 import { addressOfSocket, type Interceptor } from './sockets.ts';
 
 /** The quarantine status of one check. */

@@ -2,9 +2,9 @@
 
 import { aFunction, fields, optional, validateArguments } from '../../language/validators.ts';
 import type { Scheduler, Servers, TaskRef } from './contract.ts';
+import type { Keys, Tables } from './server-data.ts';
 import type { ServerSettings } from './settings.ts';
 import { watchSockets } from './sockets.ts';
-import type { Keys, Tables } from './views.ts';
 import type { WaitLimit } from './waiting.ts';
 
 export type { Keys, Tables };

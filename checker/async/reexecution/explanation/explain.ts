@@ -10,10 +10,10 @@ import {
   tableOf,
 } from '../../../output/render/statements/rows.ts';
 import type { SearchPath, Trace } from '../../../search/trace/trace.ts';
-import type { PropertyEvidence } from '../search/execution-view.ts';
+import type { PropertyEvidence } from '../search/execution-state.ts';
 import type { LoggedStep } from '../step-log.ts';
+import { sourcesOf } from './call-sites.ts';
 import { chooseMarks } from './marks.ts';
-import { sourcesOf } from './origins.ts';
 
 /** A longer reason does not list the tables that the property has read, but only their changes. */
 const MAX_REASON_LENGTH = 100;

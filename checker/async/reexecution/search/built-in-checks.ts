@@ -14,8 +14,8 @@ import { type Reaction, reactionTo, stronger } from '../../tasks/property-reacti
 import { callName, pathOf } from '../../tasks/status.ts';
 import { shortenStatement } from '../../tasks/step-text.ts';
 import { TaskOutcomes } from '../../tasks/task-outcomes.ts';
+import { nameOf, type TaskActor } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
-import { nameOf, type TaskActor } from '../move.ts';
 import type { Task } from '../task.ts';
 
 /**

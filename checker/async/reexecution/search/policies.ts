@@ -4,8 +4,8 @@
  */
 
 import { truncateLine } from '../../tasks/step-text.ts';
+import { actorNameOf, isNonFault, type NamedStep } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
-import { actorNameOf, isNonFault, type NamedStep } from '../move.ts';
 import type { Task } from '../task.ts';
 import { type Choice, defaultStep, pathTo, type Schedules, signatureOf } from './schedules.ts';
 

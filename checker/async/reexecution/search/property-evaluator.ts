@@ -13,7 +13,7 @@ import type { Property } from '../../../language/property/property.ts';
 import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
 import type { Execution } from '../execution.ts';
 import { BuiltInChecks, describeHang, describeOpenTransaction } from './built-in-checks.ts';
-import { ExecutionState, type PropertyEvidence } from './execution-view.ts';
+import { ExecutionState, type PropertyEvidence } from './execution-state.ts';
 
 /** A violation, or a witness that is reached. */
 export interface PropertyVerdict extends PropertyEvidence {

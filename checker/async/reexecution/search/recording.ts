@@ -7,11 +7,11 @@ import type { StateJson } from '../../../search/semantics/transition.ts';
 import { traceHeader } from '../../../search/trace/build-trace.ts';
 import type { SearchPath, Trace, TraceStep } from '../../../search/trace/trace.ts';
 import { dataWithoutPasswords, withoutPasswords } from '../../servers/passwords.ts';
-import { detailsOf } from '../../servers/views.ts';
+import { detailsOf } from '../../servers/server-data.ts';
 import type { Execution } from '../execution.ts';
 import { explain } from '../explanation/explain.ts';
 import type { LoggedStep } from '../step-log.ts';
-import { ExecutionState } from './execution-view.ts';
+import { ExecutionState } from './execution-state.ts';
 import type { PropertyVerdict } from './property-evaluator.ts';
 
 /** The steps of an execution up to some point. */

@@ -1,8 +1,8 @@
 /** The work list of the search over schedules. Each entry is a prefix of steps that no execution has tried yet. */
 
 import { sumOf } from '../../../language/collections.ts';
+import { actorNameOf, isNonFault, type NamedStep, nameOf } from '../enabled-step.ts';
 import type { Execution } from '../execution.ts';
-import { actorNameOf, isNonFault, type NamedStep, nameOf } from '../move.ts';
 
 /** A step at one point of an execution. With the choices before it, it is the beginning of a schedule. */
 export interface Choice {

@@ -12,7 +12,7 @@ import { isInterrupted, noteProgress } from '../../../search/engine/limits/runni
 import { startStopwatch } from '../../../search/engine/limits/stopwatch.ts';
 import type { PropertyResult, SearchOptions, Stop } from '../../../search/engine/result.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
-import type { NamedStep } from '../move.ts';
+import type { NamedStep } from '../enabled-step.ts';
 import type { CheckSession } from '../session.ts';
 import { UserRandomChoices } from '../user-random-choices.ts';
 import { Divergence, PrefixPolicy, ReplayPolicy } from './policies.ts';

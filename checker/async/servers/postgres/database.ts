@@ -18,13 +18,13 @@ import {
 import { PostgresClient } from './client.ts';
 import { type Backends, PostgresConnection } from './connection.ts';
 import { queryFootprint } from './footprint.ts';
-import * as preflight from './guards.ts';
 import { watchUnsaved } from './inventory.ts';
 import { awaitedLock, PREPARE_WAITS, queryLockWaits } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
+import * as preflight from './preflight.ts';
+import { readCurrentTables, readRows, rowsQuery } from './read-rows.ts';
 import { literal, type Sql } from './sql.ts';
 import { SqlDependencies } from './statement-dependencies.ts';
-import { readCurrentTables, readRows, rowsQuery } from './view.ts';
 
 /** The maximum number of changed objects that an error lists. */
 const MAX_LISTED_OBJECTS = 8;

@@ -7,12 +7,12 @@ import type { ServerDatabase } from '../database.ts';
 import type { Endpoint } from '../url.ts';
 import { RedisClient } from './client.ts';
 import { RedisConnection, type RedisServer } from './connection.ts';
-import * as preflight from './guards.ts';
 import { agePendingEntries, backUp } from './keys.ts';
-import { VirtualTtls } from './lifetimes.ts';
+import * as preflight from './preflight.ts';
+import { readKeys } from './read-keys.ts';
 import { type Command, encode, itemsOf, stringOf } from './resp.ts';
 import { learnEarlierScripts, UNKNOWN_SCRIPT } from './translation.ts';
-import { readKeys } from './view.ts';
+import { VirtualTtls } from './virtual-ttls.ts';
 
 /**
  * One numbered database of a real Redis server in the world of a check. Holds locks it against other checks, verifies that it is for tests,

@@ -4,8 +4,8 @@
  */
 
 import type { RedisClient } from './client.ts';
-import { EXPIRY } from './lifetimes.ts';
 import { buffersOf, type Command, itemsOf } from './resp.ts';
+import { EXPIRY } from './virtual-ttls.ts';
 
 /** A database that is not empty must have this key. Properties do not see it. */
 export const MARKER_KEY = 'holds:test';

@@ -1,13 +1,13 @@
 /**
  * Makes Redis commands and scripts follow virtual time: rewrites those that may set or read a key's TTL, so that they run behind
- * the Lua prelude of `lifetimes.ts`.
+ * the Lua prelude of `virtual-ttls.ts`.
  */
 
 import type { ServerClock } from '../clock.ts';
 import { sockets } from '../sockets.ts';
 import { hashOf, type RedisRequest, toRedisRequest } from './commands.ts';
-import { PRELUDE } from './lifetimes.ts';
 import { buffersOf, encode, FrameReader } from './resp.ts';
+import { PRELUDE } from './virtual-ttls.ts';
 
 const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME)$/;
 const RANDOM = /\b(SRANDMEMBER|SPOP|RANDOMKEY|HRANDFIELD|ZRANDMEMBER|math\.random)\b/i;

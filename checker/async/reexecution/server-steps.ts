@@ -14,9 +14,9 @@ import {
   type ResponseFault,
   responseFaultSteps,
   type TaskActor,
-} from './move.ts';
-import type { Connection, StepContext } from './move-context.ts';
+} from './enabled-step.ts';
 import type { RequestTracker } from './request-tracker.ts';
+import type { Connection, StepContext } from './step-context.ts';
 import { type LoggedStep, WAITS } from './step-log.ts';
 import type { Task } from './task.ts';
 

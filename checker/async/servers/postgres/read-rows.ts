@@ -5,7 +5,7 @@
 
 import { ModelError } from '../../../language/errors.ts';
 import { parseExactJson } from '../../../language/exact-json.ts';
-import { withDetails } from '../views.ts';
+import { withDetails } from '../server-data.ts';
 import { nameOf, type PostgresTable, queryVisibleTables } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
 

@@ -8,8 +8,8 @@ import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 import { inCall } from '../tasks/step-text.ts';
 import { HOUR, lateTimerFindings, pauseText } from '../tasks/time.ts';
-import type { EnabledStep, TaskActor } from './move.ts';
-import type { StepContext } from './move-context.ts';
+import type { EnabledStep, TaskActor } from './enabled-step.ts';
+import type { StepContext } from './step-context.ts';
 import type { Task } from './task.ts';
 
 /** A pending timer of a task, or of the fakes. */

@@ -1,8 +1,8 @@
 import type { ServerConnection, Servers } from '../servers/contract.ts';
 import type { LiveFault } from '../tasks/settings.ts';
+import type { TaskActor } from './enabled-step.ts';
 import type { ExecutionEnvironment } from './execution-environment.ts';
 import type { LiveFakes } from './live-fakes.ts';
-import type { TaskActor } from './move.ts';
 import type { Task } from './task.ts';
 
 export type Connection = ServerConnection<Task>;

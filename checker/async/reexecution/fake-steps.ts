@@ -3,16 +3,16 @@
  * strikes in between.
  */
 
-import type { FakeCall, LiveCallOutcome } from './live-fakes.ts';
 import {
   type EnabledStep,
   RESPONSE_FAULT_TEXTS,
   RESPONSE_FAULTS,
   type ResponseFault,
   responseFaultSteps,
-} from './move.ts';
-import type { StepContext } from './move-context.ts';
+} from './enabled-step.ts';
+import type { FakeCall, LiveCallOutcome } from './live-fakes.ts';
 import { valueText } from './serialise.ts';
+import type { StepContext } from './step-context.ts';
 
 export class FakeSteps {
   readonly #context: StepContext;

@@ -3,7 +3,7 @@
  * key's type, and its exact contents if the plain value is incomplete. The key that marks a test database is omitted.
  */
 
-import { type KeyDetails, type Keys, withDetails } from '../views.ts';
+import { type KeyDetails, type Keys, withDetails } from '../server-data.ts';
 import type { RedisClient } from './client.ts';
 import { forEachKey, MARKER_KEY } from './keys.ts';
 import { itemsOf, stringOf, type Value } from './resp.ts';

@@ -3,8 +3,8 @@
  * task crashes, restarts or is delivered again.
  */
 
-import type { EnabledStep } from './move.ts';
-import type { StepContext } from './move-context.ts';
+import type { EnabledStep } from './enabled-step.ts';
+import type { StepContext } from './step-context.ts';
 import type { Task } from './task.ts';
 
 export const taskSteps = (context: StepContext): readonly EnabledStep[] =>
