@@ -84,7 +84,7 @@ export class SymmetryGroup {
 
   constructor({ symmetry }: ProtocolParts, graph: LocalGraph, histories: Histories) {
     const identity = range(0, graph.processes);
-    const mapping = [...(symmetry?.permutations.members.ids.keys() ?? [])];
+    const mapping = [...(symmetry?.permutations.domain.ids.keys() ?? [])];
     this.elements = [{ parent: 0, generator: 0, mapping, to: identity, from: identity }];
     // Only a symmetry has generators.
     const images = () => symmetry!.images;
@@ -129,7 +129,7 @@ export class SymmetryGroup {
 
   #generate({ permutations, images }: NonNullable<ProtocolParts['symmetry']>): void {
     let size = 1;
-    for (const { start, end } of permutations.members.ranges)
+    for (const { start, end } of permutations.domain.ranges)
       for (let last = start + 1; last < end && size * (last - start + 1) <= MAX_SIZE; last++) {
         size *= last - start + 1;
         this.generators.push(permutations.exchange(last - 1, last));

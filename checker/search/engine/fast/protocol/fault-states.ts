@@ -105,7 +105,7 @@ export class FaultStates {
   }
 
   /** Whether the fault state refers to processes, through a partition or a Byzantine process. */
-  hasMembers(id: number): boolean {
+  hasSymmetricIds(id: number): boolean {
     const [, partition, set] = this.#decode(id);
     return partition > 0 || set > 0;
   }

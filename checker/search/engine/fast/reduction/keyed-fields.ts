@@ -1,6 +1,6 @@
 /**
- * Helpers with which the reductions map the fields of a state to its slots (the entries of the state vector). A Map keyed by process ids
- * has one slot per key, and a permutation of the processes exchanges these slots.
+ * Helpers with which the reductions map the fields of a state to the slots of its state vector. A Map keyed by process ids has one slot per
+ * key, and a permutation of the processes exchanges these slots.
  */
 
 import type { ProcessId } from '../../../../language/values/process-id.ts';
@@ -22,16 +22,16 @@ export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly numbe
     return index < 0 ? [] : [slot + index];
   });
 
-/** @throws LayoutChange if a field's keys include only part of a set of symmetric ids (a class); the field then becomes a single slot */
-export function requireWholeClasses(
+/** @throws LayoutChange if a field's keys include only some of a set of interchangeable ids; the field then becomes a single slot */
+export function requireWholeScalarsets(
   model: string,
   fields: readonly Field[],
-  members: SymmetricMembers,
+  domain: SymmetricMembers,
 ): void {
   for (const { name, keys = [] } of fields)
-    for (const { start, end } of members.ranges) {
-      const all = members.ids.slice(start, end);
-      const present = all.filter((member) => keys.some((key) => String(key) === String(member)));
+    for (const { start, end } of domain.ranges) {
+      const all = domain.ids.slice(start, end);
+      const present = all.filter((id) => keys.some((key) => String(key) === String(id)));
       if (present.length !== 0 && present.length !== all.length) throw toSingleSlot(model, name);
     }
 }

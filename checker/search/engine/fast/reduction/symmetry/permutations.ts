@@ -1,7 +1,4 @@
-/**
- * The permutations of interchangeable process ids (members) that symmetry reduction applies. Each gets an integer id, so that its effect on
- * a value can be cached. A class is a set of mutually interchangeable members.
- */
+/** The permutations of symmetric ids that symmetry reduction applies. Each is numbered, so that its effect on a value can be cached. */
 
 import { range } from '../../../../../language/collections.ts';
 import { combinationsOf, permutationsOf } from '../../../../../language/values/combinations.ts';
@@ -13,31 +10,31 @@ import type { SymmetricMembers } from './symmetric-members.ts';
 const MAX_TESTED_GROUP = 120;
 
 /**
- * Interns permutations of symmetric ids, with 0 as the identity. A permutation is given as an order: the members that map to member 0, to
- * member 1, and so on. `numberOf` is hot, so it uses a trie in a single typed array.
+ * Interns permutations of symmetric ids, with 0 as the identity. A permutation is passed as an ordering: the indices of the ids that map to
+ * index 0, to index 1, and so on. `numberOf` is hot, so it uses a trie in a single typed array.
  */
 export class Permutations {
-  readonly members: SymmetricMembers;
+  readonly domain: SymmetricMembers;
   size = 0;
   readonly #count: number;
-  /** For each node and member, the next node or 0. At the last level, it holds the permutation's id plus 1. */
+  /** For each node and id, the next node or 0. At the last level, it holds the permutation's number plus 1. */
   #tree: Int32Array = new Int32Array(1 << 10);
   #nodes = 1;
 
-  /** The image of each member, indexed by permutation and member. */
+  /** The image of each id, indexed by permutation and id. */
   #to: Int32Array = new Int32Array(1 << 8);
-  /** For each pair of members, the id of their transposition, or 0 if it has not been interned yet. */
-  readonly #exchanges: Int32Array;
+  /** For each pair of ids, the number of their transposition, or 0 if it has not been interned yet. */
+  readonly #transpositions: Int32Array;
   readonly #inverses: number[] = [];
 
-  constructor(members: SymmetricMembers) {
-    this.members = members;
-    this.#count = members.count;
-    this.#exchanges = new Int32Array(members.count ** 2);
-    this.numberOf(Int32Array.from(members.ids.keys()));
+  constructor(domain: SymmetricMembers) {
+    this.domain = domain;
+    this.#count = domain.count;
+    this.#transpositions = new Int32Array(domain.count ** 2);
+    this.numberOf(Int32Array.from(domain.ids.keys()));
   }
 
-  /** Interns the permutation that maps member `order[position]` to member `position`. */
+  /** Interns the permutation that maps index `order[position]` to index `position`. */
   numberOf(order: Int32Array): number {
     const count = this.#count;
     let node = 0;
@@ -49,27 +46,27 @@ export class Permutations {
     return node - 1;
   }
 
-  /** The image of a member. */
-  to(permutation: number, member: number): number {
-    return this.#to[permutation * this.#count + member]!;
+  /** The image of an id. */
+  to(permutation: number, idIndex: number): number {
+    return this.#to[permutation * this.#count + idIndex]!;
   }
 
-  /** The image of a process id. Ids outside the symmetry classes are fixed. */
+  /** The image of a process id. Ids that are not symmetric are fixed. */
   newName(permutation: number, id: ProcessId): ProcessId {
-    const member = this.members.numberOf(String(id));
-    return member === undefined ? id : this.members.idOf(this.to(permutation, member));
+    const idIndex = this.domain.numberOf(String(id));
+    return idIndex === undefined ? id : this.domain.idOf(this.to(permutation, idIndex));
   }
 
-  /** The transposition of two members. */
+  /** The transposition of two ids. */
   exchange(a: number, b: number): number {
-    const cached = this.#exchanges[a * this.#count + b]!;
+    const cached = this.#transpositions[a * this.#count + b]!;
     if (cached > 0) return cached;
-    const order = Int32Array.from(this.members.ids.keys());
+    const order = Int32Array.from(this.domain.ids.keys());
     order[a] = b;
     order[b] = a;
-    const exchange = this.numberOf(order);
-    this.#exchanges[a * this.#count + b] = exchange;
-    return exchange;
+    const permutation = this.numberOf(order);
+    this.#transpositions[a * this.#count + b] = permutation;
+    return permutation;
   }
 
   inverseOf(permutation: number): number {
@@ -78,26 +75,26 @@ export class Permutations {
     return this.#inverses[permutation];
   }
 
-  /** The adjacent transpositions within each class, which generate the group. */
+  /** The adjacent transpositions within each scalarset, which generate the group. */
   get #generators(): readonly number[] {
-    return this.members.ranges.flatMap(({ start, end }) =>
-      range(start + 1, end).map((member) => this.exchange(member - 1, member)),
+    return this.domain.ranges.flatMap(({ start, end }) =>
+      range(start + 1, end).map((idIndex) => this.exchange(idIndex - 1, idIndex)),
     );
   }
 
   /** The permutations to test: all but the identity in a small group, and otherwise the generators and one rotation. */
   get samples(): readonly number[] {
-    if (this.members.permutations <= MAX_TESTED_GROUP) return this.internAll().slice(1);
-    const rotation = Int32Array.from(this.members.ids.keys());
-    for (const { start, end } of this.members.ranges)
+    if (this.domain.permutations <= MAX_TESTED_GROUP) return this.internAll().slice(1);
+    const rotation = Int32Array.from(this.domain.ids.keys());
+    for (const { start, end } of this.domain.ranges)
       for (let position = start; position < end; position++)
         rotation[position] = start + ((position - start + 2) % (end - start));
     return [...new Set([...this.#generators, this.numberOf(rotation)])].filter((id) => id > 0);
   }
 
-  /** Interns all permutations in an order that depends only on the classes, so all threads that call this first agree on the ids. */
+  /** Interns all permutations in an order that depends only on the scalarsets, so all threads that call this first agree on the numbers. */
   internAll(): readonly number[] {
-    const orders = this.members.ranges.map(({ start, end }) => permutationsOf(range(start, end)));
+    const orders = this.domain.ranges.map(({ start, end }) => permutationsOf(range(start, end)));
     return combinationsOf(orders).map((order) => this.numberOf(Int32Array.from(order.flat())));
   }
 

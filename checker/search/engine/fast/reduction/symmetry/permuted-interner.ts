@@ -8,20 +8,20 @@ import { permutedKey, rename } from './rename.ts';
 import { SharedImages } from './shared-images.ts';
 
 /**
- * Prepares a table of interned values for symmetry reduction. For each value it caches the images under permutations of the symmetric ids
- * (members), and the signatures by which members are sorted: the value with one member marked and the others made anonymous.
+ * Prepares a table of interned values for symmetry reduction. For each value it caches the images under permutations, and the signatures by
+ * which the symmetric ids are sorted: the value with one id marked and the others made anonymous.
  */
 export function permutedInterner(interner: Interner, permutations: Permutations): PermutedValues {
-  const { members } = permutations;
+  const { domain } = permutations;
   const signatures = new Map<string, number>();
   /** The last parsed value is cached, because the signatures of a value are requested consecutively. */
   let last: { readonly id: number; readonly json: Json } | undefined;
-  /** Serialises a value with every member replaced by the result of `nameOf`. */
-  const serialiseWith = (id: number, nameOf: (member: number) => string): string => {
+  /** Serialises a value with every id replaced by the result of `nameOf`. */
+  const serialiseWith = (id: number, nameOf: (idIndex: number) => string): string => {
     if (last?.id !== id) last = { id, json: JSON.parse(canonicalKey(interner.valueOf(id))) };
     return permutedKey(last.json, (name) => {
-      const member = members.numberOf(name);
-      return member === undefined ? undefined : nameOf(member);
+      const idIndex = domain.numberOf(name);
+      return idIndex === undefined ? undefined : nameOf(idIndex);
     });
   };
   const images = new SharedImages(
@@ -33,11 +33,11 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
       ),
   );
   return new PermutedValues(permutations, {
-    hasMembers: (id) => images.hasMembers(id),
+    hasSymmetricIds: (id) => images.hasSymmetricIds(id),
     permuted: (id, permutation) => images.image(id, permutation),
-    signature: (id, member) => {
+    signature: (id, idIndex) => {
       const key = serialiseWith(id, (other) =>
-        other === member ? '=' : `~${members.classOf(other)}`,
+        other === idIndex ? '=' : `~${domain.scalarsetOf(other)}`,
       );
       return getOrCreate(signatures, key, () => signatures.size);
     },

@@ -30,7 +30,7 @@ export function permutedKeys(
   return {
     keyCounter,
     has: (slot) => bySlot.has(slot),
-    targetOf(slot, permutation) {
+    destinationOf(slot, permutation) {
       const { slot: first, split, images } = bySlot.get(slot)!;
       if (slot - first >= split.keys.length) return slot;
       return first + images.image(slot - first, permutation);

@@ -1,7 +1,6 @@
 /**
- * Defines how a permutation of symmetric processes (members) acts on the local states, inboxes and fault states of a protocol. It also
- * gives their signatures: ids that describe a value from one member's point of view, by which symmetry reduction sorts the members. An
- * envelope is a message with its sender, and a fault state holds the fault counts and the partition.
+ * Defines how a permutation of symmetric processes acts on the local states, inboxes and fault states of a protocol. It also gives their
+ * signatures, which describe a value from one process's point of view, and by which symmetry reduction sorts the processes.
  */
 
 import { addTo } from '../../../../../language/collections.ts';
@@ -30,26 +29,26 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
 
   process(process: number, permutation: number): number {
     const name = this.permutations.newName(permutation, this.values.process(process).id);
-    // A class is a whole role, so all its members are processes.
+    // A scalarset is a whole role, so all its ids are processes.
     return this.#processes.get(String(name))!;
   }
 
-  /** The image table for the states of one process, or of all processes in a symmetry class. */
+  /** The image table for the states of one process, or of all processes in a symmetric role. */
   processStates(states: ProcessStates): PermutedValues {
     const signatures = pairInterner();
     const { values } = this;
     return new PermutedValues(this.permutations, {
-      hasMembers: (id) =>
-        this.locals.hasMembers(values.stateOf(states.localOf(id))) ||
-        this.inboxes.hasMembers(states.inboxOf(id)),
+      hasSymmetricIds: (id) =>
+        this.locals.hasSymmetricIds(values.stateOf(states.localOf(id))) ||
+        this.inboxes.hasSymmetricIds(states.inboxOf(id)),
       permuted: (id, permutation) => this.processState(states, id, permutation),
-      signature: (id, member) => {
+      signature: (id, idIndex) => {
         const local = states.localOf(id);
         return internPair(
           signatures,
           // The status, timers and clock contain no process ids, so they enter the signature unchanged.
-          values.withState(local, this.locals.signature(values.stateOf(local), member)),
-          this.inboxes.signature(states.inboxOf(id), member),
+          values.withState(local, this.locals.signature(values.stateOf(local), idIndex)),
+          this.inboxes.signature(states.inboxOf(id), idIndex),
         );
       },
     });
@@ -58,10 +57,10 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
   /** The image table for fault states, which refer to processes through partitions and Byzantine sets. */
   faultStates(states: FaultStates): PermutedValues {
     return new PermutedValues(this.permutations, {
-      hasMembers: (id) => states.hasMembers(id),
+      hasSymmetricIds: (id) => states.hasSymmetricIds(id),
       permuted: (id, permutation) =>
         states.permuted(id, (process) => this.process(process, permutation)),
-      // Processes that differ only by a partition are left to `Ties`, which is no slower than a signature.
+      // Processes that differ only by a partition are left to `TieBreaker`, which is no slower than a signature.
       signature: () => 0,
     });
   }
@@ -70,41 +69,41 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
     const { inboxes, envelopes } = this.values;
     const signatures = new TupleInterner();
     return {
-      hasMembers: (inbox) =>
+      hasSymmetricIds: (inbox) =>
         inboxes
           .envelopesOf(inbox)
           .some(
             (envelope) =>
-              this.#memberAt(this.values.senderOf(envelope)) !== undefined ||
-              this.messages.hasMembers(secondOf(envelopes, envelope)),
+              this.#idIndexOf(this.values.senderOf(envelope)) !== undefined ||
+              this.messages.hasSymmetricIds(secondOf(envelopes, envelope)),
           ),
       permuted: (inbox, permutation) => this.inbox(inbox, permutation),
       // A channel's signature combines those of its sender and its messages. The channels themselves are unordered.
-      signature: (inbox, member) => {
+      signature: (inbox, idIndex) => {
         const channels = new Map<number, number[]>();
         for (const envelope of inboxes.envelopesOf(inbox)) {
           const from = this.values.senderOf(envelope);
-          addTo(channels, from, this.messages.signature(secondOf(envelopes, envelope), member));
+          addTo(channels, from, this.messages.signature(secondOf(envelopes, envelope), idIndex));
         }
-        const parts = [...channels].map(([from, sent]) =>
+        const channelSignatures = [...channels].map(([from, sent]) =>
           signatures.idOf([
-            this.#signatureOfProcess(from, member),
+            this.#signatureOfProcess(from, idIndex),
             ...(this.order === 'fifo' ? sent : sent.sort((a, b) => a - b)),
           ]),
         );
-        return signatures.idOf(parts.sort((a, b) => a - b));
+        return signatures.idOf(channelSignatures.sort((a, b) => a - b));
       },
     };
   }
 
-  #memberAt(process: number): number | undefined {
-    return this.permutations.members.numberOf(String(this.values.process(process).id));
+  #idIndexOf(process: number): number | undefined {
+    return this.permutations.domain.numberOf(String(this.values.process(process).id));
   }
 
-  /** Returns -1 for the marked member, -2 - class for any other member, and the index of a process that is not symmetric. */
-  #signatureOfProcess(process: number, member: number): number {
-    const other = this.#memberAt(process);
+  /** Returns -1 for the marked id, -2 - scalarset for any other id, and the index of a process that is not symmetric. */
+  #signatureOfProcess(process: number, idIndex: number): number {
+    const other = this.#idIndexOf(process);
     if (other === undefined) return process;
-    return other === member ? -1 : -2 - this.permutations.members.classOf(other);
+    return other === idIndex ? -1 : -2 - this.permutations.domain.scalarsetOf(other);
   }
 }

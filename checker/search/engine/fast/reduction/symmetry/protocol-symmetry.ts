@@ -1,6 +1,6 @@
 /**
- * Describes how a permutation of the process ids acts on a protocol's state, so that states that differ only in these ids are visited once.
- * Members are the symmetric ids, and slots are the entries of the state vector.
+ * Describes how a permutation of the process ids acts on a protocol's state vector, so that states that differ only in these ids are
+ * visited once.
  */
 
 import { getOrCreate } from '../../../../../language/collections.ts';
@@ -10,7 +10,7 @@ import type { HistorySlots } from '../../protocol/history-slots.ts';
 import type { ProcessStates } from '../../protocol/process-states.ts';
 import type { ProtocolValues } from '../../protocol/protocol-values.ts';
 import { HistoryCheck } from '../history-check.ts';
-import { imagesBySlot, requireWholeClasses, slotsOf } from '../keyed-fields.ts';
+import { imagesBySlot, requireWholeScalarsets, slotsOf } from '../keyed-fields.ts';
 import type { ProtocolTransformations } from '../transformations.ts';
 import { permutedInterner } from './permuted-interner.ts';
 import type { PermutedProtocol } from './permuted-protocol.ts';
@@ -24,8 +24,8 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolTransformation
   readonly #model: string;
 
   /**
-   * @param processStates the interner of each process, shared within a symmetry class
-   * @throws LayoutChange if the history's keys include only part of a class
+   * @param processStates the interner of each process, shared within a symmetric role
+   * @throws LayoutChange if the history's keys include only part of a scalarset
    */
   constructor(
     values: ProtocolValues,
@@ -35,14 +35,14 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolTransformation
     images: PermutedProtocol,
   ) {
     const { permutations } = images;
-    const { members } = permutations;
+    const { domain } = permutations;
     const byRole = new Map<string, PermutedValues>();
     const permutedStates = values.processes.map(({ id, symmetric, roleName }, process) => {
       const key = symmetric ? roleName : String(id);
       return getOrCreate(byRole, key, () => images.processStates(processStates[process]!));
     });
     const firstSlot = processStates.length + 1;
-    requireWholeClasses(values.name, history.fields, members);
+    requireWholeScalarsets(values.name, history.fields, domain);
     super(permutations, {
       width: firstSlot + history.count,
       values: [
@@ -50,7 +50,7 @@ export class ProtocolSymmetry extends Symmetry implements ProtocolTransformation
         images.faultStates(faultStates),
         ...imagesBySlot(history.fields, (interner) => permutedInterner(interner, permutations)),
       ],
-      columns: members.ids.map((id) => {
+      ownedSlots: domain.ids.map((id) => {
         const process = values.processes.findIndex((other) => String(other.id) === String(id));
         const processSlots = process < 0 ? [] : [process];
         return [...processSlots, ...slotsOf(id, history.fields).map((slot) => firstSlot + slot)];

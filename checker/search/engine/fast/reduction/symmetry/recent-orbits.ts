@@ -1,6 +1,6 @@
 /**
  * A filter that speeds up symmetry reduction for state-machine models with large collections, where finding the representative of a state
- * is slow. An orbit is the set of all permutations (images) of a state, and a slot is an entry of the state vector.
+ * is slow.
  */
 
 import { sizeLimits } from '../../size-limits.ts';
@@ -9,12 +9,12 @@ import * as imageHashes from './image-hashes.ts';
 import type { Permutations } from './permutations.ts';
 
 // Local constants are faster in a hot loop than imported bindings, which are resolved on every use.
-const { ImageHashes, LANES } = imageHashes;
+const { ImageHashes, WORDS } = imageHashes;
 
 /**
  * Recognises successors whose orbit was seen recently, so that they need no representative.
  *
- * The **orbit fingerprint** of a state is the minimum of the 128-bit fingerprints of its images. Each of these is a sum of one term per slot,
+ * It identifies an orbit by the minimum of the 128-bit fingerprints of its states. Each of these is a sum of one summand per slot,
  * so a successor's sums follow from those of its parent and the few slots that differ. Two orbits get the same fingerprint only if two of
  * their images do, which for 720 permutations has a chance below 720² / 2¹²⁸ < 2⁻¹⁰⁹.
  *
@@ -23,50 +23,50 @@ const { ImageHashes, LANES } = imageHashes;
 export class RecentOrbits {
   readonly #hashes: imageHashes.ImageHashes;
   readonly #fields: readonly Field[];
-  /** For each slot and id, its terms, indexed by lane (32-bit part of the hash) and then by permutation. */
-  readonly #terms: (Int32Array | undefined)[][];
-  #termInts = 0;
-  /** The terms of an absent key. */
+  /** For each slot and id, its summands, indexed by 32-bit word of the hash and then by permutation. */
+  readonly #summands: (Int32Array | undefined)[][];
+  #summandInts = 0;
+  /** The summands of an absent key. */
   readonly #zeros: Int32Array;
-  /** The state from which differences are taken, its terms, and the first lane of the fingerprint of each of its images. */
+  /** The parent state, its summands, and the first word of the fingerprint of each of its images. */
   readonly #parent: Int32Array;
-  readonly #parentTerms: Int32Array[] = [];
+  readonly #parentSummands: Int32Array[] = [];
   readonly #sums: Int32Array;
-  /** The terms by which the latest state differs from the parent. Only the first `#changes` of each list count. */
+  /** The summands by which the latest state differs from the parent. Only the first `#changes` of each list count. */
   readonly #added: Int32Array[] = [];
   readonly #removed: Int32Array[] = [];
   #changes = 0;
-  readonly #firstLane: Int32Array;
-  readonly #smallest = new Int32Array(LANES);
+  readonly #firstWord: Int32Array;
+  readonly #smallest = new Int32Array(WORDS);
   /** A hash table without probing: a new fingerprint evicts the one in its place. */
-  #recent = new Int32Array(LANES * sizeLimits.recentOrbits);
+  #recent = new Int32Array(WORDS * sizeLimits.recentOrbits);
 
   constructor({ fields, count }: Slots, permutations: Permutations) {
     this.#hashes = new ImageHashes(permutations);
     const { group } = this.#hashes;
     this.#fields = fields.flatMap((field) => Array<Field>(widthOf(field)).fill(field));
-    this.#terms = this.#fields.map(() => []);
-    this.#zeros = new Int32Array(LANES * group);
+    this.#summands = this.#fields.map(() => []);
+    this.#zeros = new Int32Array(WORDS * group);
     this.#parent = new Int32Array(count).fill(-1);
     this.#sums = new Int32Array(group);
-    this.#firstLane = new Int32Array(group);
+    this.#firstWord = new Int32Array(group);
   }
 
   /** Sets the state whose successors `add` receives. */
   moveTo(parent: Int32Array): void {
-    const bytes = Int32Array.BYTES_PER_ELEMENT * (this.#termInts + this.#hashes.size);
+    const bytes = Int32Array.BYTES_PER_ELEMENT * (this.#summandInts + this.#hashes.size);
     if (bytes > sizeLimits.tableBytes) {
-      for (const terms of this.#terms) terms.length = 0;
-      this.#termInts = 0;
+      for (const summands of this.#summands) summands.length = 0;
+      this.#summandInts = 0;
       this.#hashes.clear();
     }
     this.#compare(parent);
     this.#addChanges(this.#sums);
     this.#parent.set(parent);
-    this.#parentTerms.length = 0;
+    this.#parentSummands.length = 0;
     for (let slot = 0; slot < parent.length; slot++) {
-      const terms = this.#termsOf(slot, parent[slot]!);
-      if (terms !== this.#zeros) this.#parentTerms.push(terms);
+      const summands = this.#summandsOf(slot, parent[slot]!);
+      if (summands !== this.#zeros) this.#parentSummands.push(summands);
     }
   }
 
@@ -74,12 +74,12 @@ export class RecentOrbits {
   add(state: Int32Array): boolean {
     const smallest = this.#fingerprintOf(state);
     const recent = this.#recent;
-    // The first lane is a minimum, and so not uniform.
-    const index = LANES * (smallest[1]! & (recent.length / LANES - 1));
+    // The first word is a minimum, and so not uniform.
+    const index = WORDS * (smallest[1]! & (recent.length / WORDS - 1));
     let isNew = false;
-    for (let lane = 0; lane < LANES; lane++) {
-      isNew ||= recent[index + lane] !== smallest[lane];
-      recent[index + lane] = smallest[lane]!;
+    for (let word = 0; word < WORDS; word++) {
+      isNew ||= recent[index + word] !== smallest[word];
+      recent[index + word] = smallest[word]!;
     }
     return isNew;
   }
@@ -88,9 +88,9 @@ export class RecentOrbits {
     this.#recent = new Int32Array(this.#recent.length);
   }
 
-  /** Computes the first lane for every image, and the others only where the first is minimal. */
+  /** Computes the first word for every image, and the others only where the first is minimal. */
   #fingerprintOf(state: Int32Array): Int32Array {
-    const first = this.#firstLane;
+    const first = this.#firstWord;
     const { length: group } = first;
     this.#compare(state);
     first.set(this.#sums);
@@ -105,21 +105,21 @@ export class RecentOrbits {
     return this.#smallest;
   }
 
-  /** Keeps the other lanes of an image if they are the smallest so far. */
+  /** Keeps the other words of an image if they are the smallest so far. */
   #breakTie(permutation: number): void {
     const smallest = this.#smallest;
     let order = 0;
-    for (let lane = 1; lane < LANES && order <= 0; lane++) {
-      const sum = this.#sumAt(lane * this.#sums.length + permutation);
-      order ||= sum - smallest[lane]!;
-      if (order < 0) smallest[lane] = sum;
+    for (let word = 1; word < WORDS && order <= 0; word++) {
+      const sum = this.#sumAt(word * this.#sums.length + permutation);
+      order ||= sum - smallest[word]!;
+      if (order < 0) smallest[word] = sum;
     }
   }
 
   #sumAt(index: number): number {
     // With sums that start at 0, a state of empty collections would match an unused entry of `#recent`.
     let sum = 1;
-    for (const terms of this.#parentTerms) sum = (sum + terms[index]!) | 0;
+    for (const summands of this.#parentSummands) sum = (sum + summands[index]!) | 0;
     for (let change = 0; change < this.#changes; change++)
       sum = (sum + this.#added[change]![index]! - this.#removed[change]![index]!) | 0;
     return sum;
@@ -139,20 +139,24 @@ export class RecentOrbits {
     this.#changes = 0;
     for (let slot = 0; slot < parent.length; slot++) {
       if (state[slot] === parent[slot]) continue;
-      this.#added[this.#changes] = this.#termsOf(slot, state[slot]!);
-      this.#removed[this.#changes++] = this.#termsOf(slot, parent[slot]!);
+      this.#added[this.#changes] = this.#summandsOf(slot, state[slot]!);
+      this.#removed[this.#changes++] = this.#summandsOf(slot, parent[slot]!);
     }
   }
 
-  /** A term hashes the field, the key and the item, so it follows a value to the slot of the permuted key. */
-  #termsOf(slot: number, id: number): Int32Array {
+  /** A summand hashes the field, the key and the item, so it follows a value to the slot of the permuted key. */
+  #summandsOf(slot: number, id: number): Int32Array {
     const { slot: first, keys, split, values } = this.#fields[slot]!;
     if (id < 0 || (id === 0 && split !== undefined)) return this.#zeros;
-    const cached = this.#terms[slot]![id];
+    const cached = this.#summands[slot]![id];
     if (cached !== undefined) return cached;
-    const terms = this.#hashes.of(first, (split?.keys ?? keys)?.[slot - first], values.valueOf(id));
-    this.#terms[slot]![id] = terms;
-    this.#termInts += terms.length;
-    return terms;
+    const summands = this.#hashes.of(
+      first,
+      (split?.keys ?? keys)?.[slot - first],
+      values.valueOf(id),
+    );
+    this.#summands[slot]![id] = summands;
+    this.#summandInts += summands.length;
+    return summands;
   }
 }

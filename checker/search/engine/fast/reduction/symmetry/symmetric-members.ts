@@ -2,25 +2,25 @@ import { canonicalKey } from '../../../../../language/values/canonical-key.ts';
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
 
 /**
- * Numbers the ids that a model declares interchangeable from 0, so that symmetry reduction can store permutations as integer arrays. A
- * class is a set of interchangeable ids, such as the processes of one role, and each id is a member.
+ * Numbers the ids that a model declares interchangeable from 0, so that symmetry reduction can store permutations as integer arrays. Ids
+ * are permuted only within their scalarset (as in Murphi), such as the processes of one role.
  */
 export class SymmetricMembers {
   readonly ids: readonly ProcessId[];
   readonly count: number;
-  /** The half-open range of members in each class. */
+  /** The half-open range of indices in each scalarset. */
   readonly ranges: readonly { readonly start: number; readonly end: number }[];
-  /** The number of permutations: the product of the factorials of the class sizes. */
+  /** The number of permutations: the product of the factorials of the scalarset sizes. */
   readonly permutations: number;
   readonly #numbers: ReadonlyMap<string, number>;
-  readonly #classes: readonly number[];
+  readonly #scalarsets: readonly number[];
 
-  constructor(classes: readonly (readonly ProcessId[])[]) {
-    const nontrivial = classes.filter((ids) => ids.length > 1);
+  constructor(scalarsets: readonly (readonly ProcessId[])[]) {
+    const nontrivial = scalarsets.filter((ids) => ids.length > 1);
     this.ids = nontrivial.flat();
     this.count = this.ids.length;
     this.#numbers = new Map(this.ids.map((id, number) => [String(id), number]));
-    this.#classes = nontrivial.flatMap((ids, index) => ids.map(() => index));
+    this.#scalarsets = nontrivial.flatMap((ids, index) => ids.map(() => index));
     let start = 0;
     this.ranges = nontrivial.map(({ length }) => {
       start += length;
@@ -29,22 +29,22 @@ export class SymmetricMembers {
     this.permutations = nontrivial.reduce((product, { length }) => product * factorial(length), 1);
   }
 
-  /** Returns undefined for an id outside the symmetry classes. */
+  /** Returns undefined for an id that is not symmetric. */
   numberOf(name: string): number | undefined {
     return this.#numbers.get(name);
   }
 
-  /** The members that occur in the value with this canonical key. */
+  /** The indices of the ids that occur in the value with this canonical key. */
   inKey(key: string): readonly number[] {
-    return [...this.ids.keys()].filter((member) => key.includes(canonicalKey(this.idOf(member))));
+    return [...this.ids.keys()].filter((idIndex) => key.includes(canonicalKey(this.idOf(idIndex))));
   }
 
-  classOf(member: number): number {
-    return this.#classes[member]!;
+  scalarsetOf(idIndex: number): number {
+    return this.#scalarsets[idIndex]!;
   }
 
-  idOf(member: number): ProcessId {
-    return this.ids[member]!;
+  idOf(idIndex: number): ProcessId {
+    return this.ids[idIndex]!;
   }
 }
 

@@ -13,23 +13,23 @@ export function describeAsymmetry(
   permutation: number,
   isExposedBy: (permutation: number) => boolean,
 ): Violation {
-  const { members } = permutations;
-  const moved = [...members.ids.keys()].filter(
-    (member) => permutations.to(permutation, member) !== member,
+  const { domain } = permutations;
+  const moved = [...domain.ids.keys()].filter(
+    (idIndex) => permutations.to(permutation, idIndex) !== idIndex,
   );
   const renaming = moved.map(
-    (member) =>
-      `${members.idOf(member)} is now ${members.idOf(permutations.to(permutation, member))}`,
+    (idIndex) =>
+      `${domain.idOf(idIndex)} is now ${domain.idOf(permutations.to(permutation, idIndex))}`,
   );
-  const pairs = members.ranges.flatMap(({ start, end }) =>
+  const pairs = domain.ranges.flatMap(({ start, end }) =>
     pairsOf(start, end).filter((pair) => isExposedBy(permutations.exchange(...pair))),
   );
   const suspects = pairs.length === 0 ? moved : [...new Set(pairs.flat())];
-  const common = suspects.filter((member) => pairs.every((pair) => pair.includes(member)));
-  const names = suspects.map((member) => String(members.idOf(member)));
+  const common = suspects.filter((idIndex) => pairs.every((pair) => pair.includes(idIndex)));
+  const names = suspects.map((idIndex) => String(domain.idOf(idIndex)));
   const subject =
     pairs.length > 1 && common.length === 1
-      ? `${members.idOf(common[0]!)} specially`
+      ? `${domain.idOf(common[0]!)} specially`
       : `${names.slice(0, -1).join(', ')} and ${names.at(-1)} differently`;
   return {
     fault: `treats ${subject}, which breaks the declared symmetry`,

@@ -26,12 +26,12 @@ export class Symmetry implements Transformations {
   }
 
   get isExhaustive(): boolean {
-    return this.samples.length + 1 === this.permutations.members.permutations;
+    return this.samples.length + 1 === this.permutations.domain.permutations;
   }
 
   get untested(): number {
     const tested = this.sampled.size === 0 ? this.samples.length : 0;
-    return this.permutations.members.permutations - tested - 1;
+    return this.permutations.domain.permutations - tested - 1;
   }
 
   testAll(): void {
@@ -44,16 +44,16 @@ export class Symmetry implements Transformations {
 
   /** The size of the orbit of the last canonicalized state. */
   get orbit(): number {
-    return this.permutations.members.permutations / this.states.stabilizer;
+    return this.permutations.domain.permutations / this.states.stabilizer;
   }
 }
 
-/** Returns undefined if no class has at least two members. */
+/** Returns undefined if no scalarset has at least two ids. */
 export function permutationsOf(
-  classes: ConstructorParameters<typeof SymmetricMembers>[0],
+  scalarsets: ConstructorParameters<typeof SymmetricMembers>[0],
 ): Permutations | undefined {
-  const members = new SymmetricMembers(classes);
-  return members.count === 0 ? undefined : new Permutations(members);
+  const domain = new SymmetricMembers(scalarsets);
+  return domain.count === 0 ? undefined : new Permutations(domain);
 }
 
 export const groupSizeOf = (model: ModelInstance): number =>

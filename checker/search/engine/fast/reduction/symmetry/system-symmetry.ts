@@ -1,6 +1,6 @@
 /**
  * Sets up symmetry reduction for a state-machine model, and the run-time checks that its initial states and actions really treat the
- * symmetric ids (members) equally. A slot is an entry of the state vector.
+ * symmetric ids equally.
  */
 
 import { ModelError } from '../../../../../language/errors.ts';
@@ -12,14 +12,14 @@ import type { Slots } from '../../slots/slots.ts';
 import type { MemoisedAction } from '../../system/memoised-action.ts';
 import { checkedAction } from '../checked-action.ts';
 import { checkEquivariance, type Equivariant } from '../equivariance.ts';
-import { imagesBySlot, requireWholeClasses, slotsOf } from '../keyed-fields.ts';
+import { imagesBySlot, requireWholeScalarsets, slotsOf } from '../keyed-fields.ts';
 import type { SymmetryCheck, TransformedStates } from '../symmetry-check.ts';
 import { permutedInterner } from './permuted-interner.ts';
 import { permutedKeys } from './permuted-keys.ts';
 import { rename } from './rename.ts';
 import { permutationsOf, Symmetry } from './symmetry.ts';
 
-/** The symmetry of a state-machine model. A member owns the slots that are keyed by its id. */
+/** The symmetry of a state-machine model. Each symmetric id owns the slots that are keyed by it. */
 export function systemSymmetry(
   { name, symmetricValues }: SystemInstance,
   slots: Slots,
@@ -27,11 +27,11 @@ export function systemSymmetry(
   const { fields, count } = slots;
   const permutations = permutationsOf(symmetricValues);
   if (permutations === undefined) return undefined;
-  requireWholeClasses(name, fields, permutations.members);
+  requireWholeScalarsets(name, fields, permutations.domain);
   return new Symmetry(permutations, {
     width: count,
     values: imagesBySlot(fields, (values) => permutedInterner(values, permutations)),
-    columns: permutations.members.ids.map((id) => slotsOf(id, fields)),
+    ownedSlots: permutations.domain.ids.map((id) => slotsOf(id, fields)),
     split: permutedKeys(slots, permutations),
   });
 }
@@ -63,10 +63,10 @@ export function testInitial(
   checkEquivariance(symmetry, fn, 0);
 }
 
-/** Builds, for each action, the check that it is equivariant. A permutation may map it to the same action for another member. */
+/** Builds, for each action, the check that it is equivariant. A permutation may map it to the same action for another id. */
 export function permutationChecks(
   { name, actions }: SystemInstance,
-  parts: readonly (readonly MemoisedAction[])[],
+  subactions: readonly (readonly MemoisedAction[])[],
   transformed: TransformedStates,
   { permutations, samples, states }: Symmetry,
 ): readonly SymmetryCheck[] {
@@ -86,7 +86,7 @@ export function permutationChecks(
     return checkedAction(
       `${name}: action "${action.name}"`,
       transformed,
-      (permutation) => parts[images.get(permutation) ?? imageOf(action, permutation)]!,
+      (permutation) => subactions[images.get(permutation) ?? imageOf(action, permutation)]!,
       (permutation, slot, id) => [
         states.sourceOf(permutation, slot),
         states.layout.values[slot]!.image(id, permutations.inverseOf(permutation)),

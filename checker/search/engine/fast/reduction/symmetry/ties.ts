@@ -1,6 +1,6 @@
 /**
- * The slow path of symmetry reduction. A representative state is found by sorting the symmetric ids (members) by signatures, which
- * summarise their parts of the state. This file handles the members that the signatures cannot order.
+ * The slow path of symmetry reduction. A representative state is found by sorting the symmetric ids by their signatures, which are
+ * permutation-invariant summaries of the values that concern them. This file handles the ids that the signatures cannot order.
  */
 
 import { sumOf } from '../../../../../language/collections.ts';
@@ -17,20 +17,20 @@ interface TiedStates {
   readonly permutations: Permutations;
   /** The size of the stabilizer of the last resolved state. */
   stabilizer: number;
-  /** Returns 0 for members with equal signatures. */
+  /** Returns 0 for ids with equal signatures. */
   compare(state: Int32Array, a: number, b: number): number;
   fixes(state: Int32Array, permutation: number): boolean;
   imageOf(state: Int32Array, permutation: number, image: Int32Array): void;
 }
 
-/** Members with equal signatures, at the positions from `start` on. Swapping two members of one group fixes the state. */
+/** Ids with equal signatures, at the positions from `start` on. Swapping two ids of one group fixes the state. */
 interface Tie {
   readonly start: number;
   readonly groups: readonly (readonly number[])[];
 }
 
 /**
- * Breaks ties between members with equal signatures. It tries every ordering, except for swaps that fix the state, and takes the
+ * Breaks ties between ids with equal signatures. It tries every ordering, except for swaps that fix the state, and takes the
  * lexicographically smallest image as the representative. The reduction is therefore exact, however weak the signatures are.
  */
 export class Ties {
@@ -46,7 +46,7 @@ export class Ties {
     this.#image = new Int32Array(states.layout.width);
   }
 
-  /** Replaces a state with its representative, given the members sorted by signature. */
+  /** Replaces a state with its representative, given the ids sorted by signature. */
   resolve(state: Int32Array, order: Int32Array): void {
     const ties = this.#tiesOf(state, order);
     const orderings = ties.reduce((product, { groups }) => product * countOrderings(groups), 1);
@@ -61,27 +61,30 @@ export class Ties {
 
   #tiesOf(state: Int32Array, order: Int32Array): readonly Tie[] {
     const ties: Tie[] = [];
-    for (const { start, end } of this.#states.permutations.members.ranges) {
+    for (const { start, end } of this.#states.permutations.domain.ranges) {
       for (let from = start, to = start + 1; from < end; from = to++) {
         while (to < end && this.#states.compare(state, order[from]!, order[to]!) === 0) to++;
         if (to > from + 1)
-          ties.push({ start: from, groups: this.#exchangeable(state, order.slice(from, to)) });
+          ties.push({
+            start: from,
+            groups: this.#groupInterchangeable(state, order.slice(from, to)),
+          });
       }
     }
     return ties;
   }
 
-  /** Groups tied members so that any swap within a group fixes the state. */
-  #exchangeable(state: Int32Array, members: Int32Array): readonly (readonly number[])[] {
+  /** Groups tied ids so that any swap within a group fixes the state. */
+  #groupInterchangeable(state: Int32Array, tied: Int32Array): readonly (readonly number[])[] {
     const groups: number[][] = [];
     const { permutations } = this.#states;
-    for (const member of members) {
-      // Such swaps compose, so it is enough to compare with one member of each group.
+    for (const idIndex of tied) {
+      // Such swaps compose, so it is enough to compare with one id of each group.
       const matching = groups.find((group) =>
-        this.#states.fixes(state, permutations.exchange(group[0]!, member)),
+        this.#states.fixes(state, permutations.exchange(group[0]!, idIndex)),
       );
-      if (matching === undefined) groups.push([member]);
-      else matching.push(member);
+      if (matching === undefined) groups.push([idIndex]);
+      else matching.push(idIndex);
     }
     return groups;
   }
@@ -117,11 +120,11 @@ export class Ties {
     const image = this.#image;
     this.#states.imageOf(state, permutation, image);
     const best = this.#best;
-    let difference = this.#bestCount === 0 ? -1 : 0;
-    for (let slot = 0; slot < image.length && difference === 0; slot++)
-      difference = image[slot]! - best[slot]!;
-    if (difference > 0) return;
-    if (difference < 0) {
+    let comparison = this.#bestCount === 0 ? -1 : 0;
+    for (let slot = 0; slot < image.length && comparison === 0; slot++)
+      comparison = image[slot]! - best[slot]!;
+    if (comparison > 0) return;
+    if (comparison < 0) {
       best.set(image);
       this.#bestCount = 0;
     }
