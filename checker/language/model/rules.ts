@@ -61,13 +61,13 @@ export const rulesOf = <R extends Rules>(rules: R | undefined): R => rules ?? ({
 function makeReplaceable(name: string, original: Rule): Rule {
   const rule: Rule = (...input) => {
     if (context === undefined) return original(...input);
-    const { replaced, onCall: note } = context;
-    if (note !== undefined) abortSpeculation();
+    const { replaced, onCall } = context;
+    if (onCall !== undefined) abortSpeculation();
     const replacement = replaced.get(rule);
     const result =
       replacement === undefined ? original(...input) : callUnreplaced(replacement, input);
     if (replacement !== undefined) recordIfOverridden(name, original, input, result);
-    note?.(rule, result, input);
+    onCall?.(rule, result, input);
     return result;
   };
   return markAsWrapper(Object.defineProperty(rule, 'length', { value: original.length }), original);

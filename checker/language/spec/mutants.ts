@@ -40,9 +40,9 @@ export function mutantsOf(
         return {
           subject: name,
           within,
-          by: describeReplacement(replacement),
+          description: describeReplacement(replacement),
           mutation: { rule: name, within, replacement },
-          changes: siteResults.some(([, byCaller]) => differsFrom(replacement, byCaller)),
+          isEffective: siteResults.some(([, byCaller]) => differsFrom(replacement, byCaller)),
         };
       }),
     );
@@ -92,9 +92,9 @@ function primitiveOf(json: Json): unknown {
   return '#number' in json ? Number(json['#number']) : undefined;
 }
 
-/** Expresses a mutation as a variant would: as replaced rules, or as durable fields that a crash erases (`forgets`). */
+/** Expresses a mutation as a variant would: as replaced rules, or as durable fields that a crash erases. */
 export function toModelChange(mutation: ModelMutation): ModelChange {
-  const unchanged = { set: {}, replaces: {}, forgets: {} };
+  const unchanged = { set: {}, replaces: {}, lostFields: {} };
   if ('field' in mutation)
     return { ...unchanged, lostFields: { [mutation.role]: [mutation.field] } };
   const { rule, within, replacement } = mutation;
@@ -113,8 +113,8 @@ const lostFieldMutants = (model: ModelInstance): readonly Mutant[] =>
     durableFields(model, role, name).map((field) => ({
       subject: `${name}.${field}`,
       within: undefined,
-      by: 'forgotten by a crash',
+      description: 'forgotten by a crash',
       mutation: { role: name, field },
-      changes: true,
+      isEffective: true,
     })),
   );

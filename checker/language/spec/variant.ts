@@ -92,7 +92,7 @@ export function variantsOf(
         settings.filter((setting) => !isRule(setting)),
       ) as SpecSettings;
       // By its type, it has names of fields by role.
-      return [name, { set: plain, replaces, forgets: forgets as LostFields, violates, search }];
+      return [name, { set: plain, replaces, lostFields: forgets as LostFields, violates, search }];
     }),
   );
 }
@@ -104,5 +104,5 @@ export const replacementsOf = (declared: object): Readonly<Record<string, Rule>>
   );
 
 /** Whether a variant changes functions of the model, not only parameters and faults. */
-export const changesModel = ({ replaces, lostFields: forgets }: ModelChange): boolean =>
-  Object.keys({ ...replaces, ...forgets }).length > 0;
+export const changesModel = ({ replaces, lostFields }: ModelChange): boolean =>
+  Object.keys({ ...replaces, ...lostFields }).length > 0;

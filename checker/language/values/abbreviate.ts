@@ -21,7 +21,7 @@ export function formatAbbreviated(json: Json, width: number): string {
   if (whole.length <= maxWidth) return whole;
   const node = decodeJson(json);
   switch (node.kind) {
-    case 'atom':
+    case 'scalar':
       return truncate(whole, maxWidth);
     case 'list':
       return `[${summarise(node.items, 'entries, the last', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}]`;

@@ -13,7 +13,7 @@ const abbreviate = (text: string): string =>
 export function formatJson(json: Json): string {
   const node = decodeJson(json);
   switch (node.kind) {
-    case 'atom':
+    case 'scalar':
       return node.text.length > MAX_STRING_LENGTH ? abbreviate(node.text) : node.text;
     case 'list':
       return `[${node.items.map(formatJson).join(', ')}]`;

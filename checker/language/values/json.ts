@@ -13,7 +13,7 @@ export type Json =
 
 /** A decoded value: its kind and its contents. A scalar is already formatted. */
 export type DecodedJson =
-  | { readonly kind: 'atom'; readonly text: string }
+  | { readonly kind: 'scalar'; readonly text: string }
   | { readonly kind: 'list'; readonly items: readonly Json[] }
   | { readonly kind: 'set'; readonly items: readonly Json[] }
   | { readonly kind: 'map'; readonly entries: readonly (readonly [Json, Json])[] }
@@ -29,15 +29,15 @@ export const isObject = (json: Json | undefined): json is JsonObject =>
 /** Reads the tags of canonical JSON. An object with unknown or malformed tags is treated as a record. */
 export function decodeJson(json: Json): DecodedJson {
   if (isList(json)) return { kind: 'list', items: json };
-  if (!isObject(json)) return { kind: 'atom', text: formatScalar(json) };
+  if (!isObject(json)) return { kind: 'scalar', text: formatScalar(json) };
   const [tag, content] = Object.entries(json)[0] ?? ['', null];
   switch (tag) {
     case '#id':
     case '#bigint':
     case '#number':
-      return { kind: 'atom', text: String(content) };
+      return { kind: 'scalar', text: String(content) };
     case '#undefined':
-      return { kind: 'atom', text: 'undefined' };
+      return { kind: 'scalar', text: 'undefined' };
     case '#array':
     case '#stack':
       return isList(content) ? { kind: 'list', items: content } : { kind: 'record', fields: json };

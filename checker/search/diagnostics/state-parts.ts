@@ -55,7 +55,7 @@ function flattenParts(name: string, json: Json): readonly Part[] {
     ...(name === 'network' ? [] : members.flatMap((member) => flattenParts(`${name}[]`, member))),
   ];
   switch (shape.kind) {
-    case 'atom':
+    case 'scalar':
       return [{ name, json, size: typeof json === 'number' ? json : 0 }];
     case 'list':
     case 'set':

@@ -32,26 +32,26 @@ import {
 } from './protocol-state.ts';
 import type { Successor } from './transition-system.ts';
 
-/** The network loses a message. `taken` is the message that a transition acts on. */
+/** The network loses a message. */
 export const losses = (context: TransitionContext): Successors =>
-  distinctInFlight(context).map((taken) => {
-    const inbox = context.processState.inbox.filter((envelope) => envelope !== taken);
+  distinctInFlight(context).map((envelope) => {
+    const inbox = context.processState.inbox.filter((other) => other !== envelope);
     return {
-      transition: messageTransition('loss', taken),
+      transition: messageTransition('loss', envelope),
       target: withProcess(context, { inbox }),
-      taken,
+      envelope,
     };
   });
 
 /** The network duplicates a message, unless its channel is full. In a FIFO channel, the duplicate directly follows the original. */
 export const duplications = (context: TransitionContext): Successors =>
   distinctInFlight(context)
-    .filter((taken) => !isFull(context.environment, context.processState.inbox, taken))
-    .map((taken) => {
+    .filter((envelope) => !isFull(context.environment, context.processState.inbox, envelope))
+    .map((envelope) => {
       const { inbox: before } = context.processState;
-      const inbox = before.toSpliced(before.indexOf(taken) + 1, 0, { ...taken });
+      const inbox = before.toSpliced(before.indexOf(envelope) + 1, 0, { ...envelope });
       const target = withProcess(context, { inbox });
-      return { transition: messageTransition('duplication', taken), target, taken };
+      return { transition: messageTransition('duplication', envelope), target, envelope };
     });
 
 /** The messages that the network may lose or duplicate. In a FIFO network equal consecutive messages of a channel count once. */
@@ -101,7 +101,7 @@ const withoutConnections = (
   })),
 });
 
-/** The durable fields that a variant loses in a crash (its option `forgets`), with both values. Traces list them as `overruled`. */
+/** The durable fields that a variant loses in a crash, with both values. */
 const lostDurableFields = (
   { processState, process, protocol }: TransitionContext,
   next: unknown,
@@ -180,7 +180,7 @@ export const afterTicks = (timers: RunningTimers, ticks: number): RunningTimers 
 
 const NO_CLOCK = { timers: {}, timeSkew: 0, clock: undefined };
 
-/** A process stops following the protocol, forever. The option `lying` lists the roles that may. */
+/** A process stops following the protocol, forever. */
 export function byzantine(context: TransitionContext): Successors {
   const { processState, process, protocol, index, environment } = context;
   if (processState.status !== 'up' || process.role.alphabet === undefined) return [];
@@ -191,7 +191,7 @@ export function byzantine(context: TransitionContext): Successors {
   return [{ transition, target }];
 }
 
-/** Each Byzantine process may forge any message for this process that is not already in the inbox. The transition's kind is `forged`. */
+/** Each Byzantine process may forge any message for this process that is not already in the inbox. */
 export function byzantineSends(context: TransitionContext): Successors {
   const { processState, protocol, process, state } = context;
   if (processState.status === 'byzantine') return [];

@@ -98,8 +98,7 @@ export const isWithinBudget = (
 ): boolean => FAULTS.every((fault) => fault !== kind || faults[fault] < budget[fault]);
 
 /**
- * The successors of a transition in which a function of the process is run: one for each step that it returns. `overruled` lists the calls
- * of rules whose results a variant replaced.
+ * The successors of a transition in which a function of the process is run: one for each step that it returns.
  * @param from the state after all other effects of the transition
  * @throws ModelError if the function returned anything but steps or nothing, or threw an exception
  */
@@ -113,11 +112,11 @@ export const takeSteps = (
   callNamed(
     () => descriptionOf(transition),
     () => {
-      const [returned, overruled] = collectOverriddenCalls(invoke);
+      const [returned, overriddenCalls] = collectOverriddenCalls(invoke);
       return stepsOf(context, returned).map((step) => ({
         transition,
         ...takeStep(context, kind, from, step),
-        ...(overruled.length > 0 && { overriddenCalls: overruled }),
+        ...(overriddenCalls.length > 0 && { overriddenCalls }),
       }));
     },
   );

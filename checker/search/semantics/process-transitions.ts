@@ -69,7 +69,7 @@ function delivery(context: TransitionContext, consumed: Envelope): Successors {
     .filter(
       (successor) => context.environment.ignored === 'received' || hasEffect(context, successor),
     )
-    .map((successor) => ({ ...successor, taken: consumed }));
+    .map((successor) => ({ ...successor, envelope: consumed }));
 }
 
 /** Whether a delivery does more than remove the message. If not, it happens only under the option `ignored: 'received'`. */

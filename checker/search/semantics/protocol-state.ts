@@ -101,13 +101,13 @@ export function viewOfProtocolState(
   };
   const roles = Object.keys(protocol.roles);
   const view = Object.fromEntries(roles.map((role) => [role, Map(locals(role))]));
-  const listeners = () =>
+  const processSummaries = () =>
     protocol.processes.map(({ id, role }, index) => ({
       process: id,
       status: state.processes[index]!.status,
-      kinds: Object.keys(role.on ?? {}),
+      messageKinds: Object.keys(role.on ?? {}),
     }));
-  return { view, world, inFlight, locals, processSummaries: listeners };
+  return { view, world, inFlight, locals, processSummaries };
 }
 
 /** The state as plain data: see `StateJson`. */

@@ -40,16 +40,16 @@ export const successorsOf = (
 ): readonly Successor<SystemState>[] =>
   actions.flatMap((action) =>
     alternativesOf(name, action, state).map(
-      ({ changes, choice, description, reads, overruled }) => ({
+      ({ changes, choice, description, reads, overriddenCalls }) => ({
         transition: {
           ...transitionOf(action),
           ...(choice !== undefined && { choice }),
           ...(description !== undefined && { words: description }),
         },
         target: toStateValue({ ...state, ...changes }),
-        written: changes,
+        writes: changes,
         ...(reads !== undefined && { reads }),
-        ...(overruled.length > 0 && { overruled }),
+        ...(overriddenCalls.length > 0 && { overriddenCalls }),
       }),
     ),
   );
@@ -67,7 +67,7 @@ interface Alternative {
   readonly choice: Json | undefined;
   readonly description: string | undefined;
   readonly reads: string | undefined;
-  readonly overruled: readonly OverriddenCall[];
+  readonly overriddenCalls: readonly OverriddenCall[];
 }
 
 function alternativesOf(
@@ -78,7 +78,7 @@ function alternativesOf(
   checkDeadline();
   // The parameter type of an action is the state type of its own system.
   const typedState = state as never;
-  const [choices, overruled] = callNamed(
+  const [choices, overriddenCalls] = callNamed(
     () => descriptionOf(transitionOf(action)),
     () =>
       collectOverriddenCalls(
@@ -94,7 +94,7 @@ function alternativesOf(
       choice: argument === undefined ? undefined : canonicalJson(argument),
       description,
       reads,
-      overruled,
+      overriddenCalls,
     })),
   );
 }

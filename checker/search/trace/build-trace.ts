@@ -285,7 +285,7 @@ function rewrittenFields(written: object, before: StateJson): readonly string[] 
   const fields = Object.entries(written);
   const same = fields.flatMap(([name, value]) => {
     const old = before[name] ?? null;
-    const isSame = decodeJson(old).kind === 'atom' && areEqualJson(canonicalJson(value), old);
+    const isSame = decodeJson(old).kind === 'scalar' && areEqualJson(canonicalJson(value), old);
     return isSame && old !== null ? [name] : [];
   });
   return same.length > 1 && fields.length === Object.keys(before).length ? [] : same;
@@ -325,7 +325,7 @@ function overrideJsons(all: NonNullable<Successor['overriddenCalls']>): readonly
     const isShort =
       argumentJsons.length > 0 &&
       input.every((argument) => argument !== undefined) &&
-      argumentJsons.every((json) => decodeJson(json).kind === 'atom');
+      argumentJsons.every((json) => decodeJson(json).kind === 'scalar');
     return {
       rule: isShort ? `${rule}(${argumentJsons.map(formatJson).join(', ')})` : rule,
       answer: jsonOfAnything(original),

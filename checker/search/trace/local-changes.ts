@@ -32,7 +32,7 @@ export function localChanges(
 /** Whether a value is null or an empty collection. Its `Shape` is its kind and its parts, and an atom is a scalar. */
 function isEmpty(shape: DecodedJson): boolean {
   switch (shape.kind) {
-    case 'atom':
+    case 'scalar':
       return shape.text === 'none';
     case 'list':
     case 'set':

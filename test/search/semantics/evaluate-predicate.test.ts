@@ -184,16 +184,13 @@ test('the reason of a deadlock names the process that is not done, and says what
     role: 'server',
     holds: (local) => termOf(local) === 2,
   };
-  const listeners = () => [
-    { process: one!, status: 'up', kinds: ['vote', 'append'] } as const,
-    { process: two!, status: 'down', kinds: ['vote'] } as const,
-    { process: three!, status: 'up', kinds: ['vote', 'append'] } as const,
+  const processSummaries = () => [
+    { process: one!, status: 'up', messageKinds: ['vote', 'append'] } as const,
+    { process: two!, status: 'down', messageKinds: ['vote'] } as const,
+    { process: three!, status: 'up', messageKinds: ['vote', 'append'] } as const,
   ];
   expect(
-    reasonOf(
-      { kind: 'deadlock-free', predicate },
-      { state: { ...state, processSummaries: listeners } },
-    ),
+    reasonOf({ kind: 'deadlock-free', predicate }, { state: { ...state, processSummaries } }),
   ).toBe(
     'deadlock: only faults are possible, and the state is not final: server-3 {term 1}; server-1, server-3: waiting for vote or append; server-2: down',
   );

@@ -51,7 +51,7 @@ export class HandlerCall {
   /** Makes this the current call, which the context, the clock and the random numbers serve. */
   run<Result>(action: () => Result): Result {
     const outer = activeCall;
-    const { onCreate: note, count } = createdEffects;
+    const { onCreate, count } = createdEffects;
     const { ofStep } = providers;
     const { context, draws, sourcesFor } = this.setup;
     activeCall = this;
@@ -62,7 +62,7 @@ export class HandlerCall {
     } finally {
       activeCall = outer;
       providers.ofStep = ofStep;
-      createdEffects.onCreate = note;
+      createdEffects.onCreate = onCreate;
       createdEffects.count = count;
     }
   }

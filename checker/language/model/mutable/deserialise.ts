@@ -12,7 +12,7 @@ import { defineField, formatPath, isScalar, reject, snapshotField } from './snap
 
 const HIDDEN = snapshotField('');
 
-/** The snapshot in a result of `Freezer.record`, whose internal (hidden) fields take precedence over those that properties see. */
+/** The snapshot in a result of `Serialiser.record`, whose internal (hidden) fields take precedence over those that properties see. */
 export function snapshotOf(record: Snapshot): unknown {
   const fields = {};
   for (const name of Object.keys(record)) {
@@ -21,7 +21,7 @@ export function snapshotOf(record: Snapshot): unknown {
     else if (!isHiddenField(name) && !Object.hasOwn(fields, name))
       defineField(fields, name, record[name]);
   }
-  // `Freezer.record` has put the header there, if there is one.
+  // `Serialiser.record` has put the header there, if there is one.
   const header = record['~'] as Partial<ObjectSnapshot> | undefined;
   return { '~': 'object', ...header, fields };
 }

@@ -19,7 +19,7 @@ import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from
 /** The internal field that counts the steps whose results depended on random numbers. It survives crashes, so that no id is drawn twice. */
 const DRAWS = '~ draws';
 
-/** The caller of a role's functions: a search, whose `guard` tests that copies lose no state, or a service in production. */
+/** The caller of a role's functions: a search, whose `copyChecker` tests that copies lose no state, or a service in production. */
 export const activeCaller: { copyChecker?: CopyChecker | undefined; isService?: boolean } = {};
 
 const definitions = new WeakMap<object, AnyMutableRole>();
@@ -72,13 +72,16 @@ const savedView = (local: Snapshot): Snapshot =>
 /** The steps of a function, one for each combination of its choices. Without a local state, the function is `initial`. */
 function stepsOf(storage: Storage, context: AnyContext, state?: Snapshot, input?: HandlerInput) {
   const local = toStateValue(state);
-  const { copyChecker: guard, isService } = activeCaller;
-  const options = { time: () => guard?.recordClockRead() ?? 0, onChoice: guard?.choices.record };
+  const { copyChecker, isService } = activeCaller;
+  const options = {
+    time: () => copyChecker?.recordClockRead() ?? 0,
+    onChoice: copyChecker?.choices.record,
+  };
   const sourcesFor = isService
     ? undefined
     : (seed: string) => new VirtualSources({ ...options, seed });
   const draws = Number(local?.[DRAWS] ?? 0);
-  const { serialiseMessage: freezeMessage } = storage;
+  const { serialiseMessage } = storage;
   const steps: Step<Snapshot>[] = [];
   let picks: readonly number[] | undefined = [];
   while (picks) {
@@ -87,7 +90,7 @@ function stepsOf(storage: Storage, context: AnyContext, state?: Snapshot, input?
       picks,
       draws,
       sourcesFor,
-      serialiseMessage: freezeMessage,
+      serialiseMessage,
     });
     const next = nextState(storage, call, local, toStateValue(input));
     const choice = toPlainData(call.chosen.length > 1 ? call.chosen : call.chosen[0]);
@@ -102,7 +105,7 @@ function stepsOf(storage: Storage, context: AnyContext, state?: Snapshot, input?
   return input?.[0] === 'actions' || nonEmpty.length === 0 ? nonEmpty : steps;
 }
 
-/** Runs a call, records it for the guard, and returns the next local state; undefined if the call is abandoned (not enabled). */
+/** Runs a call, records it for the copyChecker, and returns the next local state; undefined if the call is abandoned (not enabled). */
 function nextState(storage: Storage, call: HandlerCall, local?: Snapshot, input?: HandlerInput) {
   const { setup } = call;
   let { draws } = setup;
@@ -111,7 +114,7 @@ function nextState(storage: Storage, call: HandlerCall, local?: Snapshot, input?
     const stored = repeatedCall.run(() => storage.callInPlace(slot, repeatedCall, local, input));
     return resultOf(repeatedCall, stored && { ...stored, [DRAWS]: draws });
   });
-  const guard = storage.role.replay ? undefined : activeCaller.copyChecker;
+  const copyChecker = storage.role.replay ? undefined : activeCaller.copyChecker;
   try {
     const stored = call.run(() => storage.callOnCopy(call, local, input));
     // Random numbers that leave no trace, such as the seed of a hash table, must not keep states from repeating.
@@ -121,10 +124,16 @@ function nextState(storage: Storage, call: HandlerCall, local?: Snapshot, input?
       if (canonicalKey(resultOf(reseeded, other)) !== canonicalKey(resultOf(call, stored))) draws++;
     }
     const next = stored && toStateValue(Object.assign(stored, { [DRAWS]: draws }));
-    guard?.record({ setup, local, input, next, result: resultOf(call, stored), repeat });
+    copyChecker?.record({ setup, local, input, next, result: resultOf(call, stored), repeat });
     return next;
   } catch (error) {
-    guard?.record({ setup, local, input, result: { exception: thrownMessage(error) }, repeat });
+    copyChecker?.record({
+      setup,
+      local,
+      input,
+      result: { exception: thrownMessage(error) },
+      repeat,
+    });
     throw error;
   }
 }

@@ -95,7 +95,7 @@ export function toItfValue(json: Json): Json {
       : { '#unserializable': String(json) };
   const decoded = decodeJson(json);
   switch (decoded.kind) {
-    case 'atom':
+    case 'scalar':
       if (isObject(json) && '#bigint' in json) return json;
       return isObject(json) && '#id' in json ? decoded.text : { '#unserializable': decoded.text };
     case 'list':

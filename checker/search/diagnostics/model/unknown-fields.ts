@@ -26,7 +26,7 @@ const SIZES: readonly unknown[] = ['size', 'length'];
 type KeySearch = (parts: readonly string[]) => boolean;
 
 /**
- * A read of a field that the object (`field.of`) lacks. `field.isAsked` marks a test with `in`, and `field.isByUser` excludes libraries.
+ * A read of a field that the object (`field.owner`) lacks. `field.isExistenceTest` marks a test with `in`, and `field.isByUser` excludes libraries.
  */
 interface Read {
   /** The name of the function. */
@@ -119,10 +119,10 @@ function unknownFieldFinding(read: Read, subject: string, intended: string | und
 
 /** Explains a read that confuses two types. Any other name may be read on purpose, as a type guard does. */
 function explainImpossibleRead({
-  field: { name, owner: of, isExistenceTest: isAsked },
+  field: { name, owner: of, isExistenceTest },
   ownerKind: kind,
 }: Read): string | undefined {
-  if (isAsked) return undefined;
+  if (isExistenceTest) return undefined;
   if (name in (originalPrototypes.get(of) ?? {}))
     return `"${name}", which is a getter or a method. Properties see only the fields of a mutable role, so expose it in the role's view.`;
   if (kind === 'envelope')

@@ -54,7 +54,7 @@ export function premisesOf(property: Property<Subject>): readonly Premise[] {
 function conjunction(first: Predicate, second: Predicate): Predicate {
   const holds = (view: unknown, world: unknown): boolean => {
     const locals = (role: string) => [...Reflect.get(Object(view), role)];
-    const state = { view, world, locals, inFlight: [], listeners: () => [] };
+    const state = { view, world, locals, inFlight: [], processSummaries: () => [] };
     const trueCases = (predicate: Predicate) =>
       [...casesOf(predicate, { state })].flatMap((result) =>
         result.verdict === true ? result.label : [],
