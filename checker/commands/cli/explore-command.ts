@@ -25,7 +25,6 @@ import { type CommandContext, interruptible, searchScopes } from './search-scope
 
 /**
  * `explore`: serves the page of the explorer, and runs the searches that it requests, until the program is interrupted.
- * A `Walk` is the path that the user has taken through the state space; `shows` names the property that it violates or witnesses.
  * `loading/watch.mjs` restarts this command when a file is saved. From then on, the page shows a loading error and the command keeps running.
  */
 export async function runExplore(
@@ -76,7 +75,7 @@ async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io:
   return { specs, bundle: await io.bundle(modulesOf(specs)), data, error: undefined };
 }
 
-/** An empty walk in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
+/** An empty path in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
 function initialWalk(request: ExploreRequest, loaded: LoadedSpecs): ExplorerPath {
   const [spec] = selectSpecs(loaded, request.spec).specs;
   if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);
@@ -84,7 +83,7 @@ function initialWalk(request: ExploreRequest, loaded: LoadedSpecs): ExplorerPath
   return emptyPath(configure(spec, { ...request, scope }));
 }
 
-/** The walk of a counterexample file. @throws UsageError if the model no longer allows this execution */
+/** The path of a counterexample file. @throws UsageError if the model no longer allows this execution */
 function savedWalk(
   { spec: file, restarted }: ExploreRequest,
   { specs }: LoadedSpecs,
@@ -107,7 +106,7 @@ function savedWalk(
   );
 }
 
-/** Searches for the property that a walk shows: first in the scope of the walk, then in the others. */
+/** Searches for a path's property: first in the scope of the path, then in the others. */
 async function findTrace(
   walk: ExplorerPath,
   specs: readonly Spec[],

@@ -1,6 +1,6 @@
 /**
- * Preserves the explorer's path (the path that its user has chosen) when the model is edited. A path identifies transitions by index, which
- * an edit can change, so this records them by name and finds them again.
+ * Preserves the explorer's path when the model is edited. A path identifies transitions by index, which an edit can change, so this records
+ * them by name and finds them again.
  */
 
 import { stringifyJson } from '../../language/values/canonical.ts';
@@ -58,7 +58,7 @@ export function renumberPath(replayer: PathReplayer, { path, steps }: NamedPath)
   };
 }
 
-/** The nodes (states, with their executions) after the transitions with this name, each with the index of its transition. */
+/** The successors by the transitions with this name, each with the index of its transition. */
 const successorsNamed = (from: StateNode, name: string) =>
   from.enabled
     .filter(({ successor }) => descriptionOf(successor.transition) === name)

@@ -5,14 +5,14 @@ import type { ExplorerPath } from './walk.ts';
 
 /** The JSON that is embedded in the page, beside the bundled models and specs. */
 export interface PageData {
-  /** The path (a path through the state space, as transition indices) to show first, unless the URL contains one. */
+  /** The path to show first, unless the URL contains one. */
   readonly start: ExplorerPath;
   /** The counterexamples and witnesses that a search has already found. */
   readonly found: readonly ExplorerPath[];
   /** The report of the check, if the page is one. */
   readonly report?: { readonly headline: string; readonly text: string };
   readonly sources: HandlerSources;
-  /** The server's status, if a server responds to `status` with a `Status`, and to `find?WALK` with a `FindResponse`. */
+  /** The server's status, if a server responds to `status` with a `Status`, and to `find?PATH` with a `FindResponse`. */
   readonly served?: Status;
 }
 

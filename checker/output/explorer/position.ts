@@ -1,7 +1,4 @@
-/**
- * Defines a node: a state in the interactive explorer, with what the page shows for it, namely the enabled transitions (choices) and
- * the result of each property.
- */
+/** A node of the execution tree that the explorer's user navigates: a state, its enabled transitions and the result of each property. */
 
 import { ModelError } from '../../language/errors.ts';
 import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';

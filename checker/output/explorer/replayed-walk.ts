@@ -1,4 +1,4 @@
-/** Replays a path (the transitions that the explorer's user has chosen) in its model, to get the states that the page shows. */
+/** Replays the path that the explorer's user has chosen in its model, to get the states that the page shows. */
 
 import { getOrCreate } from '../../language/collections.ts';
 import { ModelError, UsageError } from '../../language/errors.ts';
@@ -15,7 +15,7 @@ export interface ReplayedPath {
   readonly spec: Spec;
   /** The initial states. */
   readonly starts: readonly StateNode[];
-  /** The nodes (states, with their executions) of the path, one more than it has steps. */
+  /** The states of the path, one more than it has steps. */
   readonly nodes: readonly StateNode[];
   /** Why the replay ended before the path did, if it did. */
   readonly problem: string | undefined;

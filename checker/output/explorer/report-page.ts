@@ -60,7 +60,7 @@ export const modulesOf = (specs: readonly Spec[]): readonly string[] => [
   ...new Set(specs.flatMap(({ file }) => file ?? [])),
 ];
 
-/** All violations and witnesses of a check as paths, the explorer's encoding of a path. `shows` names a path's property. */
+/** The explorer's paths to all violations and witnesses of a check. */
 const pathsOf = ({ spec, report }: CheckedSpec): readonly ExplorerPath[] =>
   report.result.properties.flatMap((property) => {
     const trace = report.traceOf(property);

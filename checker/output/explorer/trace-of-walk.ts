@@ -1,4 +1,4 @@
-/** Converts a path (the transitions that the explorer's user has chosen) to a trace, which can be drawn or saved like a counterexample. */
+/** Converts the path that the explorer's user has chosen to a trace, which can be drawn or saved like a counterexample. */
 
 import {
   NO_PROPERTY,
@@ -12,8 +12,8 @@ import type { ReplayedPath } from './replayed-walk.ts';
 import type { ExplorerPath } from './walk.ts';
 
 /**
- * The trace of the execution that leads to a node (an explorer state). If it violates a property or reaches a witness, the trace names
- * it, preferring the one in `shows`.
+ * The trace of the execution that leads to a state. If it violates a property or reaches a witness, the trace names it, preferring the
+ * path's own property.
  */
 export function traceOfPath(
   end: StateNode,
@@ -27,7 +27,7 @@ export function traceOfPath(
   );
 }
 
-/** The trace up to the path's current step (`taken`), for a file. It names a property only if it violates or witnesses one. */
+/** The trace of the steps taken, for a file. It names a property only if it violates or witnesses one. */
 export function traceToSave({ spec: { file }, nodes }: ReplayedPath, path: ExplorerPath): Trace {
   const node = nodes[path.taken] ?? nodes.at(-1)!;
   const trace = traceOfPath(node, node === nodes.at(-1) ? path : {});
@@ -54,7 +54,7 @@ function livenessConclusion(
 }
 
 /**
- * The property that the trace names. If none is decided, it is one about refinement or linearizability, whose details the diagram then
+ * The property that the trace names. If none is violated or reached, it is one about refinement or linearizability, whose details the diagram then
  * draws.
  */
 function conclusionAt(

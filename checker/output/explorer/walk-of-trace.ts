@@ -12,10 +12,7 @@ import {
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
 import type { ExplorerPath } from './walk.ts';
 
-/**
- * Converts a saved trace to a path, the list of transition indices by which the explorer opens it, with its current step (`taken`) and its
- * property (`shows`). Returns undefined if the model cannot take its steps.
- */
+/** Converts a saved trace to the transition indices by which the explorer opens it; undefined if the model cannot take its steps. */
 export function pathOfTrace(configuration: Configuration, trace: Trace): ExplorerPath | undefined {
   const initials = initialExecutions(configuration);
   const start = initials.findIndex(({ system, start }) =>
@@ -40,7 +37,7 @@ export function pathOfTrace(configuration: Configuration, trace: Trace): Explore
   };
 }
 
-/** The parts of a step that are compared. Another version of Holds may have written the others differently. */
+/** The fields of a step that are compared. Another version of Holds may have written the others differently. */
 const effectOf = ({ changed, sent }: TraceStep) => ({ changed, sent });
 
 /** The index of each step's transition among the enabled ones. */

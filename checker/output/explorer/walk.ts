@@ -1,7 +1,4 @@
-/**
- * Defines a path, the path that the explorer's user has taken through the state space, and encodes it in the page's URL so that it can be
- * shared.
- */
+/** Represents the path that the explorer's user has taken through the state space, and encodes it in a URL that can be shared. */
 
 import { type Selection, selectionOf } from '../../language/spec/selection.ts';
 
@@ -69,7 +66,7 @@ export function pathToText(path: ExplorerPath): string {
   return new URLSearchParams(entries).toString();
 }
 
-/** Parses a URL fragment. Missing or malformed parts get the values of an empty path. */
+/** Parses a URL fragment. Missing or malformed fields get the values of an empty path. */
 export function pathFromText(text: string): ExplorerPath {
   const query = new URLSearchParams(text);
   const parameter = (name: string) => query.get(name) ?? undefined;

@@ -1,8 +1,4 @@
-/**
- * Draws the message arrows of a sequence diagram (a chart), with their labels and the marks of lost and duplicated messages. An arrow's
- * `into` is the kind of its end, where `'next iteration'` is the next iteration of a cycle; a row's `port` is the height at which its arrow
- * arrives.
- */
+/** Draws the arrows of a message sequence chart, with their labels and the markers of lost and duplicated messages. */
 
 import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
 import type { IncomingArrow } from './chart-rows.ts';
@@ -11,13 +7,13 @@ import { type Box, boxAt, PADDING, type Point, type Polyline } from './diagram.t
 import { type Arrow, isToSelf } from './message-arrows.ts';
 import { heightOf, paragraph } from './text.ts';
 
-/** Half the height of the mark of a loss or a duplication. */
+/** Half the height of the marker of a loss or a duplication. */
 const HALF_MARKER = 9;
 
 /** How far the arrow of a self-addressed message extends from its lane. */
 const SELF_LOOP_WIDTH = 10;
 
-/** The distance between a mark and its text. */
+/** The distance between a marker and its text. */
 const MARKER_OFFSET = 15;
 
 /** The range of heights above the first row where initial messages start; each lane has its own height. */
@@ -120,14 +116,14 @@ function slantOf(
     : { from: slantRight, to: slantLeft };
 }
 
-/** The centre of the mark of a loss or a duplication. */
+/** The centre of the marker of a loss or a duplication. */
 function markerAt(arrow: Arrow, step: number, layout: ChartLayout): Point {
   const { from, to } = slantOf(arrow, layout);
   const y = layout.tops[step - 1]! + layout.rows[step - 1]!.incomingY;
   return { x: to + MARKER_OFFSET * Math.sign(from - to), y };
 }
 
-/** The labels above and below the end of an arrow, and its mark if it has one. */
+/** The labels above and below the end of an arrow, and its marker if it has one. */
 function drawLabels(incoming: IncomingArrow, layout: ChartLayout): readonly Box[] {
   const { arrow, text, width, side } = incoming;
   const { x, y } = endOf(arrow, layout);

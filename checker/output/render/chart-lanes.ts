@@ -1,7 +1,5 @@
 /**
  * Chooses the lanes of a sequence diagram, one for each process that takes part, and builds their headers, which show the initial state.
- * `Trace.starts` lists the fields in which the initial states differ; the members of a state-machine model are its processes; `decodeJson`
- * decodes a value's JSON.
  */
 
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';

@@ -1,4 +1,4 @@
-/** Computes the coordinates of the lanes and rows of a sequence diagram (a chart) from the sizes of their labels. */
+/** Computes the coordinates of the lanes and rows of a message sequence chart from the sizes of their labels. */
 
 import type { ChartRow } from './chart-rows.ts';
 import { PADDING } from './diagram.ts';

@@ -1,4 +1,4 @@
-/** Builds and measures the rows of a sequence diagram (a chart), one for each step, so that the layout can position them. */
+/** Builds and measures the rows of a message sequence chart, one for each step, so that the layout can position them. */
 
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
 import { abstractStyle, CHANGE, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
@@ -11,10 +11,10 @@ import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
 export interface ChartRow {
   readonly step: DisplayStep;
   readonly lane: number;
-  /** Empty for a step without an effect (idle), and for a loss or a duplication, which is drawn as a small mark. */
+  /** Empty for a step without an effect, and for a loss or a duplication, which is drawn as a small marker. */
   readonly cells: readonly Cell[];
   readonly incoming: IncomingArrow | undefined;
-  /** The distance from the top to the arrow of the arrival. */
+  /** The distance from the top to the incoming arrow. */
   readonly incomingY: number;
   /** The arrows that leave its box, with their distance from the top. */
   readonly outgoing: readonly { readonly arrow: Arrow; readonly offset: number }[];
@@ -110,11 +110,11 @@ function buildIncoming(
   return { arrow, text, width: widthOfAll([...text.above, ...text.below]), side: sideIn(arrow) };
 }
 
-/** The distance from the top of the row to the end of an arrival's text. */
+/** The distance from the top of the row to the end of the incoming arrow's label. */
 const belowIncoming = (incomingY: number, { text }: IncomingArrow): number =>
   incomingY + heightOf(text.below) + INSET;
 
-/** Arrows to far lanes leave above those to near ones, and all leave below an arrival on their side. */
+/** Arrows to far lanes leave above those to near ones, and all leave below an incoming arrow on their side. */
 function placeOutgoing(
   arrows: readonly Arrow[],
   incomingY: number,

@@ -154,7 +154,7 @@ export const lastStepStyle = (trace: Trace, style: BoxStyle): BoxStyle =>
     ? style
     : { ...style, border: verdictColour(trace), thickness: 3 };
 
-// The styles of a storyboard, whose frames show each process as a row of parts: badges, values and cells.
+// The styles of a storyboard, whose frames show each process as a row of badges, values and cells.
 export const FRAME: BoxStyle = { fill: '#FFFFFF', border: '#8A8A8A' };
 export const FRAME_TITLE: TextStyle = { size: 13, colour: BLACK, bold: true };
 export const FRAME_WRONG: TextStyle = { size: 11.5, colour: VERMILION, bold: true };

@@ -12,12 +12,9 @@ export interface Arrow {
   readonly toLane: number;
   readonly fromStep: number;
   readonly toStep: number;
-  /** Whether it starts at the mark of a duplication, not at the box of its sender. */
+  /** Whether it starts at the marker of a duplication, not at the box of its sender. */
   readonly fromMarker: boolean;
-  /**
-   * Where it ends: at its receiver's box, at the symbol (mark) of a loss or a duplication, or at the end of a cycle if it arrives in the
-   * next iteration (`'next iteration'`).
-   */
+  /** Its receiver's box, the marker of a loss or a duplication, or the end of a cycle if it arrives in the next iteration. */
   readonly endsAt: 'box' | 'loss' | 'duplication' | 'next iteration';
 }
 

@@ -1,4 +1,4 @@
-/** Draws a trace as a sequence diagram (a chart): a lane for each process, time running downward, and an arrow for each message. */
+/** Draws a trace as a message sequence chart: a lane for each process, time running downward, and an arrow for each message. */
 
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -34,7 +34,7 @@ const MIN_STEPS_FOR_FOOTER = 12;
 /**
  * Draws the diagram downward from `top`. In a state-machine model, each process that acts has a lane, and shared fields have their own.
  * @param explorerWidths the label widths in the explorer, where the user can extend the trace, so that every process and every step is drawn, even
- * one without an effect (idle)
+ * one without an effect
  */
 export function drawSequenceDiagram(
   trace: Trace,

@@ -11,10 +11,7 @@ import { CHANGE, messageName, NOTE, SMALL, TITLE, WRONG_RESULT } from './chart-s
 import type { Arrow } from './message-arrows.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
-/**
- * The label of a step's box: its number and transition, the changes, a variant's wrong results (`overruled`), and the sent messages that
- * never arrive.
- */
+/** The label of a step's box: its number and transition, the changes, a variant's wrong results, and the messages that never arrive. */
 export function stepText(step: DisplayStep, width: number): readonly Paragraph[] {
   return [
     paragraph(`${step.number}. ${stepTitle(step)}`, TITLE, width),
@@ -56,7 +53,7 @@ export function arrowText(
     box: '',
     loss: `${toStep}. lost`,
     duplication: `${toStep}. duplicated`,
-    'next iteration': '', // It arrives in the next iteration of a cycle.
+    'next iteration': '',
   }[end];
   return {
     above: [...paragraphs(caption, TITLE, width), paragraph(name, messageName(colour), width)],

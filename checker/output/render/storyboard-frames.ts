@@ -1,7 +1,6 @@
 /**
  * Draws the storyboard that a spec declares: a grid of frames above a long sequence diagram, each a snapshot of the processes at a key
- * step. A frame's `shows` maps each process to its parts: badges, values, rows of cells (the first `framed` are highlighted), and timers
- * with their ticks `left`.
+ * step. A process is a row of items: badges, values, lists of cells, and timers.
  */
 
 import { filterEntries, sumOf } from '../../language/collections.ts';
@@ -32,7 +31,7 @@ import { heightOf, type Paragraph, paragraph, scaleFont, widthOf } from './text.
 /** Space between frames. */
 const GAP = 14;
 
-/** Space between the parts of a process. */
+/** Space between the items of a process. */
 const ITEM_GAP = 9;
 
 const ROW_HEIGHT = 22;
@@ -108,7 +107,7 @@ export function frameHeading({ step, text }: StoryboardFrame, displayStep: Displ
   return `${step}. ${text ?? event}`;
 }
 
-/** The heading of a frame, then the rule results in which the variant differs from the original model (`overruled`). */
+/** The heading of a frame, then the rule results in which the variant differs from the original model. */
 function frameTitle(
   frame: StoryboardFrame,
   displayStep: DisplayStep,
@@ -132,7 +131,7 @@ interface FrameLayout {
   readonly scale: number;
 }
 
-/** A row for each process: its name, then its parts. Rows that have changed since the previous frame are highlighted. */
+/** A row for each process: its name, then its items. Rows that have changed since the previous frame are highlighted. */
 const drawRows = (
   { step, shows }: StoryboardFrame,
   previous: StoryboardFrame | undefined,
@@ -160,7 +159,7 @@ const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + ITEM_G
 const itemsWidth = (items: readonly StoryboardPart[]): number =>
   sumOf(items, (item) => itemWidth(item) + ITEM_GAP);
 
-/** How a part is drawn: a label, followed by a row of cells. */
+/** How an item is drawn: a label, followed by a row of cells. */
 interface ItemContent {
   readonly label: string;
   readonly cells: readonly { readonly text: string; readonly style: BoxStyle }[];

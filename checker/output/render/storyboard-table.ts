@@ -1,6 +1,6 @@
 /**
  * Draws the default storyboard: a table of the key steps and fields above a long sequence diagram, so that the first screen shows the
- * cause. A column is a field of one process (its owner); `isRead` says that the property reads it.
+ * cause. Each column is a field of one process.
  */
 
 import { describeChanges } from '../../language/values/describe-changes.ts';
@@ -134,7 +134,7 @@ export function drawStoryboardTable(
 const stepName = ({ number, lane = '' }: DisplayStep) =>
   paragraph(`${number}. ${lane}`, TABLE_NAME, CELL_WIDTH);
 
-/** Describes a step, with its caption, its changes to the fields that have no column, and a variant's wrong results (`overruled`). */
+/** Describes a step, with its caption, its changes to the fields that have no column, and a variant's wrong results. */
 function describeStep(
   { frames }: Trace,
   entry: DisplayStep,

@@ -78,7 +78,7 @@ function emsOf(character: string): number {
   return character < '\u2000' ? 0.63 : 1;
 }
 
-/** Splits a word into parts that fit a width. */
+/** Splits a word into chunks that fit a width. */
 function splitWord(word: string, style: TextStyle, width: number): readonly string[] {
   if (widthOf(word, style) <= width) return [word];
   const chunks: string[] = [];

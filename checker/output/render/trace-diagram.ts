@@ -1,5 +1,5 @@
 /**
- * Composes the diagram of a counterexample or witness: its title, a storyboard if it is long, the sequence diagram (the chart), and the
+ * Composes the diagram of a counterexample or witness: its title, a storyboard if it is long, the message sequence chart, and the
  * verdict. A trace against a real database, which has `primaryKeys`, is drawn as a list of statements instead.
  */
 

@@ -23,7 +23,7 @@ import { wrapAfter } from '../report/layout.ts';
 import { describeVariant, headline, omittedText, verdictLine } from './heading.ts';
 import { statementLines } from './statements/text.ts';
 
-/** The maximum width of a line that joins several parts, in columns. */
+/** The maximum width of a line that joins several effects, in columns. */
 const WIDTH = 100;
 
 /**
@@ -128,7 +128,7 @@ function stepLines(trace: Trace, step: DisplayStep, lane: number): readonly stri
 const stepLine = (step: DisplayStep, lane: number): string =>
   `${String(step.number).padStart(4)}  ${(step.lane ?? '').padEnd(lane)}${transitionText(step)}`;
 
-/** The rule results in which a variant differs from the original model (`overruled`). */
+/** The rule results in which a variant differs from the original model. */
 const formatWrongResults = ({ wrongResults: overruled }: DisplayStep): readonly string[] =>
   overruled.map((line) => `✗ ${line}`);
 

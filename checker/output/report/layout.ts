@@ -18,7 +18,7 @@ export function wrap(text: string, width: number): readonly string[] {
   return lines;
 }
 
-/** Wraps a string after a heading, with a hanging indent. Control characters in both are escaped. */
+/** Wraps a string after a prefix, with a hanging indent. Control characters in both are escaped. */
 export function wrapAfter(prefix: string, text: string, width: number = WIDTH): readonly string[] {
   const start = escapeInvisible(prefix);
   return wrap(text, width - start.length).map((line, index) =>

@@ -1,6 +1,6 @@
 /**
- * Formats the section of a report that explains a state-space explosion: where an unfinished search stopped, and which parts (fields) of
- * the state kept growing. A part's `most` is its maximum size in the first half of the search and in all of it.
+ * Formats the section of a report that explains a state-space explosion: where an unfinished search stopped, and which fields of the state
+ * kept growing.
  */
 
 import { FAULTS } from '../../language/spec/faults.ts';
@@ -9,13 +9,13 @@ import type { CheckResult } from '../../search/engine/result.ts';
 import { clip, table, WIDTH, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';
 
-/** The number of parts to list, of growing parts to name in a sentence, and of depths whose sizes are shown. */
+/** The number of fields to list, of growing fields to name in a sentence, and of depths whose sizes are shown. */
 const MAX_ROWS = 6;
 const MAX_NAMED = 3;
 const MAX_DEPTHS = 5;
 
 /**
- * Names the parts that were still growing when a search stopped. Whether they would grow forever is unknown.
+ * Names the fields that were still growing when a search stopped. Whether they would grow forever is unknown.
  * @param isMerging whether equal messages are merged already
  */
 export function growingFieldsText({ parts = [] }: CheckResult, isMerging = false): string {
@@ -53,7 +53,7 @@ export function frontierLines(result: CheckResult): readonly string[] {
 }
 
 /**
- * Lists the parts of the states of an unfinished search: first those that are still growing, then those with the most values. The last lines
+ * Lists the fields of the states of an unfinished search: first those that are still growing, then those with the most values. The last lines
  * suggest a sweep that shows how much each fault multiplies the states.
  */
 export function stateFieldLines({ parts = [], parameters }: CheckResult): readonly string[] {
@@ -86,7 +86,7 @@ function cellsOf(field: StatePart): readonly string[] {
 
 const nameOf = ({ name }: StatePart): string => (name === 'network' ? 'messages in flight' : name);
 
-/** The final size of a part divided by its early size; 1 if it does not grow. */
+/** A field's maximum size in the whole search, divided by that in its first half; 1 if it does not grow. */
 const growthOf = ({ most: [early, late] }: StatePart): number =>
   late > early ? late / Math.max(1, early) : 1;
 

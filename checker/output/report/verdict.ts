@@ -106,7 +106,7 @@ export function explainVerdict(report: CheckReport, isTraceShown = false): reado
   }
 }
 
-/** The parts of the state that were still growing when the search stopped. */
+/** The fields of the state that were still growing when the search stopped. */
 const growthRemarks = ({ result, choices }: CheckReport): readonly string[] =>
   result.parts === undefined
     ? []
@@ -219,7 +219,7 @@ function notInScopeText(witnesses: readonly PropertyResult[], { result }: CheckR
 const NOT_TYPE_CHECKED =
   'Holds does not type-check models. The compiler may find the bug: npx --yes -p typescript tsc --noEmit';
 
-/** Announces a counterexample whose reason is printed separately, and adds the facts that the reason omits. */
+/** Summarises a counterexample whose reason is printed separately, and adds the facts that the reason omits. */
 function failureSummary(property: PropertyResult, report: CheckReport): readonly string[] {
   const { name, state, path } = property;
   const label = titleOf(property, report) === name ? '' : ` (${report.labels?.[name]})`;

@@ -47,7 +47,7 @@ export interface TraceConclusion {
   /** Why the property is violated, or what the witness satisfies. */
   readonly reason: string;
   readonly stack?: Trace['property']['stack'];
-  /** Whether the path decides nothing, because a bound prunes its next step. */
+  /** Whether the path is inconclusive, because a bound prunes its next step. */
   readonly isPruned?: true;
   /** For a liveness property, these are as in `Trace`. */
   readonly loop?: number | undefined;
@@ -69,7 +69,7 @@ export function traceOf(
 ): Trace {
   const execution = replayPath(configuration, path)[0]!;
   const trace = traceOfExecution(configuration, execution, { ...conclusion, loop: path.loop });
-  // The column of calls follows the order in time, and the explanation of fairness follows the order of the cycle.
+  // The call history follows the order in time, and the explanation of fairness follows the order of the cycle.
   if (path.loop !== undefined || trace.calls !== undefined) return trace;
   const reordered = reorder(configuration, execution, readableOrder(trace.steps, path.prefix));
   return reordered === undefined ? trace : traceOfExecution(configuration, reordered, conclusion);
@@ -219,9 +219,7 @@ function callsOf(
   return predicate?.type === 'state' ? predicate.calls?.(processTraceOf(execution)) : undefined;
 }
 
-/**
- * The refinement of a property by its name, or of the temporal formula (`type: 'formula'`) about its fairness; undefined for other properties.
- */
+/** The refinement of a property by its name, or of the temporal formula about its fairness; undefined for other properties. */
 export function refinementOf(configuration: Configuration, name: string): Refinement | undefined {
   const predicate = predicateOf(configuration, name);
   return predicate?.type === 'formula'
@@ -231,7 +229,7 @@ export function refinementOf(configuration: Configuration, name: string): Refine
       : undefined;
 }
 
-/** The step of a trace for the step of an execution with that index, from 0. Slots are the top-level entries of a state. */
+/** The step of a trace for the step of an execution with that index, from 0. */
 export function traceStep(
   execution: ModelExecution,
   index: number,
@@ -278,7 +276,7 @@ export function traceStep(
 }
 
 /**
- * The scalar (`atom`) fields that an action overwrites with the same value. An action that returns the whole state with one change is not
+ * The scalar fields that an action overwrites with the same value. An action that returns the whole state with one change is not
  * considered to write the rest.
  */
 function rewrittenFields(written: object, before: StateJson): readonly string[] {
@@ -315,10 +313,7 @@ function findSendingStep(
   return first;
 }
 
-/**
- * The distinct calls of rules that a variant overrides (`overruled`), with the original result (`answer`) and the variant's (`instead`).
- * Short arguments of a rule are added to its name.
- */
+/** The distinct calls of rules that a variant overrides, with both results. Short arguments of a rule are added to its name. */
 function overrideJsons(all: NonNullable<Successor['overriddenCalls']>): readonly OverrideJson[] {
   const jsons = all.map(({ rule, input, result: original, replacement }) => {
     const argumentJsons = input.map((argument) => jsonOfAnything(argument));

@@ -35,7 +35,7 @@ interface ClassInCycle {
  * Checks each fairness assumption in the states that an infinite execution repeats. It uses the reference semantics and shares no code with
  * the liveness search.
  *
- * @param loop the number of steps before the repeated part; all steps, if the execution stops at its end
+ * @param loop the number of steps before the cycle; all steps, if the execution stops at its end
  * @param risingFamilies the families of rising numbers that are all higher after each cycle. A message with such a number differs in each
  * cycle, so it is in flight only for a limited time, and its delivery is not enabled forever.
  */

@@ -1,7 +1,4 @@
-/**
- * Selects the content of the default storyboard, which summarises a long trace as a table: a column for each relevant field, and a row for
- * each important step.
- */
+/** Selects the content of the default storyboard, which summarises a long trace by its relevant fields and its most important steps. */
 
 import { filterEntries, fromKeys } from '../../language/collections.ts';
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
@@ -16,7 +13,7 @@ import type { Trace } from './trace.ts';
 
 /** One field throughout a trace. */
 export interface FieldHistory {
-  /** The process, record, or actor (member) of a state-machine model that has the field. */
+  /** The process, record, or actor of a state-machine model that has the field. */
   readonly owner: string;
   /** Empty for a local state that is not a record. */
   readonly field: string;
@@ -60,7 +57,7 @@ export function fieldHistories(trace: Trace): readonly FieldHistory[] {
 
 const isSame = (a: Json = null, b: Json = null): boolean => areEqualJson(a, b);
 
-/** How a step changes some columns: `term 1 → 2`. The owner is named unless it takes the step. */
+/** How a step changes some fields: `term 1 → 2`. The owner is named unless it takes the step. */
 export const changesIn = (
   histories: readonly FieldHistory[],
   { number, lane }: DisplayStep,
@@ -77,7 +74,7 @@ export const changesIn = (
 
 const SHARED = 'state';
 
-/** A part of the state that has fields. */
+/** A process, an actor, a record or the whole state. */
 interface FieldOwner {
   readonly owner: string;
   readonly fieldsIn: (state: StateJson) => JsonObject;
@@ -100,7 +97,7 @@ function ownersOf(trace: Trace): readonly FieldOwner[] {
         { owner, fieldsIn: (state: StateJson) => runtimeFields(state[owner]), isRead: () => false },
         createOwner(owner, (state) => fieldsOf(decodeProcess(state[owner]).local)),
       ]),
-      // The history variable repeats what the processes did, so only the part that the property reads matters.
+      // The history variable repeats what the processes did, so only the fields that the property reads matter.
       createOwner('history', (state) =>
         filterEntries(fieldsOf(state['history'] ?? null), ([field]) => isRead('history', field)),
       ),
@@ -116,7 +113,7 @@ function ownersOf(trace: Trace): readonly FieldOwner[] {
   ];
 }
 
-/** The fields of a value. `decodeJson` classifies JSON as a record, a collection or a scalar. */
+/** The fields of a record. Any other value is a single field without a name. */
 function fieldsOf(json: Json): JsonObject {
   const shape = decodeJson(json);
   return shape.kind === 'record' ? shape.fields : { '': json };
@@ -135,7 +132,7 @@ function runtimeFields(json: Json | undefined): JsonObject {
 }
 
 /**
- * The steps that have an effect, the most important first: the last step and the first wrong result of a variant's rule (`overruled`); then
+ * The steps that have an effect, the most important first: the last step and the first wrong result of a variant's rule; then
  * faults, the spec's own key steps (`frames`), the last wrong result, and the last change of each field that the property reads; then the
  * causes of those, the nearest first.
  */

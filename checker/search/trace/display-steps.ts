@@ -1,6 +1,6 @@
 /**
  * Prepares the steps of a trace for display, with each step's lane, changes and messages. The text report and all diagrams share this
- * representation. The actors of a state-machine model are called members, and the top-level entries of a state slots.
+ * representation.
  */
 
 import { addTo, filterEntries, groupBy } from '../../language/collections.ts';
@@ -22,19 +22,19 @@ import type { Trace, TraceStep } from './trace.ts';
 export interface DisplayStep {
   /** The number of the step, from 1. */
   readonly number: number;
-  /** In a state-machine model, this omits the member that the lane already names. */
+  /** In a state-machine model, this omits the actor that the lane already names. */
   readonly transition: Transition;
-  /** The affected process, or the acting member of a state-machine model; undefined if the transition affects the whole system. */
+  /** The affected process, or the actor of a state-machine model; undefined if the transition affects the whole system. */
   readonly lane: string | undefined;
   /** Whether the process of the transition was Byzantine before. */
   readonly isByzantine: boolean;
   /** The changes of local states, or of the fields of a state-machine model, one line each. */
   readonly changes: readonly string[];
-  /** The changes that a member of a state-machine model makes to shared fields. */
+  /** The changes that an actor of a state-machine model makes to shared fields. */
   readonly shared: readonly string[];
   /** As in `TraceStep`. */
   readonly reads: string | undefined;
-  /** The changes of the history variable, if nothing else changed. Empty for calls of a shared object, which have their own column. */
+  /** The changes of the history variable, if nothing else changed. Empty for calls of a shared object, which are drawn separately. */
   readonly historyChanges: readonly string[];
   /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out. */
   readonly isNoOp: boolean;
@@ -64,7 +64,7 @@ export const effectsOf = ({
   wrongResults,
 }: DisplayStep): readonly string[] => [...changes, ...shared, ...historyChanges, ...wrongResults];
 
-/** The lanes of a trace: its processes, or the members of a state-machine model that act. */
+/** The lanes of a trace: its processes, or the actors of a state-machine model. */
 export const lanesOf = (trace: Trace): readonly string[] =>
   trace.processes.length > 0 ? trace.processes : actorsOf(trace).names;
 
@@ -244,7 +244,7 @@ function changesOfProcess(
   const [from, to] = [withSymbolFields(old.local), withSymbolFields(now.local)];
   const local =
     transition.kind === 'crash' ? describeChanges(from, to) : localChanges(from, to, reads);
-  // A mutable role (one written as a class) may change what its view omits, and such a step must not be omitted as having no effect.
+  // A mutable role (one written as a class) may change fields that reports hide, and such a step must not be omitted as having no effect.
   if (
     transition.kind === 'deliver' &&
     local.length === 0 &&

@@ -24,7 +24,7 @@ interface LassoView {
   readonly changes: readonly boolean[];
 }
 
-/** Explains which part of a formula is false on a lasso, and where. Returns undefined if the formula is true. */
+/** Explains which subformula is false on a lasso, and where. Returns undefined if the formula is true. */
 export function explainFormulaViolation(formula: Formula, lasso: LassoView): string | undefined {
   const evaluator = new FormulaEvaluator(formula, lasso);
   return evaluator.isTrue(formula, 0) ? undefined : evaluator.explainFailure(formula, 0);
@@ -51,7 +51,7 @@ class FormulaEvaluator {
     this.#predicates = predicatesIn(formula);
   }
 
-  /** Whether a part is true from a state on. */
+  /** Whether a subformula is true from a state on. */
   isTrue(subformula: Formula, position: number): boolean {
     const cached = getOrCreate(this.#truth, subformula, () => []);
     cached[position] ??= this.#evaluate(subformula, position);
@@ -75,7 +75,7 @@ class FormulaEvaluator {
     }
   }
 
-  /** Why a part is false from a state on. */
+  /** Why a subformula is false from a state on. */
   explainFailure(subformula: Formula, position: number): string {
     switch (subformula.operator) {
       case 'atom':

@@ -15,7 +15,7 @@ const MAX_VALUE_LENGTH = 90;
 /** Caches `varyingInitialFields`, because the explorer builds many traces of one system. */
 const VARYING_FIELDS = new WeakMap<TransitionSystem, readonly string[]>();
 
-/** The top-level entries (slots) in which the initial states of a system differ. The history follows from the others, so it is left out. */
+/** The top-level fields in which the initial states of a system differ. The history follows from the others, so it is left out. */
 export function varyingInitialFields(system: TransitionSystem): readonly string[] {
   return getOrCreate(VARYING_FIELDS, system, () =>
     varyingFields(system.initial.map(system.jsonOf)).filter((field) => field !== 'history'),
@@ -29,7 +29,7 @@ interface InitialStateNote {
 }
 
 /**
- * Describes a trace's initial state, if the model has several, by the slots that vary (`starts`): `{barrier false, written false}` for the
+ * Describes a trace's initial state, if the model has several, by the fields that vary: `{barrier false, written false}` for the
  * process `disk`.
  */
 export function describeInitialState(trace: Trace): readonly InitialStateNote[] {

@@ -27,7 +27,7 @@ interface ConfirmedLasso {
 /**
  * Checks with the reference semantics that a lasso is a fair execution that violates a liveness property.
  *
- * The execution's last state must equal that after `loop` steps, so that the steps between can repeat forever. With rising numbers it may
+ * The execution's last state must equal the state after `loop` steps, so that the steps between can repeat forever. With rising numbers it may
  * differ by a shift of all numbers of a family: the same steps are possible again.
  *
  * @param loop the number of steps before the cycle; all steps, if the execution stops at its end forever

@@ -29,7 +29,7 @@ export function localChanges(
   return describeChanges(old ?? before, now ?? after);
 }
 
-/** Whether a value is null or an empty collection. Its `Shape` is its kind and its parts, and an atom is a scalar. */
+/** Whether a value is null or an empty collection. */
 function isEmpty(shape: DecodedJson): boolean {
   switch (shape.kind) {
     case 'scalar':

@@ -13,21 +13,21 @@ import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import type { Trace } from './trace.ts';
 
-/** With more members than this, no lanes are drawn, because they are probably data, such as the cells of a board. */
+/** With more actors than this, no lanes are drawn, because they are probably data, such as the cells of a board. */
 const MAX_LANES = 8;
 
 /**
- * The members (elements) of the collections that `forEach` declares actions for, as far as they act in a trace. A member counts as an actor
- * if it is an id, or if the state has a part for it: an entry of a Map, an object or a list, or a field of its name.
+ * The elements of the collections that `forEach` declares actions for, as far as they act in a trace. An element counts as an actor if it
+ * is an id, or if the state has a value for it: an entry of a Map, an object or a list, or a field of its name.
  */
 export interface Actors {
-  /** Includes members that take no step in this trace, but have a part of the state like the others. */
+  /** Includes actors that take no step in this trace, but have local state like the others. */
   readonly names: readonly string[];
-  /** The fields that have a part for each member; the others are shared. */
+  /** The fields that have an entry for each actor; the others are shared. */
   readonly fields: ReadonlySet<string>;
 }
 
-/** The members of a state-machine model that act; none of a protocol. */
+/** The actors of a state-machine model; none for a protocol. */
 export function actorsOf({ processes, initial, steps }: Trace): Actors {
   if (processes.length > 0) return { names: [], fields: new Set() };
   const keys = Object.keys(initial).map((field) => {
@@ -64,13 +64,13 @@ function keysOf(jsons: readonly Json[]): ReadonlySet<string> {
   );
 }
 
-/** The member that takes a step; undefined if none does. */
+/** The actor that takes a step; undefined if none does. */
 export const actorIn = (transition: Transition, { names }: Actors): string | undefined =>
   candidatesOf(transition)
     .map(nameOf)
     .find((name) => names.includes(name));
 
-/** The part of the state that belongs to a member. If that is a single object, returns the object's fields. */
+/** The local state of an actor. If that is a single object, returns the object's fields. */
 export function actorFields(state: StateJson, member: string, { fields }: Actors): JsonObject {
   const entries = [...fields].flatMap((field) => {
     const value = entriesByName(state[field] ?? null).get(member);
@@ -83,14 +83,14 @@ export function actorFields(state: StateJson, member: string, { fields }: Actors
   return shape?.kind === 'record' ? shape.fields : Object.fromEntries(entries);
 }
 
-/** The fields of a state that belong to no member. */
+/** The fields of a state that belong to no actor. */
 export const sharedFields = (state: StateJson, { names, fields }: Actors): StateJson =>
   filterEntries(
     state,
     ([field]) => !fields.has(field) && !names.includes(field) && !isHiddenField(field),
   );
 
-/** The values that may name the member that acts: the member of an action, or else its parts, such as a thread and a lock. */
+/** The values that may name the actor: the `forEach` element of an action, or else its entries, such as a thread and a lock. */
 function candidatesOf(transition: Transition): readonly Json[] {
   if (transition.kind !== 'action') return [];
   const { member, choice } = transition;
@@ -98,7 +98,7 @@ function candidatesOf(transition: Transition): readonly Json[] {
   return member === undefined ? [] : [member, ...entriesByName(member).values()];
 }
 
-/** The parts of a Map, an object or a list by the names of their keys. `decodeJson` decodes the kind of value from its JSON. */
+/** The entries of a Map, an object or a list, by the names of their keys. */
 function entriesByName(json: Json): ReadonlyMap<string, Json> {
   const shape = decodeJson(json);
   switch (shape.kind) {
@@ -113,7 +113,7 @@ function entriesByName(json: Json): ReadonlyMap<string, Json> {
   }
 }
 
-/** The name of a member, or of the key of its part. */
+/** The name of an actor, or of the key of its local state. */
 export const nameOf = (json: Json): string => (typeof json === 'string' ? json : formatJson(json));
 
 const isId = (json: Json): boolean => isObject(json) && '#id' in json;

@@ -37,7 +37,7 @@ export function describeEnding({
   return `${loopNote}${describeShifts(rises)}, forever`;
 }
 
-/** The families of rising numbers that are higher after each cycle (`rises`): `, with every term 1 higher`. */
+/** The families of rising numbers that are higher after each cycle: `, with every term 1 higher`. */
 const describeShifts = (shifts: Trace['rises'] = {}): string =>
   Object.entries(shifts)
     .map(([family, by], index) => `${index === 0 ? ', with' : ' and'} every ${family} ${by} higher`)

@@ -7,14 +7,14 @@ import type { Transition } from '../semantics/transition.ts';
 /** The statuses of a process other than up. */
 const STATUSES: readonly string[] = ['down', 'paused', 'byzantine'];
 
-/** The parts of a process's state in a trace. */
+/** A process's state in a trace. */
 interface ProcessJson {
   /** Undefined if it is up. */
   readonly status: string | undefined;
   readonly local: Json;
   /** The running timers, with the ticks until they are due. */
   readonly timers: JsonObject;
-  /** The skew of its clock: by how many ticks it is ahead of true time. */
+  /** By how many ticks its clock is ahead of true time. */
   readonly skew: Json;
   /** The value of its clock; null if its role cannot read the clock. */
   readonly clock: Json;
@@ -31,7 +31,7 @@ export function decodeProcess(json: Json = null): ProcessJson {
 }
 
 /**
- * Describes the changes of a process's timers: `timer lease: 3 ticks`, `timer lease stops`. For a tick, including one that overtakes
+ * Describes the changes of a process's timers: `timer lease: 3 ticks`, `timer lease stops`. For a tick, including one that delays
  * messages (`late`), only timers that become due are listed.
  */
 export function timerChanges(

@@ -47,9 +47,9 @@ interface Confirmation {
 
 export interface ReplayMismatch {
   readonly verdict: 'differs';
-  /** The part of the trace that differs: a step by its number, from 1, or `heading` for the metadata. */
+  /** Where the trace differs: a step by its number, from 1, or `heading` for the metadata. */
   readonly location: number | 'start' | 'property' | 'heading';
-  /** One line for each difference: `client-1.token is 3 in the trace, but the model gives 2`. */
+  /** One line for each mismatch: `client-1.token is 3 in the trace, but the model gives 2`. */
   readonly differences: readonly string[];
 }
 
@@ -106,7 +106,7 @@ export function visibleMismatch(trace: Trace, longest: number): ReplayMismatch {
 
 /**
  * The executions that have the states and steps of a trace, or the reason why there is none. There are several only if they look the same.
- * @param ignored the top-level entries (slots) of a state that are not compared
+ * @param ignored the top-level fields of a state that are not compared
  */
 export function executionsOfTrace(
   trace: Trace,
@@ -240,7 +240,7 @@ function compare(trace: Trace, model: Trace): ReplayResult {
   return describeMismatches(isInProperty ? 'property' : 'heading', found);
 }
 
-/** The part of a step that must match the model. The description in `words` is left out, because it varies between versions of Holds. */
+/** The fields of a step that must match the model. Its description is left out, because it varies between versions of Holds. */
 const effectOf = ({ transition, sentAt, changed, sent, abstract }: TraceStep): Json =>
   jsonOf({ transition: withoutDescription(transition), sentAt, changed, sent, abstract });
 
@@ -250,7 +250,7 @@ function withoutDescription(transition: Transition): Transition {
   return rest;
 }
 
-/** The part of a trace, besides its steps, that must match the model. */
+/** The fields of a trace, besides its steps, that must match the model. */
 const verdictOf = ({ property, processes, abstract, rises }: Trace): Json =>
   jsonOf({ property: { kind: property.kind, shows: property.shows }, processes, abstract, rises });
 

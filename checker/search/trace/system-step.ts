@@ -5,20 +5,19 @@ import { localChanges } from './local-changes.ts';
 import { type Actors, actorFields, actorIn, nameOf, sharedFields } from './members.ts';
 import type { TraceStep } from './trace.ts';
 
-/** A step of a state-machine model, prepared for display. A member is an actor of the model, such as a thread. */
+/** A step of a state-machine model, prepared for display. */
 interface SystemStep {
   readonly lane: string | undefined;
-  /** Without the member that the lane names. */
+  /** Without the actor that the lane names. */
   readonly transition: Transition;
   readonly changes: readonly string[];
-  /** The changes of shared fields by a member. */
+  /** The changes of shared fields by an actor. */
   readonly shared: readonly string[];
 }
 
 /**
- * Prepares a step of a state-machine model for display: the member that takes it, and its changes to the member's own state, to the state
- * of other members, and to shared fields. An action's own description (`words`) replaces the member's own changes, and `rewritten` lists
- * the fields that it overwrites with the same value.
+ * Prepares a step of a state-machine model for display: the actor that takes it, such as a thread, and its changes to its own state, to
+ * that of other actors, and to shared fields. If the action has a description, that replaces the actor's own changes.
  */
 export function describeSystemStep(
   { transition, changed, rewritten = [] }: TraceStep,
@@ -56,7 +55,7 @@ export function describeSystemStep(
   };
 }
 
-/** A transition without its member, if the lane already names the member in full. */
+/** A transition without its actor, if the lane already names the actor in full. */
 function withoutActor(transition: Transition, lane: string): Transition {
   if (transition.kind !== 'action') return transition;
   const { member, choice = member, ...rest } = transition;

@@ -37,9 +37,9 @@ export interface TraceStep {
   readonly transition: Transition;
   /** The model's label for the alternative that it chose. It is for display only, since the changes identify the step. */
   readonly choice?: Json;
-  /** The top-level entries (slots) of the state that changed, with their new values; without `network`, which follows from the messages. */
+  /** The top-level fields of the state that changed, with their new values; without `network`, which follows from the messages. */
   readonly changed: StateJson;
-  /** The slots that had changed before it, in steps that the trace leaves out, with their values then. */
+  /** The fields that had changed before it, in steps that the trace leaves out, with their values then. */
   readonly meanwhile?: StateJson;
   /** The scalar fields of a state-machine model that the action overwrites with the same value, such as a counter in a lost update. */
   readonly rewritten?: readonly string[];
@@ -90,7 +90,7 @@ export interface Trace {
     /** The kind of conclusion. `pruned`: a bound prunes the next step, and so leaves the property undecided. */
     readonly shows: 'violation' | 'witness' | 'pruned';
     readonly reason: string;
-    /** The parts of the state that the property read: see `readsOf`. */
+    /** The fields that the property read: see `readsOf`. */
     readonly reads?: readonly string[];
     /** For an exception, the frames of the user's code. Trace files omit them, because lines move and `replay` finds them again. */
     readonly stack?: readonly StackFrame[];
@@ -102,7 +102,7 @@ export interface Trace {
   /** The processes, in the order in which they are drawn; empty for a state-machine model. */
   readonly processes: readonly string[];
   readonly initial: StateJson;
-  /** If there are several initial states: the slots in which they differ. */
+  /** If there are several initial states: the fields in which they differ. */
   readonly starts?: readonly string[];
   /** For a refinement, the name of the abstract system and its initial state. */
   readonly abstract?: { readonly system: string; readonly initial: StateJson };

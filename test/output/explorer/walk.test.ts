@@ -15,7 +15,7 @@ import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { runInMacrotask } from '../../../checker/search/engine/limits/macrotask.ts';
 import { allSpecs } from '../../all-specs.ts';
 
-test('a URL preserves the whole walk', () => {
+test('a URL preserves the whole path', () => {
   const walk = {
     ...emptyPath({ spec: 'raft' }),
     ...{ variant: 'vote-not-durable', scope: 'each fault once', set: { maxTerm: '3' } },
@@ -28,7 +28,7 @@ test('a URL preserves the whole walk', () => {
 });
 
 test.each(['', 'walk=1.x', 'taken=-1', 'taken=9&walk=', 'loop=one&set=nothing'])(
-  'a URL with %j is parsed as an empty walk',
+  'a URL with %j is parsed as an empty path',
   (text) => expect(pathFromText(text)).toEqual(emptyPath({ spec: '', set: {} })),
 );
 
@@ -49,7 +49,7 @@ const traces = readdirSync('counterexamples', { recursive: true, encoding: 'utf8
 const replayer = new PathReplayer(allSpecs);
 
 test.each(traces.map((trace) => [trace.spec, trace] as const))(
-  'the walk of a trace of %s leads to the same violation',
+  'the path of a trace of %s leads to the same violation',
   (name, trace) =>
     runInMacrotask(() => {
       const spec = allSpecs.find((one) => one.name === name)!;
@@ -67,7 +67,7 @@ test.each(traces.map((trace) => [trace.spec, trace] as const))(
     }),
 );
 
-test('a walk that the model does not allow ends before the first impossible step', () => {
+test('a path that the model does not allow ends before the first impossible step', () => {
   const replayed = replayer.replay({ ...emptyPath({ spec: 'raft' }), choices: [0, 99, 0] });
   expect(replayed).toMatchObject({ problem: expect.stringContaining('Step 2') });
   expect(replayer.replay(emptyPath({ spec: 'rft' }))).toContain('Did you mean raft?');

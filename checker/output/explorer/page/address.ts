@@ -2,8 +2,8 @@ import { useEffect, useState } from 'preact/hooks';
 import { type ExplorerPath, pathFromText, pathToText } from '../walk.ts';
 
 /**
- * A hook that stores the explorer's current path (its path) in the URL fragment, so that links and reloads preserve it, and the browser's
- * back button undoes a choice. Returns the path and its setter.
+ * A hook that stores the explorer's current path in the URL fragment, so that links and reloads preserve it, and the browser's back button
+ * undoes a choice. Returns the path and its setter.
  */
 export function useAddress(
   start: ExplorerPath,
@@ -17,7 +17,7 @@ export function useAddress(
   const path = pathFromHash(address, start);
   const navigate = (next: ExplorerPath) => {
     const hash = `#${pathToText(next)}`;
-    // Moving along the same path changes only its current step (`taken`), and adds no entry to the browser's history.
+    // Moving along the same path changes only the number of steps taken, and adds no entry to the browser's history.
     if (isSamePath(next, path)) location.replace(hash);
     else location.hash = hash;
     setAddress(location.hash);

@@ -1,7 +1,4 @@
-/**
- * The explorer's main pane: a zoomable sequence diagram (the chart) of the path that the user has chosen (`path`). A click on a step moves
- * to it.
- */
+/** The explorer's main pane: a zoomable message sequence chart of the user's path. A click on a step makes it the current one. */
 
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';

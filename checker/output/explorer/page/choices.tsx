@@ -13,7 +13,7 @@ import type { PaneProps } from './pane-props.ts';
 
 /**
  * The explorer's pane in which the user picks the next step. It lists the enabled transitions by process, and marks the one that comes next
- * on the user's path (`path`), whose current step is `taken`.
+ * on the user's path.
  */
 export function Choices({ node, path, navigate }: PaneProps): JSX.Element {
   const { choices, enabled } = node;

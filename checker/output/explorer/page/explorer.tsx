@@ -1,7 +1,4 @@
-/**
- * The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. A path is
- * the path that the user has chosen: `taken` is its current step, and `shows` names the property that it violates or witnesses.
- */
+/** The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. */
 
 import type { ComponentType, JSX } from 'preact';
 import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
@@ -130,7 +127,7 @@ function Panes(props: PanesProps): JSX.Element {
 
 const isScrolling = (pane: Element): boolean => pane.scrollHeight > pane.clientHeight;
 
-/** A part of the page that can be folded. */
+/** A collapsible pane. */
 function Pane({
   title,
   Content,
@@ -164,7 +161,7 @@ function Verdict({ trace }: PaneProps): JSX.Element | null {
   );
 }
 
-/** Buttons that jump to the key steps of a long trace, which the spec's storyboard names. */
+/** Buttons that go to the key steps of a long trace, which the spec's storyboard names. */
 function Milestones({ trace, path, navigate }: PaneProps): JSX.Element {
   const steps = displayStepsOf(trace);
   return (

@@ -1,6 +1,4 @@
-/**
- * The explorer's keyboard shortcuts, for choosing the next step and moving along the user's path (`path`), whose current step is `taken`.
- */
+/** The explorer's keyboard shortcuts, for choosing the next step and for undoing and redoing the steps taken. */
 
 import { useLayoutEffect } from 'preact/hooks';
 import type { StateNode } from '../position.ts';

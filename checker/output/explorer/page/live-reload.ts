@@ -1,7 +1,4 @@
-/**
- * Live reload for the explorer: reloads the page when the model is saved, and restores the path that the user has chosen (the path) as far
- * as it still applies.
- */
+/** Reloads the explorer's page when the model is saved, and restores the user's path as far as it still applies. */
 
 import { useEffect, useState } from 'preact/hooks';
 import { ignoringErrors } from '../../../language/errors.ts';

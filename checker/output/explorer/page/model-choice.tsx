@@ -14,7 +14,7 @@ interface Props extends Navigation {
   readonly replayed: ReplayedPath | undefined;
 }
 
-/** Each selection resets the user's path (`path`) to an initial state. `set` holds the overridden settings, as `--set` does. */
+/** Each selection resets the user's path to an initial state. `set` holds the overridden settings, as `--set` does. */
 export function ModelChoice({ path, navigate, specs, replayed }: Props): JSX.Element {
   const spec = specs.find(({ name }) => name === path.spec);
   const { variant, scope, set } = path;

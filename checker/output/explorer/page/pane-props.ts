@@ -6,7 +6,7 @@ import type { StateNode } from '../position.ts';
 import type { ReplayedPath } from '../replayed-walk.ts';
 import type { ExplorerPath } from '../walk.ts';
 
-/** The path that the user has chosen (a path), which is stored in the URL, and the function that changes it. */
+/** The user's path through the state space, which is stored in the URL, and the function that changes it. */
 export interface Navigation {
   readonly path: ExplorerPath;
   readonly navigate: (path: ExplorerPath) => void;

@@ -4,9 +4,7 @@ import type { ReplayedPath } from '../replayed-walk.ts';
 import { traceToSave } from '../trace-of-walk.ts';
 import type { ExplorerPath } from '../walk.ts';
 
-/**
- * The explorer's button that downloads the user's path (`path`), up to the current step, as a trace file for `replay` and `check --from`.
- */
+/** The explorer's button that downloads the user's path, up to the current step, as a trace file for `replay` and `check --from`. */
 export function SaveTrace({
   replayed,
   path,

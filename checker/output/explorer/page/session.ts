@@ -12,7 +12,7 @@ interface Session {
   folded: Record<string, boolean>;
   /** The scale of the chart; `legible` fits it as far as its labels can still be read. */
   zoom: number | 'fit' | 'legible';
-  /** The user's path (path) with the names of its transitions, and the URL fragment that it belongs to. */
+  /** The user's path with the names of its transitions, and the URL fragment that it belongs to. */
   trace?: (NamedPath & { address: string }) | undefined;
 }
 

@@ -45,7 +45,7 @@ export function States({ node }: { readonly node: StateNode }): JSX.Element {
   );
 }
 
-/** One column of a table: a process, or a part of the state. */
+/** One column of a table: a process, the faults, the history or the whole state. */
 interface Column {
   readonly name: string;
   readonly now: Fields;
@@ -131,7 +131,7 @@ function messagesOf({ network }: StateJson): ReadonlyMap<string, number> {
   return counts;
 }
 
-/** The formatted fields of a record, which `decodeJson` tells from other encoded values. Any other value is a single field without a name. */
+/** The formatted fields of a record. Any other value is a single field without a name. */
 function fieldsOf(json: Json): Fields {
   const shape = decodeJson(json);
   return shape.kind === 'record'

@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { stepTo } from '../walk.ts';
 import type { Navigation } from './pane-props.ts';
 
-/** The explorer's step counter, with buttons that move the current step (`taken`) along the path that the user has chosen (`path`). */
+/** The explorer's step counter, with buttons that undo and redo the steps of the user's path. */
 export function Steps({ path, navigate }: Navigation): JSX.Element {
   const { taken, choices } = path;
   const stepButton = (symbol: string, title: string, to: number) => (

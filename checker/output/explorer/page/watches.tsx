@@ -15,7 +15,7 @@ import { stepTo } from '../walk.ts';
 import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 
-/** Shows a row for each step of the user's path (`path`), and marks the current one (`taken`). Changed values are highlighted. */
+/** Shows a row for each step of the user's path, and marks the last one taken. Changed values are highlighted. */
 export function Watches({ nodes, path, navigate }: PaneProps): JSX.Element {
   const [watches, setWatches] = useSession('watches');
   const valuesOf = (expression: string) => nodes.map((node) => valueAt(node, expression));
@@ -74,7 +74,7 @@ export function Watches({ nodes, path, navigate }: PaneProps): JSX.Element {
   );
 }
 
-/** The variables in scope: the state as a property sees it, but copied, so that the expression cannot change the trace. */
+/** The variables of an expression: the state as a property sees it, but copied, so that the expression cannot change the trace. */
 function variablesAt({ execution }: StateNode): object {
   const { view, world } = execution.system.view(
     execution.system.copy(lastStateOf(execution), new Cloner()),

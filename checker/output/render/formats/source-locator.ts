@@ -18,7 +18,7 @@ export interface SourceLocator {
 
 interface SourceLine extends Required<FileLocation> {
   readonly text: string;
-  /** The part of a role that the line is in: `actions`, `on` or `timers`. */
+  /** The section of a role that the line is in: `actions`, `on` or `timers`. */
   readonly section: string | undefined;
 }
 
@@ -58,7 +58,7 @@ const RELATIVE_IMPORT = /from '(\.[^']+)'/g;
 /** The folder of the checker in its own repository, which is not searched. */
 const CHECKER_FOLDER = 'checker/';
 
-/** The function that a step runs: its name, and the part of a role that has it. */
+/** The function that a step runs: its name, and the section of a role that has it. */
 function functionOf(transition: Transition): { readonly section?: string; readonly name?: string } {
   if ('action' in transition)
     return transition.kind === 'act'

@@ -25,7 +25,7 @@ interface StatementEntry {
 /** A trace of up to this many steps fits on a screen. */
 const MAX_UNFOLDED = 12;
 
-/** The task (`member`) that takes a step. */
+/** The task that takes a step. */
 const taskOf = ({ transition }: TraceStep): string =>
   transition.kind === 'action' ? String(transition.member ?? '') : '';
 

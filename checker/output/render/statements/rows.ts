@@ -17,7 +17,7 @@ type PrimaryKeys = NonNullable<Trace['primaryKeys']>;
 /** Replaces each table that has a primary key by one field for each row, such as `accounts[1]`. */
 export function keyedRows(state: StateJson, primaryKeys: PrimaryKeys): StateJson {
   const tableFields = (server: string, [table, json]: [string, Json]): [string, Json][] => {
-    // `decodeJson` decodes the JSON; a table is a set of rows.
+    // A table is a set of rows.
     const [key, value] = [primaryKeys[`${server}.${table}`], decodeJson(json)];
     if (key === undefined || value.kind !== 'set') return [[table, json]];
     const nameOf = (row: Json) => key.map((column) => formatJson(Object(row)[column] ?? null));
