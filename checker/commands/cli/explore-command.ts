@@ -66,7 +66,7 @@ export async function runExplore(
 async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io: Io) {
   const isTrace = request.spec.endsWith('.json');
   const start = await runInMacrotask(() =>
-    (isTrace ? savedWalk : initialWalk)(request, loaded, io),
+    (isTrace ? savedPath : initialPath)(request, loaded, io),
   );
   requireFeature(start.spec, specNamed(loaded.specs, start.spec).model, 'states', 'The explorer');
   const { specs } = selectSpecs(loaded, isTrace ? start.spec : request.spec);
@@ -76,7 +76,7 @@ async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io:
 }
 
 /** An empty path in the chosen variant, scope and settings. @throws UsageError if one of them does not exist */
-function initialWalk(request: ExploreRequest, loaded: LoadedSpecs): ExplorerPath {
+function initialPath(request: ExploreRequest, loaded: LoadedSpecs): ExplorerPath {
   const [spec] = selectSpecs(loaded, request.spec).specs;
   if (spec === undefined) throw new UsageError(`${request.spec} does not export a spec.`);
   const { scope = scopesOf(spec, false)[0] } = request;
@@ -84,7 +84,7 @@ function initialWalk(request: ExploreRequest, loaded: LoadedSpecs): ExplorerPath
 }
 
 /** The path of a counterexample file. @throws UsageError if the model no longer allows this execution */
-function savedWalk(
+function savedPath(
   { spec: file, restarted }: ExploreRequest,
   { specs }: LoadedSpecs,
   io: Io,
@@ -97,8 +97,8 @@ function savedWalk(
   const configuration = configure(spec, { variant, set });
   // A replay migrates a trace of an earlier format.
   const replayed = isLegacyAsyncTrace(trace, configuration) && replayTrace(trace, configuration);
-  const walk = pathOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);
-  if (walk !== undefined) return walk;
+  const path = pathOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);
+  if (path !== undefined) return path;
   // The open page replays what is left of the trace.
   if (restarted) return emptyPath(configuration);
   throw new UsageError(
@@ -108,15 +108,15 @@ function savedWalk(
 
 /** Searches for a path's property: first in the scope of the path, then in the others. */
 async function findTrace(
-  walk: ExplorerPath,
+  path: ExplorerPath,
   specs: readonly Spec[],
   request: ExploreRequest,
   context: CommandContext,
 ): Promise<FindResponse> {
-  const { shows: propertyName = '' } = walk;
-  const spec = specNamed(specs, walk.spec);
-  for (const scope of new Set([walk.scope, ...scopesOf(spec, false)])) {
-    const configuration = configure(spec, { ...walk, scope });
+  const { shows: propertyName = '' } = path;
+  const spec = specNamed(specs, path.spec);
+  for (const scope of new Set([path.scope, ...scopesOf(spec, false)])) {
+    const configuration = configure(spec, { ...path, scope });
     const properties = configuration.properties.filter(
       (property) => property.name === propertyName,
     );

@@ -30,18 +30,18 @@ export function lanesToDraw(
   steps: readonly DisplayStep[],
   isInteractive: boolean,
 ): readonly string[] {
-  const { starts = [] } = trace;
+  const { starts: varyingFields = [] } = trace;
   const [globalLane, all] = [globalLaneName(trace), lanesOf(trace)];
   if (all.length === 0) return [globalLane];
   const visibleSteps = steps.filter(({ isNoOp }) => !isNoOp);
   const active = new Set(
     visibleSteps.flatMap(({ lane = globalLane, received }) => [lane, received?.from]),
   );
-  const mentioned = new Set([...starts, ...reasonTokens(trace)]);
+  const mentioned = new Set([...varyingFields, ...reasonTokens(trace)]);
   const lanes = all.filter((name) => isInteractive || active.has(name) || mentioned.has(name));
   const hasGlobalLane =
     active.has(globalLane) ||
-    starts.some((field) => !all.includes(field)) ||
+    varyingFields.some((field) => !all.includes(field)) ||
     steps.some(({ shared, reads }) => shared.length > 0 || reads !== undefined);
   return [...(hasGlobalLane ? [globalLane] : []), ...(lanes.length === 0 ? all : lanes)];
 }
@@ -86,7 +86,7 @@ function initialStateText(
       ...variations.map(() => paragraph(SEVERAL_INITIAL, NOTE, width)),
     ];
   }
-  const { initial, starts } = trace;
+  const { initial, starts: varyingFields } = trace;
   // A task of async code begins with nothing but Holds's own bookkeeping.
   if (lane !== globalLane && Object.hasOwn(initial, HIDDEN_FIELD)) return [];
   const actors = actorsOf(trace);
@@ -94,7 +94,7 @@ function initialStateText(
     lane === globalLane ? sharedFields(initial, actors) : actorFields(initial, lane, actors);
   return [
     ...fieldLines(fields, width),
-    ...(lane === globalLane && starts !== undefined
+    ...(lane === globalLane && varyingFields !== undefined
       ? [paragraph(SEVERAL_INITIAL, NOTE, width)]
       : []),
   ];

@@ -41,7 +41,7 @@ export interface ArrowText {
 }
 
 export function arrowText(
-  { lifetime, endsAt: end, toStep }: Arrow,
+  { lifetime, endsAt, toStep }: Arrow,
   { sends }: DisplayStep,
   colour: string,
   width: number,
@@ -54,12 +54,16 @@ export function arrowText(
     loss: `${toStep}. lost`,
     duplication: `${toStep}. duplicated`,
     'next iteration': '',
-  }[end];
+  }[endsAt];
   return {
     above: [...paragraphs(caption, TITLE, width), paragraph(name, messageName(colour), width)],
     below: [
       ...paragraphs(fields, SMALL, width),
-      ...paragraphs(end === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '', NOTE, width),
+      ...paragraphs(
+        endsAt === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '',
+        NOTE,
+        width,
+      ),
     ],
   };
 }

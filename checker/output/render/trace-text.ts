@@ -38,7 +38,7 @@ export const traceToText = (trace: Trace, options: { readonly isWhole?: boolean 
 
 /** The numbered steps of a trace with their changes. Steps without an effect are left out. */
 export function executionToText(trace: Trace, { isWhole = false } = {}): string {
-  const lane = laneWidth(trace);
+  const laneColumn = laneWidth(trace);
   const end = describeEnding(trace);
   const steps = displayStepsOf(trace);
   const omissionNote = omittedText(steps);
@@ -50,11 +50,11 @@ export function executionToText(trace: Trace, { isWhole = false } = {}): string 
       ? []
       : [abstractStart(trace.abstract, trace.steps.length === 0), '']),
     ...describeInitialState(trace).map(
-      ({ process = '', text }) => `   0  ${process.padEnd(lane)}begins with ${text}`,
+      ({ process = '', text }) => `   0  ${process.padEnd(laneColumn)}begins with ${text}`,
     ),
     ...(trace.primaryKeys
       ? statementLines(trace, isWhole)
-      : steps.flatMap((step) => (step.isNoOp ? [] : stepLines(trace, step, lane)))),
+      : steps.flatMap((step) => (step.isNoOp ? [] : stepLines(trace, step, laneColumn)))),
     ...(omissionNote === undefined ? [] : [`      ${omissionNote}`]),
     ...(end === undefined ? [] : [`   ⟲  ${end}`]),
     '',
@@ -88,14 +88,14 @@ export function causeToText(trace: Trace, lines: number): string {
   const keySteps = isLong
     ? stepsByImportance(trace, displayStepsOf(trace), fields).slice(0, KEY_STEPS)
     : [];
-  const lane = laneWidth(trace);
+  const laneColumn = laneWidth(trace);
   const steps = keySteps
     .toSorted((a, b) => a.number - b.number)
     .flatMap((step) =>
       joinEffects(
-        stepLine(step, lane),
+        stepLine(step, laneColumn),
         [...changesIn(fields, step), ...formatWrongResults(step)],
-        ' '.repeat(6 + lane),
+        ' '.repeat(6 + laneColumn),
       ),
     );
   return [...reasonLines(trace), ...(isLong ? ['', 'Key steps:', ...steps] : [])]
@@ -109,9 +109,9 @@ const NOT_REPLAYED_NOTE =
 
 /** Only the steps of a trace, including those without an effect. */
 export function stepsToText(trace: Trace): string {
-  const lane = laneWidth(trace);
+  const laneColumn = laneWidth(trace);
   return displayStepsOf(trace)
-    .flatMap((step) => stepLines(trace, step, lane))
+    .flatMap((step) => stepLines(trace, step, laneColumn))
     .map(escapeInvisible)
     .join('\n');
 }
@@ -119,14 +119,17 @@ export function stepsToText(trace: Trace): string {
 const laneWidth = (trace: Trace): number =>
   Math.max(0, ...lanesOf(trace).map((name) => name.length + 2));
 
-function stepLines(trace: Trace, step: DisplayStep, lane: number): readonly string[] {
+function stepLines(trace: Trace, step: DisplayStep, laneColumn: number): readonly string[] {
   const opening = step.number - 1 === trace.loop ? [CYCLE_START] : [];
   const effects = [...describeEffects(step), ...abstractStep(trace, step)];
-  return [...opening, ...joinEffects(stepLine(step, lane), effects, ' '.repeat(6 + lane))];
+  return [
+    ...opening,
+    ...joinEffects(stepLine(step, laneColumn), effects, ' '.repeat(6 + laneColumn)),
+  ];
 }
 
-const stepLine = (step: DisplayStep, lane: number): string =>
-  `${String(step.number).padStart(4)}  ${(step.lane ?? '').padEnd(lane)}${transitionText(step)}`;
+const stepLine = (step: DisplayStep, laneColumn: number): string =>
+  `${String(step.number).padStart(4)}  ${(step.lane ?? '').padEnd(laneColumn)}${transitionText(step)}`;
 
 /** The rule results in which a variant differs from the original model. */
 const formatWrongResults = ({ wrongResults: overruled }: DisplayStep): readonly string[] =>

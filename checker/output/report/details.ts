@@ -15,9 +15,9 @@ export function checklistLines(report: CheckReport, ansi: Colours): readonly str
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
   const reachedCount = witnesses.filter(({ status }) => status === 'reached').length;
   const branches = coverageSummary(report.result);
-  const line = ([mark, colour]: StatusSymbol, text: string) =>
+  const line = ([symbol, colour]: StatusSymbol, text: string) =>
     wrapAfter('    ', text).map((wrapped, index) =>
-      index === 0 ? `  ${colour(mark)}${wrapped.slice(3)}` : wrapped,
+      index === 0 ? `  ${colour(symbol)}${wrapped.slice(3)}` : wrapped,
     );
   return [
     ...all
@@ -44,7 +44,7 @@ export function propertyLines(report: CheckReport, ansi: Colours): readonly stri
   const statusWidth = maxLength(result.properties.map(statusText));
   return result.properties.flatMap((property) => {
     const { scope, status, by: process } = property;
-    const [mark, colour] = symbolOf(property, ansi);
+    const [symbol, colour] = symbolOf(property, ansi);
     const scopeNote = status === 'reached' && scope !== undefined ? [`(in '${scope}')`] : [];
     const processNote = process === undefined ? [] : [`(by ${process})`];
     const [first, ...others] = wrapItems(
@@ -52,7 +52,7 @@ export function propertyLines(report: CheckReport, ansi: Colours): readonly stri
       WIDTH - statusWidth - 6,
     );
     return [
-      `  ${colour(`${mark} ${statusText(property).padEnd(statusWidth)}`)}  ${first}`,
+      `  ${colour(`${symbol} ${statusText(property).padEnd(statusWidth)}`)}  ${first}`,
       ...others.map((line) => `${' '.repeat(statusWidth + 6)}${line}`),
     ];
   });

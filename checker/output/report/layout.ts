@@ -49,12 +49,12 @@ export const wrapLines = (text: string): readonly string[] =>
       const rest = line.slice(start.length);
       const width = WIDTH - start.length - 2;
       const indent = ' '.repeat(start.length + 2);
-      const parts =
+      const pieces =
         [/(?<!\}(?:,| and)) /g, /(?<!,) /g]
           .map((noBreak) => wrap(rest.replaceAll(noBreak, '\u00a0'), width))
           .find((clauses) => maxLength(clauses) <= width) ?? wrap(rest, width);
-      return parts.map(
-        (part, index) => (index === 0 ? start : indent) + part.replaceAll('\u00a0', ' '),
+      return pieces.map(
+        (piece, index) => (index === 0 ? start : indent) + piece.replaceAll('\u00a0', ' '),
       );
     });
 

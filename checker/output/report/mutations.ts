@@ -73,10 +73,10 @@ export function mutationLine(row: MutationRow, all: readonly Mutant[], ansi: Col
       ? resultText(result)
       : `${resultText(result)}: ${reason}`;
   const [first = '', ...others] = wrapAfter(`  ${prefixes[all.indexOf(mutant)]}  `, text);
-  return [`${markOf(row, ansi)}${first.slice(1)}`, ...others, ''].join('\n');
+  return [`${symbolOf(row, ansi)}${first.slice(1)}`, ...others, ''].join('\n');
 }
 
-function markOf(row: MutationRow, ansi: Colours): string {
+function symbolOf(row: MutationRow, ansi: Colours): string {
   if (isUnexplained(row)) return ansi.red('✗');
   if (isUndecided(row)) return ansi.yellow('?');
   return UNTESTED.includes(row.result.kind) ? '-' : ansi.green('✓');

@@ -65,18 +65,20 @@ export const checkName = ({ spec, variant }: Selection): string =>
  * @param width the width of the name column
  */
 export function regressionLines(row: RegressionRow, width: number, ansi: Colours): string {
-  const [mark, colour] = {
+  const [symbol, colour] = {
     passed: ['✓', ansi.green] as const,
     failed: ['✗', ansi.red] as const,
     undecided: ['?', ansi.yellow] as const,
   }[rowStatus(row)];
   if (isCheckError(row)) {
     const name = escapeInvisible(checkName(row)).padEnd(width);
-    return [`${colour(mark)} ${name}  ${colour('not checked')}`, ...errorLines(row), ''].join('\n');
+    return [`${colour(symbol)} ${name}  ${colour('not checked')}`, ...errorLines(row), ''].join(
+      '\n',
+    );
   }
   const { result } = row.report;
   const cells = [
-    `${colour(mark)} ${escapeInvisible(checkName(result)).padEnd(width)}`,
+    `${colour(symbol)} ${escapeInvisible(checkName(result)).padEnd(width)}`,
     colour(verdictOf(row.report).padEnd(12)),
     sizeText(result).padStart(18),
     duration(result.seconds).padStart(8),

@@ -18,8 +18,8 @@ const MAX_DEPTHS = 5;
  * Names the fields that were still growing when a search stopped. Whether they would grow forever is unknown.
  * @param isMerging whether equal messages are merged already
  */
-export function growingFieldsText({ parts = [] }: CheckResult, isMerging = false): string {
-  const growingFields = parts.filter((field) => growthOf(field) > 1).sort(byGrowth);
+export function growingFieldsText({ parts: fields = [] }: CheckResult, isMerging = false): string {
+  const growingFields = fields.filter((field) => growthOf(field) > 1).sort(byGrowth);
   const labels = growingFields
     .slice(0, MAX_NAMED)
     .map((field) => `${nameOf(field)} (up to ${count(field.most[1])} so far)`);
@@ -56,8 +56,11 @@ export function frontierLines(result: CheckResult): readonly string[] {
  * Lists the fields of the states of an unfinished search: first those that are still growing, then those with the most values. The last lines
  * suggest a sweep that shows how much each fault multiplies the states.
  */
-export function stateFieldLines({ parts = [], parameters }: CheckResult): readonly string[] {
-  const rows = parts
+export function stateFieldLines({
+  parts: fields = [],
+  parameters,
+}: CheckResult): readonly string[] {
+  const rows = fields
     .filter(({ values }) => values > 1)
     .sort(byGrowth)
     .slice(0, MAX_ROWS);

@@ -39,8 +39,8 @@ export function actorsOf({ processes, initial, steps }: Trace): Actors {
     keys.some(({ owners }) => owners.has(nameOf(json))) ||
     Object.hasOwn(initial, nameOf(json));
   const activeNames = steps.flatMap(({ transition }) => {
-    const member = candidatesOf(transition).find(isActor);
-    return member === undefined ? [] : [nameOf(member)];
+    const actor = candidatesOf(transition).find(isActor);
+    return actor === undefined ? [] : [nameOf(actor)];
   });
   const perActor = keys.filter(({ owners }) => activeNames.some((name) => owners.has(name)));
   const names = new Set([...activeNames, ...perActor.flatMap(({ owners }) => [...owners])]);
@@ -71,13 +71,13 @@ export const actorIn = (transition: Transition, { names }: Actors): string | und
     .find((name) => names.includes(name));
 
 /** The local state of an actor. If that is a single object, returns the object's fields. */
-export function actorFields(state: StateJson, member: string, { fields }: Actors): JsonObject {
+export function actorFields(state: StateJson, actor: string, { fields }: Actors): JsonObject {
   const entries = [...fields].flatMap((field) => {
-    const value = entriesByName(state[field] ?? null).get(member);
+    const value = entriesByName(state[field] ?? null).get(actor);
     return value === undefined ? [] : [[field, value] as const];
   });
-  const whole = state[member];
-  if (whole !== undefined) entries.push([member, whole]);
+  const whole = state[actor];
+  if (whole !== undefined) entries.push([actor, whole]);
   const isSingle = fields.size + (whole === undefined ? 0 : 1) === 1;
   const shape = isSingle && entries[0] !== undefined ? decodeJson(entries[0][1]) : undefined;
   return shape?.kind === 'record' ? shape.fields : Object.fromEntries(entries);

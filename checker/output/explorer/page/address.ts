@@ -5,7 +5,7 @@ import { type ExplorerPath, pathFromText, pathToText } from '../walk.ts';
  * A hook that stores the explorer's current path in the URL fragment, so that links and reloads preserve it, and the browser's back button
  * undoes a choice. Returns the path and its setter.
  */
-export function useAddress(
+export function usePathInUrl(
   start: ExplorerPath,
 ): readonly [ExplorerPath, (path: ExplorerPath) => void] {
   const [address, setAddress] = useState(location.hash);

@@ -13,7 +13,7 @@ import type { FindResponse, PageData } from '../page-data.ts';
 import type { PathReplayer, ReplayedPath } from '../replayed-walk.ts';
 import { traceOfPath } from '../trace-of-walk.ts';
 import { type ExplorerPath, pathToText, stepTo } from '../walk.ts';
-import { useAddress } from './address.ts';
+import { usePathInUrl } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';
 import { useKeys } from './keyboard.ts';
@@ -35,7 +35,7 @@ interface Props {
 }
 
 export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element {
-  const [path, setPath] = useAddress(data.start);
+  const [path, setPath] = usePathInUrl(data.start);
   const [message, notify] = useState(notice);
   // The page must survive an exception in the model, so that it can reload when the user fixes it.
   const [error, retry] = useErrorBoundary();

@@ -30,7 +30,7 @@ export function keyedRows(state: StateJson, primaryKeys: PrimaryKeys): StateJson
   };
   const keyed = (server: string, json: Json) =>
     isObject(json)
-      ? Object.fromEntries(Object.entries(json).flatMap((part) => tableFields(server, part)))
+      ? Object.fromEntries(Object.entries(json).flatMap((entry) => tableFields(server, entry)))
       : json;
   return mapValues(state, (json, name) => keyed(name, json));
 }
