@@ -1,7 +1,7 @@
 /** The data that the command line sends to the explorer's browser page, embedded in the HTML or as responses of its server. */
 
 import type { SourceLocation } from '../../language/findings/source-location.ts';
-import type { ExplorerPath } from './walk.ts';
+import type { ExplorerPath } from './path.ts';
 
 /** The JSON that is embedded in the page, beside the bundled models and specs. */
 export interface PageData {

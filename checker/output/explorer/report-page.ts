@@ -8,9 +8,9 @@ import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
 import { type Bundle, explorerPage, textPage } from './html.ts';
+import { type ExplorerPath, emptyPath } from './path.ts';
+import { pathOfTrace } from './path-of-trace.ts';
 import { locateHandlers } from './sources.ts';
-import { type ExplorerPath, emptyPath } from './walk.ts';
-import { pathOfTrace } from './walk-of-trace.ts';
 
 /** A finished check. */
 interface CheckedSpec {

@@ -9,7 +9,7 @@ import type { SpecSettings } from '../../language/spec/variant.ts';
 import { functionLocation } from '../../search/diagnostics/function-location.ts';
 import type { ReadFile } from '../render/formats/source-locator.ts';
 import type { HandlerSources } from './page-data.ts';
-import { resultOrMessage } from './position.ts';
+import { resultOrMessage } from './state-node.ts';
 
 /** The user can change settings in the page, so a handler that differs between the values of a setting gets no location. */
 export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerSources {

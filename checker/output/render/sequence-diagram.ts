@@ -2,7 +2,7 @@
 
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import { drawCalls } from './calls-column.ts';
+import { drawCalls } from './call-history.ts';
 import { drawArrows } from './chart-arrows.ts';
 import { laneHeaders, lanesToDraw } from './chart-lanes.ts';
 import { type ChartLayout, layOutChart } from './chart-layout.ts';

@@ -6,8 +6,8 @@ import { describeChanges } from '../../language/values/describe-changes.ts';
 import { decodeJson, type JsonObject } from '../../language/values/json.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
+import { actorFields, actorsOf, sharedFields } from './actors.ts';
 import type { DisplayStep } from './display-steps.ts';
-import { actorFields, actorsOf, sharedFields } from './members.ts';
 import { decodeProcess } from './process-json.ts';
 import type { Trace } from './trace.ts';
 

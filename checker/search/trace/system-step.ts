@@ -1,8 +1,8 @@
 import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson } from '../../language/values/format.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
+import { type Actors, actorFields, actorIn, nameOf, sharedFields } from './actors.ts';
 import { localChanges } from './local-changes.ts';
-import { type Actors, actorFields, actorIn, nameOf, sharedFields } from './members.ts';
 import type { TraceStep } from './trace.ts';
 
 /** A step of a state-machine model, prepared for display. */

@@ -2,8 +2,8 @@ import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { PathReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { emptyPath, pathToText } from '../../../checker/output/explorer/walk.ts';
+import { emptyPath, pathToText } from '../../../checker/output/explorer/path.ts';
+import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts';
 import { allSpecs } from '../../all-specs.ts';
 import { folder, folderWithSpecs, started } from '../../commands/cli/started.ts';
 import {

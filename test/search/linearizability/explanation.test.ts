@@ -6,7 +6,7 @@ import {
   drawCalls,
   isUnlinearizable,
   type Timeline,
-} from '../../../checker/output/render/calls-column.ts';
+} from '../../../checker/output/render/call-history.ts';
 import {
   collectCalls,
   emptyHistory,

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { type ExplorerPath, pathFromText, pathToText } from '../walk.ts';
+import { type ExplorerPath, pathFromText, pathToText } from '../path.ts';
 
 /**
  * A hook that stores the explorer's current path in the URL fragment, so that links and reloads preserve it, and the browser's back button

@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Box, Diagram } from '../../render/diagram.ts';
 import { svgElements } from '../../render/diagram-svg.ts';
 import { drawSequenceDiagram } from '../../render/sequence-diagram.ts';
-import { stepTo } from '../walk.ts';
+import { stepTo } from '../path.ts';
 import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 import { LastStep } from './source.tsx';

@@ -7,8 +7,8 @@ import {
   formatMessageFields,
   laneOf,
 } from '../../../search/semantics/transition-text.ts';
-import type { NextStep } from '../position.ts';
-import { withChoice } from '../walk.ts';
+import { withChoice } from '../path.ts';
+import type { NextStep } from '../state-node.ts';
 import type { PaneProps } from './pane-props.ts';
 
 /**

@@ -10,9 +10,9 @@ import { describeEnding, describeFairness, reasonSummary } from '../../../search
 import { describeVariant, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
 import type { FindResponse, PageData } from '../page-data.ts';
-import type { PathReplayer, ReplayedPath } from '../replayed-walk.ts';
-import { traceOfPath } from '../trace-of-walk.ts';
-import { type ExplorerPath, pathToText, stepTo } from '../walk.ts';
+import { type ExplorerPath, pathToText, stepTo } from '../path.ts';
+import type { PathReplayer, ReplayedPath } from '../replayed-path.ts';
+import { traceOfPath } from '../trace-of-path.ts';
 import { usePathInUrl } from './address.ts';
 import { Chart } from './chart.tsx';
 import { Choices } from './choices.tsx';

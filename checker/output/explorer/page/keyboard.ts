@@ -1,8 +1,8 @@
 /** The explorer's keyboard shortcuts, for choosing the next step and for undoing and redoing the steps taken. */
 
 import { useLayoutEffect } from 'preact/hooks';
-import type { StateNode } from '../position.ts';
-import { type ExplorerPath, stepTo, withChoice } from '../walk.ts';
+import { type ExplorerPath, stepTo, withChoice } from '../path.ts';
+import type { StateNode } from '../state-node.ts';
 
 /** The keys that move along the trace, each with a function that returns the step to move to. */
 const STEPS: Readonly<Record<string, (path: ExplorerPath) => number>> = {

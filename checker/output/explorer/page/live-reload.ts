@@ -2,10 +2,10 @@
 
 import { useEffect, useState } from 'preact/hooks';
 import { ignoringErrors } from '../../../language/errors.ts';
-import { renumberPath, withNames } from '../named-walk.ts';
+import { renumberPath, withNames } from '../named-path.ts';
 import type { Status } from '../page-data.ts';
-import type { PathReplayer } from '../replayed-walk.ts';
-import { type ExplorerPath, pathToText } from '../walk.ts';
+import { type ExplorerPath, pathToText } from '../path.ts';
+import type { PathReplayer } from '../replayed-path.ts';
 import { isSamePath, pathFromHash } from './address.ts';
 import { persistSession, session } from './session.ts';
 

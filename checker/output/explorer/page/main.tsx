@@ -4,7 +4,7 @@ import { type ComponentChildren, options, render } from 'preact';
 import { exportedSpecs } from '../../../language/spec/exported-specs.ts';
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import type { PageData } from '../page-data.ts';
-import { PathReplayer } from '../replayed-walk.ts';
+import { PathReplayer } from '../replayed-path.ts';
 import { Explorer } from './explorer.tsx';
 import { restoreTrace } from './live-reload.ts';
 

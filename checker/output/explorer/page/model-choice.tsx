@@ -4,8 +4,8 @@ import type { JSX } from 'preact';
 import { settingName, withCurrentNames } from '../../../language/former-names.ts';
 import { choicesOf, type Parameter } from '../../../language/model/parameters.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
-import type { ReplayedPath } from '../replayed-walk.ts';
-import { type ExplorerPath, emptyPath } from '../walk.ts';
+import { type ExplorerPath, emptyPath } from '../path.ts';
+import type { ReplayedPath } from '../replayed-path.ts';
 import type { Navigation } from './pane-props.ts';
 
 interface Props extends Navigation {

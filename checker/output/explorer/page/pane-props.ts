@@ -2,9 +2,9 @@
 
 import type { Trace } from '../../../search/trace/trace.ts';
 import type { PageData } from '../page-data.ts';
-import type { StateNode } from '../position.ts';
-import type { ReplayedPath } from '../replayed-walk.ts';
-import type { ExplorerPath } from '../walk.ts';
+import type { ExplorerPath } from '../path.ts';
+import type { ReplayedPath } from '../replayed-path.ts';
+import type { StateNode } from '../state-node.ts';
 
 /** The user's path through the state space, which is stored in the URL, and the function that changes it. */
 export interface Navigation {

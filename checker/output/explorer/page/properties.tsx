@@ -2,7 +2,7 @@ import type { JSX } from 'preact';
 import { isLiveness } from '../../../language/property/property.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { reasonSummary } from '../../../search/trace/phrases.ts';
-import type { PropertyStatus } from '../position.ts';
+import type { PropertyStatus } from '../state-node.ts';
 import type { PaneProps } from './pane-props.ts';
 
 const SYMBOLS: Readonly<Record<PropertyStatus['result'], string>> = {

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { traceToJson } from '../../render/trace-json.ts';
-import type { ReplayedPath } from '../replayed-walk.ts';
-import { traceToSave } from '../trace-of-walk.ts';
-import type { ExplorerPath } from '../walk.ts';
+import type { ExplorerPath } from '../path.ts';
+import type { ReplayedPath } from '../replayed-path.ts';
+import { traceToSave } from '../trace-of-path.ts';
 
 /** The explorer's button that downloads the user's path, up to the current step, as a trace file for `replay` and `check --from`. */
 export function SaveTrace({

@@ -4,7 +4,7 @@
  */
 
 import { useState } from 'preact/hooks';
-import type { NamedPath } from '../named-walk.ts';
+import type { NamedPath } from '../named-path.ts';
 
 /** None of this is ever in a link or a file, so a watch expression runs only if it was typed in this tab. */
 interface Session {

@@ -9,7 +9,7 @@ import type { StateJson } from '../../../search/semantics/transition.ts';
 import { formatMessage } from '../../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../../search/trace/message-lifetimes.ts';
 import { decodeProcess } from '../../../search/trace/process-json.ts';
-import type { StateNode } from '../position.ts';
+import type { StateNode } from '../state-node.ts';
 
 /** Formatted values, by field name. */
 type Fields = ReadonlyMap<string, string>;

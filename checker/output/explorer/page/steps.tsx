@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { stepTo } from '../walk.ts';
+import { stepTo } from '../path.ts';
 import type { Navigation } from './pane-props.ts';
 
 /** The explorer's step counter, with buttons that undo and redo the steps of the user's path. */

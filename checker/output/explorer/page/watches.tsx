@@ -10,8 +10,8 @@ import { formatJson } from '../../../language/values/format.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { lastStateOf } from '../../../search/trace/execution.ts';
-import type { StateNode } from '../position.ts';
-import { stepTo } from '../walk.ts';
+import { stepTo } from '../path.ts';
+import type { StateNode } from '../state-node.ts';
 import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 

@@ -13,9 +13,9 @@ import {
   weak,
 } from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
-import { PathReplayer } from '../../../../checker/output/explorer/replayed-walk.ts';
-import { traceOfPath } from '../../../../checker/output/explorer/trace-of-walk.ts';
-import { pathOfTrace } from '../../../../checker/output/explorer/walk-of-trace.ts';
+import { pathOfTrace } from '../../../../checker/output/explorer/path-of-trace.ts';
+import { PathReplayer } from '../../../../checker/output/explorer/replayed-path.ts';
+import { traceOfPath } from '../../../../checker/output/explorer/trace-of-path.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { coreOf } from '../../../../checker/systems/service/core-of.ts';
 import { run } from '../../../commands/cli/fake-io.ts';

@@ -10,7 +10,7 @@ import {
   statesOf,
 } from '../../search/trace/execution.ts';
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
-import type { ExplorerPath } from './walk.ts';
+import type { ExplorerPath } from './path.ts';
 
 /** Converts a saved trace to the transition indices by which the explorer opens it; undefined if the model cannot take its steps. */
 export function pathOfTrace(configuration: Configuration, trace: Trace): ExplorerPath | undefined {

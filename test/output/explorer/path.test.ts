@@ -1,16 +1,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { configure } from '../../../checker/language/spec/configuration.ts';
-import { PathReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { traceOfPath } from '../../../checker/output/explorer/trace-of-walk.ts';
 import {
   emptyPath,
   pathFromText,
   pathToText,
   stepTo,
   withChoice,
-} from '../../../checker/output/explorer/walk.ts';
-import { pathOfTrace } from '../../../checker/output/explorer/walk-of-trace.ts';
+} from '../../../checker/output/explorer/path.ts';
+import { pathOfTrace } from '../../../checker/output/explorer/path-of-trace.ts';
+import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts';
+import { traceOfPath } from '../../../checker/output/explorer/trace-of-path.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { runInMacrotask } from '../../../checker/search/engine/limits/macrotask.ts';
 import { allSpecs } from '../../all-specs.ts';

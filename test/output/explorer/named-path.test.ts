@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { behaviour, invariant, spec, system } from '../../../checker/index.ts';
-import { renumberPath, withNames } from '../../../checker/output/explorer/named-walk.ts';
-import { PathReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { emptyPath } from '../../../checker/output/explorer/walk.ts';
+import { renumberPath, withNames } from '../../../checker/output/explorer/named-path.ts';
+import { emptyPath } from '../../../checker/output/explorer/path.ts';
+import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts';
 
 /** A model that starts with one of some sums, and whose only action adds one of some numbers. */
 function adding(starts: readonly number[], numbers: readonly number[]): PathReplayer {

@@ -5,9 +5,9 @@
 
 import { stringifyJson } from '../../language/values/canonical.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
-import type { StateNode } from './position.ts';
-import type { PathReplayer } from './replayed-walk.ts';
-import { type ExplorerPath, emptyPath, stepTo } from './walk.ts';
+import { type ExplorerPath, emptyPath, stepTo } from './path.ts';
+import type { PathReplayer } from './replayed-path.ts';
+import type { StateNode } from './state-node.ts';
 
 export interface NamedPath {
   readonly path: ExplorerPath;

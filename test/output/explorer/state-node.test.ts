@@ -7,9 +7,9 @@ import {
   spec,
   vocabulary,
 } from '../../../checker/index.ts';
-import type { StateNode } from '../../../checker/output/explorer/position.ts';
-import { PathReplayer } from '../../../checker/output/explorer/replayed-walk.ts';
-import { type ExplorerPath, emptyPath } from '../../../checker/output/explorer/walk.ts';
+import { type ExplorerPath, emptyPath } from '../../../checker/output/explorer/path.ts';
+import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts';
+import type { StateNode } from '../../../checker/output/explorer/state-node.ts';
 
 const { role, protocol, step, sendAll } = vocabulary<{ readonly kind: 'ball' }, 'player'>();
 

@@ -7,9 +7,9 @@ import {
 } from '../../search/trace/build-trace.ts';
 import { confirmLasso } from '../../search/trace/lasso.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { StateNode } from './position.ts';
-import type { ReplayedPath } from './replayed-walk.ts';
-import type { ExplorerPath } from './walk.ts';
+import type { ExplorerPath } from './path.ts';
+import type { ReplayedPath } from './replayed-path.ts';
+import type { StateNode } from './state-node.ts';
 
 /**
  * The trace of the execution that leads to a state. If it violates a property or reaches a witness, the trace names it, preferring the

@@ -7,8 +7,8 @@ import { selectionOf } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { initialExecutions } from '../../search/trace/execution.ts';
-import { StateNode } from './position.ts';
-import type { ExplorerPath } from './walk.ts';
+import type { ExplorerPath } from './path.ts';
+import { StateNode } from './state-node.ts';
 
 /** A path, replayed in its model. */
 export interface ReplayedPath {
