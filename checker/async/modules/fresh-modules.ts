@@ -17,7 +17,7 @@ import { RecentCache } from './recent-cache.ts';
 type Modules = Readonly<Record<string, object>>;
 
 /** Evaluates a fresh copy of the modules, with the given replacements. */
-type Instantiate = (instead: Modules) => unknown;
+type Instantiate = (replacements: Modules) => unknown;
 
 /**
  * Loads a fresh copy of a module and everything it imports. Use it for code that keeps state in its modules or imports its database. Call
@@ -92,10 +92,10 @@ function compileBundle(url: URL, names: readonly string[]): Instantiate {
   useSourceMapOf(filename, locatorOf(map));
   const inputs = new Set(files);
   const classes = new FreshClasses((file) => inputs.has(resolve(file)));
-  return (instead) => {
+  return (replacements) => {
     const required = (name: string) =>
       name.startsWith(REPLACED)
-        ? { ...instead[name.slice(REPLACED.length)], __esModule: true }
+        ? { ...replacements[name.slice(REPLACED.length)], __esModule: true }
         : load(name);
     let listModules = (): object => ({});
     const contexts = moduleContexts(() => listModules());

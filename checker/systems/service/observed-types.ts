@@ -45,8 +45,8 @@ export function* typesByPath(
   if (value instanceof ProcessId || isRising(value)) return;
   if (Record.isRecord(value) || isPlain(value)) {
     const fields = Record.isRecord(value) ? value.toObject() : value;
-    for (const [name, part] of Object.entries(fields))
-      if (!isHiddenField(name)) yield* typesByPath(part, `${path}.${name}`);
+    for (const [name, field] of Object.entries(fields))
+      if (!isHiddenField(name)) yield* typesByPath(field, `${path}.${name}`);
     return;
   }
   const itemPath = `${path}[]`;

@@ -180,7 +180,7 @@ export class Process {
 
   /**
    * The step in which a request takes effect, but its response does not arrive yet.
-   * @param mustBeOvertaken whether another event has to come before the response
+   * @param mustReorder whether another event has to come before the response
    */
   delay(
     live: LiveProcess,

@@ -119,7 +119,7 @@ function isData([name, value, attributes]: TreeProperty, isError: boolean): bool
   return isError || attributes?.enumerable !== false;
 }
 
-/** The field with the position of a member, which keeps equal objects in a Set apart. */
+/** The field with the position of an element, which keeps equal objects in a Set apart. */
 const POSITION = `${HIDDEN_FIELD} position`;
 
 const asMember = (data: unknown, position: number): unknown =>

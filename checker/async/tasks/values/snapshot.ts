@@ -100,7 +100,7 @@ export const dataIn = (snapshot: unknown): unknown =>
 /**
  * The data of a value that is never restored, such as the result of a task. It omits functions and whatever else properties cannot see.
  * @param label names the value in errors
- * @param isExposed see `CapturePolicy`
+ * @param isForProperties see `CapturePolicy`
  */
 export const dataOf = (value: unknown, label: string, isExposed = false): unknown =>
   isShortPrimitive(value)
