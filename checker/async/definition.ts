@@ -14,12 +14,12 @@ import type { PropertyData } from './tasks/values/property-data.ts';
 export type Client<Fake> = {
   readonly [Name in keyof Fake as Fake[Name] extends Method
     ? Name
-    : [PartOf<Fake[Name]>] extends [never]
+    : [MethodNames<Fake[Name]>] extends [never]
       ? never
       : Name]: Fake[Name] extends (...args: readonly never[]) => infer Result
     ? Result extends Promise<unknown>
       ? Fake[Name]
-      : [PartOf<Result>] extends [never]
+      : [MethodNames<Result>] extends [never]
         ? (...args: ArgumentsOf<Fake[Name]>) => Promise<Result>
         : Fake[Name]
     : Client<Fake[Name]>;
@@ -32,7 +32,7 @@ type ArgumentsOf<Fake> = Fake extends (...args: infer Args extends readonly unkn
 type BuiltIn = readonly unknown[] | ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> | Date;
 
 /** The names of a field's methods, or `never` if the field is data. */
-type PartOf<Field> = Field extends object
+type MethodNames<Field> = Field extends object
   ? Field extends BuiltIn
     ? never
     : { [Name in keyof Field]: Field[Name] extends Method ? Name : never }[keyof Field]

@@ -162,14 +162,14 @@ function createSnapshotModel(definition: Untyped, world: Members): UntypedSystem
     instantiate: (values) => {
       const settings = settingsFrom({ ...DEFAULTS, ...values });
       const group = new ReplayGroup();
-      const processOf = (task: string, original: string, code: (typeof tasks)[number][1]) => {
+      const createProcess = (task: string, original: string, code: (typeof tasks)[number][1]) => {
         const withValues: TaskCode = (clients) => Reflect.apply(code, undefined, [clients, values]);
         const replayer = new Replayer(task, withValues, connectTo(fakes, replaced), group);
         return new Process({ name: task, original }, replayer, fakes, settings);
       };
       const suffixes = settings.duplication === 0 ? [''] : ['', ' again'];
       const processes = suffixes.flatMap((suffix) =>
-        tasks.map(([task, code]) => processOf(task + suffix, task, code)),
+        tasks.map(([task, code]) => createProcess(task + suffix, task, code)),
       );
       const system = transitionSystem(name, processes, [...fakes.values()], settings);
       return {
@@ -211,8 +211,8 @@ const PARAMETERS: FaultParameters = {
 };
 
 /** The scheduler marks the states that exceed a bound. */
-const measureOf = (bound: TaskBound) => (view: unknown) =>
-  (view as State)[HIDDEN_FIELD].exceededBound === bound ? Infinity : 0;
+const measureOf = (bound: TaskBound) => (state: unknown) =>
+  (state as State)[HIDDEN_FIELD].exceededBound === bound ? Infinity : 0;
 
 const BOUNDS = {
   [FORMER_NAMES.preemptions]: {
@@ -230,12 +230,12 @@ const BOUNDS = {
 
 const DEFAULTS = mapValues(BOUNDS, ({ limit }) => limit);
 
-const MEMBERS = recordOf(a('an object with methods', isObject));
+const FAKES = recordOf(a('an object with methods', isObject));
 
 const DEFINITION = fields({
   name: aString,
   parameters: optional(recordOf(() => undefined)),
-  world: (value, path) => (typeof value === 'function' ? undefined : MEMBERS(value, path)),
+  world: (value, path) => (typeof value === 'function' ? undefined : FAKES(value, path)),
   tasks: recordOf(a('an async function', (value) => typeof value === 'function')),
   replaces: optional(recordOf(a('an object', (value) => typeof value === 'object'))),
 });

@@ -6,7 +6,7 @@
 import { ModelError } from '../../language/errors.ts';
 import { isObject } from '../../language/validators.ts';
 import { currentRuntime } from '../runtime/runtime.ts';
-import { isPart, membersOf, methodsOf } from '../tasks/values/members.ts';
+import { isNestedFake, membersOf, methodsOf } from '../tasks/values/members.ts';
 
 /** For each imported object, the path of the fake that replaces it: `['prisma']`, or `['prisma', 'order']` for a nested fake. */
 export type ReplacedImports = ReadonlyMap<object, readonly string[]>;
@@ -28,10 +28,10 @@ export function replaceImports(
       throw new ModelError(
         `replaces: world has no fake named ${name}. Use the same name in replaces and in world. A real server needs no replacement.`,
       );
-    for (const [field, part] of Object.entries(fake)) {
+    for (const [field, nested] of Object.entries(fake)) {
       const original: unknown = Reflect.get(object, field);
-      if (isObject(original) && isObject(part) && isPart(part))
-        replace(original, part, [name, field]);
+      if (isObject(original) && isObject(nested) && isNestedFake(nested))
+        replace(original, nested, [name, field]);
     }
     replace(object, fake, [name]);
   }
@@ -85,15 +85,15 @@ const replacementOf = (object: object): object | undefined =>
 
 function methodFor(object: object, name: string, original: unknown): PropertyDescriptor {
   const real = typeof original === 'function' ? original : () => undefined;
-  const currentTarget = () => {
+  const currentFunction = () => {
     const client = replacementOf(object);
     return client === undefined ? real : Reflect.get(client, name);
   };
   const value = new Proxy(real, {
-    apply: (_, self, args) => Reflect.apply(currentTarget(), self, args),
-    construct: (_, args) => Reflect.construct(currentTarget(), args),
+    apply: (_, self, args) => Reflect.apply(currentFunction(), self, args),
+    construct: (_, args) => Reflect.construct(currentFunction(), args),
     // A function may have properties.
-    get: (_, field) => Reflect.get(currentTarget(), field),
+    get: (_, field) => Reflect.get(currentFunction(), field),
   });
   replacements.add(value);
   return { value, writable: true };

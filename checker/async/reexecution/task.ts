@@ -12,11 +12,11 @@ import { keepsAlive } from '../runtime/virtual-timers.ts';
 import { classifyFailure, type ErrorSource, type Failure } from '../tasks/failures.ts';
 import { isServerTask, rejectServerInstance, type ServerTask } from '../tasks/server-task.ts';
 import {
+  activeStatus,
   type CallStatuses,
   doneWith,
   failedWith,
   IDLE,
-  liveStatus,
   type TaskStatus,
   visibleResults,
 } from '../tasks/status.ts';
@@ -125,7 +125,7 @@ export class Task implements LiveRuntime {
     if (this.isDown) return { ...visibleResults({ ...this.#previous, ...ended }), ...end };
     if (!this.hasStarted && this.#incarnation === 0 && this.name !== this.definition.original)
       return IDLE;
-    return liveStatus(this.#previous, ended, this.#server && this.#statusOfServer(this.#server));
+    return activeStatus(this.#previous, ended, this.#server && this.#statusOfServer(this.#server));
   }
 
   #statusOfServer(server: ServerTask) {

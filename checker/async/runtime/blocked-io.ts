@@ -129,7 +129,7 @@ function withoutProxies(value: unknown, copies = new Map<unknown, object>()): un
   if (cached !== undefined) return cached;
   const copy = Array.isArray(value) ? [] : {};
   copies.set(value, copy);
-  for (const [key, part] of Object.entries(value))
-    Reflect.set(copy, key, withoutProxies(part, copies));
+  for (const [key, child] of Object.entries(value))
+    Reflect.set(copy, key, withoutProxies(child, copies));
   return copy;
 }

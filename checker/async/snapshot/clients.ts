@@ -42,26 +42,26 @@ interface ClientInfo {
 }
 
 function connectedClient(fake: Fake, callFake: CallFake, isReplacing: boolean): object {
-  const { name, instance, methods, parts, missingMembers } = fake;
+  const { name, instance, methods, parts: nestedFakes, missingMembers } = fake;
   // A replaced object, or the library that a built-in fake imitates, has the member. In other fakes it may be an optional one.
-  const infoOf = (label: string, part: object): ClientInfo => ({
+  const infoOf = (label: string, object: object): ClientInfo => ({
     label,
     onMissing: (member) =>
-      isReplacing || driverOf(instance) || driverOf(part)
+      isReplacing || driverOf(instance) || driverOf(object)
         ? abortSearch(
             `${label}.${member} is not implemented by the fake. Add a method ${member} to its class, or to a subclass. If the code only reads it, add a getter: get ${member}() { return undefined; }`,
           )
         : void missingMembers.add(`${label}.${member}`),
   });
-  const connect = (part: object, send: SendRequest): SendRequest =>
-    driverOf(part)?.connect({ fake: part, send, clientWith }) ?? send;
+  const connect = (object: object, send: SendRequest): SendRequest =>
+    driverOf(object)?.connect({ fake: object, send, clientWith }) ?? send;
   function clientWith(send: SendRequest): object {
-    const partClients = Object.entries(parts).map(([field, names]) => {
-      const part: object = Reflect.get(instance, field);
-      const sendToPart = connect(part, (method, args) => send(`${field}.${method}`, args));
-      return [field, clientOf(part, infoOf(`${name}.${field}`, part), names, sendToPart)];
+    const nestedClients = Object.entries(nestedFakes).map(([field, names]) => {
+      const object: object = Reflect.get(instance, field);
+      const sendToNested = connect(object, (method, args) => send(`${field}.${method}`, args));
+      return [field, clientOf(object, infoOf(`${name}.${field}`, object), names, sendToNested)];
     });
-    const nested = Object.fromEntries(partClients);
+    const nested = Object.fromEntries(nestedClients);
     return clientOf(instance, infoOf(name, instance), methods, send, nested);
   }
   return clientWith(connect(instance, (method, args) => callFake(name, method, args)));
@@ -76,7 +76,7 @@ function clientOf(
   info: ClientInfo,
   methods: readonly string[],
   send: SendRequest,
-  parts: object = {},
+  nestedFakes: object = {},
 ): object {
   const members = methods.map((method) => [
     method,
@@ -85,12 +85,12 @@ function clientOf(
         ? Reflect.apply(Reflect.get(fake, method), client, args)
         : send(method, args),
   ]);
-  const client = guardFields(fake, info, { ...Object.fromEntries(members), ...parts });
+  const client = hideFields(fake, info, { ...Object.fromEntries(members), ...nestedFakes });
   return client;
 }
 
 /** Adds the fake's getters to the members, and keeps tasks from its fields. */
-function guardFields(fake: object, { label, onMissing }: ClientInfo, members: object): object {
+function hideFields(fake: object, { label, onMissing }: ClientInfo, members: object): object {
   const rejectField = (name: string | symbol): never =>
     abortSearch(
       `${label}.${String(name)} is a field of the fake, so only the fake's ordinary methods can access it. A getter, or a method that takes a callback, runs as part of the calling task and must call another method instead. If the field is a constant, make it a getter. A fake cannot store a listener, so for a subscription let the task loop over a blocking method.`,

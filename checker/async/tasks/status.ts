@@ -40,9 +40,9 @@ export type CallStatuses = Readonly<Record<string, TaskStatus>>;
 
 /** The additional status of a server task that has not crashed. */
 interface ServerStatus {
-  readonly isOver: boolean;
+  readonly isFinished: boolean;
   /** The fields that it exposes to properties. */
-  readonly exposed: Fields;
+  readonly fields: Fields;
   readonly idle: readonly string[];
   readonly started: readonly string[];
 }
@@ -53,7 +53,7 @@ export const IDLE: TaskStatus = { at: 'idle' };
  * The status of a task that is alive.
  * @param previous how its calls ended in earlier incarnations
  */
-export function liveStatus(
+export function activeStatus(
   previous: CallStatuses,
   ended: CallStatuses,
   server?: ServerStatus,
@@ -63,8 +63,8 @@ export function liveStatus(
   const { '': _, ...calls } = previous;
   if (server === undefined) return { ...calls, ...statusOf('') };
   return {
-    at: server.isOver ? 'done' : 'running',
-    ...server.exposed,
+    at: server.isFinished ? 'done' : 'running',
+    ...server.fields,
     ...fromKeys(server.idle, (call) => previous[call] ?? IDLE),
     ...fromKeys(server.started, statusOf),
   };

@@ -19,10 +19,10 @@ function isMinifiedName(name: string, type: object): boolean {
 
 /** @throws ModelError if a value contains a Record with a minified name */
 export const rejectMinifiedNames = (value: unknown): void =>
-  forEachObject(value, (part) => {
-    const name = isTyped(part) ? Record.getDescriptiveName(part) : '';
-    if (isMinifiedName(name, part.constructor))
+  forEachObject(value, (object) => {
+    const name = isTyped(object) ? Record.getDescriptiveName(object) : '';
+    if (isMinifiedName(name, object.constructor))
       throw new ModelError(
-        `the Record type with the fields ${Object.keys(Object(part).toObject()).join(', ')} was named "${name}" by the minifier. The next build may choose another name, and would then be unable to read stored data. Give the type a stable name: Record({ … }, 'Account').`,
+        `the Record type with the fields ${Object.keys(Object(object).toObject()).join(', ')} was named "${name}" by the minifier. The next build may choose another name, and would then be unable to read stored data. Give the type a stable name: Record({ … }, 'Account').`,
       );
   });

@@ -18,17 +18,17 @@ export class ObservedTypes {
   }
 
   add(path: string, value: unknown): void {
-    for (const [part, type] of typesByPath(value, path))
-      if (type !== 'null') getOrCreate(this.#types, part, () => new Set<string>()).add(type);
+    for (const [subpath, type] of typesByPath(value, path))
+      if (type !== 'null') getOrCreate(this.#types, subpath, () => new Set<string>()).add(type);
   }
 
   /** @throws ModelError for the first nested value whose type never occurred at its path */
   validate(path: string, value: unknown): void {
-    for (const [part, type] of typesByPath(value, path)) {
-      const sampledTypes = this.#types.get(part);
+    for (const [subpath, type] of typesByPath(value, path)) {
+      const sampledTypes = this.#types.get(subpath);
       if (type !== 'null' && sampledTypes?.has(type) === false)
         throw new ModelError(
-          `${part} is ${type}, but in the model it is ${[...sampledTypes].join(' or ')}.`,
+          `${subpath} is ${type}, but in the model it is ${[...sampledTypes].join(' or ')}.`,
         );
     }
   }

@@ -17,7 +17,7 @@ import { typesByPath } from './observed-types.ts';
 const MAX_CALLS = 3000;
 
 /** Messages with the same sender, receiver, kind and field types rarely lead to new types, so only a few of them are delivered. */
-const MAX_PER_SHAPE = 4;
+const MAX_PER_SIGNATURE = 4;
 
 /** A sample of the messages of all processes, and of the states of one role. */
 interface ProtocolSample {
@@ -35,7 +35,7 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
   const random = randomNumbers(1);
   const states = processes.map(() => new Map<string, ReachedState>());
   const inboxes = processes.map((): Envelope[] => []);
-  const countByShape = new Map<string, number>();
+  const counts = new Map<string, number>();
   const envelopes: Envelope[] = [];
   const pending: (() => readonly ReachedState[])[] = [];
   const receive = (state: ReachedState, envelope: Envelope) =>
@@ -43,10 +43,10 @@ export function sampleProtocol(protocol: ProtocolInstance, roleName: string): Pr
 
   const send = (envelope: Envelope) => {
     const { from, to, message } = envelope;
-    const shape = `${from} ${to} ${message.kind} ${[...new Set([...typesByPath(message)].map(String))]}`;
-    const count = countByShape.get(shape) ?? 0;
-    if (count === MAX_PER_SHAPE) return;
-    countByShape.set(shape, count + 1);
+    const signature = `${from} ${to} ${message.kind} ${[...new Set([...typesByPath(message)].map(String))]}`;
+    const count = counts.get(signature) ?? 0;
+    if (count === MAX_PER_SIGNATURE) return;
+    counts.set(signature, count + 1);
     envelopes.push(envelope);
     const processIndex = processes.findIndex(({ id }) => id === to);
     inboxes[processIndex]!.push(envelope);

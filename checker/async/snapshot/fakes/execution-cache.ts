@@ -67,7 +67,7 @@ export class ExecutionCache {
       time: () => read('time', inputs.time()),
     };
     const run = () => execute(this.#name, this.#data, state, event, tracked);
-    const first = this.#hidden.around(label, run);
+    const first = this.#hidden.watch(label, run);
     this.#data.rejectChangesToOriginal();
     if (keyOf(first) !== keyOf(run()))
       throw new ModelError(

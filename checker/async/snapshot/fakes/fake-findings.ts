@@ -52,8 +52,8 @@ export function bypassFindings(
   fakes: ReadonlyMap<string, Fake>,
   tasks: object,
 ): readonly Finding[] {
-  const variablesOf = (holder: unknown) =>
-    (typeof holder === 'function' && currentInspector()?.hiddenVariablesOf(holder)) || [];
+  const variablesOf = (owner: unknown) =>
+    (typeof owner === 'function' && currentInspector()?.hiddenVariablesOf(owner)) || [];
   const direct = [...new Set(Object.values(tasks))].flatMap(variablesOf);
   const variables = [
     ...direct,

@@ -9,7 +9,7 @@ import { START } from '../../runtime/virtual-host.ts';
 import { driverOf } from '../../tasks/driver.ts';
 import type { ClassTable } from '../../tasks/values/class-table.ts';
 import { FakeData, objectsOf } from '../../tasks/values/fake-data.ts';
-import { isAsyncGenerator, isPart, methodsOf } from '../../tasks/values/members.ts';
+import { isAsyncGenerator, isNestedFake, methodsOf } from '../../tasks/values/members.ts';
 import type { Fields } from '../../tasks/values/property-data.ts';
 import type { FakeRequest } from '../replay/event-log.ts';
 import { ExecutionCache } from './execution-cache.ts';
@@ -68,13 +68,15 @@ export class Fake {
     this.instance = instance;
     this.field = `${HIDDEN_FIELD} ${name}`;
     this.methods = [...methodsOf(instance).keys()];
-    const parts = Object.entries(instance).flatMap(([field, part]: [string, unknown]) =>
-      isObject(part) && isPart(part) ? [[field, methodsOf(part)] as const] : [],
+    const nestedFakes = Object.entries(instance).flatMap(([field, nested]: [string, unknown]) =>
+      isObject(nested) && isNestedFake(nested) ? [[field, methodsOf(nested)] as const] : [],
     );
-    this.parts = Object.fromEntries(parts.map(([field, methods]) => [field, [...methods.keys()]]));
+    this.parts = Object.fromEntries(
+      nestedFakes.map(([field, methods]) => [field, [...methods.keys()]]),
+    );
     this.generators = new Set([
       ...generatorsAmong(methodsOf(instance), ''),
-      ...parts.flatMap(([field, methods]) => generatorsAmong(methods, `${field}.`)),
+      ...nestedFakes.flatMap(([field, methods]) => generatorsAmong(methods, `${field}.`)),
     ]);
     this.#data = new FakeData(name, instance, others);
     this.#executions = new ExecutionCache(name, this.#data);
@@ -105,9 +107,10 @@ export class Fake {
 
   /** Whether a method has returned objects that the fake also holds. The built-in fakes rely on their results being copied. */
   sharesResult(method: string): boolean {
-    const [part = ''] = method.split('.');
+    const [nested = ''] = method.split('.');
     const isBuiltIn =
-      driverOf(this.instance) ?? (part in this.parts && driverOf(Reflect.get(this.instance, part)));
+      driverOf(this.instance) ??
+      (nested in this.parts && driverOf(Reflect.get(this.instance, nested)));
     return !isBuiltIn && this.#data.sharingCalls.has(`${this.name}.${method}`);
   }
 

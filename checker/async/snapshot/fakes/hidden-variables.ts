@@ -31,7 +31,7 @@ export class HiddenVariables {
   }
 
   /** @throws ModelError if the call has changed a hidden variable */
-  around<Result>(label: string, call: () => Result): Result {
+  watch<Result>(label: string, call: () => Result): Result {
     if (this.#error) throw this.#error;
     if (this.#calls.size === 0) this.#discover();
     const count = (this.#calls.get(label) ?? 0) + 1;
@@ -40,7 +40,9 @@ export class HiddenVariables {
     const before = this.#read(isInspected);
     const result = call();
     const after = this.#read(isInspected);
-    const changed = before.find(([, parts], index) => !areSame(parts, after[index]?.[1] ?? parts));
+    const changed = before.find(
+      ([, values], index) => !areSame(values, after[index]?.[1] ?? values),
+    );
     if (changed === undefined) return result;
     const [name] = changed;
     this.#error = new ModelError(
@@ -55,17 +57,17 @@ export class HiddenVariables {
   #discover(): void {
     const instances = this.#data.pinned.filter((item) => kindOf(item) === undefined);
     const methods = instances.flatMap((item) => [...methodsOf(item).values()]);
-    const holders = new Set([...instances.filter((item) => !isPlain(item)), ...methods]);
-    const direct = new Set(holders);
-    for (const holder of holders) {
+    const owners = new Set([...instances.filter((item) => !isPlain(item)), ...methods]);
+    const direct = new Set(owners);
+    for (const owner of owners) {
       // A mock of Vitest or Jest records its calls, which does not affect its results.
-      if ('_isMockFunction' in holder) continue;
-      const variables = currentInspector()?.hiddenVariablesOf(holder) ?? [];
+      if ('_isMockFunction' in owner) continue;
+      const variables = currentInspector()?.hiddenVariablesOf(owner) ?? [];
       const functions = variables
         .map(({ value }) => value)
         .filter((item) => typeof item === 'function');
-      if (direct.has(holder)) for (const item of functions) holders.add(item);
-      if (variables.length > 0) this.#variables.set(holder, variables);
+      if (direct.has(owner)) for (const item of functions) owners.add(item);
+      if (variables.length > 0) this.#variables.set(owner, variables);
     }
     for (const { name, compared } of [...this.#variables.values()].flat())
       for (const value of compared) this.#data.noteComparison(name, value);
@@ -73,9 +75,9 @@ export class HiddenVariables {
 
   #read(isInspected: boolean): readonly (readonly [name: string, parts: readonly unknown[]])[] {
     if (isInspected)
-      for (const [holder, variables] of this.#variables)
+      for (const [owner, variables] of this.#variables)
         if (variables.some(({ isAssigned }) => isAssigned))
-          this.#variables.set(holder, currentInspector()?.hiddenVariablesOf(holder) ?? []);
+          this.#variables.set(owner, currentInspector()?.hiddenVariablesOf(owner) ?? []);
     return [...this.#variables.values()]
       .flat()
       .map(({ name, value }) => [name, reachableValues(value, name.startsWith('#'))]);
@@ -83,21 +85,21 @@ export class HiddenVariables {
 }
 
 const areSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
-  a.length === b.length && a.every((part, index) => Object.is(part, b[index]));
+  a.length === b.length && a.every((item, index) => Object.is(item, b[index]));
 
 /**
  * A value and everything in it.
  * @param entersInstances is false for shared variables, because the instances of libraries have caches
  */
 export function reachableValues(value: unknown, entersInstances: boolean): readonly unknown[] {
-  const parts = [value];
+  const values = [value];
   const visited = new Set<object>();
-  for (const part of parts) {
-    if (typeof part !== 'object' || part === null || visited.has(part)) continue;
-    if (visited.add(part).size > MAX_OBJECTS) break;
-    for (const inner of childValues(part, entersInstances)) parts.push(inner);
+  for (const item of values) {
+    if (typeof item !== 'object' || item === null || visited.has(item)) continue;
+    if (visited.add(item).size > MAX_OBJECTS) break;
+    for (const inner of childValues(item, entersInstances)) values.push(inner);
   }
-  return parts;
+  return values;
 }
 
 function childValues(object: object, entersInstances: boolean): readonly unknown[] {

@@ -8,7 +8,7 @@ import { runInRuntime } from '../../runtime/runtime.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import { capture } from '../../tasks/values/capture.ts';
 import { nameOf } from '../../tasks/values/class-table.ts';
-import { isLeaf, type Tree } from '../../tasks/values/tree.ts';
+import { isLeaf, type JsonTree } from '../../tasks/values/tree.ts';
 import { FakeRuntime } from './fake-runtime.ts';
 
 const MINUTE = 60_000;
@@ -36,7 +36,11 @@ export interface RecentDate {
 }
 
 /** The dates that were computed from the real clock, or that lie between the real present and the start of the virtual clock. */
-export function recentDatesIn(tree: Tree, path: string, now = Date.now()): readonly RecentDate[] {
+export function recentDatesIn(
+  tree: JsonTree,
+  path: string,
+  now = Date.now(),
+): readonly RecentDate[] {
   if (typeof tree !== 'object' || tree === null) {
     const time = recentTimeOf(tree, now);
     if (time === undefined) return [];
@@ -46,10 +50,10 @@ export function recentDatesIn(tree: Tree, path: string, now = Date.now()): reado
   if (isLeaf(tree)) return [];
   const { kind, contents = [], fields = [] } = tree;
   return [
-    ...contents.flatMap((part, index) =>
-      recentDatesIn(part, kind === 'Array' ? `${path}[${index}]` : path, now),
+    ...contents.flatMap((child, index) =>
+      recentDatesIn(child, kind === 'Array' ? `${path}[${index}]` : path, now),
     ),
-    ...fields.flatMap(([name, part]) => recentDatesIn(part, `${path}.${name}`, now)),
+    ...fields.flatMap(([name, child]) => recentDatesIn(child, `${path}.${name}`, now)),
   ];
 }
 
@@ -58,7 +62,7 @@ export function recentDatesIn(tree: Tree, path: string, now = Date.now()): reado
  * it, so this constructs a second one, and takes over its dates if nothing else differs.
  * @param tree the data of the fake
  */
-export function atVirtualTime(fake: object, tree: Tree): Tree {
+export function atVirtualTime(fake: object, tree: JsonTree): JsonTree {
   if (!recentDatesIn(tree, '').some(({ isPrecise }) => isPrecise)) return tree;
   const [real, virtual] = [fake, constructAgain(fake)].map(
     (value) => capture(value, 'a fake', { keyOf: nameOf, allows: () => true }).tree,

@@ -64,9 +64,9 @@ export interface ProcessSnapshot {
   /** The outcomes of its calls. The outcome of the task itself has an empty name. */
   readonly ended: ReadonlyMap<string, CallOutcome>;
   /** The fields that a server exposes to properties. It is undefined for other tasks. */
-  readonly exposed: Readonly<Record<string, unknown>> | undefined;
+  readonly serverFields: Readonly<Record<string, unknown>> | undefined;
   /** The uncaught error that ended the process. */
-  readonly died: unknown;
+  readonly uncaught: unknown;
   /** Why calls have failed, keyed like `ended`. */
   readonly failures: ReadonlyMap<string, Failure>;
   /** Whether the code read the clock after the last event. */

@@ -161,7 +161,7 @@ class ProcessReplay implements Runtime {
       started: [...this.#started].filter((name) => name !== ''),
       current: this.#current,
       ended: this.#ended,
-      exposed:
+      serverFields:
         server &&
         Object.fromEntries(
           server.flatMap(([name, value]) =>
@@ -170,7 +170,7 @@ class ProcessReplay implements Runtime {
               : [[name, dataOf(value, `${this.#name}.${name}`, true)]],
           ),
         ),
-      died: this.#fatalError,
+      uncaught: this.#fatalError,
       failures: this.#failures,
       hasReadClock: this.host.hasReadClock,
       hasReadDate: this.host.hasReadDate,

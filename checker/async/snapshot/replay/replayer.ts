@@ -55,10 +55,10 @@ export class Replayer {
   after(log: EventLog): ProcessSnapshot {
     const { events, life: incarnation = 0, began: startTime = 0 } = log;
     const key = `${incarnation} ${startTime} ${canonicalKey(events)}`;
-    return this.#snapshots.get(key) ?? this.#snapshots.set(key, this.#replay(log));
+    return this.#snapshots.get(key) ?? this.#snapshots.set(key, this.#compute(log));
   }
 
-  #replay(log: EventLog): ProcessSnapshot {
+  #compute(log: EventLog): ProcessSnapshot {
     const replay = () => replayProcess(this.#program, log);
     let snapshot: ProcessSnapshot;
     try {
@@ -98,8 +98,8 @@ export class Replayer {
   }
 
   /** A task that is a server in only some executions returns a result with a function, which Holds must not call as a request. */
-  #rejectMixedResults({ exposed, ended }: ProcessSnapshot): void {
-    this.#isServer ||= exposed !== undefined;
+  #rejectMixedResults({ serverFields, ended }: ProcessSnapshot): void {
+    this.#isServer ||= serverFields !== undefined;
     this.#hasResult ||= 'returned' in (ended.get('') ?? {});
     if (this.#isServer && this.#hasResult)
       throw new ModelError(
@@ -109,13 +109,27 @@ export class Replayer {
 }
 
 /** Whether a call is unfinished although no event can reach the process any more. */
-const isStuck = ({ requests, timers, calls, started, ended, exposed, died }: ProcessSnapshot) =>
+const isStuck = ({
+  requests,
+  timers,
+  calls,
+  started,
+  ended,
+  serverFields,
+  uncaught,
+}: ProcessSnapshot) =>
   requests.size + timers.size + calls.length === 0 &&
-  died === undefined &&
-  (exposed === undefined ? [''] : started).some((call) => !ended.has(call));
+  uncaught === undefined &&
+  (serverFields === undefined ? [''] : started).some((call) => !ended.has(call));
 
 /** Describes all that can be observed of a process, including a server's fields and an uncaught error. */
-function describeProcess({ requests, timers, ended, exposed = {}, died }: ProcessSnapshot): string {
+function describeProcess({
+  requests,
+  timers,
+  ended,
+  serverFields = {},
+  uncaught,
+}: ProcessSnapshot): string {
   const parts = [
     ...Array.from(
       requests.values(),
@@ -123,8 +137,8 @@ function describeProcess({ requests, timers, ended, exposed = {}, died }: Proces
     ),
     ...Array.from(timers.values(), ({ wait }) => `waits ${wait} ms`),
     ...Array.from(ended, ([call, outcome]) => `${call} ends with ${formatExactly(outcome)}`.trim()),
-    ...Object.entries(exposed).map(([name, item]) => `${name} is ${formatExactly(item)}`),
-    ...(died === undefined ? [] : [`fails with uncaught ${formatExactly(died)}`]),
+    ...Object.entries(serverFields).map(([name, item]) => `${name} is ${formatExactly(item)}`),
+    ...(uncaught === undefined ? [] : [`fails with uncaught ${formatExactly(uncaught)}`]),
   ];
   return parts.length === 0 ? 'nothing' : parts.join(', ');
 }

@@ -6,15 +6,15 @@ import { formatValue } from '../../tasks/values/format-value.ts';
 import type { CallOutcome, ProcessSnapshot } from '../replay/event-log.ts';
 import { withoutPreemption } from './preemption.ts';
 import type { Process } from './process-steps.ts';
-import { effectOf, type LiveProcess } from './ready-events.ts';
+import { type ActiveProcess, effectOf } from './ready-events.ts';
 
 /**
  * Whether a process would behave differently if it were a second later. The clock stands still during requests, so the search misses such
  * behaviour. A timestamp that is only stored or returned makes no difference.
  */
-export function dependsOnDelay(process: Process, live: LiveProcess): boolean {
+export function dependsOnDelay(process: Process, active: ActiveProcess): boolean {
   try {
-    return changesEffects(process, live) || changesControlFlow(process, live);
+    return changesEffects(process, active) || changesControlFlow(process, active);
   } catch (error) {
     // The later process does something that Holds rejects, or no longer fits its log.
     if (error instanceof ModelError) return true;
@@ -22,30 +22,30 @@ export function dependsOnDelay(process: Process, live: LiveProcess): boolean {
   }
 }
 
-const delayed = (live: LiveProcess): LiveProcess => ({
-  ...live,
-  time: () => live.time() + ORDINARY_LATENCY,
+const delayed = (active: ActiveProcess): ActiveProcess => ({
+  ...active,
+  time: () => active.time() + ORDINARY_LATENCY,
 });
 
 /** Whether a pending request would have another effect if the whole process had run later, as with a key that contains the time. */
-function changesEffects(process: Process, live: LiveProcess): boolean {
-  const { progress, snapshot, fakes } = live;
+function changesEffects(process: Process, active: ActiveProcess): boolean {
+  const { progress: log, snapshot, fakes } = active;
   const { requests } = snapshot.hasReadDate
     ? process.snapshotAfter({
-        ...progress,
-        began: (progress.began ?? 0) + ORDINARY_LATENCY,
-        events: progress.events.map(([source, outcome = null, time]) =>
+        ...log,
+        began: (log.began ?? 0) + ORDINARY_LATENCY,
+        events: log.events.map(([source, outcome = null, time]) =>
           time === undefined ? [source, outcome] : [source, outcome, time + ORDINARY_LATENCY],
         ),
       })
     : snapshot;
-  return live.ready.some(({ event: [source], effect }) => {
+  return active.ready.some(({ event: [source], effect }) => {
     const id = Number(source);
     const [request, delayedRequest] = [snapshot.requests.get(id), requests.get(id)];
     if (effect === undefined || request === undefined || request.waiting) return false;
     if (!snapshot.hasReadDate && !fakes.get(request.fake)?.hasReadDate) return false;
-    const now = effectOf(live, id, request);
-    const then = delayedRequest && effectOf(delayed(live), id, delayedRequest);
+    const now = effectOf(active, id, request);
+    const then = delayedRequest && effectOf(delayed(active), id, delayedRequest);
     return (
       now?.isRead !== then?.isRead ||
       formatWithoutTimestamps(now?.outcome) !== formatWithoutTimestamps(then?.outcome)
@@ -54,12 +54,12 @@ function changesEffects(process: Process, live: LiveProcess): boolean {
 }
 
 /** Whether the code would take another branch if its next event came later, as after a deadline. */
-function changesControlFlow(process: Process, live: LiveProcess): boolean {
+function changesControlFlow(process: Process, active: ActiveProcess): boolean {
   if (!process.readsClock) return false;
-  return [...withoutPreemption(live)].some(({ event }) => {
-    const { snapshot } = process.after(live, event);
+  return [...withoutPreemption(active)].some(({ event }) => {
+    const { snapshot } = process.after(active, event);
     if (!snapshot.hasReadDate || !snapshot.hasReadClock) return false;
-    const later = process.after(delayed(live), event).snapshot;
+    const later = process.after(delayed(active), event).snapshot;
     return describeControlFlow(snapshot) !== describeControlFlow(later);
   });
 }

@@ -5,19 +5,19 @@
 
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import type { FakeRequest } from '../replay/event-log.ts';
-import { type Caller, effectOf, type LiveProcess } from './ready-events.ts';
+import { type ActiveProcess, type Caller, effectOf } from './ready-events.ts';
 import type { State } from './state.ts';
 
 /** The part of a process that the clock reads. */
 interface ClockClient extends Pick<Caller, 'fakes'> {
-  liveIn(state: State): LiveProcess | undefined;
+  liveIn(state: State): ActiveProcess | undefined;
 }
 
 /** When a timer or a blocked request lets a waiting process continue; Infinity if neither does. */
-export const nextWakeOf = (live: LiveProcess): number =>
+export const nextWakeOf = (active: ActiveProcess): number =>
   Math.min(
-    ...Array.from(live.snapshot.timers.values(), ({ due }) => due),
-    ...Array.from(live.snapshot.requests, ([id, request]) => wakeTime(live, id, request)),
+    ...Array.from(active.snapshot.timers.values(), ({ due }) => due),
+    ...Array.from(active.snapshot.requests, ([id, request]) => wakeTime(active, id, request)),
   );
 
 /**
@@ -25,12 +25,12 @@ export const nextWakeOf = (live: LiveProcess): number =>
  * continue now, because requests take no time.
  */
 export function nextEventTime(processes: readonly ClockClient[], state: State): number | undefined {
-  const blockedProcesses: LiveProcess[] = [];
+  const blockedProcesses: ActiveProcess[] = [];
   for (const process of processes) {
-    const live = process.liveIn(state);
+    const active = process.liveIn(state);
     // Returning early keeps the read set small.
-    if (live !== undefined && live.ready.length > 0) return undefined;
-    if (live !== undefined) blockedProcesses.push(live);
+    if (active !== undefined && active.ready.length > 0) return undefined;
+    if (active !== undefined) blockedProcesses.push(active);
   }
   const deadlines = [...(processes[0]?.fakes.values() ?? [])].flatMap((fake) => {
     const { timer } = fake.stateIn(state);

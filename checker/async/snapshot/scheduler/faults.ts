@@ -7,7 +7,7 @@ import type { CallOutcome } from '../replay/event-log.ts';
 import { nextEventTime } from './clock.ts';
 import { pauseSteps } from './pauses.ts';
 import type { Process } from './process-steps.ts';
-import { effectOf, type LiveProcess, type ReadyEvent } from './ready-events.ts';
+import { type ActiveProcess, effectOf, type ReadyEvent } from './ready-events.ts';
 import { type State, type TaskStep, timedOutIn, withShared, withTimedOut } from './state.ts';
 import { requestText } from './step-text.ts';
 import { crashedTask, type TaskState } from './task-state.ts';
@@ -21,8 +21,8 @@ const STEPS: Readonly<Record<TaskFault, Steps>> = {
   duplication: (process, state, processes) =>
     process.taskIn(state).at === 'idle' ? startSteps('begins', process, state, processes) : [],
   loss(process, state) {
-    const live = process.liveIn(state);
-    return live?.ready.flatMap((ready) => lossSteps(process, live, ready)) ?? [];
+    const active = process.activeIn(state);
+    return active?.ready.flatMap((ready) => lossSteps(process, active, ready)) ?? [];
   },
   pause: pauseSteps,
 };
@@ -45,16 +45,16 @@ export function faultSteps(
 
 /** A process can crash at any time, even between the effect of a request and its response. */
 function crashSteps(process: Process, state: State): readonly TaskStep[] {
-  const live = process.liveIn(state);
-  if (live === undefined) return [];
-  const down = { [process.name]: crashedTask(live.progress, live.snapshot) };
-  const afterEffects = live.ready.flatMap(({ effect, describe, reads }) =>
+  const active = process.activeIn(state);
+  if (active === undefined) return [];
+  const down = { [process.name]: crashedTask(active.progress, active.snapshot) };
+  const afterEffects = active.ready.flatMap(({ effect, describe, reads }) =>
     effect === undefined
       ? []
       : [{ describe: () => `${describe()}, then crashes`, reads, changes: { ...effect, ...down } }],
   );
   return [{ describe: () => 'crashes', changes: down }, ...afterEffects].map((step) =>
-    process.dropConnections(live, step),
+    process.dropConnections(active, step),
   );
 }
 
@@ -91,23 +91,27 @@ const NO_RESPONSE: CallOutcome = {
 };
 
 /** A request throws, and its caller cannot know whether it has taken effect, never will, or is still in flight. */
-function lossSteps(process: Process, live: LiveProcess, ready: ReadyEvent): readonly TaskStep[] {
-  const { state, progress, snapshot } = live;
+function lossSteps(
+  process: Process,
+  active: ActiveProcess,
+  ready: ReadyEvent,
+): readonly TaskStep[] {
+  const { state, progress: log, snapshot } = active;
   const [id] = ready.event;
   const request = snapshot.requests.get(Number(id));
   if (request === undefined || !ready.event[1]) return [];
   const deliverError = (text: string, changes: Partial<ReadyEvent> = {}) =>
     process.deliver(
-      live,
+      active,
       { ...ready, event: [id, NO_RESPONSE], describe: () => ready.describe() + text, ...changes },
-      progress.preemptions,
+      log.preemptions,
     );
   const lostResponse = deliverError(', but the response is lost');
   if (ready.effect === undefined) return [lostResponse];
   const noEffect = { effect: {}, reads: undefined };
   const timedOut = deliverError(' times out on its way', noEffect);
-  const entry = { task: process.name, incarnation: live.incarnation, id: Number(id), request };
-  const hasDied = process.after(live, [id, NO_RESPONSE]).snapshot.died !== undefined;
+  const entry = { task: process.name, incarnation: active.incarnation, id: Number(id), request };
+  const hasDied = process.after(active, [id, NO_RESPONSE]).snapshot.uncaught !== undefined;
   return [
     deliverError(' is lost', noEffect),
     lostResponse,

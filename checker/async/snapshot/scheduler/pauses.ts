@@ -7,7 +7,7 @@ import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { START } from '../../runtime/virtual-host.ts';
 import { HOUR, pauseText } from '../../tasks/time.ts';
 import type { Process } from './process-steps.ts';
-import type { LiveProcess, ReadyEvent } from './ready-events.ts';
+import type { ActiveProcess, ReadyEvent } from './ready-events.ts';
 import { type State, type TaskStep, withShared } from './state.ts';
 import { startedTask } from './task-state.ts';
 
@@ -17,12 +17,12 @@ export function pauseSteps(
   state: State,
   processes: readonly Process[],
 ): readonly TaskStep[] {
-  const live = process.liveIn(state);
-  if (live === undefined || live.ready.length === 0) return [];
-  const delays = live.ready
-    .filter((ready) => ready.effect !== undefined && isDelayVisible(process, live, ready))
+  const active = process.activeIn(state);
+  if (active === undefined || active.ready.length === 0) return [];
+  const delays = active.ready
+    .filter((ready) => ready.effect !== undefined && isDelayVisible(process, active, ready))
     .map((ready) => {
-      const step = process.delay(live, ready, live.progress.preemptions ?? 0, false);
+      const step = process.delay(active, ready, active.progress.preemptions ?? 0, false);
       return { ...step, describe: () => `${ready.describe()}, but before the response it ` };
     });
   const { time } = state[HIDDEN_FIELD];
@@ -32,7 +32,7 @@ export function pauseSteps(
       return withShared(state, { ...step, describe }, { time: time + length });
     }),
   );
-  return [...pauses, ...lateStarts(process, live, processes)];
+  return [...pauses, ...lateStarts(process, active, processes)];
 }
 
 const STALL: TaskStep = { describe: () => '', changes: {} };
@@ -40,22 +40,22 @@ const STALL: TaskStep = { describe: () => '', changes: {} };
 /** Code that reads the clock before its first event has done so already in the initial state, so a pause must also move its start. */
 function lateStarts(
   process: Process,
-  live: LiveProcess,
+  active: ActiveProcess,
   processes: readonly Process[],
 ): readonly TaskStep[] {
-  const { state, progress, snapshot } = live;
-  if (!snapshot.hasReadDate || progress.events.length > 0 || progress.delayed) return [];
+  const { state, progress: log, snapshot } = active;
+  if (!snapshot.hasReadDate || log.events.length > 0 || log.delayed) return [];
   return pauseLengths(processes, state, STALL).map((length) => {
     const time = state[HIDDEN_FIELD].time + length;
     const describe = () => `starts ${pauseText(length)} late`;
-    const changes = { [process.name]: startedTask({ ...progress, began: time }) };
+    const changes = { [process.name]: startedTask({ ...log, began: time }) };
     return withShared(state, { describe, changes }, { time });
   });
 }
 
 /** Whether a pause before a response differs from a pause after it. */
-const isDelayVisible = (process: Process, live: LiveProcess, { event }: ReadyEvent): boolean =>
-  live.snapshot.timers.size > 0 || process.after(live, event).snapshot.hasReadClock;
+const isDelayVisible = (process: Process, active: ActiveProcess, { event }: ReadyEvent): boolean =>
+  active.snapshot.timers.size > 0 || process.after(active, event).snapshot.hasReadClock;
 
 /** Times in the years around `START` have 13 digits. A number that only looks like one adds a pause that is also possible. */
 const TIMESTAMP = /(?<!\d)\d{13}(?!\d)/g;

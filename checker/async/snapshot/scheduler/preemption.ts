@@ -1,13 +1,13 @@
 /** Counts preemptions for async code with snapshotted fakes, whose search is bounded by their number in each process. */
 
 import { readyTimers } from '../../runtime/virtual-timers.ts';
-import { type LiveProcess, parallelismOf, type ReadyEvent } from './ready-events.ts';
+import { type ActiveProcess, parallelismOf, type ReadyEvent } from './ready-events.ts';
 
 /**
  * The events that need no preemption. The current call continues for as long as it can, and then any other call may. Within a call the
  * oldest event comes first, so a response that arrives before an older one counts as a preemption too.
  */
-export function withoutPreemption({ ready, snapshot }: LiveProcess): ReadonlySet<ReadyEvent> {
+export function withoutPreemption({ ready, snapshot }: ActiveProcess): ReadonlySet<ReadyEvent> {
   const oldest = new Map<string, ReadyEvent>();
   for (const event of ready.filter(({ isQueued }) => !isQueued)) {
     const other = oldest.get(event.call);
@@ -21,18 +21,18 @@ export function withoutPreemption({ ready, snapshot }: LiveProcess): ReadonlySet
  * By how much the preemption bound of a process is lowered because of its many parallel requests. With n requests, each preemption
  * multiplies the states by about n², so twenty requests with two preemptions would take minutes.
  */
-export function forfeitedBy(live: LiveProcess, bound: number): number {
-  const pending = parallelismOf(live);
+export function boundReduction(active: ActiveProcess, bound: number): number {
+  const pending = parallelismOf(active);
   return Math.min(bound, Number(pending > 10) + Number(pending > 24));
 }
 
 /** Whether the process waits for anything that could overtake the response to a request. */
-export function waitsForMore(live: LiveProcess): boolean {
-  const { calls, timers } = live.snapshot;
+export function hasOtherEvents(active: ActiveProcess): boolean {
+  const { calls, timers } = active.snapshot;
   return (
-    live.ready.length > 1 ||
-    parallelismOf(live) > 1 ||
+    active.ready.length > 1 ||
+    parallelismOf(active) > 1 ||
     calls.length > 0 ||
-    readyTimers(timers, live.time).length > 0
+    readyTimers(timers, active.time).length > 0
   );
 }

@@ -11,8 +11,8 @@ import type { Fake } from '../fakes/fake.ts';
 import type { EventLog, ProcessSnapshot, TaskEvent } from '../replay/event-log.ts';
 import type { Replayer } from '../replay/replayer.ts';
 import { nextEventTime, nextWakeOf } from './clock.ts';
-import { forfeitedBy, waitsForMore, withoutPreemption } from './preemption.ts';
-import { type LiveProcess, type ReadyEvent, readyEvents } from './ready-events.ts';
+import { boundReduction, hasOtherEvents, withoutPreemption } from './preemption.ts';
+import { type ActiveProcess, type ReadyEvent, readyEvents } from './ready-events.ts';
 import {
   prunedStep,
   type State,
@@ -22,12 +22,12 @@ import {
   withTimedOut,
 } from './state.ts';
 import { progressText } from './step-text.ts';
-import { type Progress, startedTask, type TaskState, taskAfter } from './task-state.ts';
+import { startedTask, type TaskLog, type TaskState, taskAfter } from './task-state.ts';
 
 /** More pending requests than this are rejected, unless the bound `maxSteps` allows for them. */
 const MAX_PENDING = 100;
 
-type Replayed = Pick<LiveProcess, 'progress' | 'snapshot'>;
+type Replayed = Pick<ActiveProcess, 'progress' | 'snapshot'>;
 
 /** A task or a server, and the steps that it can take in each state. */
 export class Process {
@@ -36,21 +36,21 @@ export class Process {
   readonly original: string;
   readonly fakes: ReadonlyMap<string, Fake>;
   #readsClock = false;
-  readonly #code: Replayer;
+  readonly #replayer: Replayer;
   readonly #settings: TaskSettings;
   /** The latest error behind each failed status. States hold no stacks, because any edit of the source would then outdate saved traces. */
   readonly #failures = new Map<string, Failure>();
 
   constructor(
     names: Pick<Process, 'name' | 'original'>,
-    code: Replayer,
+    replayer: Replayer,
     fakes: ReadonlyMap<string, Fake>,
     settings: TaskSettings,
   ) {
     this.name = names.name;
     this.original = names.original;
     this.fakes = fakes;
-    this.#code = code;
+    this.#replayer = replayer;
     this.#settings = settings;
   }
 
@@ -64,38 +64,38 @@ export class Process {
 
   /** The event log and what it leads to; undefined if the process has finished, has crashed or has not started. */
   replayedIn(state: State): Replayed | undefined {
-    const progress = this.taskIn(state)[HIDDEN_FIELD];
-    if (progress === undefined || !('events' in progress)) return undefined;
-    return { progress, snapshot: this.#code.after(progress) };
+    const log = this.taskIn(state)[HIDDEN_FIELD];
+    if (log === undefined || !('events' in log)) return undefined;
+    return { progress: log, snapshot: this.#replayer.after(log) };
   }
 
   /** Replays a log, which need not be in any state. */
-  snapshotAfter = (log: EventLog): ProcessSnapshot => this.#code.after(log);
+  snapshotAfter = (log: EventLog): ProcessSnapshot => this.#replayer.after(log);
 
   /** @throws ModelError if it has too many pending requests */
-  liveIn(state: State, time = () => state[HIDDEN_FIELD].time): LiveProcess | undefined {
+  activeIn(state: State, time = () => state[HIDDEN_FIELD].time): ActiveProcess | undefined {
     const replayed = this.replayedIn(state);
     if (replayed === undefined) return undefined;
-    const { progress, snapshot } = replayed;
+    const { progress: log, snapshot } = replayed;
     const { name, fakes } = this;
     if (snapshot.requests.size > Math.max(MAX_PENDING, this.#settings.maxSteps))
       throw new ModelError(
         `${name} has ${snapshot.requests.size} requests pending at once, which have too many interleavings to explore. Check the code with a small input: two or three parallel requests show the same races.`,
       );
-    const incarnation = progress.life ?? 0;
-    const ready = readyEvents({ name, incarnation, fakes, state, time }, progress, snapshot);
-    return { name, incarnation, fakes, state, time, progress, snapshot, ready };
+    const incarnation = log.life ?? 0;
+    const ready = readyEvents({ name, incarnation, fakes, state, time }, log, snapshot);
+    return { name, incarnation, fakes, state, time, progress: log, snapshot, ready };
   }
 
   /** The steps of its code. If no process can continue, time passes until one can. */
   steps(state: State, processes: readonly Process[]): readonly TaskStep[] {
-    const live = this.liveIn(state);
-    if (live === undefined) return [];
-    if (live.ready.length > 0) return this.#stepsOf(live);
-    if (nextWakeOf(live) === Infinity) return [];
+    const active = this.activeIn(state);
+    if (active === undefined) return [];
+    if (active.ready.length > 0) return this.#stepsOf(active);
+    if (nextWakeOf(active) === Infinity) return [];
     const time = nextEventTime(processes, state);
     if (time === undefined) return [];
-    const advanced = this.liveIn(state, () => time);
+    const advanced = this.activeIn(state, () => time);
     if (advanced === undefined || advanced.ready.length === 0) return [];
     const timeChange = { [HIDDEN_FIELD]: { ...state[HIDDEN_FIELD], time } };
     return this.#stepsOf(advanced).map((step) => ({
@@ -104,40 +104,42 @@ export class Process {
     }));
   }
 
-  #stepsOf(live: LiveProcess): readonly TaskStep[] {
-    const { state, progress, ready } = live;
+  #stepsOf(active: ActiveProcess): readonly TaskStep[] {
+    const { state, progress: log, ready } = active;
     const { maxSteps, preemptions: bound } = this.#settings;
-    if (progress.events.length >= maxSteps) return [prunedStep(state, 'maxSteps')];
-    const spent = Math.max(progress.preemptions ?? 0, forfeitedBy(live, bound));
-    const free = withoutPreemption(live);
+    if (log.events.length >= maxSteps) return [prunedStep(state, 'maxSteps')];
+    const used = Math.max(log.preemptions ?? 0, boundReduction(active, bound));
+    const nonPreemptive = withoutPreemption(active);
     let isPruned = false;
     const steps = ready.flatMap((event) => {
-      const preemptions = spent + (free.has(event) || event.isQueued ? 0 : 1);
-      const canDelay = event.effect !== undefined && (event.isQueued || waitsForMore(live));
+      const preemptions = used + (nonPreemptive.has(event) || event.isQueued ? 0 : 1);
+      const canDelay = event.effect !== undefined && (event.isQueued || hasOtherEvents(active));
       isPruned ||= preemptions + (canDelay ? 1 : 0) > bound;
       return [event, ...(event.alternatives ?? [])].flatMap((candidate) => [
         ...(preemptions > bound || event.isQueued
           ? []
-          : [this.deliver(live, candidate, preemptions)]),
-        ...(canDelay && preemptions < bound ? [this.delay(live, candidate, preemptions + 1)] : []),
+          : [this.deliver(active, candidate, preemptions)]),
+        ...(canDelay && preemptions < bound
+          ? [this.delay(active, candidate, preemptions + 1)]
+          : []),
       ]);
     });
     return isPruned ? [...steps, prunedStep(state, 'preemptions')] : steps;
   }
 
   /** The step in which the code receives an event and continues. */
-  deliver(live: LiveProcess, ready: ReadyEvent, preemptions = 0): TaskStep {
-    const { state, time } = live;
-    const { progress, snapshot } = this.after(live, ready.event, preemptions);
-    const task = taskAfter(progress, snapshot);
+  deliver(active: ActiveProcess, ready: ReadyEvent, preemptions = 0): TaskStep {
+    const { state, time } = active;
+    const { progress: log, snapshot } = this.after(active, ready.event, preemptions);
+    const task = taskAfter(log, snapshot);
     for (const [call, failure] of snapshot.failures)
       this.#failures.set(failureKey(task, call), failure);
     const step = {
-      describe: () => [ready.describe(), ...progressText(snapshot, live.snapshot)].join(', '),
+      describe: () => [ready.describe(), ...progressText(snapshot, active.snapshot)].join(', '),
       reads: ready.reads,
       changes: { ...ready.effect, [this.name]: task },
     };
-    const advancesClock = snapshot.reached > live.snapshot.reached && snapshot.reached > time();
+    const advancesClock = snapshot.reached > active.snapshot.reached && snapshot.reached > time();
     const hasFailure = [...snapshot.failures.values()].some(({ kind }) => isViolation(kind));
     if (!advancesClock && !hasFailure) return step;
     const shared = {
@@ -145,16 +147,16 @@ export class Process {
       ...(hasFailure && { hasFailure }),
     };
     const changed = withShared(state, step, shared);
-    return snapshot.died === undefined ? changed : this.dropConnections(live, changed);
+    return snapshot.uncaught === undefined ? changed : this.dropConnections(active, changed);
   }
 
   /** The process after an event. The log records the time only if the code reads the clock. */
-  after(live: LiveProcess, event: TaskEvent, preemptions = 0): Replayed {
-    const { events, life: incarnation, began: startTime, earlier, usesClock } = live.progress;
+  after(active: ActiveProcess, event: TaskEvent, preemptions = 0): Replayed {
+    const { events, life: incarnation, began: startTime, earlier, usesClock } = active.progress;
     const delayed =
-      live.progress.delayed?.filter((candidate) => candidate.event[0] !== event[0]) ?? [];
+      active.progress.delayed?.filter((candidate) => candidate.event[0] !== event[0]) ?? [];
     const withEvent = (last: TaskEvent) => {
-      const progress: Progress = {
+      const log: TaskLog = {
         // The canonical key of a state value is cached.
         events: toStateValue([...events, last]),
         ...(incarnation !== undefined && { life: incarnation }),
@@ -163,17 +165,17 @@ export class Process {
         ...(delayed.length > 0 && { delayed }),
         ...(preemptions > 0 && { preemptions }),
       };
-      return { progress, snapshot: this.#code.after(progress) };
+      return { progress: log, snapshot: this.#replayer.after(log) };
     };
     const first = withEvent(event);
     const { hasReadClock } = first.snapshot;
-    this.#readsClock ||= hasReadClock || live.snapshot.hasReadClock;
+    this.#readsClock ||= hasReadClock || active.snapshot.hasReadClock;
     const next =
-      hasReadClock && live.time() > 0
-        ? withEvent([event[0], event[1] ?? null, live.time()])
+      hasReadClock && active.time() > 0
+        ? withEvent([event[0], event[1] ?? null, active.time()])
         : first;
     const canRepeat = this.#settings.restart + this.#settings.duplication > 0;
-    return canRepeat && (usesClock || hasReadClock || live.snapshot.hasReadClock)
+    return canRepeat && (usesClock || hasReadClock || active.snapshot.hasReadClock)
       ? { ...next, progress: { ...next.progress, usesClock: true } }
       : next;
   }
@@ -183,18 +185,18 @@ export class Process {
    * @param mustReorder whether another event has to come before the response
    */
   delay(
-    live: LiveProcess,
+    active: ActiveProcess,
     ready: ReadyEvent,
     preemptions: number,
-    mustBeOvertaken = true,
+    mustReorder = true,
   ): TaskStep {
-    const { state, progress, snapshot } = live;
-    const { delayed = [], events } = progress;
+    const { state, progress: log, snapshot } = active;
+    const { delayed = [], events } = log;
     // It queues behind everything that is pending now.
     const age = Math.max(...snapshot.requests.keys(), ...snapshot.timers.keys()) + 0.5;
-    const since = mustBeOvertaken ? events.length : -1;
-    const next: Progress = {
-      ...progress,
+    const since = mustReorder ? events.length : -1;
+    const next: TaskLog = {
+      ...log,
       ...(preemptions > 0 && { preemptions }),
       delayed: [...delayed, { event: ready.event, since, age }],
     };
@@ -209,7 +211,7 @@ export class Process {
    * Completes a step in which the process crashes or dies. The fakes that observe crashes learn of it, and take no more of its timed-out
    * requests.
    */
-  dropConnections({ state, time }: LiveProcess, step: TaskStep): TaskStep {
+  dropConnections({ state, time }: ActiveProcess, step: TaskStep): TaskStep {
     const observers = [...this.fakes].filter(([, fake]) => fake.observesCrashes);
     if (observers.length === 0) return step;
     const context = { caller: this.name, id: 'crash', now: () => START + time() };
@@ -228,12 +230,12 @@ export class Process {
   start(state: State, time: number): Fields {
     const { at: status, [HIDDEN_FIELD]: hidden = {} } = this.taskIn(state);
     const { life: incarnation = 0, ...preserved } = hidden;
-    const first: Progress = {
+    const first: TaskLog = {
       ...preserved,
       events: [],
       ...(status === 'down' && { life: incarnation + 1 }),
     };
-    const { hasReadClock } = this.#code.after(first);
+    const { hasReadClock } = this.#replayer.after(first);
     return { [this.name]: startedTask(hasReadClock ? { ...first, began: time } : first) };
   }
 

@@ -13,7 +13,7 @@ import type { Fake } from '../fakes/fake.ts';
 import type { FakeRequest, ProcessSnapshot, TaskEvent } from '../replay/event-log.ts';
 import type { State, TaskStep } from './state.ts';
 import { progressText, requestText, responseText } from './step-text.ts';
-import type { Progress } from './task-state.ts';
+import type { TaskLog } from './task-state.ts';
 
 type PendingRequest = readonly [id: number, request: FakeRequest];
 
@@ -46,8 +46,8 @@ export interface Caller {
 }
 
 /** A process that is alive in a state. */
-export interface LiveProcess extends Caller {
-  readonly progress: Progress;
+export interface ActiveProcess extends Caller {
+  readonly progress: TaskLog;
   readonly snapshot: ProcessSnapshot;
   readonly ready: readonly ReadyEvent[];
 }
@@ -61,18 +61,18 @@ export function effectOf(caller: Caller, id: number, request: FakeRequest) {
 
 export function readyEvents(
   caller: Caller,
-  { events, delayed = [] }: Progress,
+  { events, delayed = [] }: TaskLog,
   snapshot: ProcessSnapshot,
 ): readonly ReadyEvent[] {
-  const { requests, timers, calls, ended, died } = snapshot;
+  const { requests, timers, calls, ended, uncaught } = snapshot;
   // Code that ends before it waits for anything takes one step, so that traces show its result.
-  if (events.length === 0 && (ended.size > 0 || died !== undefined)) {
+  if (events.length === 0 && (ended.size > 0 || uncaught !== undefined)) {
     const describe = () => ['starts', ...progressText(snapshot)].join(', ');
     return [{ call: '', age: 0, event: [''], describe }];
   }
   const unprocessed = [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
-  const heldBack = heldBackCalls(caller, unprocessed);
-  const pending = unprocessed.filter((entry) => !heldBack.includes(entry));
+  const deferred = deferredCalls(caller, unprocessed);
+  const pending = unprocessed.filter((entry) => !deferred.includes(entry));
   const connections = delayed.map(({ event }) =>
     connectionIn(caller, requests.get(Number(event[0]))!),
   );
@@ -109,10 +109,10 @@ function connectionIn({ fakes }: Caller, { fake, method }: FakeRequest) {
 }
 
 /** How many requests can overtake each other. Those on one connection count as one. */
-export function parallelismOf(live: LiveProcess): number {
-  const { requests } = live.snapshot;
+export function parallelismOf(active: ActiveProcess): number {
+  const { requests } = active.snapshot;
   if (requests.size < 2) return requests.size;
-  return new Set(Array.from(requests, ([id, request]) => connectionIn(live, request) ?? id)).size;
+  return new Set(Array.from(requests, ([id, request]) => connectionIn(active, request) ?? id)).size;
 }
 
 /**
@@ -129,7 +129,7 @@ function eventsInOrder(
   return pending.flatMap(([id, request]) => {
     const connection = connectionIn(caller, request);
     if (connection !== undefined && usedConnections.has(connection)) return [];
-    const [events = [], ...others] = variantsOf(caller, request).map((choice) =>
+    const [events = [], ...others] = withAlternatives(caller, request).map((choice) =>
       requestEvents(caller, id, choice),
     );
     if (events.length > 0) usedConnections.add(connection);
@@ -154,7 +154,7 @@ function requestEvents(caller: Caller, id: number, request: FakeRequest): readon
  * The synchronous calls that must wait for an earlier one to the same fake. A call is assumed to be synchronous, as to a logger or a cache,
  * if the method returns no promise and the code waits for none.
  */
-export function heldBackCalls(caller: Caller, requests: readonly PendingRequest[]) {
+export function deferredCalls(caller: Caller, requests: readonly PendingRequest[]) {
   const calls = requests.filter(
     ([id, request]) => request.isIgnored && effectOf(caller, id, request)?.returnsPromise === false,
   );
@@ -164,7 +164,7 @@ export function heldBackCalls(caller: Caller, requests: readonly PendingRequest[
 }
 
 /** The request itself, followed by those that select the other behaviours of its fake. */
-function variantsOf({ fakes }: Caller, request: FakeRequest): readonly FakeRequest[] {
+function withAlternatives({ fakes }: Caller, request: FakeRequest): readonly FakeRequest[] {
   const fake = fakes.get(request.fake)?.instance;
   const alternatives = driverOf(fake)?.alternatives?.(request.method, request.args) ?? [];
   return [request, ...alternatives.map((args) => ({ ...request, args }))];

@@ -29,18 +29,18 @@ export function responseText(outcome: CallOutcome, isRead: boolean): string {
 /** Describes what the code did after an event, apart from its requests: `returns 'booked'`, `throws Error('taken')`, `size 0 → 1`. */
 export function progressText(now: ProcessSnapshot, before?: ProcessSnapshot): readonly string[] {
   const ended = [...now.ended].filter(([call]) => !before?.ended.has(call));
-  const { exposed = {}, died } = now;
-  const old = before?.exposed ?? exposed;
+  const { serverFields = {}, uncaught } = now;
+  const old = before?.serverFields ?? serverFields;
   return [
     ...ended.map(([call, outcome]) => {
       const prefix = call === now.current ? '' : `${call} `;
       if ('threw' in outcome) return `${prefix}throws ${formatValue(outcome.threw)}`;
       return `${prefix}returns${outcome.returned === undefined ? '' : ` ${formatValue(outcome.returned)}`}`;
     }),
-    ...Object.entries(exposed).flatMap(([name, value]) => {
+    ...Object.entries(serverFields).flatMap(([name, value]) => {
       const [from, to] = [formatValue(old[name]), formatValue(value)];
       return from === to ? [] : [`${name} ${from} → ${to}`];
     }),
-    ...(died === undefined ? [] : [`fails with an uncaught ${formatValue(died)}`]),
+    ...(uncaught === undefined ? [] : [`fails with an uncaught ${formatValue(uncaught)}`]),
   ];
 }

@@ -20,7 +20,7 @@ import { nextEventTime } from './clock.ts';
 import type { Process } from './process-steps.ts';
 import type { State } from './state.ts';
 import { requestText } from './step-text.ts';
-import { unexploredIn } from './unexplored.ts';
+import { unexploredFindings } from './unexplored.ts';
 
 /**
  * Records how tasks end in the reachable states of one search, and turns that into violations and warnings. It reports only the waits and
@@ -58,7 +58,7 @@ export class TaskMonitor implements Monitor {
     if (process === undefined) return;
     this.#noteOutcomes(process, state);
     this.#noteWaits(process, state);
-    for (const finding of unexploredIn(process, state, this.#processes, this.#settings)) {
+    for (const finding of unexploredFindings(process, state, this.#processes, this.#settings)) {
       const key = `${finding.code} ${finding.subject}`;
       if (!this.#unexplored.has(key)) this.#unexplored.set(key, finding);
     }
@@ -121,7 +121,7 @@ export class TaskMonitor implements Monitor {
   }
 
   #noteWaits(process: Process, state: State): void {
-    if (process.liveIn(state)?.ready.length !== 0) return;
+    if (process.activeIn(state)?.ready.length !== 0) return;
     const unfinished = unfinishedCalls(process, state);
     if (unfinished.length === 0 || nextEventTime(this.#processes, state) !== Infinity) return;
     const isDown = this.#processes.some((item) => item.taskIn(state).at === 'down');
@@ -139,8 +139,8 @@ export class TaskMonitor implements Monitor {
 function unfinishedCalls(process: Process, state: State): readonly (readonly [string, string])[] {
   const snapshot = process.replayedIn(state)?.snapshot;
   if (snapshot === undefined) return [];
-  const { exposed, started, ended, requests } = snapshot;
-  return (exposed === undefined ? [''] : started)
+  const { serverFields, started, ended, requests } = snapshot;
+  return (serverFields === undefined ? [''] : started)
     .filter((call) => !ended.has(call))
     .map((call) => {
       const blocked = [...requests.values()].find((request) => request.call === call);

@@ -7,10 +7,10 @@ import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { keepsAlive } from '../../runtime/virtual-timers.ts';
 import type { FailureKind } from '../../tasks/failures.ts';
 import {
+  activeStatus,
   type CallStatuses,
   doneWith,
   failedWith,
-  liveStatus,
   type TaskStatus,
   visibleResults,
 } from '../../tasks/status.ts';
@@ -25,7 +25,7 @@ interface DelayedResponse {
 }
 
 /** The hidden state that a task may have in any status. Calls are keyed by their names, and the task itself by the empty string. */
-interface Bookkeeping {
+interface PersistentState {
   /** How often it has restarted. */
   readonly life?: number;
   /** How its calls ended before a crash. */
@@ -36,46 +36,51 @@ interface Bookkeeping {
 }
 
 /** The hidden state of a task that can still receive events. */
-export interface Progress extends EventLog, Bookkeeping {
+export interface TaskLog extends EventLog, PersistentState {
   readonly delayed?: readonly DelayedResponse[];
   readonly preemptions?: number;
 }
 
-export type TaskState = TaskStatus & { readonly [HIDDEN_FIELD]?: Bookkeeping | Progress };
+export type TaskState = TaskStatus & { readonly [HIDDEN_FIELD]?: PersistentState | TaskLog };
 
 export const STARTED: TaskState = { at: 'running', [HIDDEN_FIELD]: { events: [] } };
 
 /** The status of a task after its events. A finished task drops its event log, so that all paths to the same result are one state. */
-export function taskAfter(progress: Progress, snapshot: ProcessSnapshot): TaskState {
-  const { requests, timers, calls, started, ended, exposed, died } = snapshot;
-  const { earlier = {}, usesClock } = progress;
+export function taskAfter(log: TaskLog, snapshot: ProcessSnapshot): TaskState {
+  const { requests, timers, calls, started, ended, serverFields, uncaught } = snapshot;
+  const { earlier = {}, usesClock } = log;
   const kinds = Array.from(snapshot.failures, ([call, { kind }]) => [call, kind]);
   const persistent = {
     ...(kinds.length > 0 && { failures: Object.fromEntries(kinds) }),
     ...(usesClock && { usesClock }),
   };
   const finalFields = kinds.length > 0 || usesClock ? { [HIDDEN_FIELD]: persistent } : {};
-  if (died !== undefined) {
+  if (uncaught !== undefined) {
     const results = visibleResults({ ...earlier, ...endedCalls(snapshot) });
-    return { ...results, ...failedWith(died), ...finalFields };
+    return { ...results, ...failedWith(uncaught), ...finalFields };
   }
-  const isOver =
+  const isFinished =
     requests.size === 0 &&
     calls.length === 0 &&
     !keepsAlive(timers) &&
-    (exposed === undefined ? ended.has('') : started.every((call) => ended.has(call)));
+    (serverFields === undefined ? ended.has('') : started.every((call) => ended.has(call)));
   // A server outlives its requests, so even its timers without a ref still fire.
-  const hasExited = isOver && (exposed === undefined || timers.size === 0);
-  const hidden = hasExited ? finalFields : { [HIDDEN_FIELD]: { ...progress, ...persistent } };
-  const server = exposed && { isOver, exposed, idle: calls, started };
-  return { ...liveStatus(earlier, endedCalls(snapshot), server), ...hidden };
+  const hasExited = isFinished && (serverFields === undefined || timers.size === 0);
+  const hidden = hasExited ? finalFields : { [HIDDEN_FIELD]: { ...log, ...persistent } };
+  const server = serverFields && {
+    isOver: isFinished,
+    exposed: serverFields,
+    idle: calls,
+    started,
+  };
+  return { ...activeStatus(earlier, endedCalls(snapshot), server), ...hidden };
 }
 
 /** The status of a task after a crash. Its callers have seen the results so far, so those stay visible. */
-export function crashedTask(progress: Progress, snapshot: ProcessSnapshot): TaskState {
-  const { life: incarnation } = progress;
-  const usesClock = progress.usesClock || snapshot.hasReadClock;
-  const earlier = { ...progress.earlier, ...endedCalls(snapshot) };
+export function crashedTask(log: TaskLog, snapshot: ProcessSnapshot): TaskState {
+  const { life: incarnation } = log;
+  const usesClock = log.usesClock || snapshot.hasReadClock;
+  const earlier = { ...log.earlier, ...endedCalls(snapshot) };
   const hidden = {
     ...(incarnation !== undefined && { life: incarnation }),
     ...(usesClock && { usesClock }),
@@ -85,10 +90,10 @@ export function crashedTask(progress: Progress, snapshot: ProcessSnapshot): Task
 }
 
 /** The status of a task that is about to run its code from the beginning. */
-export const startedTask = (progress: Progress): TaskState => ({
-  ...visibleResults(progress.earlier ?? {}),
+export const startedTask = (log: TaskLog): TaskState => ({
+  ...visibleResults(log.earlier ?? {}),
   at: 'running',
-  [HIDDEN_FIELD]: progress,
+  [HIDDEN_FIELD]: log,
 });
 
 const endedCalls = ({ ended }: ProcessSnapshot): CallStatuses =>

@@ -9,37 +9,37 @@ import { taskCutOff } from '../../tasks/failures.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import { lateTimerFindings } from '../../tasks/time.ts';
 import { dependsOnDelay } from './clock-dependence.ts';
-import { forfeitedBy } from './preemption.ts';
+import { boundReduction } from './preemption.ts';
 import type { Process } from './process-steps.ts';
-import { heldBackCalls } from './ready-events.ts';
+import { deferredCalls } from './ready-events.ts';
 import type { State } from './state.ts';
 
 /** The findings about executions that the scheduler leaves out, as far as they concern one process in one state. */
-export function unexploredIn(
+export function unexploredFindings(
   process: Process,
   state: State,
   processes: readonly Process[],
   settings: TaskSettings,
 ): readonly Finding[] {
   const { maxSteps, preemptions, pause } = settings;
-  const live = process.liveIn(state);
-  if (live === undefined) return [];
-  const { requests, timers } = live.snapshot;
+  const active = process.activeIn(state);
+  if (active === undefined) return [];
+  const { requests, timers } = active.snapshot;
   const task = process.original;
   const exceedsBound =
-    live.progress.events.length >= maxSteps &&
-    (timers.size > 0 || live.ready.length > 0) &&
+    active.progress.events.length >= maxSteps &&
+    (timers.size > 0 || active.ready.length > 0) &&
     processes.some((other) => other.taskIn(state).at === 'running');
-  const reduction = forfeitedBy(live, preemptions);
+  const reduction = boundReduction(active, preemptions);
   const time = () => state[HIDDEN_FIELD].time;
   const timerWarnings = lateTimerFindings(task, timers, time, [...requests.values()]);
   const hasLateTimer =
     pause === 0 && timerWarnings.length > 0 && processes.some((other) => hasRequest(other, state));
   const needsDelay =
-    pause === 0 && live.progress.events.length < maxSteps && dependsOnDelay(process, live);
+    pause === 0 && active.progress.events.length < maxSteps && dependsOnDelay(process, active);
   return [
     ...(needsDelay ? [clockStandsStill(task)] : []),
-    ...heldBackCalls(live, [...requests]).map(([, { fake }]) => synchronousCalls(fake)),
+    ...deferredCalls(active, [...requests]).map(([, { fake }]) => synchronousCalls(fake)),
     ...(exceedsBound ? [taskCutOff(task, settings)] : []),
     ...(reduction > 0 ? [manyRequests(task, requests.size, preemptions - reduction)] : []),
     ...(hasLateTimer ? timerWarnings : []),
@@ -47,7 +47,7 @@ export function unexploredIn(
 }
 
 const hasRequest = (process: Process, state: State): boolean =>
-  process.liveIn(state)?.ready.some(({ effect }) => effect !== undefined) === true;
+  process.activeIn(state)?.ready.some(({ effect }) => effect !== undefined) === true;
 
 const clockStandsStill = (task: string): Finding => ({
   code: 'clock-stands-still',

@@ -64,11 +64,11 @@ const map: Kind<Map<unknown, unknown>> = {
 
 const set: Kind<Set<unknown>> = {
   matches: (object) => object instanceof Set,
-  read: (members) => [...Set.prototype.values.call(members)],
+  read: (items) => [...Set.prototype.values.call(items)],
   create: () => new Set(),
-  fill(members, contents) {
-    Set.prototype.clear.call(members);
-    for (const member of contents) Set.prototype.add.call(members, member);
+  fill(items, contents) {
+    Set.prototype.clear.call(items);
+    for (const item of contents) Set.prototype.add.call(items, item);
   },
 };
 
@@ -138,7 +138,7 @@ const arrayBuffer: Kind<ArrayBuffer> = {
 };
 
 /** A class whose constructor accepts what `toString` returns. */
-const printable = (name: 'URL' | 'URLSearchParams'): Kind => ({
+const stringBased = (name: 'URL' | 'URLSearchParams'): Kind => ({
   matches: (object) => hasTag(object, name),
   read: (object) => [String(object)],
   create: ([text]) => new globalThis[name](String(text)),
@@ -185,8 +185,8 @@ const KIND_TABLE = {
   RegExp: regExp,
   TypedArray: typedArray,
   ArrayBuffer: arrayBuffer,
-  URL: printable('URL'),
-  URLSearchParams: printable('URLSearchParams'),
+  URL: stringBased('URL'),
+  URLSearchParams: stringBased('URLSearchParams'),
   Headers: headers,
   AbortSignal: abortSignal,
   Timer: timer,

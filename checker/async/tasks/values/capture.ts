@@ -7,12 +7,12 @@ import { isImmutable } from 'immutable';
 import { ModelError } from '../../../language/errors.ts';
 import { isLiteral } from '../../../language/values/malformed-values.ts';
 import { KINDS, type KindName, keysOf, kindOf } from './built-in-objects.ts';
-import { type Identity, nameOf } from './class-table.ts';
+import { type Internable, nameOf } from './class-table.ts';
 import {
-  flaws,
+  copyErrors,
+  type JsonTree,
   type Leaf,
   type ObjectTree,
-  type Tree,
   type TreeProperty,
   UNDEFINED,
 } from './tree.ts';
@@ -26,21 +26,21 @@ const MAX_DEPTH = 200;
 
 /** The decisions that differ between a fake's data, the arguments and results of its methods, and the results of tasks. */
 export interface CapturePolicy {
-  keyOf(identity: Identity): string;
+  keyOf(value: Internable): string;
   /** Whether a snapshot may refer to a function. Otherwise the function is rejected, and a getter is replaced by its value. */
   allows(method: object): boolean;
   /** Sees each instance of a class, and returns the reason why it cannot be copied, if there is one. */
-  flawOf?(instance: object, kind: KindName | undefined): string | undefined;
+  whyUncopyable?(instance: object, kind: KindName | undefined): string | undefined;
   /** Replaces the own properties of an object. */
   propertiesOf?(object: object, kind: KindName | undefined): PropertyDescriptorMap;
   /** Whether properties will see the value as data, in which Immutable.js collections stand for Maps and Sets. */
-  readonly isExposed?: boolean;
+  readonly isForProperties?: boolean;
   /** The numbers of the objects that are restored in place. */
   readonly pins?: ReadonlyMap<object, number>;
 }
 
 export interface Captured {
-  readonly tree: Tree;
+  readonly tree: JsonTree;
   /** The objects in the value, with their numbers. */
   readonly objects: ReadonlyMap<object, number>;
 }
@@ -66,7 +66,7 @@ class Serialiser {
     this.#policy = policy;
   }
 
-  treeOf(value: unknown): Tree {
+  treeOf(value: unknown): JsonTree {
     switch (typeof value) {
       case 'string':
       case 'boolean':
@@ -77,11 +77,11 @@ class Serialiser {
       case 'bigint':
         return ['bigint', String(value)];
       case 'symbol':
-        return this.#identity(value);
+        return this.#intern(value);
       case 'function':
         // Libraries such as decimal.js store the class in each instance.
         return this.#policy.allows(value) || this.#path.at(-1) === 'constructor'
-          ? this.#identity(value)
+          ? this.#intern(value)
           : this.#reject('is a function, which cannot be copied');
       case 'object':
         return value === null ? null : this.#object(value);
@@ -90,28 +90,28 @@ class Serialiser {
     }
   }
 
-  #identity = (identity: Identity): Leaf => ['identity', this.#policy.keyOf(identity)];
+  #intern = (value: Internable): Leaf => ['identity', this.#policy.keyOf(value)];
 
-  #part(step: string | symbol | number, value: unknown): Tree {
+  #child(step: string | symbol | number, value: unknown): JsonTree {
     this.#path.push(step);
     const tree = this.treeOf(value);
     this.#path.pop();
     return tree;
   }
 
-  #object(object: object): Tree {
+  #object(object: object): JsonTree {
     const number = this.objects.get(object);
     if (number !== undefined) return ['ref', number];
     if (this.#path.length > MAX_DEPTH) this.#reject(`is nested more than ${MAX_DEPTH} levels deep`);
-    if (this.#policy.isExposed && isImmutable(object))
+    if (this.#policy.isForProperties && isImmutable(object))
       this.#reject('is an Immutable.js collection, which a fake or a result cannot hold');
     this.objects.set(object, this.objects.size);
     const kind = kindOf(object);
-    const tree = this.#headOf(object, kind);
+    const tree = this.#headerOf(object, kind);
     if (kind !== undefined) {
       const contents = KINDS[kind].read(object);
-      tree.contents = contents.map((part, index) =>
-        this.#part(kind === 'Map' ? stepInMap(contents, index) : index, part),
+      tree.contents = contents.map((child, index) =>
+        this.#child(kind === 'Map' ? stepInMap(contents, index) : index, child),
       );
     }
     const overrides = this.#policy.propertiesOf?.(object, kind);
@@ -123,17 +123,17 @@ class Serialiser {
     return tree;
   }
 
-  #headOf(object: object, kind: KindName | undefined): ObjectTree {
+  #headerOf(object: object, kind: KindName | undefined): ObjectTree {
     const tree: ObjectTree = kind === undefined ? {} : { kind };
     const pin = this.#policy.pins?.get(object);
     if (pin !== undefined) tree.pin = pin;
     const prototype: object | null = Object.getPrototypeOf(object);
     if (prototype === null) tree.class = null;
     else if (!hasDefaultClass(object, prototype, kind)) {
-      const flaw = pin === undefined ? this.#policy.flawOf?.(object, kind) : undefined;
-      if (flaw !== undefined)
+      const copyError = pin === undefined ? this.#policy.whyUncopyable?.(object, kind) : undefined;
+      if (copyError !== undefined)
         this.#reject(
-          `is an instance of ${nameOf(prototype) || Reflect.get(object, Symbol.toStringTag)}, ${flaw}`,
+          `is an instance of ${nameOf(prototype) || Reflect.get(object, Symbol.toStringTag)}, ${copyError}`,
         );
       tree.class = this.#policy.keyOf(prototype);
     }
@@ -142,19 +142,19 @@ class Serialiser {
 
   /** Libraries attach their machinery to errors and hide it in other objects. It matters only if code uses it in the copy. */
   #field(object: object, key: string | symbol, descriptor: PropertyDescriptor): TreeProperty {
-    const name = typeof key === 'string' ? key : this.#identity(key);
+    const name = typeof key === 'string' ? key : this.#intern(key);
     const [count, depth] = [this.objects.size, this.#path.length];
-    let flaw = descriptor.get && flaws.get(descriptor.get);
+    let copyError = descriptor.get && copyErrors.get(descriptor.get);
     try {
-      if (flaw === undefined) return this.#property(object, key, name, descriptor);
+      if (copyError === undefined) return this.#property(object, key, name, descriptor);
     } catch (error) {
       const isAttached = key !== name || !descriptor.enumerable || kindOf(object) === 'Error';
       if (!isAttached || !(error instanceof ModelError)) throw error;
-      for (const [part, number] of this.objects) if (number >= count) this.objects.delete(part);
+      for (const [child, number] of this.objects) if (number >= count) this.objects.delete(child);
       this.#path.length = depth;
-      flaw = error.message;
+      copyError = error.message;
     }
-    return [name, UNDEFINED, { enumerable: false, configurable: true, flaw }];
+    return [name, UNDEFINED, { enumerable: false, configurable: true, flaw: copyError }];
   }
 
   #property(
@@ -165,12 +165,12 @@ class Serialiser {
   ): TreeProperty {
     const { get, set, enumerable = false, configurable = false, writable = false } = descriptor;
     if (get === undefined && set === undefined) {
-      const value = this.#part(key, descriptor.value);
+      const value = this.#child(key, descriptor.value);
       if (enumerable && configurable && writable) return [name, value];
       return [name, value, { enumerable, configurable, writable }];
     }
     if (![get, set].every((accessor) => accessor === undefined || this.#policy.allows(accessor)))
-      return [name, this.#part(key, get?.call(object))];
+      return [name, this.#child(key, get?.call(object))];
     const accessors = [this.treeOf(get), this.treeOf(set)] as const;
     // Properties see the value.
     const value = enumerable ? primitiveFrom(object, get) : undefined;

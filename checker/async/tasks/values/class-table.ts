@@ -4,7 +4,7 @@ import { ModelError } from '../../../language/errors.ts';
 import { currentRuntime } from '../../runtime/runtime.ts';
 
 /** A prototype, a function or a symbol: a snapshot refers to it instead of copying it. */
-export type Identity = object | symbol;
+export type Internable = object | symbol;
 
 /** The prefix of the keys of `Symbol.for`. */
 const REGISTERED = '@';
@@ -14,12 +14,12 @@ const REGISTERED = '@';
  * name, as in `Row#1`, so they are the same in every process. Global classes need no table, and have no count.
  */
 export class ClassTable {
-  readonly #byKey = new Map<string, Identity>();
-  readonly #keys = new Map<Identity, string>();
+  readonly #byKey = new Map<string, Internable>();
+  readonly #keys = new Map<Internable, string>();
   /** The keys of entries that are known to outlive a replay. */
   readonly #stable = new Set<string>();
   /** What each replay of a task has passed to the fake, by key. */
-  readonly #byReplay = new WeakMap<object, Map<string, Identity>>();
+  readonly #byReplay = new WeakMap<object, Map<string, Internable>>();
   /** The replay in which a task first passed each class. */
   readonly #firstReplays = new WeakMap<object, object>();
   /** Long snapshots, by their keys. */
@@ -27,15 +27,15 @@ export class ClassTable {
   /** The prototypes whose instances have survived a snapshot. */
   readonly verified = new WeakSet<object>();
 
-  has(identity: Identity): boolean {
-    return this.#keys.has(identity);
+  has(value: Internable): boolean {
+    return this.#keys.has(value);
   }
 
   /** The key of something that the fake holds or returns. */
-  keyOf(identity: Identity): string {
-    const existingKey = globalKeyOf(identity) ?? this.#keys.get(identity);
-    const key = existingKey ?? this.#keyLike(identity, (candidate) => !this.#stable.has(candidate));
-    if (existingKey === undefined) this.#assign(key, identity);
+  keyOf(value: Internable): string {
+    const existingKey = globalKeyOf(value) ?? this.#keys.get(value);
+    const key = existingKey ?? this.#findKey(value, (candidate) => !this.#stable.has(candidate));
+    if (existingKey === undefined) this.#assign(key, value);
     this.#stable.add(key);
     return key;
   }
@@ -45,73 +45,72 @@ export class ClassTable {
    * key of an earlier class with the same name and source.
    * @throws ModelError if that was wrong, because both classes outlive a replay
    */
-  keyOfArgument(identity: Identity): string {
-    const global = globalKeyOf(identity);
+  keyOfArgument(value: Internable): string {
+    const global = globalKeyOf(value);
     if (global !== undefined) return global;
     const replay = currentRuntime() ?? this;
-    const argumentsByKey = this.#byReplay.get(replay) ?? new Map<string, Identity>();
-    const canShare = (key: string) => (argumentsByKey.get(key) ?? identity) === identity;
-    const key = this.#keys.get(identity) ?? this.#keyLike(identity, canShare);
-    if (!this.#byKey.has(key)) this.#assign(key, identity);
-    this.#byReplay.set(replay, argumentsByKey.set(key, identity));
-    if (typeof identity === 'symbol') return key;
-    if (!this.#firstReplays.has(identity)) this.#firstReplays.set(identity, replay);
-    if (this.#firstReplays.get(identity) === replay) return key;
-    if (this.#byKey.get(key) !== identity && this.#stable.has(key))
+    const argumentsByKey = this.#byReplay.get(replay) ?? new Map<string, Internable>();
+    const canShare = (key: string) => (argumentsByKey.get(key) ?? value) === value;
+    const key = this.#keys.get(value) ?? this.#findKey(value, canShare);
+    if (!this.#byKey.has(key)) this.#assign(key, value);
+    this.#byReplay.set(replay, argumentsByKey.set(key, value));
+    if (typeof value === 'symbol') return key;
+    if (!this.#firstReplays.has(value)) this.#firstReplays.set(value, replay);
+    if (this.#firstReplays.get(value) === replay) return key;
+    if (this.#byKey.get(key) !== value && this.#stable.has(key))
       throw new ModelError(
-        `two classes named ${nameOf(identity)} have the same source, and Holds cannot tell them apart in the arguments of a fake. Declare a subclass with its own name for one of them.`,
+        `two classes named ${nameOf(value)} have the same source, and Holds cannot tell them apart in the arguments of a fake. Declare a subclass with its own name for one of them.`,
       );
-    this.#assign(key, identity);
+    this.#assign(key, value);
     this.#stable.add(key);
     return key;
   }
 
   /** @throws ModelError if only another process has seen it */
-  get(key: string): Identity {
+  get(key: string): Internable {
     if (key.startsWith(REGISTERED)) return Symbol.for(key.slice(1));
     if (!key.includes('#')) return Reflect.get(globalThis, key).prototype;
-    const identity = this.#byReplay.get(currentRuntime() ?? this)?.get(key) ?? this.#byKey.get(key);
-    if (identity === undefined) throw new ModelError(`${nameIn(key)} is unknown in this process.`);
-    return identity;
+    const value = this.#byReplay.get(currentRuntime() ?? this)?.get(key) ?? this.#byKey.get(key);
+    if (value === undefined) throw new ModelError(`${nameIn(key)} is unknown in this process.`);
+    return value;
   }
 
-  #assign(key: string, identity: Identity): void {
+  #assign(key: string, value: Internable): void {
     const previous = this.#byKey.get(key);
     if (previous !== undefined) this.#keys.delete(previous);
-    this.#byKey.set(key, identity);
-    this.#keys.set(identity, key);
+    this.#byKey.set(key, value);
+    this.#keys.set(value, key);
   }
 
   /** The first key that can be shared with something of the same source, or else a new one. */
-  #keyLike(identity: Identity, canShare: (key: string) => boolean): string {
+  #findKey(value: Internable, canShare: (key: string) => boolean): string {
     for (let count = 1; ; count++) {
-      const key = `${nameOf(identity)}#${count}`;
+      const key = `${nameOf(value)}#${count}`;
       const other = this.#byKey.get(key);
-      if (other === undefined || (canShare(key) && sourceOf(other) === sourceOf(identity)))
-        return key;
+      if (other === undefined || (canShare(key) && sourceOf(other) === sourceOf(value))) return key;
     }
   }
 }
 
-const declarationOf = (identity: Identity): unknown =>
-  typeof identity === 'object' ? identity.constructor : identity;
+const declarationOf = (value: Internable): unknown =>
+  typeof value === 'object' ? value.constructor : value;
 
-const sourceOf = (identity: Identity): string => String(declarationOf(identity));
+const sourceOf = (value: Internable): string => String(declarationOf(value));
 
-export function nameOf(identity: Identity): string {
-  if (typeof identity === 'symbol') return String(identity);
-  const { name }: { name?: unknown } = Object(declarationOf(identity));
+export function nameOf(value: Internable): string {
+  if (typeof value === 'symbol') return String(value);
+  const { name }: { name?: unknown } = Object(declarationOf(value));
   return typeof name === 'string' ? name : '';
 }
 
 /** The name in a key. */
 export const nameIn = (key: string): string => key.replace(/#\d+$/, '');
 
-function globalKeyOf(identity: Identity): string | undefined {
-  if (typeof identity === 'symbol') {
-    const name = Symbol.keyFor(identity);
+function globalKeyOf(value: Internable): string | undefined {
+  if (typeof value === 'symbol') {
+    const name = Symbol.keyFor(value);
     return name === undefined ? undefined : REGISTERED + name;
   }
-  const name = nameOf(identity);
-  return Reflect.get(globalThis, name)?.prototype === identity ? name : undefined;
+  const name = nameOf(value);
+  return Reflect.get(globalThis, name)?.prototype === value ? name : undefined;
 }

@@ -6,12 +6,12 @@ import { isObject } from '../../../language/validators.ts';
 import { checkpoint, KINDS, kindOf } from './built-in-objects.ts';
 import { type Captured, type CapturePolicy, capture } from './capture.ts';
 import { ClassTable, nameOf } from './class-table.ts';
-import { isAsyncFunction, isPart, methodsOf } from './members.ts';
+import { isAsyncFunction, isNestedFake, methodsOf } from './members.ts';
 import { CLASS, dataFrom, type Fields } from './property-data.ts';
 import { rebuild } from './rebuild.ts';
 import { lossInCopy } from './round-trip.ts';
 import { isShortPrimitive, snapshotFrom } from './snapshot.ts';
-import type { Tree } from './tree.ts';
+import type { JsonTree } from './tree.ts';
 
 /** The objects that can be reached from a fake. */
 export const objectsOf = (name: string, fake: object): readonly object[] => [
@@ -43,13 +43,13 @@ export class FakeData {
     this.#fake = fake;
     const objects = objectsOf(name, fake);
     const shared = objects.filter((item) => others.has(item));
-    this.#pinned = [...new Set([...pinsOf(fake, objects), ...shared])].filter(canOverwrite);
+    this.#pinned = [...new Set([...objectsToPin(fake, objects), ...shared])].filter(canOverwrite);
     const { classes } = this;
     this.#policy = {
-      keyOf: (identity) => classes.keyOf(identity),
+      keyOf: (value) => classes.keyOf(value),
       allows: (method) => classes.has(method),
-      flawOf: (instance, kind) => lossInCopy(instance, kind, classes),
-      isExposed: true,
+      whyUncopyable: (instance, kind) => lossInCopy(instance, kind, classes),
+      isForProperties: true,
       pins: new Map(this.#pinned.map((item, pin) => [item, pin])),
     };
     // The functions that the fake has now exist in every process. Later ones are closures, with state of their own.
@@ -96,7 +96,7 @@ export class FakeData {
   }
 
   /** The data of the fake as properties see it. */
-  dataFrom(tree: Tree): unknown {
+  dataFrom(tree: JsonTree): unknown {
     const data = dataFrom(tree, this.#name);
     if (Object.getPrototypeOf(data) !== Object.prototype) return data;
     // The check above has shown this.
@@ -120,7 +120,7 @@ export class FakeData {
     const { tree, objects } = capture(value, `${subject} ${call}`, {
       keyOf: this.#policy.keyOf,
       allows: () => false,
-      flawOf: (instance, kind) =>
+      whyUncopyable: (instance, kind) =>
         kind === undefined && !fakeObjects.has(instance) && isHandle(instance, fake, fakeObjects)
           ? "whose methods would change a copy of the fake's data. Return plain data, or create the object in a getter of the fake, from where it can call the fake's methods"
           : lossInCopy(instance, kind, this.classes),
@@ -158,13 +158,13 @@ const valuesOf = (object: object): readonly unknown[] =>
   );
 
 /** The fake and its nested fakes; each object with a function of its own; and the fields of such an object, which a closure may share. */
-function pinsOf(fake: object, objects: readonly object[]): readonly object[] {
-  const holders = objects.filter(
+function objectsToPin(fake: object, objects: readonly object[]): readonly object[] {
+  const owners = objects.filter(
     (item) =>
-      !ArrayBuffer.isView(item) && valuesOf(item).some((part) => typeof part === 'function'),
+      !ArrayBuffer.isView(item) && valuesOf(item).some((child) => typeof child === 'function'),
   );
-  const parts = valuesOf(fake).filter(isObject).filter(isPart);
-  return [fake, ...parts, ...holders, ...holders.flatMap(valuesOf).filter(isObject)];
+  const nestedFakes = valuesOf(fake).filter(isObject).filter(isNestedFake);
+  return [fake, ...nestedFakes, ...owners, ...owners.flatMap(valuesOf).filter(isObject)];
 }
 
 function canOverwrite(object: object): boolean {
@@ -178,7 +178,7 @@ function canOverwrite(object: object): boolean {
  */
 function isHandle(instance: object, fake: object, fakeObjects: Captured['objects']): boolean {
   const shared = valuesOf(instance).filter(
-    (part) => isObject(part) && fakeObjects.has(part) && kindOf(part) !== 'Date',
+    (child) => isObject(child) && fakeObjects.has(child) && kindOf(child) !== 'Date',
   );
   if (shared.length === 0) return false;
   const methods = [...methodsOf(instance).values()];

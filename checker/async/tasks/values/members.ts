@@ -24,7 +24,7 @@ export function methodsOf(object: object): ReadonlyMap<string, object> {
 }
 
 /** Whether a field of a fake has methods that tasks can call, as `order` does in `prisma.order.create(…)`. */
-export const isPart = (field: object): boolean =>
+export const isNestedFake = (field: object): boolean =>
   kindOf(field) === undefined && methodsOf(field).size > 0;
 
 /** The nested member at a path such as `['prisma', 'order']`. */

@@ -5,7 +5,7 @@ import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { type KindName, pairsOf } from './built-in-objects.ts';
 import { nameIn } from './class-table.ts';
-import { isLeaf, type ObjectTree, primitiveOf, type Tree, type TreeProperty } from './tree.ts';
+import { isLeaf, type JsonTree, type ObjectTree, primitiveOf, type TreeProperty } from './tree.ts';
 
 /** A value as properties see it: its data, without its methods. */
 export type PropertyData<Value> = Value extends Date
@@ -48,19 +48,19 @@ const MAX_REPEATS = 200_000;
  * The data in a tree. Data has no cycles, so a reference back to an enclosing object has only the primitive fields of that object.
  * @throws ModelError if too many paths lead to the same objects
  */
-export function dataFrom(root: Tree, label: string): unknown {
+export function dataFrom(root: JsonTree, label: string): unknown {
   const objects = objectsIn(root, []);
   const ancestors = new Set<ObjectTree>();
   let budget = objects.length + MAX_REPEATS;
 
-  function dataOf(tree: Tree): unknown {
+  function dataOf(tree: JsonTree): unknown {
     if (typeof tree !== 'object' || tree === null) return tree;
     if (isLeaf(tree)) return tree[0] === 'ref' ? dataOf(objects[tree[1]]!) : leafData(tree);
     if (budget-- === 0)
       throw new ModelError(
         `${label} has so many objects that refer to each other that properties cannot see it as a tree. Refer to rows by their ids instead.`,
       );
-    if (ancestors.has(tree)) return objectData(withoutParts(tree), dataOf);
+    if (ancestors.has(tree)) return objectData(withoutChildren(tree), dataOf);
     ancestors.add(tree);
     const data = objectData(tree, dataOf);
     ancestors.delete(tree);
@@ -70,7 +70,7 @@ export function dataFrom(root: Tree, label: string): unknown {
   return dataOf(root);
 }
 
-function leafData(leaf: Extract<Tree, readonly unknown[]>): unknown {
+function leafData(leaf: Extract<JsonTree, readonly unknown[]>): unknown {
   if (leaf[0] !== 'identity') return primitiveOf(leaf);
   return isSymbol(leaf) ? nameIn(leaf[1]) : undefined;
 }
@@ -78,36 +78,38 @@ function leafData(leaf: Extract<Tree, readonly unknown[]>): unknown {
 const isSymbol = ([, key]: readonly ['identity', string]): boolean => key.startsWith('Symbol(');
 
 /** Appends the objects of a tree in the order of their numbers. */
-function objectsIn(tree: Tree, objects: ObjectTree[]): readonly ObjectTree[] {
+function objectsIn(tree: JsonTree, objects: ObjectTree[]): readonly ObjectTree[] {
   if (typeof tree !== 'object' || tree === null || isLeaf(tree)) return objects;
   objects.push(tree);
-  for (const part of tree.contents ?? []) objectsIn(part, objects);
-  for (const [, part] of tree.fields ?? []) objectsIn(part, objects);
+  for (const child of tree.contents ?? []) objectsIn(child, objects);
+  for (const [, child] of tree.fields ?? []) objectsIn(child, objects);
   return objects;
 }
 
-const isPrimitive = (tree: Tree): boolean =>
+const isPrimitive = (tree: JsonTree): boolean =>
   typeof tree !== 'object' || tree === null || (isLeaf(tree) && tree[0] !== 'ref');
 
-const withoutParts = ({ contents = [], fields = [], ...tree }: ObjectTree): ObjectTree => ({
+const withoutChildren = ({ contents = [], fields = [], ...tree }: ObjectTree): ObjectTree => ({
   ...tree,
   contents: contents.every(isPrimitive) ? contents : [],
-  fields: fields.filter(([, part]) => isPrimitive(part)),
+  fields: fields.filter(([, child]) => isPrimitive(child)),
 });
 
-function objectData(tree: ObjectTree, dataOf: (tree: Tree) => unknown): unknown {
+function objectData(tree: ObjectTree, dataOf: (tree: JsonTree) => unknown): unknown {
   const { kind, fields = [] } = tree;
   const contents = tree.contents?.map(dataOf) ?? [];
   if (kind === 'Array') return contents;
-  if (kind === 'Set') return OrderedSet(contents.map(asMember));
+  if (kind === 'Set') return OrderedSet(contents.map(asElement));
   if (kind === 'Map' || kind === 'Headers')
-    return OrderedMap(pairsOf(contents).map(([key, item], index) => [asMember(key, index), item]));
+    return OrderedMap(pairsOf(contents).map(([key, item], index) => [asElement(key, index), item]));
   const isError = kind === 'Error';
   return Object.fromEntries([
     ...(typeof tree.class === 'string' ? [[CLASS, nameIn(tree.class)]] : []),
     ...(isError ? [['message', '']] : []),
     ...((kind && CONTENT_NAMES[kind]) ?? []).map((name, index) => [name, contents[index]]),
-    ...fields.filter((field) => isData(field, isError)).map(([name, part]) => [name, dataOf(part)]),
+    ...fields
+      .filter((field) => isData(field, isError))
+      .map(([name, child]) => [name, dataOf(child)]),
   ]);
 }
 
@@ -122,7 +124,7 @@ function isData([name, value, attributes]: TreeProperty, isError: boolean): bool
 /** The field with the position of an element, which keeps equal objects in a Set apart. */
 const POSITION = `${HIDDEN_FIELD} position`;
 
-const asMember = (data: unknown, position: number): unknown =>
+const asElement = (data: unknown, position: number): unknown =>
   typeof data !== 'object' || data === null
     ? data
     : {

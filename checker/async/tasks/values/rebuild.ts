@@ -4,11 +4,11 @@ import { abortSearch } from '../../runtime/runtime.ts';
 import { clearProperties, KINDS, type Kind } from './built-in-objects.ts';
 import type { ClassTable } from './class-table.ts';
 import {
-  flaws,
+  copyErrors,
   isLeaf,
+  type JsonTree,
   type ObjectTree,
   primitiveOf,
-  type Tree,
   type TreeProperty,
 } from './tree.ts';
 
@@ -17,13 +17,13 @@ import {
  * @param pinned returns an object that is restored in place (pinned) instead of being copied
  */
 export function rebuild(
-  root: Tree,
+  root: JsonTree,
   classes: ClassTable,
   pinned?: (pin: number) => object | undefined,
 ): unknown {
   const objects: object[] = [];
 
-  function valueFrom(tree: Tree): unknown {
+  function valueFrom(tree: JsonTree): unknown {
     if (typeof tree !== 'object' || tree === null) return tree;
     if (!isLeaf(tree)) return objectFrom(tree);
     if (tree[0] === 'ref') return objects[tree[1]];
@@ -67,7 +67,7 @@ export function rebuild(
 
 function rejectingAccessors(message: string): readonly unknown[] {
   const reject = () => abortSearch(message);
-  flaws.set(reject, message);
+  copyErrors.set(reject, message);
   return [reject, reject];
 }
 

@@ -35,7 +35,7 @@ function shallowCopy(original: object, kind: KindName | undefined): object {
 function lossBetween(original: object, copy: object): string | undefined {
   const prototype: object = Object.getPrototypeOf(original);
   // The built-in kinds are complete, and the inspector is slow for those with many elements.
-  if (isComplete(original, prototype)) return undefined;
+  if (isBuiltInKind(original, prototype)) return undefined;
   const inspector = currentInspector();
   const copiedSlots = inspector?.hiddenSlotsOf(copy) ?? [];
   const lostSlot = inspector?.hiddenSlotsOf(original).find((slot) => !copiedSlots.includes(slot));
@@ -49,7 +49,7 @@ function lossBetween(original: object, copy: object): string | undefined {
   return getter && `whose property ${getter[0]} is lost in a copy`;
 }
 
-const isComplete = (original: object, prototype: object): boolean =>
+const isBuiltInKind = (original: object, prototype: object): boolean =>
   ArrayBuffer.isView(original) ||
   [Map, Set, Date, Error].some((type) => type.prototype === prototype);
 

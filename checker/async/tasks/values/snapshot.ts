@@ -11,7 +11,7 @@ import { ClassTable, nameOf } from './class-table.ts';
 import { dataFrom } from './property-data.ts';
 import { rebuild } from './rebuild.ts';
 import { gettersOf, lossInCopy } from './round-trip.ts';
-import { flaws, isLeaf, type Tree } from './tree.ts';
+import { copyErrors, isLeaf, type JsonTree } from './tree.ts';
 
 const JSON_FIELD = `${HIDDEN_FIELD} snapshot`;
 const KEY_FIELD = `${HIDDEN_FIELD} key`;
@@ -40,9 +40,9 @@ export const isSnapshot = (value: unknown): value is Snapshot =>
 export function snapshotOf(value: unknown, label: string, classes = GLOBAL_CLASSES): unknown {
   if (isShortPrimitive(value)) return value;
   const policy: CapturePolicy = {
-    keyOf: (identity) => classes.keyOfArgument(identity),
+    keyOf: (key) => classes.keyOfArgument(key),
     allows: () => false,
-    flawOf: (instance, kind) => lossInCopy(instance, kind, classes),
+    whyUncopyable: (instance, kind) => lossInCopy(instance, kind, classes),
   };
   return snapshotFrom(capture(value, label, policy).tree, classes);
 }
@@ -52,7 +52,7 @@ export const isShortPrimitive = (value: unknown): boolean =>
     ? value.length < MAX_LENGTH
     : Object(value) !== value && typeof value !== 'symbol' && !Object.is(value, -0);
 
-export function snapshotFrom(tree: Tree, { longSnapshots }: ClassTable): Snapshot {
+export function snapshotFrom(tree: JsonTree, { longSnapshots }: ClassTable): Snapshot {
   const text = JSON.stringify(tree);
   if (text.length < MAX_LENGTH) return { [JSON_FIELD]: text };
   let key = `${text.length} ${hashOf(text)}`;
@@ -70,7 +70,7 @@ export function hashOf(text: string): number {
 }
 
 /** The beginning of a tree, which is more than `formatValue` shows. */
-function abridge(tree: Tree, depth = 0): Tree {
+function abridge(tree: JsonTree, depth = 0): JsonTree {
   if (typeof tree === 'string') return tree.length > 500 ? `${tree.slice(0, 500)}…` : tree;
   if (typeof tree !== 'object' || tree === null) return tree;
   if (isLeaf(tree)) return tree[0] === 'ref' ? '…' : tree;
@@ -79,8 +79,8 @@ function abridge(tree: Tree, depth = 0): Tree {
   const rest = contents.length > 10 ? ['…', ...(tree.kind === 'Map' ? ['…'] : [])] : [];
   return {
     ...tree,
-    contents: [...contents.slice(0, 10).map((part) => abridge(part, depth + 1)), ...rest],
-    fields: fields.slice(0, 10).map(([key, part]) => [key, abridge(part, depth + 1)]),
+    contents: [...contents.slice(0, 10).map((child) => abridge(child, depth + 1)), ...rest],
+    fields: fields.slice(0, 10).map(([key, child]) => [key, abridge(child, depth + 1)]),
   };
 }
 
@@ -102,10 +102,10 @@ export const dataIn = (snapshot: unknown): unknown =>
  * @param label names the value in errors
  * @param isForProperties see `CapturePolicy`
  */
-export const dataOf = (value: unknown, label: string, isExposed = false): unknown =>
+export const dataOf = (value: unknown, label: string, isForProperties = false): unknown =>
   isShortPrimitive(value)
     ? value
-    : dataFrom(capture(value, label, { ...DATA_ONLY, isExposed }).tree, label);
+    : dataFrom(capture(value, label, { ...DATA_ONLY, isForProperties }).tree, label);
 
 const DATA_ONLY: CapturePolicy = { keyOf: nameOf, allows: () => true, propertiesOf };
 
@@ -117,7 +117,9 @@ function propertiesOf(object: object, kind: KindName | undefined): PropertyDescr
     names.length > 0 || kind !== undefined
       ? names
           .filter((name) => !kind || name !== 'stack')
-          .filter((name) => !flaws.has(Object(Reflect.getOwnPropertyDescriptor(object, name)?.get)))
+          .filter(
+            (name) => !copyErrors.has(Object(Reflect.getOwnPropertyDescriptor(object, name)?.get)),
+          )
           .map((name) => [name, Reflect.get(object, name)])
       : Array.from(gettersOf(object), ([name, get]) => [name, primitiveFrom(object, get)]).filter(
           ([, value]) => value !== undefined,

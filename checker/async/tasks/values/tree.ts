@@ -9,7 +9,7 @@ import type { KindName } from './built-in-objects.ts';
  * A graph of objects as JSON. It is the same for two graphs exactly if code cannot distinguish them. Objects are numbered in the order in
  * which they begin, and each later occurrence is a `ref` to that number. Classes, functions and symbols are interned, and appear by key.
  */
-export type Tree = string | number | boolean | null | Leaf | ObjectTree;
+export type JsonTree = string | number | boolean | null | Leaf | ObjectTree;
 
 export type Leaf =
   | readonly ['undefined']
@@ -25,7 +25,7 @@ export interface ObjectTree {
   /** The number of a pinned object, which is restored in place. */
   pin?: number;
   /** See `Kind.read`. */
-  contents?: readonly Tree[];
+  contents?: readonly JsonTree[];
   /** The own properties, in order. */
   fields?: readonly TreeProperty[];
   /** Present if no property can be added. */
@@ -33,21 +33,21 @@ export interface ObjectTree {
 }
 
 /** An own property. It has attributes only if it is not a writable, enumerable and configurable data property. */
-export type TreeProperty = readonly [key: string | Leaf, value: Tree, attributes?: Attributes];
+export type TreeProperty = readonly [key: string | Leaf, value: JsonTree, attributes?: Attributes];
 
 interface Attributes {
   readonly enumerable: boolean;
   readonly configurable: boolean;
   readonly writable?: boolean;
-  readonly accessors?: readonly [get: Tree, set: Tree];
+  readonly accessors?: readonly [get: JsonTree, set: JsonTree];
   /** Why the value could not be copied. Code that reads the property of a copy is rejected with this message. */
   readonly flaw?: string;
 }
 
 /** The getters of such properties, with their messages. */
-export const flaws = new WeakMap<object, string>();
+export const copyErrors = new WeakMap<object, string>();
 
-export const isLeaf = (tree: Tree): tree is Leaf => Array.isArray(tree);
+export const isLeaf = (tree: JsonTree): tree is Leaf => Array.isArray(tree);
 
 export const UNDEFINED: Leaf = ['undefined'];
 

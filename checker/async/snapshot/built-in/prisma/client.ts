@@ -11,7 +11,7 @@ import {
   type FakeDriver,
   type SendRequest,
 } from '../../../tasks/driver.ts';
-import { isRead, type StatementMode, WAITS } from './database.ts';
+import { isRead, type StatementMode, WAITS_FOR } from './database.ts';
 import { transactionError } from './errors.ts';
 import type { Isolation } from './transaction.ts';
 import { definedEntries } from './values.ts';
@@ -56,7 +56,7 @@ const openSession =
   async (call: string, args: readonly unknown[] = []): Promise<unknown> => {
     for (let mode: StatementMode = 'start'; ; mode = 'resume') {
       const response = await send(EXECUTE, [id, mode, isolation, call, ...args]);
-      if (!isObject(response) || !(WAITS in response)) return response;
+      if (!isObject(response) || !(WAITS_FOR in response)) return response;
     }
   };
 

@@ -2,7 +2,7 @@
 
 import { fromKeys } from '../../../../language/collections.ts';
 import { invalidArgs, unsupported } from './errors.ts';
-import { rejectMarker } from './filter.ts';
+import { rejectSentinel } from './filter.ts';
 import {
   coerce,
   columnOf,
@@ -63,7 +63,7 @@ function compileColumnUpdate(
   sample: unknown,
   isInsert: boolean,
 ): (value: unknown) => unknown {
-  rejectMarker(column, change);
+  rejectSentinel(column, change);
   if (!isLiteral(change))
     return () => (Number.isNaN(change) ? null : copyOf(coerce(change, sample)));
   const names = Object.keys(change);

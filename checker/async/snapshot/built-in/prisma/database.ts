@@ -5,7 +5,7 @@
 import { filterEntries } from '../../../../language/collections.ts';
 import { isDatabaseError, transactionAborted, writeConflict } from './errors.ts';
 import type { Heap } from './heap.ts';
-import { footprintOf, mayFail, mustFail } from './serializable.ts';
+import { mayFail, mustFail, readWriteSetsOf } from './serializable.ts';
 import { isBuiltIn, LockWait, Statement } from './statement.ts';
 import { FakeTable } from './table.ts';
 import { committedVersions, publish, type Transaction, transactionName } from './transaction.ts';
@@ -18,13 +18,13 @@ type TransactionSession = Pick<Transaction, 'owner' | 'id' | 'isolation'>;
 export type StatementMode = 'start' | 'resume' | 'fail';
 
 /** The response to a statement that has started to wait. Its sender then requests to resume it, and that request blocks. */
-export const WAITS = 'waitsForLockOf';
+export const WAITS_FOR = 'waitsForLockOf';
 
 export const isRead = (method: string): boolean =>
   ['findMany', 'findFirst', 'findUnique', 'count'].includes(method);
 
 /** The hidden field of the fake with the open transactions, sorted by name. */
-const OPEN = '$open';
+const OPEN_TRANSACTIONS = '$open';
 
 const blockForever = () => new Promise<never>(() => {});
 
@@ -39,12 +39,12 @@ export class FakeDatabase {
   }
 
   get #open(): readonly Transaction[] {
-    return Reflect.get(this.#fake, OPEN) ?? [];
+    return Reflect.get(this.#fake, OPEN_TRANSACTIONS) ?? [];
   }
 
   set #open(all: readonly Transaction[]) {
     const sorted = all.toSorted((a, b) => (transactionName(a) < transactionName(b) ? -1 : 1));
-    setHidden(this.#fake, OPEN, all.length === 0 ? undefined : sorted);
+    setHidden(this.#fake, OPEN_TRANSACTIONS, all.length === 0 ? undefined : sorted);
   }
 
   /** Whether no transaction is open and no statement is waiting. */
@@ -79,7 +79,7 @@ export class FakeDatabase {
     } catch (error) {
       if (error instanceof LockWait) {
         tx.waitsFor = transactionName(error.holder);
-        return { [WAITS]: error.holder.owner };
+        return { [WAITS_FOR]: error.holder.owner };
       }
       if (isDatabaseError(error)) this.#abort(tx);
       throw error;
@@ -94,14 +94,14 @@ export class FakeDatabase {
     const tx = this.#transactionOf(session);
     if (mode === 'fail' && !mayFail(tx, { reads: undefined, writes: false })) return blockForever();
     if (tx.isolation === 'Serializable' && !tx.isAborted) {
-      const footprint = footprintOf(tx, this.#tables);
-      if (mode === 'fail' || mustFail(footprint, tx.overlapping, this.#tables)) {
+      const sets = readWriteSetsOf(tx, this.#tables);
+      if (mode === 'fail' || mustFail(sets, tx.overlapping, this.#tables)) {
         this.#end(tx);
         throw writeConflict();
       }
       for (const other of this.#open)
         if (other.isolation === 'Serializable' && !other.isAborted)
-          other.overlapping = [...other.overlapping, footprint];
+          other.overlapping = [...other.overlapping, sets];
     }
     this.#commit(tx);
   }
@@ -167,8 +167,8 @@ export class FakeDatabase {
       if (code !== 'P2002' || tx.isolation !== 'Serializable') throw error;
       // PostgreSQL looks for a serialization failure before it reports a duplicate.
       access.writes = [...access.writes, { slot: null, row: statement.duplicate ?? null }];
-      const footprint = footprintOf(tx, this.#tables);
-      throw mustFail(footprint, tx.overlapping, this.#tables) ? writeConflict() : error;
+      const sets = readWriteSetsOf(tx, this.#tables);
+      throw mustFail(sets, tx.overlapping, this.#tables) ? writeConflict() : error;
     }
   }
 

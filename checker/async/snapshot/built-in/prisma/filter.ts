@@ -89,7 +89,7 @@ function isIn(column: string, operands: unknown): Test {
 }
 
 function comparison(column: string, operand: unknown, compare: Comparison): Test {
-  rejectMarker(column, operand);
+  rejectSentinel(column, operand);
   return (value) => {
     if (value === null) return null;
     if (isMistyped(value, operand))
@@ -112,7 +112,7 @@ const isMistyped = (value: unknown, operand: unknown): boolean =>
   );
 
 /** Rejects `Prisma.DbNull`, `Prisma.skip` and the like, which are instances without data. */
-export function rejectMarker(column: string, value: unknown): void {
+export function rejectSentinel(column: string, value: unknown): void {
   const isInstance = Object.prototype.toString.call(value) === '[object Object]';
   if (isInstance && !isLiteral(value) && Object.keys(Object(value)).length === 0)
     unsupported(`${column}: ${Object(value).constructor.name}`);

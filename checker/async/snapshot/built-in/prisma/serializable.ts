@@ -12,7 +12,7 @@ type Heaps = Readonly<Record<string, Heap>>;
 type ByTable = ReadWriteSets['rows'];
 
 /** The read and write sets that a transaction would leave if it committed now. */
-export function footprintOf({ tables, overlapping }: Transaction, heaps: Heaps): ReadWriteSets {
+export function readWriteSetsOf({ tables, overlapping }: Transaction, heaps: Heaps): ReadWriteSets {
   const byTable = (select: (access: TableAccess, heap: Heap) => readonly object[]) =>
     mapValues(tables, (access, name) => select(access, heaps[name]!));
   const reads = byTable((access) => access.reads);
@@ -30,15 +30,15 @@ const conflicts = (reads: ByTable, rows: ByTable, heaps: Heaps): boolean =>
 
 /** Whether a commit would complete two consecutive conflicts, of which the second leads to the transaction that committed first. */
 export function mustFail(
-  footprint: ReadWriteSets,
+  own: ReadWriteSets,
   overlapping: readonly ReadWriteSets[],
   heaps: Heaps,
 ): boolean {
   return overlapping.some(
     (writer, index) =>
-      conflicts(footprint.reads, writer.rows, heaps) &&
+      conflicts(own.reads, writer.rows, heaps) &&
       (writer.hasStaleRead ||
-        overlapping.slice(index).some((reader) => conflicts(reader.reads, footprint.rows, heaps))),
+        overlapping.slice(index).some((reader) => conflicts(reader.reads, own.rows, heaps))),
   );
 }
 

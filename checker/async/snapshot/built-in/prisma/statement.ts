@@ -72,10 +72,10 @@ export class Statement implements Observer {
     const table = this.#table;
     const before = { ...table };
     const copy = method && isBuiltIn(table, method) ? (row: object) => row : copyOf;
-    const view = this.#visible.map((version) => ({ ...version, row: copy(version.row) }));
-    for (const [index, { row }] of view.entries()) this.#origins.set(row, this.#visible[index]);
+    const copies = this.#visible.map((version) => ({ ...version, row: copy(version.row) }));
+    for (const [index, { row }] of copies.entries()) this.#origins.set(row, this.#visible[index]);
     this.#keepsCandidates = ['update', 'updateMany', 'delete', 'deleteMany'].includes(method ?? '');
-    storeVersions(table, view);
+    storeVersions(table, copies);
     observers.set(table, this);
     try {
       const result = await call();

@@ -41,11 +41,11 @@ export function sqlValue(value: unknown): unknown {
 
 /** PostgreSQL's jsonb orders keys by length, and then alphabetically. */
 export const toJsonb = (value: unknown): string =>
-  JSON.stringify(value, (_, part: unknown) => {
-    if (typeof part === 'bigint') return String(part);
-    if (!isLiteral(part)) return part;
+  JSON.stringify(value, (_, child: unknown) => {
+    if (typeof child === 'bigint') return String(child);
+    if (!isLiteral(child)) return child;
     return Object.fromEntries(
-      Object.entries(part).sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1)),
+      Object.entries(child).sort(([a], [b]) => a.length - b.length || (a < b ? -1 : 1)),
     );
   });
 

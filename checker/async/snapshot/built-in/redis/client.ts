@@ -51,7 +51,7 @@ export function createMulti<Redis extends { exec(commands: QueuedCommands): Prom
     queue.push([name, ...args]);
     return multi;
   };
-  const member = (name: string) => {
+  const commandFor = (name: string) => {
     // In a task, the client rejects the commands that the fake lacks.
     if (typeof Reflect.get(redis, name) !== 'function' || name === 'multi')
       abortSearch(
@@ -63,10 +63,10 @@ export function createMulti<Redis extends { exec(commands: QueuedCommands): Prom
   const multi: Multi<Redis> = new Proxy({} as Multi<Redis>, {
     get: (_, name) => {
       if (typeof name === 'symbol' || name === 'then') return undefined;
-      return name === 'exec' ? exec : member(name);
+      return name === 'exec' ? exec : commandFor(name);
     },
   });
-  for (const [name, ...args] of initial) member(name)(...args);
+  for (const [name, ...args] of initial) commandFor(name)(...args);
   return multi;
 }
 
