@@ -68,8 +68,12 @@ function wrongCounts(
       found.prunedCounts[index],
       expected.prunedCounts[index],
     ]);
-  for (const name of new Set([...taken.keys(), ...expected.taken.keys()]))
-    counts.push([`transitions of ${name}`, taken.get(name) ?? 0, expected.taken.get(name) ?? 0]);
+  for (const name of new Set([...taken.keys(), ...expected.actionCounts.keys()]))
+    counts.push([
+      `transitions of ${name}`,
+      taken.get(name) ?? 0,
+      expected.actionCounts.get(name) ?? 0,
+    ]);
   return counts
     .filter(([, one, other]) => one !== other)
     .map(([name, one, other]) => `${name}: ${one} instead of ${other}`);

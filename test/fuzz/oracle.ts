@@ -65,7 +65,7 @@ export class Oracle {
     this.#system = system;
     this.unreduced = search;
     for (const [index, property] of configuration.properties.entries()) {
-      const run = search.found.get(index);
+      const run = search.discoveries.get(index);
       if (isLiveness(property.kind)) this.#decideLiveness(property);
       else
         this.verdicts.set(

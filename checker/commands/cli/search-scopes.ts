@@ -72,7 +72,7 @@ export async function searchScopes(
       ...(show !== undefined && { show }),
       // A queue gives a search to one worker at a time, so that worker may take over the folder (`isAlone`).
       ...(disk && {
-        disk: { ...io.diskOptions(disk), part: subfolder, takesOver: queue !== undefined },
+        disk: { ...io.diskOptions(disk), subfolder, takesOver: queue !== undefined },
       }),
       onProgress: (progress) => display.show(progress),
     };

@@ -377,9 +377,9 @@ function unfinishedRemark(report: CheckReport): readonly string[] {
 /** Says which `--disk` search ran out of memory, how much it needs (its `lacking` field), and how to resume it. */
 function outOfMemoryText(
   { scope, scopes = [] }: CheckResult,
-  { states, megabytes }: NonNullable<CheckResult['lacking']>,
+  { states, megabytes }: NonNullable<CheckResult['memoryNeeded']>,
 ): string {
-  const stopped = scope ?? scopes.find(({ lacking }) => lacking !== undefined)?.scope;
+  const stopped = scope ?? scopes.find(({ memoryNeeded: lacking }) => lacking !== undefined)?.scope;
   const where = stopped === undefined ? '' : ` of scope '${stopped}'`;
   return `The search${where} ran out of memory, because the model's values stay in memory even with --disk. It needs about ${count(megabytes)} MB. Repeat the command with --memory ${megabytes} to resume from the ${pluralise(states, 'state')} on disk.`;
 }
@@ -391,7 +391,7 @@ function explainStop(report: CheckReport): string {
   const { result, limits, seed, hasTimeBudget, declaredLimit } = report;
   if (declaredLimit !== undefined && exceedsDeclaredLimit(report))
     return declaredLimitText(declaredLimit, unitOf(result));
-  if (result.lacking !== undefined) return outOfMemoryText(result, result.lacking);
+  if (result.memoryNeeded !== undefined) return outOfMemoryText(result, result.memoryNeeded);
   if (result.isUnchecked)
     return `Every state was explored, but ${result.stopped === 'time' ? 'the time limit (--max-seconds)' : 'the interruption'} cut off the checks that follow a search, such as those for purity.`;
   if (hasTimeBudget && result.stopped === 'time')

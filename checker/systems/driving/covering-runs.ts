@@ -118,13 +118,16 @@ export async function findPathsToGoals(
   { configuration, goals }: CoverageScope,
   states: number,
 ): Promise<readonly GoalPath[]> {
-  const { properties, covered = new Map() } = await checkConfiguration(configuration, {
-    strategy: 'bfs',
-    seed: 1,
-    symmetry: true,
-    limits: { states },
-    coverageOf: goals.of,
-  });
+  const { properties, coveragePaths: covered = new Map() } = await checkConfiguration(
+    configuration,
+    {
+      strategy: 'bfs',
+      seed: 1,
+      symmetry: true,
+      limits: { states },
+      coverageOf: goals.of,
+    },
+  );
   const found = [
     ...[...covered].filter(([goal]) => goals.isGoal(goal)),
     ...properties.flatMap(({ name, path }) => (path === undefined ? [] : [[name, path] as const])),

@@ -136,7 +136,7 @@ describe('any other disagreement rejects the check', () => {
   });
 
   test('a lost transition', async () => {
-    const { ask } = MemoisedAction.prototype;
+    const { evaluate: ask } = MemoisedAction.prototype;
     vi.spyOn(MemoisedAction.prototype, 'ask').mockImplementation(function (
       this: MemoisedAction,
       ...inputs

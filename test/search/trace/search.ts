@@ -11,8 +11,8 @@ export function findTrace(configuration: Configuration, name: string): Trace {
   const property = configuration.properties[number];
   if (property === undefined) throw new RangeError(`no property ${name}`);
   const search = new ReferenceSearch({ ...configuration, properties: [property] });
-  for (const _ of search.run()) if (search.found.size > 0) break;
-  const run = search.found.get(0);
+  for (const _ of search.run()) if (search.discoveries.size > 0) break;
+  const run = search.discoveries.get(0);
   if (run === undefined) throw new RangeError(`${name}: nothing shows it`);
   const reason = reasonOf(property, finalInput(run)) ?? '';
   return traceOfExecution(configuration, run, { name, kind: property.kind, reason });

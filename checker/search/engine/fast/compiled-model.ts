@@ -43,7 +43,7 @@ export interface ProtocolParts {
   readonly history: HistorySlots;
   readonly processStates: readonly ProcessStates[];
   readonly components: ProtocolComponents;
-  readonly view: StateDecoder;
+  readonly decoder: StateDecoder;
   readonly symmetry: ProtocolSymmetry | undefined;
   /** The permuted and shifted states on which functions are tested. The symmetry comes first, if there is one. */
   readonly transformed: readonly TransformedStates[];

@@ -55,17 +55,19 @@ export const referenceEngine: Engine = {
       while (!runAttributed(location, () => iterator.next()).done) {
         if (search.states >= maxStates) search.stop('states');
         if (search.depth >= maxDepth) search.stop('depth');
-        if (search.stopped !== undefined || isEnough([...search.found.keys()])) return;
+        if (search.stopped !== undefined || isEnough([...search.discoveries.keys()])) return;
         runAttributed(location, () => testPurity(search.currentState, search.states));
         yield;
       }
     }
     const failure = await awaitFailure(runWithin(options, search, slices()), search);
     const complete =
-      failure === undefined && search.stopped === undefined && !isEnough([...search.found.keys()]);
-    const { states, transitions, depth, stopped, prunedCounts, taken } = search;
+      failure === undefined &&
+      search.stopped === undefined &&
+      !isEnough([...search.discoveries.keys()]);
+    const { states, transitions, depth, stopped, prunedCounts, actionCounts: taken } = search;
     const decisionOn = (number: number): EngineDecision => {
-      const execution = search.found.get(number);
+      const execution = search.discoveries.get(number);
       if (execution !== undefined) return { kind: 'found', path: pathOf(execution) };
       if (isLiveness(properties[number]!.kind))
         return { kind: 'undecided', reason: 'the reference engine does not decide liveness' };

@@ -42,13 +42,13 @@ export class ReferenceSearch {
   /** The number of transitions that each bound pruned, in configuration order. */
   readonly prunedCounts: number[];
   /** How often each action, handler and fault was taken, by name. */
-  readonly taken = new Map<string, number>();
+  readonly actionCounts = new Map<string, number>();
   /** The lowest of those counts among the transitions of the current state. */
   minActionCount = Number.POSITIVE_INFINITY;
   /** The kinds of message that were sent, with their receivers, excluding Byzantine messages. */
   readonly sent = new Receivers();
   /** A shortest execution that violates or witnesses each property, keyed by the property's index. */
-  readonly found = new Map<number, ModelExecution>();
+  readonly discoveries = new Map<number, ModelExecution>();
   /** The total length of the canonical keys of all states, in characters. */
   keyLengths = 0;
   stopped: Stop | undefined;
@@ -135,7 +135,7 @@ export class ReferenceSearch {
       }
       this.transitions++;
       const action = actionOf(successor.transition);
-      const count = addCount(this.taken, action);
+      const count = addCount(this.actionCounts, action);
       this.minActionCount = Math.min(this.minActionCount, count);
       if (action !== 'lie') this.#recordSent(successor.sent ?? []);
       if (target.key !== node.key) {
@@ -158,12 +158,12 @@ export class ReferenceSearch {
   #check(category: CheckedOn, node: Node, input: PredicateInput): void {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;
-      if (this.found.has(number) || CHECKED_ON[kind] !== category) continue;
+      if (this.discoveries.has(number) || CHECKED_ON[kind] !== category) continue;
       const reason = callNamed(
         () => `property "${property.name}"`,
         () => reasonOf(property, input),
       );
-      if (reason !== undefined) this.found.set(number, executionTo(this.#system, node));
+      if (reason !== undefined) this.discoveries.set(number, executionTo(this.#system, node));
     }
   }
 

@@ -244,7 +244,7 @@ export class ProductProperties {
     if (symmetry !== undefined)
       return new SymmetryCheck(transformed[0]!, {
         location,
-        resultOf: (state) => predicate.ask(state, tuple),
+        resultOf: (state) => predicate.evaluate(state, tuple),
         result: (image, permutation, onRead) => {
           const processes = tuple.map((process) => symmetry.images.process(process, permutation));
           return predicate.evaluateWithReads(image, processes, onRead) === 1
@@ -262,14 +262,14 @@ export class ProductProperties {
       tree: memo.tree,
       ask: (state) => {
         currentState = state;
-        return memo.ask(state);
+        return memo.evaluate(state);
       },
     };
   }
 
   /** The view of the engine, with a world in which reading anything but the history throws. */
   #viewWithoutNetwork(): StateDecoder {
-    const { view } = this.#protocol;
+    const { decoder: view } = this.#protocol;
     const get = (world: object, name: string | symbol) => {
       if (typeof name !== 'string' || !UNREPRESENTED.includes(name))
         return Reflect.get(world, name);

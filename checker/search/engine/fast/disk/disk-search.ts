@@ -164,7 +164,7 @@ export class DiskSearch {
   /** Writes the new states to the files, except duplicates of evicted states. @param depth the depth of the new states */
   *#store(depth = this.search.depth + 1): Generator<void, void, void> {
     const { search } = this;
-    const { found: findings, samples, expander } = search;
+    const { discoveries: findings, samples, expander } = search;
     const { symmetry } = search.compiled;
     const first = this.#storedCount;
     const fingerprints = new NewFingerprints(search.size - first, (index) =>
@@ -204,7 +204,7 @@ export class DiskSearch {
   }
 
   #save(cursor: number, end: number): void {
-    const { depth, levels, found: findings, samples, expander } = this.search;
+    const { depth, levels, discoveries: findings, samples, expander } = this.search;
     this.#calls.store(this.#folder.file('calls'));
     const checkpoint: Checkpoint = {
       states: this.#storedCount,
@@ -215,7 +215,7 @@ export class DiskSearch {
       layout: this.#layout,
       unreduced: expander.unreduced,
       transitions: expander.transitions,
-      taken: Array.from(expander.taken(), (times) => times ?? 0),
+      taken: Array.from(expander.stepCounts(), (times) => times ?? 0),
       cuts: [...expander.pruned],
       found: findings.map((entry) => ({ ...entry, indexPath: entry.indexPath() })),
       apart: samples.stride,
@@ -258,7 +258,7 @@ export class DiskSearch {
     search.depth = depth;
     search.levels.push(...levels);
     for (const { property, indexPath, step } of checkpoint.found)
-      search.found.push({ property, indexPath: () => indexPath, step });
+      search.discoveries.push({ property, indexPath: () => indexPath, step });
     search.samples.stride = checkpoint.apart;
     search.samples.states = checkpoint.sampled.map((state) => Int32Array.from(state));
     search.expander.resume(checkpoint.transitions, checkpoint.taken, checkpoint.cuts);
@@ -279,7 +279,7 @@ export class DiskSearch {
       isOutdated: this.#folder.isOutdated,
       bytesPerState: FINGERPRINT_BYTES + PARENT_BYTES,
       ...(stopped === 'memory' && {
-        lacking: { states: this.savedStates, megabytes: megabytesToResume() },
+        memoryNeeded: { states: this.savedStates, megabytes: megabytesToResume() },
       }),
     };
   }

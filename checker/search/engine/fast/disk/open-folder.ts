@@ -22,7 +22,11 @@ export async function openFolder(
     throw new UsageError(
       `--disk cannot be combined with "${liveness.name}", which needs the graph of all states in memory.`,
     );
-  return Folder.open(join(disk.folder, disk.part ?? ''), inputsOf(configuration, options), disk);
+  return Folder.open(
+    join(disk.folder, disk.subfolder ?? ''),
+    inputsOf(configuration, options),
+    disk,
+  );
 }
 
 /** All inputs that determine which states are found, in which order, and when the search ends. */

@@ -88,16 +88,16 @@ export class MemoisedPredicate {
   }
 
   /** Looks up or computes the result for the processes whose local states are the components `tuple`. */
-  ask(state: Int32Array, tuple: readonly number[], isStored = true): number {
+  evaluate(state: Int32Array, tuple: readonly number[], isStored = true): number {
     this.#components.tuple = tuple;
-    return this.#memo.ask(state, isStored);
+    return this.#memo.evaluate(state, isStored);
   }
 
   get tree(): DecisionTree {
     return this.#memo.tree;
   }
 
-  /** Like `ask`, but also reports the read set to `onRead`, as components of the state. */
+  /** Like `evaluate`, but also reports the read set to `onRead`, as components of the state. */
   evaluateWithReads(state: Int32Array, tuple: readonly number[], onRead: ReadListener): number {
     const components = this.#components;
     components.tuple = tuple;

@@ -50,7 +50,7 @@ export const formulaPredicatesOf = (
           `${location} has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.`,
         );
       const memo = memoisedPredicate(location, atom, true, view, calls, stepComponents);
-      return { type: atom.type, isTrue: (vectors: Int32Array) => memo.ask(vectors, []) === 1 };
+      return { type: atom.type, isTrue: (vectors: Int32Array) => memo.evaluate(vectors, []) === 1 };
     });
     return [{ property, formula, predicates }];
   });

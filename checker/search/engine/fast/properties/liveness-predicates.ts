@@ -44,7 +44,7 @@ export function memoiseStatePredicate(
   const checks = reductions.map((states) => predicateCheck(location, memo, tuples, states, String));
   return (state, tuple) => {
     for (const check of checks) check.ask(state);
-    return memo.ask(state, predicate.type === 'state' ? [] : tuple) === 1;
+    return memo.evaluate(state, predicate.type === 'state' ? [] : tuple) === 1;
   };
 }
 

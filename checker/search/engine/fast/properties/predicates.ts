@@ -18,7 +18,7 @@ export interface StateDecoder {
   /** Whether a function of the state may safely be evaluated on inputs that the search has not reached: see `allowsSpeculation`. */
   readonly canSpeculate?: (run: object) => boolean;
   /** The two arguments of a predicate: the model's own state, and its `world`. */
-  view(reader: Reader): unknown;
+  state(reader: Reader): unknown;
   world(reader: Reader): unknown;
   /** The components that hold the local states of a role's processes. */
   processes(role: string): readonly number[];
@@ -86,7 +86,7 @@ export const predicateCheck = (
   new SymmetryCheck(states, {
     location,
     resultOf: (state, isStored) =>
-      Number(tuples.some((tuple) => predicate.ask(state, tuple, isStored) === 1)),
+      Number(tuples.some((tuple) => predicate.evaluate(state, tuple, isStored) === 1)),
     result: (image, _, onRead) => {
       const values = tuples.map((tuple) => predicate.evaluateWithReads(image, tuple, onRead) === 1);
       return states.transforms.keepsInitial
@@ -97,7 +97,7 @@ export const predicateCheck = (
 
 /** Formats the input of a predicate: a state, or the states before and after a step. */
 function formatInput({ type }: Predicate, decoder: StateDecoder, whole: Reader): string {
-  const formatState = (reader: Reader) => formatModelValue(decoder.view(reader));
+  const formatState = (reader: Reader) => formatModelValue(decoder.state(reader));
   return type === 'transition'
     ? `${formatState(new RenumberedReader(whole, 0, 2))} and then ${formatState(new RenumberedReader(whole, 1, 2))}`
     : formatState(whole);
@@ -105,7 +105,7 @@ function formatInput({ type }: Predicate, decoder: StateDecoder, whole: Reader):
 
 function evaluate(
   predicate: Predicate,
-  { view: state, world, local, id }: StateDecoder,
+  { state, world, local, id }: StateDecoder,
   readers: PredicateReaders,
   components: Components,
 ): Verdict {

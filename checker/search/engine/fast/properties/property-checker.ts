@@ -314,7 +314,7 @@ const withSymmetryCheck = (
   inner: readonly Instance[],
 ): Instance => ({
   property,
-  predicate: { ask: (state, _, isStored) => check.ask(state, isStored), tree: check.tree },
+  predicate: { evaluate: (state, _, isStored) => check.ask(state, isStored), tree: check.tree },
   tuple: [],
   inner,
 });
@@ -336,7 +336,7 @@ function decidedBy(
 ): readonly number[] {
   let decided: readonly number[] = NONE;
   for (const { property, predicate, tuple } of instances)
-    if (predicate.ask(state, tuple, isStored) === 1 && !decided.includes(property))
+    if (predicate.evaluate(state, tuple, isStored) === 1 && !decided.includes(property))
       decided = [...decided, property];
   return decided;
 }

@@ -39,22 +39,22 @@ export class RefinementChecker {
     this.#map = new Memo(view.components, (read) =>
       calls.call(
         modelFunction,
-        () => this.#states.idOf(map(view.view(read), view.world(read))),
-        () => formatModelValue(view.view(read)),
+        () => this.#states.idOf(map(view.state(read), view.world(read))),
+        () => formatModelValue(view.state(read)),
       ),
     );
   }
 
   /** Whether an initial state maps to no initial state of the abstract system. */
   violatesInitial(state: Int32Array): boolean {
-    return !this.#states.isInitial(this.#map.ask(state));
+    return !this.#states.isInitial(this.#map.evaluate(state));
   }
 
   /** Whether a step maps to no step of the abstract system. */
   violatesStep(before: Int32Array, after: Int32Array): boolean {
     const from = this.#idOfParent(before);
     if (this.#hasEqualReads(after)) return false;
-    return !this.#states.hasStep(from, this.#map.ask(after));
+    return !this.#states.hasStep(from, this.#map.evaluate(after));
   }
 
   /** The abstract state of a step's source, which is cached because consecutive steps usually share their source. */
@@ -64,7 +64,7 @@ export class RefinementChecker {
     for (let slot = 0; isSame && slot < last.length; slot++) isSame = parent[slot] === last[slot];
     if (!isSame) {
       last.set(parent);
-      this.#parentId = this.#map.ask(parent);
+      this.#parentId = this.#map.evaluate(parent);
       if (this.#reads.length !== countComponentsReadBy(this.#map.tree))
         this.#reads = componentsReadBy(this.#map.tree);
     }

@@ -141,7 +141,7 @@ export class HistorySlots {
   /** The slots of the history that an event changes, with their new ids. */
   record(state: Int32Array, event: number): ReturnType<typeof pairsOf> {
     this.#events.event = event;
-    return this.#record === undefined ? [] : pairsOf(this.#writes[this.#record.ask(state)]!);
+    return this.#record === undefined ? [] : pairsOf(this.#writes[this.#record.evaluate(state)]!);
   }
 
   /** The slots that `record` has read so far. */

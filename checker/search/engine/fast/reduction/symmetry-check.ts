@@ -138,7 +138,7 @@ export class SymmetryCheck {
       return this.#resultOf(state, isStored);
     }
     this.#state = state;
-    return this.#passed.ask(state);
+    return this.#passed.evaluate(state);
   }
 
   /** The decision tree of the states that passed. */

@@ -49,7 +49,7 @@ export async function retryWithWiderSlots<Result>(
     } catch (error) {
       if (!(error instanceof SlotOverflow)) throw error;
       // The paths are computed now, so that the memory of this search can be freed.
-      findings = search.found.map(withFixedPath);
+      findings = search.discoveries.map(withFixedPath);
     }
   }
   throw new Error('the id of a value has more than 31 bits');

@@ -75,7 +75,7 @@ export class Search implements Stoppable {
   readonly compiled: CompiledModel;
   readonly limits: StopCondition;
   /** The violations and witnesses so far. */
-  readonly found: Discovery[];
+  readonly discoveries: Discovery[];
   readonly steps: Steps;
   readonly expander: Expander;
   readonly rows: StateStore['rows'];
@@ -113,7 +113,7 @@ export class Search implements Stoppable {
   ) {
     this.compiled = compiled;
     this.limits = goal;
-    this.found = [...found];
+    this.discoveries = [...found];
     this.#storage = storage;
     this.#memory = new KernelMemory(compiled.slots, storage.slotSize);
     this.steps = compiled.createSteps(this.#memory);
@@ -157,8 +157,8 @@ export class Search implements Stoppable {
   }
 
   /** The number of steps taken, by label (the id of a transition's description). */
-  taken(): readonly number[] {
-    return this.#walkCounts ?? this.expander.taken();
+  stepCounts(): readonly number[] {
+    return this.#walkCounts ?? this.expander.stepCounts();
   }
 
   get bytes(): number {
@@ -345,10 +345,10 @@ export class Search implements Stoppable {
 
   #decide(properties: readonly number[], indexPath: () => IndexPath, step?: number): void {
     for (const property of properties) {
-      if (this.found.some((finding) => finding.property === property)) continue;
+      if (this.discoveries.some((finding) => finding.property === property)) continue;
       this.compiled.propertyChecker.drop(property);
-      this.found.push({ property, indexPath, step });
-      this.isDone ||= this.limits.isEnough(this.found.map((finding) => finding.property));
+      this.discoveries.push({ property, indexPath, step });
+      this.isDone ||= this.limits.isEnough(this.discoveries.map((finding) => finding.property));
     }
   }
 

@@ -17,7 +17,7 @@ export class CoverageItems {
   }
 
   /** The numbers of the items that a transition covers. */
-  of(transition: TransitionSummary): readonly number[] {
+  numbersOf(transition: TransitionSummary): readonly number[] {
     return this.#itemsOf(transition).map((name) =>
       getOrCreate(this.numbers, name, () => this.#properties + this.numbers.size),
     );

@@ -48,7 +48,10 @@ export class StepLabels {
     this.#messages.push(message);
     this.#actions.push(action);
     if (failure) this.#failures.set(label, failure);
-    const targets = this.coverageItems?.of({ name: action, ...(info.taken ?? { sent: [] }) });
+    const targets = this.coverageItems?.numbersOf({
+      name: action,
+      ...(info.taken ?? { sent: [] }),
+    });
     const decides = targets ? [...properties, ...targets] : properties;
     if (decides.length > 0) {
       this.#allProperties.set(label, decides);

@@ -48,12 +48,12 @@ export class MemoisedAction {
   }
 
   /** Looks up or computes the steps from a state. If `isStored` is false, a new result is not memoised. */
-  ask(state: Int32Array, isStored = true): Alternatives {
+  evaluate(state: Int32Array, isStored = true): Alternatives {
     this.#isStored = isStored;
-    return this.#results[this.#memo.ask(state, isStored)]!;
+    return this.#results[this.#memo.evaluate(state, isStored)]!;
   }
 
-  /** Like `ask`, but also reports the read set to `onRead`. */
+  /** Like `evaluate`, but also reports the read set to `onRead`. */
   evaluateWithReads(state: Int32Array, onRead: ReadListener): Alternatives {
     this.#isStored = true;
     return this.#results[this.#memo.evaluateWithReads(state, onRead)]!;

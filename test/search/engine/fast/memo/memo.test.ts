@@ -57,7 +57,7 @@ test('a memoised function returns the same results as the original, and runs onc
           const expected = run(step, (fact, bit) =>
             bit ? (state[fact] ?? 0) % 2 : (state[fact] ?? 0),
           );
-          expect(remembered.ask(Int32Array.from(state))).toBe(expected);
+          expect(remembered.evaluate(Int32Array.from(state))).toBe(expected);
         }
       },
     ),
