@@ -30,7 +30,8 @@ export function callFunctions(
       wrapPredicate(predicate, (fn) => wrapFor(property.name)(`property "${property.name}"`, fn)),
     ),
   );
-  const stepPredicates = predicates.filter(({ type }) => STEP_PREDICATES.includes(type)); // Functions may fail in states outside the bounds, and the search reports the exceptions within them.
+  const stepPredicates = predicates.filter(({ type }) => STEP_PREDICATES.includes(type));
+  // Functions may fail in states outside the bounds, and the search reports the exceptions within them.
   const evaluate = (selected: readonly Predicate[], input: PredicateInput) => {
     for (const predicate of selected) ignoringErrors(() => [...casesOf(predicate, input)]);
   };

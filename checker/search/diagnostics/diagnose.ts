@@ -46,9 +46,8 @@ export function diagnose(
 }
 
 /**
- * Drops the findings that claim that something never happened in a complete scope, since the rest of the check might have disproved
- * (`refuted`) them. A code `needs` only one scope if it claims that something did happen. An incomplete search reports only findings that
- * are valid regardless.
+ * Drops the findings that claim that something never happened in a complete scope, since the rest of the check might have disproved them.
+ * An incomplete search reports only findings that are valid regardless.
  */
 function conclusiveEvidence(results: readonly CheckResult[]): readonly DiagnosticEvidence[] {
   const isConclusive = ({ code }: Finding) => CODES[code].needs === 'one scope';
@@ -92,10 +91,7 @@ const bySeverityAndLocation = (a: Diagnostic, b: Diagnostic): number =>
   Number((a.file ?? '') > (b.file ?? '')) - Number((a.file ?? '') < (b.file ?? '')) ||
   (a.line ?? 0) - (b.line ?? 0);
 
-/**
- * Repeats the findings about a property in its own result. `seen` is a finding's observation, and `untested` says why a property is
- * vacuous.
- */
+/** Repeats the findings about a property in its own result. */
 function withFindings(property: PropertyResult, findings: readonly Finding[]): PropertyResult {
   const related = findings.filter((finding) => finding.property === property.name);
   const vacuous = related.find(({ code }) => code === 'vacuous-property');

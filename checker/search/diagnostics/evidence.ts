@@ -26,7 +26,7 @@ export const mergeEvidence = (
 export const reportUnless = (hasHappened: boolean, finding: Finding): DiagnosticEvidence =>
   hasHappened ? { refuted: [findingKey(finding)] } : { findings: [finding] };
 
-/** The distinct findings that no scope refutes. Some codes are reported only if every scope has the finding (`needs`). */
+/** The distinct findings that no scope refutes. Some codes are reported only if every scope has the finding. */
 export function confirmedFindings(scopes: readonly DiagnosticEvidence[]): readonly Finding[] {
   const keys = scopes.map(({ findings = [] }) => new Set(findings.map(findingKey)));
   const { findings, refuted } = mergeEvidence(scopes);

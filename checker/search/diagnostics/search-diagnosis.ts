@@ -18,7 +18,7 @@ import { type Premise, premisesOf } from './properties/premises.ts';
 import { trivialWitnesses } from './properties/vacuity.ts';
 import { SearchMonitor } from './search-watch.ts';
 
-/** Runs all diagnostics for one search, and gathers their findings (evidence): before it starts, while it runs and after it ends. */
+/** Runs all diagnostics for one search, and gathers their findings: before it starts, while it runs and after it ends. */
 export class SearchDiagnosis {
   /** The declared properties are followed by a witness for each premise, a situation without which a property is vacuous. */
   readonly configuration: Configuration;

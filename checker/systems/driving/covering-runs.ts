@@ -1,5 +1,5 @@
 /**
- * Test generation for model-based testing: picks a few executions (runs) of a model that together reach all its witnesses and coverage
+ * Test generation for model-based testing: picks a few executions of a model that together reach all its witnesses and coverage
  * goals, such as each action, message and change of a field.
  */
 
@@ -143,7 +143,7 @@ const MAX_ADDED_STEPS = 20;
 
 /**
  * Extends an execution until no message is in flight and no timer is running, so that all consequences become visible. Messages arrive in
- * the order of sending (`taken` is the one that a step consumes), and time passes when there are none.
+ * the order of sending, and time passes when there are none.
  */
 function quiesce(configuration: Configuration, start: ModelExecution): ModelExecution {
   let run = start;
@@ -162,7 +162,7 @@ function quiesce(configuration: Configuration, start: ModelExecution): ModelExec
   return run;
 }
 
-/** The trace of a covering execution, or of its first steps. */
+/** The trace of a test case, or of its first steps. */
 export const toCoveringTrace = (
   { configuration, run, covers }: CoveringRun,
   steps = run.steps.length,

@@ -1,6 +1,6 @@
 /**
  * The test loop of model-based testing: makes an implementation perform each step of a model's execution through the user's driver, and
- * compares the two after every step. The execution is called a run, and the processes that the implementation plays are the driven ones.
+ * compares the two after every step.
  */
 
 import { UsageError } from '../../language/errors.ts';
@@ -56,15 +56,16 @@ export async function findDivergence(
   return undefined;
 }
 
-/** Drives one implementation through one execution. Step 0 is the initial state, and a step's `taken` is the message that it consumes. */
+/** Drives one implementation through one execution. Step 0 is the initial state. */
 class DriverSession {
   readonly #steps: readonly Successor[];
   readonly #views: readonly StateView[];
   readonly #driver: Driver;
+  /** The processes that the implementation plays. */
   readonly #driven: readonly ProtocolProcess[];
   /** The value that travels with each message: the return value of the handler that sent it. */
   readonly #payloads = new Map<Envelope, unknown>();
-  /** The messages of driven processes since the last comparison. */
+  /** The messages of these processes since the last comparison. */
   #sent: readonly Envelope[] = [];
 
   constructor({ run, protocol }: CoveringRun, driver: Driver) {

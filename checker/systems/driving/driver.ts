@@ -22,13 +22,13 @@ export interface RoleDriver<M extends Message = Message> {
   readonly actions?: { readonly [action: string]: Handler };
   /**
    * Handlers by kind of message, as in the model. Each receives the message, with its sender as `from`; the return value of the sender's
-   * handler (`carried`); and the choice, as in `Handler`.
+   * handler; and the choice, as in `Handler`.
    */
   readonly on?: {
     readonly [Kind in M['kind']]?: (
       message: Delivered<M, Kind>,
       self: ProcessId,
-      carried: never,
+      payload: never,
       choice: never,
     ) => unknown;
   };

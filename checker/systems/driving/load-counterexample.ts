@@ -7,7 +7,7 @@ import { executionsOfTrace } from '../../search/trace/replay.ts';
 import { type CoveringRun, toCoverageScope } from './covering-runs.ts';
 
 /**
- * Loads a saved counterexample as an execution (run) of its model or variant, so that `runsToDrive` can replay it against an
+ * Loads a saved counterexample as an execution of its model or variant, so that `runsToDrive` can replay it against an
  * implementation.
  * @throws UsageError if the file does not exist, or no longer matches the model
  */

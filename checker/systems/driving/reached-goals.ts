@@ -1,5 +1,5 @@
 /**
- * Coverage of test executions in model-based testing: finds the coverage goals that an execution (run) reaches, and searches for executions
+ * Coverage of test executions in model-based testing: finds the coverage goals that an execution reaches, and searches for executions
  * in which two changes of a field follow each other (the `pairs` option).
  */
 
@@ -63,11 +63,10 @@ export function findPathsToPairs(scope: CoverageScope): readonly GoalPath[] {
   const { configuration } = scope;
   const paths = new Map<string, GoalPath>();
   const visited = new Set<string>();
-  const queue: { readonly run: ModelExecution; readonly last: LastChanges }[] = initialExecutions(
-    configuration,
-  ).map((run) => ({ run, last: {} }));
+  const queue: { readonly execution: ModelExecution; readonly last: LastChanges }[] =
+    initialExecutions(configuration).map((run) => ({ execution: run, last: {} }));
   // The loop also visits what it adds to the queue: a breadth-first search.
-  for (const { run: before, last: previous } of queue) {
+  for (const { execution: before, last: previous } of queue) {
     if (visited.size >= MAX_STATES) break;
     for (const step of nextSteps(configuration, before)) {
       const run = withStep(before, step);
@@ -77,7 +76,7 @@ export function findPathsToPairs(scope: CoverageScope): readonly GoalPath[] {
       const key = run.system.key(lastStateOf(run)) + JSON.stringify(last);
       if (visited.has(key)) continue;
       visited.add(key);
-      queue.push({ run, last });
+      queue.push({ execution: run, last });
     }
   }
   return [...paths.values()];
@@ -127,7 +126,7 @@ const HANDLER_TRANSITIONS: readonly Transition['kind'][] = [
 ];
 
 /**
- * The aspects of a step that goals depend on. A Byzantine message (`lie`) counts as a step of its receiver.
+ * The aspects of a step that goals depend on. A Byzantine message counts as a step of its receiver.
  * @param from the state before the step
  */
 function summarizeStep(

@@ -1,7 +1,4 @@
-/**
- * `runsToDrive`, the public entry of model-based testing: turns executions of a model into test cases for its implementation. Each
- * execution is a run, and to drive it is to make the implementation perform its steps.
- */
+/** `runsToDrive`, the public entry of model-based testing: turns executions of a model into test cases for its implementation. */
 
 import { UsageError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';

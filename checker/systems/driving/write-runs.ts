@@ -1,4 +1,4 @@
-/** `holds runs NAME --out FOLDER`: writes a few executions (runs) that together cover a model's steps, for tests in any language. */
+/** `holds runs NAME --out FOLDER`: writes a few executions that together cover a model's steps, for tests in any language. */
 
 import { UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -26,7 +26,7 @@ interface CommandIo {
 /** Matches the names of the files that `writeRuns` writes. */
 const GENERATED_FILE = /^run-\d+(\.itf)?\.json$/;
 
-/** Writes each covering execution of a spec as a trace and in the Informal Trace Format, replacing the files of an earlier call. */
+/** Writes each generated execution of a spec as a trace and in the Informal Trace Format, replacing the files of an earlier call. */
 export async function writeRuns(
   spec: Spec,
   request: RunsRequest,

@@ -1,6 +1,6 @@
 /**
  * `checkHistory`: checks a history that was recorded from a real system for linearizability, as Knossos and Porcupine do, and formats the
- * result. A call's response is its `answer`.
+ * result.
  */
 
 import { callNamed } from '../../language/errors.ts';

@@ -1,7 +1,4 @@
-/**
- * Shrinks a non-linearizable history to a few calls whose responses contradict one another, so that the report is short. A
- * configuration is a node of the search for a linearization, and `isRepeatable` lets a concurrent call take effect several times.
- */
+/** Shrinks a non-linearizable history to a few calls whose responses contradict one another, so that the report is short. */
 
 import { range } from '../../language/collections.ts';
 import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
@@ -9,7 +6,7 @@ import type { MemoisedObject } from '../../search/linearizability/memoised-objec
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
 import { buildThreads, completionTime, packIntoChains } from './timeline.ts';
 
-/** The configuration limit of one search. Calls for which it is not enough are assumed to be linearizable. */
+/** The node limit of one search. Calls for which it is not enough are assumed to be linearizable. */
 const MAX_CONFIGURATIONS = 10_000;
 
 /** The number of consecutive responses that `findInWindows` examines together. */
@@ -78,7 +75,7 @@ export class ContradictionFinder {
   }
 
   /**
-   * One representative of each class of states in which the calls have the same effects. A register may have had thousands of values, of
+   * One representative of each equivalence class of states in which the calls have the same effects. A register may have had thousands of values, of
    * which these calls read only a few.
    */
   #representativeStates(states: readonly number[], calls: readonly TimedCall[]): readonly number[] {
@@ -121,7 +118,7 @@ export class ContradictionFinder {
     isRepeatable: boolean,
   ): boolean {
     const isFirst = completionTime(this.#completed[0]) >= earliestInvocation(subset);
-    // The search would need a configuration for each state.
+    // The search would need a node for each state.
     if (!isFirst && this.#states.length > MAX_CONFIGURATIONS) return false;
     const others = overlappingCalls(subset, concurrent).filter((call) => !subset.includes(call));
     const chains = packIntoChains(subset);

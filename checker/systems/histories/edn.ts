@@ -1,4 +1,4 @@
-/** Reads EDN, the data format of Clojure, in which Jepsen writes its histories. As in Lisp, a node is the syntax of one value. */
+/** Reads EDN, the data format of Clojure, in which Jepsen writes its histories. */
 
 import type { SyntaxNode } from '@lezer/common';
 import { parser } from '@nextjournal/lezer-clojure';

@@ -15,7 +15,7 @@ import { buildThreads, completionTime, packIntoChains } from './timeline.ts';
 
 /**
  * Searches for a linearization of a recorded history.
- * @param limit the maximum number of configurations (search nodes) in each search
+ * @param limit the maximum number of nodes in each search
  * @returns a few calls whose responses contradict one another; none if the history is linearizable; undefined if it is undecided
  */
 export function findContradiction(

@@ -28,7 +28,7 @@ const CONFIGURATIONS_PER_CALL = 100;
 
 /**
  * Finds the earliest call, by completion time, that cannot be linearized. A call takes effect only when a response requires it.
- * @param calls in the order of their invocation, each with its response as `answer`
+ * @param calls in the order of their invocation
  * @param limit the maximum number of configurations at a time
  * @returns no call if the history is linearizable; undefined if it is undecided
  */

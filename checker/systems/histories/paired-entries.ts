@@ -21,7 +21,7 @@ export interface PairedEntries {
   readonly completion?: TimedEntry;
 }
 
-/** Pairs the entries of the clients, and skips all others. `guard` adds the line's location to an error. */
+/** Pairs the entries of the clients, and skips all others. */
 export function pairEntries(
   entries: readonly TimedEntry[],
   guard: LineGuard,

@@ -1,4 +1,4 @@
-/** Parses a Jepsen history (JSON, a log, or EDN, whose syntax nodes are nodes) into invocations and completions for `holds history`. */
+/** Parses a Jepsen history (JSON, a log, or EDN) into invocations and completions for `holds history`. */
 
 import type { SyntaxNode } from '@lezer/common';
 import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';

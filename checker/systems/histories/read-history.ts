@@ -1,7 +1,4 @@
-/**
- * Turns a history file into recorded calls for `holds history`, using the user's module to interpret its lines. A call's response is its
- * `answer`, and `guard` adds a line's location to an error.
- */
+/** Turns a history file into recorded calls for `holds history`, using the user's module to interpret its lines. */
 
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';

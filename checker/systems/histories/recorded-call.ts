@@ -17,7 +17,7 @@ export interface RecordedCall<C extends Call = Call, Response = unknown>
 
 export const anObject = createdWith('a function such as register', 'name', 'initial', 'apply');
 
-/** The process id that stands for a named client: the only member of a group (`family`) of ids. */
+/** The process id that stands for a named client. */
 export const clientId = (client: string): ProcessId =>
   ProcessId.forRole(`client "${client}"`, 1)[0]!;
 

@@ -23,8 +23,7 @@ export function findClosestMatch(
   { logged, expected, alreadyReceived: received }: MismatchValues,
   part: LinePart,
 ): ClosestMatch {
-  // A log must contain all fields of a sent (`sends`) or received (`unsent`) message, but only some of a state. In a mismatch, `trace` is
-  // the log's value.
+  // A log must contain all fields of a message, but only some of a state.
   const needsAllFields = part === 'wrong-send' || part === 'unsent-message';
   const closestAmong = (candidates: readonly Json[]) =>
     fewestMismatches(

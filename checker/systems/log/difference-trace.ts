@@ -9,10 +9,10 @@ import type { LogDifference } from './trace-validator.ts';
 import type { ValidatedLog } from './validate-log.ts';
 
 /**
- * Builds the trace that a report shows for a difference (a log line that does not match the model): the last steps of its process, and the
- * steps that sent the messages which these received. Other steps are omitted, and so are messages that no included step receives, except
- * those of the last step. The field `shows` says what a trace demonstrates.
- * @param reason a description of the difference
+ * Builds the trace that a report shows for a log line that does not match the model: the last steps of its process, and the steps that sent
+ * the messages which these received. Other steps are omitted, and so are messages that no included step receives, except those of the last
+ * step.
+ * @param reason a description of the mismatch
  */
 export function traceToDifference(
   { configuration, protocol }: ValidatedLog,
@@ -28,7 +28,7 @@ export function traceToDifference(
     (process) => recentSteps.find((step) => step.processIndex === process) ?? [],
   );
   const states = new Map(firstSteps.map((first) => [first.processIndex, first.before]));
-  // `meanwhile` is the state to which omitted steps had led.
+  // If omitted steps have changed the state, the trace also records where they led.
   const stateChanges = ({ processIndex, before, after }: LocalStep) => {
     const previous = states.get(processIndex);
     states.set(processIndex, after);

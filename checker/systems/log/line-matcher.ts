@@ -28,13 +28,13 @@ export type LinePart =
   | 'wrong-send'
   | 'state-after';
 
-/** The first part of a line that does not match. */
+/** The first check that a line fails. */
 export interface LineMismatch {
   readonly part: LinePart;
-  /** The number of earlier parts, which match. */
+  /** The number of earlier checks, which pass. */
   readonly matchedParts: number;
   readonly logged: unknown;
-  /** The states that match the earlier parts. */
+  /** The states that pass the earlier checks. */
   readonly from: readonly CandidateState[];
 }
 
@@ -72,7 +72,7 @@ export class LineMatcher {
     this.#actions = steps.actionsOf(processIndex);
   }
 
-  /** The states after one interpretation of a line, or its first part that does not match. */
+  /** The states after one interpretation of a line, or the first check that it fails. */
   compare(before: Candidates, event: LogEvent, line: number): Candidates | LineMismatch {
     let from = before;
     let matchedParts = 0;
@@ -126,7 +126,7 @@ export class LineMatcher {
     );
   }
 
-  /** The parts of a line in order, each with a function that advances or filters the candidate states. */
+  /** The checks of a line in order, each with a function that advances or filters the candidate states. */
   *#parts(
     event: LogEvent,
     line: number,

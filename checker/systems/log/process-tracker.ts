@@ -1,7 +1,6 @@
 /**
  * Tracks the possible states of one process through its log lines during trace validation, and recovers a state after a line that does not
- * match (a difference). The mismatch is in one part of the line: the state `before` or `after` the step, a message that it `sends`, a
- * received message that was never sent (`unsent`), or a sent one that was never logged (`unmatched`).
+ * match.
  */
 
 import type { Envelope } from '../../language/model/subject.ts';
@@ -21,7 +20,7 @@ export interface MismatchValues {
   readonly logged: Json;
   /** States or messages. */
   readonly expected: readonly Json[];
-  /** For an `unsent` message, the messages that the process received earlier, since this may be a duplicate. Otherwise empty. */
+  /** For a message that is not in flight, the messages that the process received earlier, since this may be a duplicate. Otherwise empty. */
   readonly alreadyReceived: readonly Json[];
 }
 
@@ -65,7 +64,7 @@ export class ProcessTracker {
     return this.#projection.unloggedFields(this.#candidates[0]!);
   }
 
-  /** The states after one interpretation of a line, or its first part that does not match. */
+  /** The states after one interpretation of a line, or the first check that it fails. */
   compare(event: LogEvent, line: number): Candidates | LineMismatch {
     return this.#matcher.compare(this.#candidates, event, line);
   }
@@ -158,7 +157,7 @@ export class ProcessTracker {
     return this.#actions.includes(act) ? nameOfAction(act) : `timer ${act}`;
   }
 
-  /** Pairs the logged part that does not match with the model's values. */
+  /** Pairs the logged value that does not match with the model's values. */
   mismatchValues({ part, logged, from }: LineMismatch): MismatchValues {
     /** Empty for a message that is never logged. */
     const project = (envelope: Envelope) => this.#projection.message(envelope) ?? [];

@@ -1,4 +1,4 @@
-/** Counts how often each kind of step in a log matches the model, and groups the differences (non-matching lines). */
+/** Counts how often each kind of step in a log matches the model, and groups the lines that do not. */
 
 import { getOrCreate } from '../../language/collections.ts';
 import { findClosestMatch } from './closest-match.ts';
@@ -13,7 +13,7 @@ export interface StepTally {
   readonly matched: number;
 }
 
-/** The differences of one kind of step in the same fields. */
+/** The mismatches of one kind of step in the same fields. */
 export interface DifferenceGroup<Example> {
   readonly name: string;
   readonly count: number;
@@ -23,7 +23,7 @@ export interface DifferenceGroup<Example> {
 /** A step of the log whose lines are being compared. */
 interface CurrentStep {
   readonly tally: { name: string; steps: number; matched: number };
-  /** Whether it received a message that the model sends differently, so that a difference may only be a consequence of that. */
+  /** Whether it received a message that the model sends differently, so that a mismatch may only be a consequence of that. */
   readonly mayBeConsequence: boolean;
   isMatched: boolean;
 }
@@ -43,8 +43,8 @@ export class MatchStatistics<Example> {
   }
 
   /**
-   * Counts a difference in the current step of a process, by the part of the line that does not match.
-   * @param example builds the details that a report shows for the first difference of a group
+   * Counts a mismatch in the current step of a process.
+   * @param example builds the details that a report shows for the first mismatch of a group
    */
   recordDifference(
     processIndex: number,

@@ -1,7 +1,6 @@
 /**
  * The main loop of trace validation: routes each log line to its process, orders the processes by the messages between them, and collects
- * the differences: lines that the model cannot produce. A mismatch is the part of such a line that fails, such as a received message that
- * was never sent (`unsent`), a sent one that was never logged (`unmatched`), or the state `before` the step.
+ * the lines that the model cannot produce.
  */
 
 import { sumOf } from '../../language/collections.ts';
@@ -10,7 +9,7 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { SentMessage } from './in-flight-messages.ts';
-import { isStep, type LineMismatch } from './line-matcher.ts';
+import { isStep, type LineMismatch, type LinePart } from './line-matcher.ts';
 import type { LogEvent, LogMapping } from './mapping.ts';
 import { mappingErrorHint, normalizeEvents } from './null-fields.ts';
 import { type LocalStep, ProcessSteps, stepKindName } from './process-steps.ts';
@@ -24,7 +23,7 @@ export interface LogDifference extends MismatchValues, DifferenceContext {
   /** The line as it was read. */
   readonly text: unknown;
   readonly processIndex: number;
-  readonly part: LineMismatch['part'];
+  readonly part: LinePart;
 }
 
 /** The result of validating a log against the model. */
@@ -32,13 +31,13 @@ export interface ValidationResult {
   readonly lines: number;
   readonly matched: number;
   readonly skipped: number;
-  /** The number of lines that were not compared, because the state of their process was unknown after a difference. */
+  /** The number of lines that were not compared, because the state of their process was unknown after a mismatch. */
   readonly notCompared: number;
   /** The first mismatching line of each process. Those that may only be consequences of others come last. */
   readonly differences: readonly LogDifference[];
   /** How often each kind of step matches. */
   readonly tallies: readonly StepTally[];
-  /** All differences, including later ones, grouped by what differs. */
+  /** All mismatches, including later ones, grouped by what differs. */
   readonly differenceGroups: readonly DifferenceGroup<LogDifference>[];
   /** How many messages were sent and never received. */
   readonly neverReceived: number;
@@ -55,7 +54,7 @@ interface Line {
   readonly text: unknown;
   readonly events: readonly LogEvent[];
   next: Line | undefined;
-  /** Whether it was compared again after a difference. */
+  /** Whether it was compared again after a mismatch. */
   isRetry: boolean;
 }
 
@@ -69,7 +68,7 @@ interface ProcessLog {
   last: Line | undefined;
   /** Why each interpretation of the first line does not match; empty if one does. */
   mismatches: readonly LineMismatch[];
-  /** Whether the state of the process is unknown after a difference. */
+  /** Whether the state of the process is unknown after a mismatch. */
   isStateUnknown: boolean;
 }
 
@@ -166,7 +165,7 @@ export class TraceValidator {
 
   /**
    * The result for the lines so far. If a process still waits for a message, then either no process sent it, or its sender was tracked only
-   * up to an earlier difference.
+   * up to an earlier mismatch.
    */
   end(): ValidationResult {
     const differences = this.#blockedLogs().map((log) => this.#differenceOf(log));
@@ -206,7 +205,7 @@ export class TraceValidator {
       try {
         if (!readyLog.isStateUnknown) this.#drain(readyLog);
       } catch (error) {
-        // After a difference a process may be in a state that the model never reaches, and in which its functions fail.
+        // After a mismatch a process may be in a state that the model never reaches, and in which its functions fail.
         if (!this.#isPastDifferences) throw error;
         readyLog.isStateUnknown = true;
       }
@@ -235,7 +234,7 @@ export class TraceValidator {
     const mismatches: LineMismatch[] = [];
     for (const event of events) {
       const outcome = this.#withLocation(number, () => tracker.compare(event, number));
-      if ('part' in outcome) {
+      if ('kind' in outcome) {
         mismatches.push(outcome);
         continue;
       }
@@ -247,7 +246,7 @@ export class TraceValidator {
           this.#mayBeConsequence(event),
         );
       this.#isAmbiguous ||= outcome.length > 1;
-      // Properties are evaluated only up to the first differences.
+      // Properties are evaluated only up to the first mismatches.
       if (!this.#isAmbiguous && !this.#isPastDifferences)
         for (const step of steps) this.#onStep(step);
       for (const outgoing of sent) this.#send(outgoing);
@@ -267,7 +266,7 @@ export class TraceValidator {
     if (isWaiting(receiver)) this.#ready.push(receiver);
   }
 
-  /** Also compares the lines after the first differences, as long as the state of their process can be recovered. */
+  /** Also compares the lines after the first mismatches, as long as the state of their process can be recovered. */
   #continuePastDifferences(): void {
     this.#isPastDifferences = true;
     for (let [log] = this.#blockedLogs(); log !== undefined; [log] = this.#blockedLogs()) {
@@ -276,7 +275,7 @@ export class TraceValidator {
     }
   }
 
-  /** Records the difference of a process and recovers its state, so that the same line or the next can be compared. */
+  /** Records the mismatch of a process and recovers its state, so that the same line or the next can be compared. */
   #recover(log: ProcessLog): void {
     const { processIndex, tracker, mismatches } = log;
     const line = log.first!;
@@ -331,10 +330,10 @@ export class TraceValidator {
   }
 
   /**
-   * Whether a difference in this line may only be a consequence of an earlier one: it receives a message that the model sends differently,
+   * Whether a mismatch in this line may only be a consequence of an earlier one: it receives a message that the model sends differently,
    * or that a process with an unknown state may have sent.
    */
-  #mayBeConsequence({ receives }: LogEvent, part?: LineMismatch['part']): boolean {
+  #mayBeConsequence({ receives }: LogEvent, part?: LinePart): boolean {
     if (receives === undefined) return false;
     if (part === 'unsent-message' && this.#logs.some(({ isStateUnknown }) => isStateUnknown))
       return true;
@@ -343,7 +342,7 @@ export class TraceValidator {
     );
   }
 
-  /** The difference of a process, for the interpretation that matches furthest. */
+  /** The mismatch of a process, for the interpretation that matches furthest. */
   #differenceOf({ processIndex, tracker, first, mismatches }: ProcessLog): LogDifference {
     const { number: line, text } = first!;
     const [, furthest] = furthestMatch(first!, mismatches);

@@ -1,6 +1,6 @@
 /**
  * `checkTransactions`: checks a recorded list-append history against an isolation level, as Elle does, and formats the anomaly that it
- * finds. A transaction's `answers` are the responses to its operations.
+ * finds.
  */
 
 import { a, isObject, listOf, validateArguments } from '../../language/validators.ts';

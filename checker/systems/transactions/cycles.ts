@@ -10,7 +10,7 @@ import type { Dependency } from './version-order.ts';
 /** The step limit of the search for a shorter cycle. Whether a cycle exists does not depend on it. */
 const MAX_STEPS = 20_000_000;
 
-/** Finds a shortest cycle in a graph of compressed sparse rows (`starts`, `targets`); undefined if it is acyclic. */
+/** Finds a shortest cycle; undefined if the graph is acyclic. */
 export function findCycle(graph: DependencyGraph): readonly Dependency[] | undefined {
   const states = Int32Array.from({ length: graph.size }, (_, state) => state);
   const componentOf = new Int32Array(graph.size);
@@ -96,7 +96,7 @@ class PathSearch {
     const { offsets: starts, targets, infoOf } = this.#graph;
     const found: EdgeFrom[] = [];
     for (const node of this.#frontier)
-      for (let edge = starts[node]!; edge < starts[node + 1]!; edge++) {
+      for (let edge = offsets[node]!; edge < offsets[node + 1]!; edge++) {
         this.steps++;
         const target = targets[edge]!;
         if (!isInside(target)) continue;

@@ -1,7 +1,4 @@
-/**
- * Builds the dependency graph of a list-append history (Adya's direct serialization graph), whose cycles are isolation anomalies.
- * Transactions with responses have committed, and `isLast` marks the final reads.
- */
+/** Builds the dependency graph of a list-append history (Adya's direct serialization graph), whose cycles are isolation anomalies. */
 
 import type { Graph } from '../../search/liveness/graph.ts';
 import type { Append } from './lists.ts';
@@ -115,7 +112,7 @@ function addWriteDependencies(
     let position = length - 1;
     while (order[position]?.txn === txn) position--;
     if (position < 0) return;
-    // `inferred write-write`: no read shows the order, but the first transaction had read the list without the other's append.
+    // If no read shows the order, it is inferred: the first transaction had read the list without the other's append.
     const reason = order[position]?.reader === undefined ? 'inferred write-write' : 'write-write';
     edges.add(
       first + position,

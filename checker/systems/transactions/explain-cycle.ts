@@ -1,7 +1,5 @@
 /**
  * Classifies a cycle of dependencies between transactions as an anomaly, such as write skew, and explains each dependency in a sentence.
- * The reasons are write-write (`write-write`, or `unordered writes` if the order is unknown), write-read (`write-read`), read-write (`did not
- * see`, or `inferred write-write` if the reader also appended), and precedence of a final read (`real-time`).
  */
 
 import type { Anomaly } from './levels.ts';

@@ -1,7 +1,6 @@
 /**
  * Finds the anomalies of a list-append history that a single list reveals, such as dirty reads, duplicate elements and incompatible orders.
- * They need no dependency graph. An append's `earlier` and `later` are the adjacent appends of its transaction, and `previous` is its
- * predecessor in the list.
+ * They need no dependency graph.
  */
 
 import type { Anomaly } from './levels.ts';

@@ -88,7 +88,7 @@ export const ANOMALIES = {
 /** An anomaly, and the few transactions that prove it. */
 export interface Anomaly {
   readonly name: keyof typeof ANOMALIES;
-  /** The transactions, as indices of the history. The explanation (`why`) calls them T1, T2 … in this order. */
+  /** The transactions, as indices of the history. The explanation calls them T1, T2 … in this order. */
   readonly transactions: readonly number[];
   readonly why: readonly string[];
 }

@@ -1,7 +1,4 @@
-/**
- * Reads a Jepsen list-append history from a file, for `holds history`. The responses to a transaction's operations are its `answers`, and
- * `guard` adds a line's location to an error.
- */
+/** Reads a Jepsen list-append history from a file, for `holds history`. */
 
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';

@@ -7,7 +7,7 @@ import type { RecordedTransaction } from './transaction.ts';
 /**
  * Checks a serializable history for strict serializability: finds a transaction that must precede another although it began after the other
  * had ended. Returns undefined if all dependencies agree with real time.
- * @param graph must be acyclic, and is in compressed sparse rows (`starts`, `targets`)
+ * @param graph must be acyclic
  */
 export function findRealTimeViolation(
   history: readonly RecordedTransaction[],

@@ -6,20 +6,20 @@ import type { Append } from './lists.ts';
 import type { RecordedTransaction } from './transaction.ts';
 import type { Dependency, OrderedList } from './version-order.ts';
 
-/** The limit on the orders that are tried for appends that no read returned (`unread`). */
+/** The limit on the orders that are tried for appends that no read returned. */
 const MAX_ATTEMPTS = 1000;
 
 /**
  * Checks a list-append history for snapshot isolation, and returns the anomaly that rules it out, if any.
  *
  * Two transactions that append to the same list must not overlap, whichever was first. Where no read shows the order of their appends, a
- * likely order is tried, and if that leads to a cycle, both are. The reason `unordered writes` marks a pair for which both orders fail.
+ * likely order is tried, and if that leads to a cycle, both are.
  */
 export function findSnapshotAnomaly(
   history: readonly RecordedTransaction[],
   lists: readonly OrderedList[],
 ): Anomaly | 'undecided' | undefined {
-  // Only the first append of each transaction, which has no `earlier` one.
+  // Only the first append of each transaction.
   const unread = lists.map((list) => list.unread.filter(({ earlier }) => earlier === undefined));
   const cycle = (assumptions: readonly Dependency[]) =>
     findCycle(buildGraph(history, lists, 'snapshots', assumptions));

@@ -1,7 +1,4 @@
-/**
- * `transactions()`: runs a concurrent list-append workload against the user's database, and records the history for an isolation check. The
- * responses to a transaction's operations are stored as `answers`.
- */
+/** `transactions()`: runs a concurrent list-append workload against the user's database, and records the history for an isolation check. */
 
 import { describeValue, ModelError } from '../../language/errors.ts';
 import {
@@ -119,7 +116,7 @@ export async function transactions(
   for (const result of await Promise.allSettled(names.map(recordAll)))
     if (result.status === 'rejected') throw result.reason;
   if (!hasCommitted('append') && errors.length > 0) throw errors[0];
-  // Only final reads (`isLast`) show that an append was lost.
+  // Only final reads show that an append was lost.
   const keys = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
   const deadline = hasCommitted('read') ? Date.now() + RESTART_TIMEOUT : 0;
   for (const key of keys) {

@@ -7,8 +7,7 @@ import type { Append, ListHistory, ListRead } from './lists.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
 /**
- * Why one transaction precedes another. Besides write-write (`write-write`), write-read (`write-read`) and read-write (`read-write`)
- * dependencies, there are:
+ * Why one transaction precedes another. Besides Adya's three kinds of dependencies, there are:
  * - `inferred write-write`: the first read the list without the second's append, and appended to it too
  * - `unordered writes`: both appended, no read shows the order, and each order leads to a contradiction
  * - `real-time`: the second is a final read
@@ -81,8 +80,7 @@ export function findReadPastOwnAppend(
 }
 
 /**
- * Finds a transaction that read a list and then appended to it, although another one had appended in between. Only its first append, which
- * has no `earlier` one, counts.
+ * Finds a transaction that read a list and then appended to it, although another one had appended in between. Only its first append counts.
  */
 export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependency[] | undefined {
   for (const { order, unread } of lists) {

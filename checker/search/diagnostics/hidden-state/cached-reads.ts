@@ -14,7 +14,7 @@ import { callFunctions } from '../call-functions.ts';
 /** The field names that a function read, for each object in its input. */
 type Reads = ReadonlyMap<object, ReadonlySet<string>>;
 
-/** Stands for all members of a collection, or all fields of a Record. */
+/** Stands for all elements of a collection, or all fields of a Record. */
 const ALL = 'the members of a collection';
 
 /**

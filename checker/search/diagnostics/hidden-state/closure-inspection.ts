@@ -82,7 +82,7 @@ export function scriptUrlOf(target: object): string {
     const { script } = inspect(session, target);
     if (script === undefined) return '';
     if (!scriptUrls.has(script)) {
-      // Enabling the debugger announces every script. It stays on only for this moment, since it slows down WebAssembly.
+      // Enabling the debugger reports every script. It stays on only for this moment, since it slows down WebAssembly.
       session.on('Debugger.scriptParsed', ({ params }) =>
         scriptUrls.set(params.scriptId, params.url),
       );

@@ -8,7 +8,7 @@ import { watchPendingWork } from './pending-work.ts';
 
 /**
  * The Node.js implementation of `Inspector`, through which the modelling language finds state that is hidden in closures and private
- * fields. `compared` lists the values that a function compares by identity. Each query takes up to a few milliseconds.
+ * fields. Each query takes up to a few milliseconds.
  */
 export const NODE_INSPECTOR: Inspector = {
   hiddenSlotsOf,

@@ -20,7 +20,7 @@ import { compareWithFreshCopies } from './fresh-copy.ts';
  * Returns a function to call after the search. It reports each changed variable, and throws a ModelError if the change demonstrably affects
  * a result.
  * @param changes created by `watchVariables` before the search
- * @param isRound whether this is a round of a guided search, after which a later round would find the variables unchanged
+ * @param isGuided whether this is a round of a guided search, after which a later round would find the variables unchanged
  */
 export function watchHiddenState(
   configuration: Configuration,

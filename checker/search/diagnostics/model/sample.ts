@@ -14,7 +14,7 @@ export interface ModelSample {
   /** The user's functions that the model and its properties can reach. */
   readonly functions: readonly object[];
   readonly states: readonly ModelState[];
-  /** All parts of these states. */
+  /** All objects in these states. */
   readonly objects: ReadonlySet<object>;
 }
 

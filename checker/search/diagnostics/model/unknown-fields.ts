@@ -25,9 +25,7 @@ const SIZES: readonly unknown[] = ['size', 'length'];
 
 type KeySearch = (parts: readonly string[]) => boolean;
 
-/**
- * A read of a field that the object (`field.owner`) lacks. `field.isExistenceTest` marks a test with `in`, and `field.isByUser` excludes libraries.
- */
+/** A read of a field that an object lacks. */
 interface Read {
   /** The name of the function. */
   readonly name: string;

@@ -1,6 +1,6 @@
 /**
  * Supports the warning about a `onePer` (a uniqueness check on recorded events) that cannot fail, by testing whether the key determines the
- * whole event (an event in the history variable) across all states of a search.
+ * whole event across all states of a search.
  */
 
 import { canonicalKey } from '../../../language/values/canonical-key.ts';

@@ -1,4 +1,4 @@
-/** Detects a vacuous use of `onePer`, the operator that asserts that no two events (events in the history variable) have the same key. */
+/** Detects a vacuous use of `onePer`, the operator that asserts that no two events in the history variable have the same key. */
 
 import { Set as ImmutableSet } from 'immutable';
 import { getOrCreate } from '../../../language/collections.ts';

@@ -78,10 +78,7 @@ const negation = (predicate: Predicate): Predicate =>
     }),
   );
 
-/**
- * Why a predicate over `each` process, a `pair` of them, a `step` or two `states` might never be evaluated; undefined if it is evaluated in
- * every state.
- */
+/** Why a predicate might never be evaluated; undefined if it is evaluated in every state. */
 function whyNeverEvaluated(predicate: Predicate): string | undefined {
   switch (predicate.type) {
     case 'each':

@@ -3,8 +3,8 @@ import type { StateView } from '../../semantics/state-view.ts';
 import { hasNoParameters } from '../has-no-parameters.ts';
 
 /**
- * Whether a predicate reads nothing of the state. A pure predicate then has the same result in every state, so it holds vacuously. Built-in predicates are
- * exempt.
+ * Whether a predicate reads nothing of the state. A pure predicate then has the same result in every state, so it holds vacuously. Built-in
+ * predicates are exempt.
  */
 export function readsNothing(predicate: Predicate, { view, world }: StateView): boolean {
   switch (predicate.type) {

@@ -4,7 +4,7 @@ import type { Finding } from '../../../language/findings/finding.ts';
 import type { CheckResult, PropertyResult } from '../../engine/result.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
 
-/** The properties that hold vacuously in every scope, for the reason in `untested`. */
+/** The properties that hold vacuously in every scope. */
 export const vacuousProperties = ({ properties }: CheckResult): readonly Finding[] =>
   properties
     .filter(({ status, untested }) => status === 'holds' && untested !== undefined)
@@ -34,7 +34,7 @@ export const trivialWitnesses = (properties: readonly PropertyResult[]): Diagnos
       ),
   );
 
-/** The finding for a property whose `onePer`, a uniqueness check on the events (facts) of a history variable, cannot fail. */
+/** The finding for a property whose `onePer`, a uniqueness check on the events of a history variable, cannot fail. */
 export const onePerCannotFail = (property: string): Finding => ({
   code: 'one-per-cannot-fail',
   subject: property,

@@ -1,7 +1,4 @@
-/**
- * Supports the warning about a `onePer` (a uniqueness check on recorded events) that cannot fail, by mutating each part of an event, which is
- * an event in the history variable.
- */
+/** Supports the warning about a `onePer` (a uniqueness check on recorded events) that cannot fail, by mutating each field of an event. */
 
 import { ignoringErrors } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';

@@ -1,4 +1,4 @@
-/** The sentences with which trace validation describes a difference: a log line that does not match the model. */
+/** The sentences with which trace validation describes a log line that does not match the model. */
 
 import { formatJson } from '../../../language/values/format.ts';
 import { clip } from '../../../output/report/layout.ts';
@@ -19,7 +19,7 @@ export const TITLES: Readonly<Record<LinePart, string>> = {
 /** The maximum length at which a log line or a message is quoted. */
 export const MAX_QUOTE_LENGTH = 300;
 
-/** One line for each field that differs from the closest match in the model. In a field's mismatch, `trace` is the log's value. */
+/** One line for each field that differs from the closest match in the model. */
 export function describeDifference(difference: LogDifference): readonly string[] {
   const { part, logged: loggedValue, expected: modelValues } = difference;
   if (part === 'disabled-step')

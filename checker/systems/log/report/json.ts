@@ -7,9 +7,7 @@ import { describeDifference, TITLES } from './difference.ts';
 import { isValidLog, notExercised } from './report.ts';
 
 /**
- * The result of trace validation as the object that `holds log --format json` prints, with all differences. A difference is a line that
- * does not match the model. The format's keys are fixed: `explained` means matched, `judged` means checked, `isUnclear` means ambiguous,
- * and `place` is a location.
+ * The result of trace validation as the object that `holds log --format json` prints. Its keys are part of the command's public interface.
  */
 export function logResultToJson(log: ValidatedLog): object {
   const { configuration, result, monitor, source } = log;
@@ -37,7 +35,7 @@ export function logResultToJson(log: ValidatedLog): object {
       return { name, kind, status: status[0], place: source.locationOf(line), reason };
     }),
     judgedStates: monitor.checkedChanges,
-    // After a difference, they may be in the lines that were not checked.
+    // After a mismatch, they may be in the lines that were not checked.
     notInThisLog: first ? undefined : notExercised(log),
     notes: source.notes,
   };

@@ -1,6 +1,6 @@
 /**
- * The terminal report of trace validation (`holds log`): the verdict, the first difference (a line that does not match the model),
- * statistics, the properties, and what the log never exercised. The verdict EXPLAINED means that every line matches.
+ * The terminal report of trace validation (`holds log`): the verdict, the first line that does not match the model, statistics, the
+ * properties, and what the log never exercised.
  */
 
 import { joinNames } from '../../../language/values/format.ts';
@@ -38,8 +38,8 @@ export function differenceTrace(log: ValidatedLog): Trace | undefined {
 }
 
 /**
- * A note that some processes have no lines, if the first difference is a received message without a logged send (`unsent`), which one of
- * them may have sent.
+ * A note that some processes have no lines, if the first mismatch is a received message without a logged send, which one of them may have
+ * sent.
  */
 function missingSenders({ result }: ValidatedLog): string | undefined {
   const { differences, silentProcesses } = result;
@@ -48,7 +48,7 @@ function missingSenders({ result }: ValidatedLog): string | undefined {
     : undefined;
 }
 
-/** @param traceText the formatted steps that led to the first difference */
+/** @param traceText the formatted steps that led to the first mismatch */
 export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?: string): string {
   const { result, protocol, source, configuration } = log;
   const [first] = result.differences;
@@ -76,7 +76,7 @@ export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?:
       formatProperties(log, colours),
       colours,
     ),
-    // After a difference, they may be in the lines that were not compared.
+    // After a mismatch, they may be in the lines that were not compared.
     ...(first === undefined
       ? section('Not in this log', wrapAfter('  ', notExercised(log).join(', ')), colours)
       : []),

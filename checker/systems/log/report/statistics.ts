@@ -6,11 +6,11 @@ import { count } from '../../../output/report/numbers.ts';
 import type { ValidatedLog } from '../validate-log.ts';
 import { describeDifference, TITLES } from './difference.ts';
 
-/** How many kinds of differences (lines that do not match the model) the report lists, and how many fields of each. */
+/** How many kinds of mismatches the report lists, and how many fields of each. */
 const MAX_GROUPS = 3;
 const MAX_FIELDS = 3;
 
-/** The statistics in a trace validation report: the most frequent differences, and how often each step matches. */
+/** The statistics in a trace validation report: the most frequent mismatches, and how often each step matches. */
 export function formatStatistics(
   { result, source }: ValidatedLog,
   colours: Colours,
@@ -28,7 +28,7 @@ export function formatStatistics(
       ];
     });
   return [
-    // A single difference is already described above.
+    // A single mismatch is already described above.
     ...section('Most frequent mismatches', total > 1 ? groupLines : [], colours),
     ...section(
       'Matched steps',
