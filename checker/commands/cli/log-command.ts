@@ -8,7 +8,7 @@ import type { Trace } from '../../search/trace/trace.ts';
 import { LogLines } from '../../systems/log/lines.ts';
 import { isLogMapping } from '../../systems/log/mapping.ts';
 import { logResultToJson } from '../../systems/log/report/json.ts';
-import { differenceTrace, formatLogReport, isValidLog } from '../../systems/log/report/report.ts';
+import { formatLogReport, isValidLog, mismatchTrace } from '../../systems/log/report/report.ts';
 import { validateLog } from '../../systems/log/validate-log.ts';
 import { writeLog } from '../../systems/log/write.ts';
 import type { Io } from '../io/io.ts';
@@ -53,7 +53,7 @@ export async function runLog(
   );
   const comparison = validateLog(mapping, lines, lines);
   // The steps that lead to the first mismatch, if there is one.
-  const trace = differenceTrace(comparison);
+  const trace = mismatchTrace(comparison);
   const text = trace && traceToText(trace);
   const notices = format === 'json' ? io.err : io.out;
   if (format === 'json') io.out.write(`${JSON.stringify(logResultToJson(comparison), null, 2)}\n`);

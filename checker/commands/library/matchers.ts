@@ -31,7 +31,7 @@ import type { RecordedCall } from '../../systems/histories/recorded-call.ts';
 import { LINE_END } from '../../systems/log/entries.ts';
 import { LogLines } from '../../systems/log/lines.ts';
 import { isLogMapping, type LogMapping } from '../../systems/log/mapping.ts';
-import { differenceTrace, formatLogReport, isValidLog } from '../../systems/log/report/report.ts';
+import { formatLogReport, isValidLog, mismatchTrace } from '../../systems/log/report/report.ts';
 import { validateLog } from '../../systems/log/validate-log.ts';
 import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
 import type { Level } from '../../systems/transactions/levels.ts';
@@ -79,7 +79,7 @@ export const matchers = {
     validateArguments('toBeARunOf', VALIDATORS, { log, mapping });
     const lines = typeof log === 'string' && new LogLines(mapping, { log: log.split(LINE_END) });
     const comparison = lines ? validateLog(mapping, lines, lines) : validateLog(mapping, log);
-    const trace = differenceTrace(comparison);
+    const trace = mismatchTrace(comparison);
     return {
       pass: isValidLog(comparison),
       message: () => formatLogReport(comparison, createColours(false), trace && traceToText(trace)),

@@ -8,7 +8,7 @@ import type { CheckResult, PropertyResult } from '../engine/result.ts';
 import { coverageFindings } from './coverage/findings.ts';
 import type { Diagnostic } from './diagnostic.ts';
 import { confirmedFindings, type DiagnosticEvidence, mergeEvidence } from './evidence.ts';
-import { findUnusedParts } from './model/unused-parts.ts';
+import { findUnusedDefinitions } from './model/unused-parts.ts';
 import { vacuousProperties } from './properties/vacuity.ts';
 import { reductionFindings } from './reductions.ts';
 
@@ -32,7 +32,7 @@ export function diagnose(
   const hasAllCalls = isExhaustive && results.every(({ restored }) => restored === undefined);
   const findings = [
     ...confirmedFindings(hasAllCalls ? results : conclusiveEvidence(results)),
-    ...(isExhaustive ? findUnusedParts(configurations, results) : []),
+    ...(isExhaustive ? findUnusedDefinitions(configurations, results) : []),
     ...(isExhaustive ? vacuousProperties(combined) : []),
     ...(isExhaustive ? coverageFindings(configuration, results) : []),
     ...reductionFindings(results),

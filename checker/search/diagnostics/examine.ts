@@ -19,7 +19,7 @@ import { readsNothing } from './properties/reads-nothing.ts';
 /** The result of examining a finished search: its findings, and those that it disproves for other scopes. */
 export interface Examination extends DiagnosticEvidence {
   /** Why a property cannot fail, by its name. */
-  readonly whyVacuous: ReadonlyMap<string, string | undefined>;
+  readonly vacuityReasons: ReadonlyMap<string, string | undefined>;
   /** The executions that lead to the sample of states. */
   readonly samples: readonly ModelExecution[];
   /** The states of these executions, starting with those that are far apart. */
@@ -50,7 +50,7 @@ export function examine(configuration: Configuration, exploration: Exploration):
   const holding = properties.filter(
     ({ kind }, index) => !isWitness(kind) && decisions[index]?.kind === 'nothing',
   );
-  const whyVacuous = ({ kind, predicate }: Property<Subject>) => {
+  const vacuityReason = ({ kind, predicate }: Property<Subject>) => {
     if (view && readsNothing(predicate, view)) return 'it reads nothing of the state';
     const isMet = (state: ModelState) =>
       findViolation(predicate, { state: system.view(state) }) === undefined;
@@ -76,6 +76,6 @@ export function examine(configuration: Configuration, exploration: Exploration):
     ...mergeEvidence([{ findings }, findUnhandledMessages(model, sent, complete)]),
     samples: executions,
     states,
-    whyVacuous: new Map(holding.map((property) => [property.name, whyVacuous(property)])),
+    vacuityReasons: new Map(holding.map((property) => [property.name, vacuityReason(property)])),
   };
 }

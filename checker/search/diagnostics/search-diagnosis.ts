@@ -23,13 +23,13 @@ export class SearchDiagnosis {
   /** The declared properties are followed by a witness for each premise, a situation without which a property is vacuous. */
   readonly configuration: Configuration;
   readonly #premises: readonly Premise[];
-  readonly #watch: SearchMonitor;
+  readonly #monitor: SearchMonitor;
   readonly #recorder = CoverageRecorder.create();
   readonly #hiddenState: ReturnType<typeof watchHiddenState> | undefined;
   readonly #outerVariables: ReturnType<typeof watchVariables> | undefined;
 
   constructor(configuration: Configuration, { watchesHiddenState, round }: SearchOptions) {
-    this.#watch = new SearchMonitor(configuration);
+    this.#monitor = new SearchMonitor(configuration);
     this.#premises = configuration.properties.flatMap(premisesOf);
     const witnesses = this.#premises.map(({ witness }) => witness);
     this.configuration = {
@@ -45,7 +45,7 @@ export class SearchDiagnosis {
 
   /** The configuration for the engine, with its functions wrapped for observation. */
   instrument(model: ModelInstance): Configuration {
-    const watched = this.#watch.instrument({ ...this.configuration, model });
+    const watched = this.#monitor.instrument({ ...this.configuration, model });
     return this.#recorder?.instrument(watched) ?? watched;
   }
 
@@ -62,7 +62,7 @@ export class SearchDiagnosis {
     DiagnosticEvidence & Pick<CheckResult, 'properties' | 'coverage'> & Pick<Examination, 'samples'>
   > {
     setActivity('checking a sample of states');
-    const roleFindings = await deadline.run(() => this.#watch.roles.findings());
+    const roleFindings = await deadline.run(() => this.#monitor.roles.findings());
     const examination = await deadline.run(() => examine(this.configuration, exploration));
     await deadline.run(() => this.#recorder?.evaluateOnStuttering(examination.samples));
     const hiddenFindings = (await this.#hiddenState?.(exploration, deadline)) ?? [];
@@ -72,21 +72,21 @@ export class SearchDiagnosis {
     const unreached = this.#premises.filter(
       (_, index) => exploration.decisions[first + index]?.kind === 'nothing',
     );
-    const whyVacuous = (name: string) =>
+    const vacuityReason = (name: string) =>
       unreached.find(({ witness }) => witness.name === name)?.vacuityReason ??
-      examination.whyVacuous.get(name);
+      examination.vacuityReasons.get(name);
     return {
       ...mergeEvidence([
         examination,
         { findings: [...lostUpdates, ...hiddenFindings, ...roleFindings] },
-        this.#watch.evidence(this.configuration, exploration),
+        this.#monitor.evidence(this.configuration, exploration),
         trivialWitnesses(results),
       ]),
       samples: examination.samples,
       // A resumed search has not seen what ran before.
       ...(this.#recorder && !exploration.restored && { coverage: this.#recorder.coverage }),
       properties: results.map((result) => {
-        const untested = result.status === 'holds' && whyVacuous(result.name);
+        const untested = result.status === 'holds' && vacuityReason(result.name);
         return untested ? { ...result, untested } : result;
       }),
     };
@@ -95,7 +95,7 @@ export class SearchDiagnosis {
   /** Adds the location and the remedy to an error that ended the search. */
   explain(error: unknown): unknown {
     if (this.#outerVariables) nameChangedVariables(error, this.#outerVariables.changes);
-    return this.#watch.roles.explain(error);
+    return this.#monitor.roles.explain(error);
   }
 
   #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {

@@ -58,8 +58,8 @@ export class SearchMonitor {
       ...Array.from(this.#effects.values(), (effects) => effects.evidence(hasAllCalls)),
       hasAllCalls ? this.#handlers.evidence() : {},
       { findings: this.#ignoredMessages.findings(configuration, pruned) },
-      ...onePers.map(([name, watch]) =>
-        reportUnless(!watch.cannotFail(isSymmetric), onePerCannotFail(name)),
+      ...onePers.map(([name, monitor]) =>
+        reportUnless(!monitor.cannotFail(isSymmetric), onePerCannotFail(name)),
       ),
     ]);
   }

@@ -41,18 +41,20 @@ export function statePartsOf(states: readonly StateJson[]): readonly StatePart[]
   }));
 }
 
-interface Part {
+interface MeasuredValue {
   readonly name: string;
   readonly json: Json;
   readonly size: number;
 }
 
-function flattenParts(name: string, json: Json): readonly Part[] {
+function flattenParts(name: string, json: Json): readonly MeasuredValue[] {
   const shape = decodeJson(json);
-  const collection = (members: readonly Json[]) => [
-    { name, json, size: members.length },
+  const collection = (elements: readonly Json[]) => [
+    { name, json, size: elements.length },
     // Messages in flight are only counted.
-    ...(name === 'network' ? [] : members.flatMap((member) => flattenParts(`${name}[]`, member))),
+    ...(name === 'network'
+      ? []
+      : elements.flatMap((element) => flattenParts(`${name}[]`, element))),
   ];
   switch (shape.kind) {
     case 'scalar':

@@ -41,10 +41,10 @@ export interface CoverOptions {
 }
 
 /** An execution of a model, and the goals that it covers beyond those of earlier executions. */
-export interface CoveringRun extends CoverageScope {
-  readonly run: ModelExecution;
+export interface TestCase extends CoverageScope {
+  readonly execution: ModelExecution;
   /** The first goal is the one for which the execution was chosen. */
-  readonly covers: readonly [string, ...string[]];
+  readonly goalNames: readonly [string, ...string[]];
 }
 
 const DEFAULT_MAX_STATES = 50_000;
@@ -52,20 +52,20 @@ const DEFAULT_MAX_STATES = 50_000;
 /**
  * Generates a few short executions that together reach every goal (see `Goals`) and every witness of a spec. The result is deterministic.
  */
-export async function generateRuns(
+export async function generateTestCases(
   spec: Spec,
   options: CoverOptions = {},
-): Promise<readonly CoveringRun[]> {
+): Promise<readonly TestCase[]> {
   const covered = new Set<string>();
-  const runs: CoveringRun[] = [];
+  const testCases: TestCase[] = [];
   const all = configureScopes(spec, options);
   const configurations = all.filter(({ environment }) => !environment.isAnyNetwork);
   rejectOptionsForAnyNetwork(all, { 'generating tests': true });
   for (const configuration of configurations) {
     const scope = toCoverageScope(configuration, options.cover);
-    runs.push(...(await coverScope(scope, options, covered)));
+    testCases.push(...(await coverScope(scope, options, covered)));
   }
-  return runs;
+  return testCases;
 }
 
 export function toCoverageScope(
@@ -93,24 +93,24 @@ async function coverScope(
   scope: CoverageScope,
   { pairs = false, states = DEFAULT_MAX_STATES }: CoverOptions,
   covered: Set<string>,
-): Promise<readonly CoveringRun[]> {
-  const runs: CoveringRun[] = [];
+): Promise<readonly TestCase[]> {
+  const testCases: TestCase[] = [];
   const paths = [
     ...(await findPathsToGoals(scope, states)),
     ...(pairs ? findPathsToPairs(scope) : []),
   ];
   const names = new Set(paths.map(({ goal }) => goal));
   // Longest first, because long paths pass most of the other goals.
-  for (const { goal, run: build } of paths.reverse().sort((a, b) => b.steps - a.steps)) {
+  for (const { goal, buildExecution: build } of paths.reverse().sort((a, b) => b.steps - a.steps)) {
     if (covered.has(goal)) continue;
-    const run = quiesce(scope.configuration, build());
-    const others = reachedGoals(scope, run).filter(
+    const execution = quiesce(scope.configuration, build());
+    const others = reachedGoals(scope, execution).filter(
       (name) => name !== goal && names.has(name) && !covered.has(name),
     );
     for (const name of [goal, ...others]) covered.add(name);
-    runs.push({ ...scope, run, covers: [goal, ...others] });
+    testCases.push({ ...scope, execution, goalNames: [goal, ...others] });
   }
-  return runs;
+  return testCases;
 }
 
 /** Finds shortest paths to all single-step goals and to all witnesses. */
@@ -125,7 +125,7 @@ export async function findPathsToGoals(
       seed: 1,
       symmetry: true,
       limits: { states },
-      coverageOf: goals.of,
+      coverageOf: goals.reachedBy,
     },
   );
   const found = [
@@ -146,29 +146,29 @@ const MAX_ADDED_STEPS = 20;
  * the order of sending, and time passes when there are none.
  */
 function quiesce(configuration: Configuration, start: ModelExecution): ModelExecution {
-  let run = start;
-  while (run.steps.length < start.steps.length + MAX_ADDED_STEPS) {
-    const states = statesOf(run);
+  let execution = start;
+  while (execution.steps.length < start.steps.length + MAX_ADDED_STEPS) {
+    const states = statesOf(execution);
     const sentAt = ({ envelope: taken }: Successor) =>
       taken === undefined
         ? Infinity
-        : states.findIndex((state) => run.system.view(state).inFlight.includes(taken));
-    const [next] = nextSteps(configuration, run)
+        : states.findIndex((state) => execution.system.view(state).inFlight.includes(taken));
+    const [next] = nextSteps(configuration, execution)
       .filter(({ transition: { kind } }) => ['timer', 'deliver', 'discard', 'tick'].includes(kind))
       .sort((a, b) => sentAt(a) - sentAt(b));
-    if (next === undefined) return run;
-    run = withStep(run, next);
+    if (next === undefined) return execution;
+    execution = withStep(execution, next);
   }
-  return run;
+  return execution;
 }
 
 /** The trace of a test case, or of its first steps. */
-export const toCoveringTrace = (
-  { configuration, run, covers }: CoveringRun,
-  steps = run.steps.length,
+export const traceOfTestCase = (
+  { configuration, execution, goalNames }: TestCase,
+  steps = execution.steps.length,
 ): Trace =>
   traceOfExecution(
     configuration,
-    { ...run, steps: run.steps.slice(0, steps) },
-    { name: covers[0], kind: 'reachable', reason: covers.join('\n') },
+    { ...execution, steps: execution.steps.slice(0, steps) },
+    { name: goalNames[0], kind: 'reachable', reason: goalNames.join('\n') },
   );

@@ -13,7 +13,7 @@ import type { Transition } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
 import { statesOf } from '../../search/trace/execution.ts';
-import { type CoveringRun, toCoveringTrace } from './covering-runs.ts';
+import { type TestCase, traceOfTestCase } from './covering-runs.ts';
 import type { Driver, RoleDriver } from './driver.ts';
 
 /** Saved early, so that it also works while a test uses fake timers. */
@@ -27,7 +27,7 @@ const flushPromises = () => new Promise<void>((resolve) => void realSetImmediate
  * @throws the error of `compare` or of a handler, prefixed with the steps so far
  * @throws UsageError if the driver lacks a handler, or has one that the model does not know
  */
-export async function drive(testCase: CoveringRun, driver: Driver): Promise<void> {
+export async function drive(testCase: TestCase, driver: Driver): Promise<void> {
   const divergence = await findDivergence(testCase, driver);
   if (divergence !== undefined)
     throw prefixWithSteps(divergence.error, testCase, divergence.number);
@@ -38,12 +38,12 @@ export async function drive(testCase: CoveringRun, driver: Driver): Promise<void
  * @throws UsageError as `drive` does
  */
 export async function findDivergence(
-  testCase: CoveringRun,
+  testCase: TestCase,
   driver: Driver,
 ): Promise<{ readonly number: number; readonly error: unknown } | undefined> {
   rejectUnknownHandlers(testCase.protocol, driver);
   const session = new DriverSession(testCase, driver);
-  for (let number = 0; number <= testCase.run.steps.length; number++) {
+  for (let number = 0; number <= testCase.execution.steps.length; number++) {
     // Outside the try, because a missing handler is not a divergence.
     const handler = session.handlerFor(number);
     try {
@@ -62,17 +62,17 @@ class DriverSession {
   readonly #views: readonly StateView[];
   readonly #driver: Driver;
   /** The processes that the implementation plays. */
-  readonly #driven: readonly ProtocolProcess[];
+  readonly #implemented: readonly ProtocolProcess[];
   /** The value that travels with each message: the return value of the handler that sent it. */
   readonly #payloads = new Map<Envelope, unknown>();
   /** The messages of these processes since the last comparison. */
   #sent: readonly Envelope[] = [];
 
-  constructor({ run, protocol }: CoveringRun, driver: Driver) {
-    this.#steps = run.steps;
-    this.#views = statesOf(run).map((state) => run.system.view(state));
+  constructor({ execution, protocol }: TestCase, driver: Driver) {
+    this.#steps = execution.steps;
+    this.#views = statesOf(execution).map((state) => execution.system.view(state));
     this.#driver = driver;
-    this.#driven = protocol.processes.filter(({ roleName }) =>
+    this.#implemented = protocol.processes.filter(({ roleName }) =>
       Object.hasOwn(driver.roles, roleName),
     );
   }
@@ -87,7 +87,7 @@ class DriverSession {
     const { transition } = step;
     // A `late` transition is a tick that passes although messages are overdue.
     if (transition.kind === 'tick' || transition.kind === 'late') return this.#driver.tick;
-    const process = this.#driven.find(
+    const process = this.#implemented.find(
       ({ id }) => 'process' in transition && String(id) === transition.process,
     );
     const handlerCall = process && handlerCallFor(step, process, this.#payloads);
@@ -107,14 +107,14 @@ class DriverSession {
         );
     this.#sent = [
       ...this.#sent,
-      ...sent.filter(({ from }) => this.#driven.some(({ id }) => id === from)),
+      ...sent.filter(({ from }) => this.#implemented.some(({ id }) => id === from)),
     ];
   }
 
   async compare(number: number): Promise<void> {
     const { view, world } = this.#views[number]!;
     // The model is a protocol, so its world has this type.
-    if (isTimerDue(this.#driven, world as World<unknown>)) return;
+    if (isTimerDue(this.#implemented, world as World<unknown>)) return;
     const sent = this.#sent;
     this.#sent = [];
     await this.#driver.compare(view, sent, world);
@@ -123,8 +123,8 @@ class DriverSession {
 
 type Handler = () => unknown;
 
-const isTimerDue = (driven: readonly ProtocolProcess[], world: World<unknown>): boolean =>
-  driven.some(
+const isTimerDue = (processes: readonly ProtocolProcess[], world: World<unknown>): boolean =>
+  processes.some(
     ({ id, role }) =>
       world.isUp(id) &&
       Object.keys(role.timers ?? {}).some((timer) => world.remaining(id, timer) === 0),
@@ -147,7 +147,7 @@ function bindHandler(
   transition: Transition,
   { roles }: Driver,
 ): Handler | undefined {
-  const handler = [role, ...path].reduce<unknown>((part, name) => Object(part)[name], roles);
+  const handler = [role, ...path].reduce<unknown>((parent, name) => Object(parent)[name], roles);
   if (typeof handler === 'function') return () => handler(...input);
   if (isOptional) return undefined;
   const alternative = path.length > 1 ? '' : `, or disable the fault: { set: { ${path[0]}: 0 } }`;
@@ -207,10 +207,10 @@ function rejectUnknownHandlers({ roles }: ProtocolInstance, driver: Driver): voi
 }
 
 /** Prefixes an error's message with the steps so far. The error is reused, so that Vitest still shows the expected and actual values. */
-function prefixWithSteps(error: unknown, testCase: CoveringRun, step: number): unknown {
+function prefixWithSteps(error: unknown, testCase: TestCase, step: number): unknown {
   if (!(error instanceof Error)) return error;
   const { spec } = testCase.configuration;
-  const steps = stepsToText(toCoveringTrace(testCase, step));
+  const steps = stepsToText(traceOfTestCase(testCase, step));
   const where = step === 0 ? 'in the initial state' : `after step ${step}:\n\n${steps}\n`;
   error.message = `The implementation differs from ${spec} ${where}\n${error.message}`;
   return error;

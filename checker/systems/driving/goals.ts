@@ -39,7 +39,7 @@ export class Goals {
   }
 
   /** The names of the goals that a transition reaches. They name roles, not processes. */
-  readonly of: CoverageFunction = ({ name, role, change, sent }) => {
+  readonly reachedBy: CoverageFunction = ({ name, role, change, sent }) => {
     const stepName = this.#withoutIds(name);
     const label = role === undefined ? stepName : `${role}: ${stepName}`;
     if (role === undefined || change === undefined) return [label];

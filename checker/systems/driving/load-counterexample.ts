@@ -4,14 +4,14 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { executionsOfTrace } from '../../search/trace/replay.ts';
-import { type CoveringRun, toCoverageScope } from './covering-runs.ts';
+import { type TestCase, toCoverageScope } from './covering-runs.ts';
 
 /**
  * Loads a saved counterexample as an execution of its model or variant, so that `runsToDrive` can replay it against an
  * implementation.
  * @throws UsageError if the file does not exist, or no longer matches the model
  */
-export function loadCounterexample(spec: Spec, file: string): CoveringRun {
+export function loadCounterexample(spec: Spec, file: string): TestCase {
   if (!existsSync(file))
     throw new UsageError(
       `runsToDrive: the file ${file} does not exist. The path is relative to the folder in which the tests run.`,
@@ -21,10 +21,14 @@ export function loadCounterexample(spec: Spec, file: string): CoveringRun {
     throw new UsageError(`runsToDrive: ${file} is a trace of ${trace.spec}, not of ${spec.name}.`);
   const { variant, parameters: set, property } = trace;
   const configuration = configure(spec, { variant: variant ?? undefined, set });
-  const runs = executionsOfTrace(trace, configuration);
-  if ('verdict' in runs)
+  const executions = executionsOfTrace(trace, configuration);
+  if ('verdict' in executions)
     throw new UsageError(
-      `runsToDrive: the trace in ${file} no longer matches the model: ${runs.differences.join(' ')} Check the model again to regenerate the file.`,
+      `runsToDrive: the trace in ${file} no longer matches the model: ${executions.differences.join(' ')} Check the model again to regenerate the file.`,
     );
-  return { ...toCoverageScope(configuration), run: runs[0]!, covers: [property.name] };
+  return {
+    ...toCoverageScope(configuration),
+    execution: executions[0]!,
+    goalNames: [property.name],
+  };
 }

@@ -32,18 +32,18 @@ export interface CoverageScope {
 export interface GoalPath {
   readonly goal: string;
   readonly steps: number;
-  readonly run: () => ModelExecution;
+  readonly buildExecution: () => ModelExecution;
 }
 
 /** The last change of each field of each process. */
 type LastChanges = Readonly<Record<string, string>>;
 
 /** The distinct goals and witnesses that an execution reaches. */
-export function reachedGoals(scope: CoverageScope, run: ModelExecution): readonly string[] {
+export function reachedGoals(scope: CoverageScope, execution: ModelExecution): readonly string[] {
   const reached: string[] = [];
   let last: LastChanges = {};
-  for (const [index, step] of run.steps.entries()) {
-    const before = { ...run, steps: run.steps.slice(0, index) };
+  for (const [index, step] of execution.steps.entries()) {
+    const before = { ...execution, steps: execution.steps.slice(0, index) };
     const input = finalInput(withStep(before, step));
     const next = goalsOfStep(scope, before, step, last);
     const witnesses = scope.configuration.properties.filter(
@@ -64,29 +64,33 @@ export function findPathsToPairs(scope: CoverageScope): readonly GoalPath[] {
   const paths = new Map<string, GoalPath>();
   const visited = new Set<string>();
   const queue: { readonly execution: ModelExecution; readonly last: LastChanges }[] =
-    initialExecutions(configuration).map((run) => ({ execution: run, last: {} }));
+    initialExecutions(configuration).map((execution) => ({ execution, last: {} }));
   // The loop also visits what it adds to the queue: a breadth-first search.
   for (const { execution: before, last: previous } of queue) {
     if (visited.size >= MAX_STATES) break;
     for (const step of nextSteps(configuration, before)) {
-      const run = withStep(before, step);
+      const execution = withStep(before, step);
       const { pairs, last } = goalsOfStep(scope, before, step, previous);
       for (const goal of pairs)
-        if (!paths.has(goal)) paths.set(goal, { goal, steps: run.steps.length, run: () => run });
-      const key = run.system.key(lastStateOf(run)) + JSON.stringify(last);
+        if (!paths.has(goal))
+          paths.set(goal, { goal, steps: execution.steps.length, buildExecution: () => execution });
+      const key = execution.system.key(lastStateOf(execution)) + JSON.stringify(last);
       if (visited.has(key)) continue;
       visited.add(key);
-      queue.push({ execution: run, last });
+      queue.push({ execution, last });
     }
   }
   return [...paths.values()];
 }
 
 /** The steps that can extend an execution within the bounds. While a timer is due, nothing else happens, as with real timers. */
-export function nextSteps(configuration: Configuration, run: ModelExecution): readonly Successor[] {
-  const { system } = run;
+export function nextSteps(
+  configuration: Configuration,
+  execution: ModelExecution,
+): readonly Successor[] {
+  const { system } = execution;
   const successors = system
-    .successors(lastStateOf(run))
+    .successors(lastStateOf(execution))
     .filter(
       ({ target }) => exceededBound(configuration, target, system.view(target)) === undefined,
     );
@@ -104,7 +108,9 @@ export function goalsOfStep(
   step: Successor,
   last: LastChanges,
 ) {
-  const reached = goals.of(summarizeStep(protocol, step, before.system.view(lastStateOf(before))));
+  const reached = goals.reachedBy(
+    summarizeStep(protocol, step, before.system.view(lastStateOf(before))),
+  );
   const pairs: string[] = [];
   const next = { ...last };
   for (const [field, change] of goals.fieldChanges(reached)) {

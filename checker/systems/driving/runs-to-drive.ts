@@ -18,7 +18,7 @@ import {
   recordOf,
   validateArguments,
 } from '../../language/validators.ts';
-import { type CoverOptions, generateRuns } from './covering-runs.ts';
+import { type CoverOptions, generateTestCases } from './covering-runs.ts';
 import { drive, findDivergence } from './drive.ts';
 import type { Driver } from './driver.ts';
 import { loadCounterexample } from './load-counterexample.ts';
@@ -92,13 +92,13 @@ export async function runsToDrive<
     throw new UsageError(
       `runsToDrive: the trace in ${file} has its own parameters. Remove ${Object.keys(others).join(', ')} from the options.`,
     );
-  const runs =
-    file === undefined ? await generateRuns(spec, options) : [loadCounterexample(spec, file)];
-  return runs.map((run) => ({
-    name: run.covers[0],
-    covers: run.covers,
+  const testCases =
+    file === undefined ? await generateTestCases(spec, options) : [loadCounterexample(spec, file)];
+  return testCases.map((testCase) => ({
+    name: testCase.goalNames[0],
+    covers: testCase.goalNames,
     // The functions for a role are called only with its own messages and local states.
-    drive: (driver) => drive(run, driver as unknown as Driver),
-    follow: async (driver) => (await findDivergence(run, driver as unknown as Driver))?.number,
+    drive: (driver) => drive(testCase, driver as unknown as Driver),
+    follow: async (driver) => (await findDivergence(testCase, driver as unknown as Driver))?.number,
   }));
 }

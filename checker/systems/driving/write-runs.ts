@@ -4,7 +4,7 @@ import { UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
 import { traceToJson } from '../../output/render/trace-json.ts';
-import { type CoverOptions, generateRuns, toCoveringTrace } from './covering-runs.ts';
+import { type CoverOptions, generateTestCases, traceOfTestCase } from './covering-runs.ts';
 
 /** The arguments of the command. */
 export interface RunsRequest extends Pick<CoverOptions, 'scope' | 'set' | 'pairs'> {
@@ -42,14 +42,14 @@ export async function writeRuns(
     }
   };
   const { folder } = request;
-  const runs = await generateRuns(spec, request);
+  const testCases = await generateTestCases(spec, request);
   for (const name of files.list(folder))
     if (GENERATED_FILE.test(name)) files.remove(`${folder}/${name}`);
-  for (const [index, run] of runs.entries()) {
+  for (const [index, testCase] of testCases.entries()) {
     const name = `run-${String(index + 1).padStart(2, '0')}`;
-    const trace = toCoveringTrace(run);
+    const trace = traceOfTestCase(testCase);
     write(`${folder}/${name}.json`, traceToJson(trace));
     write(`${folder}/${name}.itf.json`, traceToItf(trace));
-    out.write(`${folder}/${name}.json  ${trace.steps.length} steps: ${run.covers[0]}\n`);
+    out.write(`${folder}/${name}.json  ${trace.steps.length} steps: ${testCase.goalNames[0]}\n`);
   }
 }

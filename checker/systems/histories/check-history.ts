@@ -76,7 +76,7 @@ export function checkHistory<C extends Call, Response, State>(
   const maxStates = Math.min(options.limits?.states ?? 1_000_000, MAX_SET_SIZE);
   // The object is only called with calls of this history, and with states that it returned.
   const specification = normalizeObject(object as unknown as AnyObject);
-  const endGuard = patchBuiltIns();
+  const restoreBuiltIns = patchBuiltIns();
   try {
     const normalize = (call: RecordedCall) => normalizeCall(specification, call);
     return callNamed(
@@ -84,7 +84,7 @@ export function checkHistory<C extends Call, Response, State>(
       () => checkCalls(history.map(normalize), specification, maxStates),
     );
   } finally {
-    endGuard();
+    restoreBuiltIns();
   }
 }
 
@@ -108,8 +108,8 @@ function checkCalls(
   const responses =
     contradiction.length === 1 ? 'this response' : `these ${contradiction.length} responses`;
   const title = `not linearizable, because no ordering of the ${pluralise(calls.length, 'operation')} produces ${responses}`;
-  const rows = contradiction.map(({ from, to, client, call, answer }) => {
-    const text = clip(formatResult(call, answer), 200);
+  const rows = contradiction.map(({ from, to, client, call, answer: response }) => {
+    const text = clip(formatResult(call, response), 200);
     return [`${from}–${to}`, client, text];
   });
   const lines = table(rows).map((line) => `  ${line}`.trimEnd());
@@ -127,13 +127,13 @@ function typeMismatchHints(
   calls: readonly RecordedCall[],
 ): readonly string[] {
   const callArguments = calls.flatMap(({ call }) => Object.values(call));
-  for (const { answer } of contradiction) {
+  for (const { answer: response } of contradiction) {
     const other = callArguments.find(
-      (value) => typeof value !== typeof answer && String(value) === String(answer),
+      (value) => typeof value !== typeof response && String(value) === String(response),
     );
-    if (typeof answer !== 'object' && answer !== OK && other !== undefined)
+    if (typeof response !== 'object' && response !== OK && other !== undefined)
       return [
-        `  The response ${formatModelValue(answer)} is a ${typeof answer}, but an operation has the ${typeof other} ${formatModelValue(other)}. Convert the values that the store returns.`,
+        `  The response ${formatModelValue(response)} is a ${typeof response}, but an operation has the ${typeof other} ${formatModelValue(other)}. Convert the values that the store returns.`,
       ];
   }
   return [];

@@ -44,8 +44,8 @@ export function drawContradiction(
   const nameWidth = Math.max(
     ...clients.map((client) => widthOf(escapeInvisible(client), LANE_NAME)),
   );
-  const columns = layOutColumns(visibleCalls, start, end, nameWidth + 3 * PADDING);
-  const x = (time: number) => columns.get(Math.min(Math.max(time, start), end))!;
+  const axis = layOutTimeAxis(visibleCalls, start, end, nameWidth + 3 * PADDING);
+  const x = (time: number) => axis.get(Math.min(Math.max(time, start), end))!;
   const bottom = TOP + clients.length * LANE;
   const bars = visibleCalls.map((call, index) => {
     const isCulprit = contradiction.includes(call);
@@ -60,8 +60,8 @@ export function drawContradiction(
     const text = [paragraph(barLabel(call), isCulprit ? TITLE : CHANGE, Infinity)];
     return boxAt(`call_${index + 1}`, { left, top, width, height: LANE - 8 }, text, style);
   });
-  const lines = [...columns.values()].map((column, index): Polyline => {
-    const points = [TOP - 8, bottom + 4].map((y) => ({ x: column, y }));
+  const lines = [...axis.values()].map((position, index): Polyline => {
+    const points = [TOP - 8, bottom + 4].map((y) => ({ x: position, y }));
     return { name: `time_${index + 1}`, points, ...GUIDE, arrow: false };
   });
   const heading = `${title.charAt(0).toUpperCase()}${title.slice(1)}`;
@@ -70,8 +70,8 @@ export function drawContradiction(
     boxes: [
       label(heading, 0, 0, HEADING),
       ...clients.map((client, lane) => label(client, 0, TOP + lane * LANE + 5, LANE_NAME)),
-      ...[...columns].map(([time, column]) => {
-        const bounds = { left: column - LANE / 2, top: bottom + 4, width: LANE, height: 16 };
+      ...[...axis].map(([time, position]) => {
+        const bounds = { left: position - LANE / 2, top: bottom + 4, width: LANE, height: 16 };
         const text = [paragraph(String(time), SMALL, Infinity)];
         return boxAt('time', bounds, text, undefined, 'centre');
       }),
@@ -86,7 +86,7 @@ const label = (text: string, left: number, top: number, style: TextStyle): Box =
   ]);
 
 /** The x coordinate of each invocation and completion, far enough apart for the labels of the bars. */
-function layOutColumns(
+function layOutTimeAxis(
   calls: readonly RecordedCall[],
   start: number,
   end: number,
@@ -94,21 +94,21 @@ function layOutColumns(
 ): ReadonlyMap<number, number> {
   const clamp = (time: number) => Math.min(Math.max(time, start), end);
   const times = new Set(calls.flatMap((call) => [clamp(call.from), clamp(completionTime(call))]));
-  const columns = new Map<number, number>();
+  const axis = new Map<number, number>();
   let next = left;
   for (const time of [...times].sort((a, b) => a - b)) {
-    const minColumns = calls
+    const minPositions = calls
       .filter((call) => clamp(completionTime(call)) === time && call.from < time)
-      .map((call) => columns.get(clamp(call.from))! + widthOf(barLabel(call), TITLE) + 2 * PADDING);
-    const column = Math.ceil(Math.max(next, ...minColumns));
-    columns.set(time, column);
-    next = column + 8 + widthOf(String(time), TITLE);
+      .map((call) => axis.get(clamp(call.from))! + widthOf(barLabel(call), TITLE) + 2 * PADDING);
+    const position = Math.ceil(Math.max(next, ...minPositions));
+    axis.set(time, position);
+    next = position + 8 + widthOf(String(time), TITLE);
   }
-  return columns;
+  return axis;
 }
 
-const barLabel = ({ call, to, answer }: RecordedCall): string =>
+const barLabel = ({ call, to, answer: response }: RecordedCall): string =>
   clip(
-    escapeInvisible(to === undefined ? `${formatCall(call)} …` : formatResult(call, answer)),
+    escapeInvisible(to === undefined ? `${formatCall(call)} …` : formatResult(call, response)),
     MAX_LABEL_LENGTH,
   );

@@ -7,7 +7,7 @@ import type { TimedCall } from '../../search/linearizability/sequential-object.t
 import { buildThreads, completionTime, packIntoChains } from './timeline.ts';
 
 /** The node limit of one search. Calls for which it is not enough are assumed to be linearizable. */
-const MAX_CONFIGURATIONS = 10_000;
+const MAX_SEARCH_NODES = 10_000;
 
 /** The number of consecutive responses that `findInWindows` examines together. */
 const WINDOW = 8;
@@ -119,14 +119,14 @@ export class ContradictionFinder {
   ): boolean {
     const isFirst = completionTime(this.#completed[0]) >= earliestInvocation(subset);
     // The search would need a node for each state.
-    if (!isFirst && this.#states.length > MAX_CONFIGURATIONS) return false;
+    if (!isFirst && this.#states.length > MAX_SEARCH_NODES) return false;
     const others = overlappingCalls(subset, concurrent).filter((call) => !subset.includes(call));
     const chains = packIntoChains(subset);
     const initialStates = isFirst ? [this.#object.initial] : this.#states;
     const isLinearizable = (isRepeatable: boolean) => {
       const threads = buildThreads(chains, others, this.#object, isRepeatable);
       return new LinearizationSearch(threads, this.#object, initialStates).succeeds(
-        MAX_CONFIGURATIONS,
+        MAX_SEARCH_NODES,
       );
     };
     return (isLinearizable(isRepeatable) ?? isLinearizable(true)) === false;

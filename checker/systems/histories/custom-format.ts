@@ -3,9 +3,9 @@
 import { parseJsonLine } from '../../language/exact-json.ts';
 import { splitEntries } from '../log/entries.ts';
 import {
-  createLineGuard,
   type HistoryEntry,
   type HistoryLine,
+  locateErrors,
   type ParsedEntries,
   validateEntry,
 } from './parse-entries.ts';
@@ -22,12 +22,12 @@ export function parseCustomEntries(
   file: string,
   lines: readonly string[],
 ): ParsedEntries {
-  const guard = createLineGuard(file, lines);
+  const withLocation = locateErrors(file, lines);
   const entries: HistoryEntry[] = [];
   let truncatedLine: number | undefined;
   for (const { text, line: number, isLast } of splitEntries(lines, true)) {
     if (text.trim() === '') continue;
-    const entry = guard(number, () => {
+    const entry = withLocation(number, () => {
       const parsedLine = line(jsonOrString(text));
       return parsedLine && validateEntry(parsedLine, true);
     });

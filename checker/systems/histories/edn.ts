@@ -8,31 +8,31 @@ import { parseExactNumber } from '../../language/exact-json.ts';
  * Parses the top-level nodes. Escaped backslashes are replaced by `\n`, which has the same length, because the grammar finds no end in
  * `"C:\\"`.
  */
-export const parseForms = (text: string): readonly SyntaxNode[] =>
-  childForms(parser.parse(text.replaceAll('\\\\', '\\n')).topNode);
+export const parseNodes = (text: string): readonly SyntaxNode[] =>
+  childNodes(parser.parse(text.replaceAll('\\\\', '\\n')).topNode);
 
 /** Matches nodes that are not values: brackets, markers, tags, comments, and nodes discarded by `#_`. */
 const NOT_A_VALUE = /^[^\w⚠]+$|Comment|Discard|Tag$|Prefix|Metadata/;
 
 /** The nodes in a vector, a list, a set or a map. */
-export function childForms(node: SyntaxNode): readonly SyntaxNode[] {
-  const parts: SyntaxNode[] = [];
-  for (let part = node.firstChild; part !== null; part = part.nextSibling)
-    if (!NOT_A_VALUE.test(part.name)) parts.push(untagged(part));
-  return node.name === 'Set' ? parts.flatMap(childForms) : parts;
+export function childNodes(node: SyntaxNode): readonly SyntaxNode[] {
+  const children: SyntaxNode[] = [];
+  for (let child = node.firstChild; child !== null; child = child.nextSibling)
+    if (!NOT_A_VALUE.test(child.name)) children.push(untagged(child));
+  return node.name === 'Set' ? children.flatMap(childNodes) : children;
 }
 
 const TAGGED = /^(TaggedLiteral|ConstructorCall|NamespacedMap|Meta)$/;
 
 /** The node behind a tag such as `#jepsen.history.Op`. */
 const untagged = (node: SyntaxNode): SyntaxNode =>
-  TAGGED.test(node.name) ? (childForms(node).at(-1) ?? node) : node;
+  TAGGED.test(node.name) ? (childNodes(node).at(-1) ?? node) : node;
 
 /**
  * Converts a node to data: keywords, symbols and characters become strings, maps become objects, and sets become sorted arrays.
  * @throws Error if it is not valid EDN
  */
-export function formToValue(node: SyntaxNode, text: string): unknown {
+export function nodeToValue(node: SyntaxNode, text: string): unknown {
   const source = text.slice(node.from, node.to);
   switch (node.name) {
     case 'Nil':
@@ -55,14 +55,14 @@ export function formToValue(node: SyntaxNode, text: string): unknown {
       return source.slice(1);
     case 'Vector':
     case 'List':
-      return childForms(node).map((part) => formToValue(part, text));
+      return childNodes(node).map((child) => nodeToValue(child, text));
     case 'Set':
-      return childForms(node)
-        .map((part) => formToValue(part, text))
+      return childNodes(node)
+        .map((child) => nodeToValue(child, text))
         .sort(compareValues);
     case 'Map':
       return Object.fromEntries(
-        [...mapEntries(node, text)].map(([name, value]) => [name, formToValue(value, text)]),
+        [...mapEntries(node, text)].map(([name, value]) => [name, nodeToValue(value, text)]),
       );
   }
   if (node.type.isError)
@@ -72,14 +72,14 @@ export function formToValue(node: SyntaxNode, text: string): unknown {
 
 /** The values of a map, by their keys as strings. */
 export function mapEntries(map: SyntaxNode, text: string): ReadonlyMap<string, SyntaxNode> {
-  const parts = childForms(map);
-  const invalid = parts.find(({ type }) => type.isError);
-  if (invalid !== undefined) formToValue(invalid, text);
-  if (parts.length % 2 === 1) throw new Error('a map needs a value for each key');
+  const children = childNodes(map);
+  const invalid = children.find(({ type }) => type.isError);
+  if (invalid !== undefined) nodeToValue(invalid, text);
+  if (children.length % 2 === 1) throw new Error('a map needs a value for each key');
   const fields = new Map<string, SyntaxNode>();
-  for (let index = 0; index < parts.length; index += 2) {
-    const name = formToValue(parts[index]!, text);
-    fields.set(typeof name === 'string' ? name : JSON.stringify(name), parts[index + 1]!);
+  for (let index = 0; index < children.length; index += 2) {
+    const name = nodeToValue(children[index]!, text);
+    fields.set(typeof name === 'string' ? name : JSON.stringify(name), children[index + 1]!);
   }
   return fields;
 }

@@ -62,17 +62,18 @@ export const normalizeObject = (object: AnyObject): AnyObject => ({
  * @param subject the start of the error message for a value that cannot be compared
  */
 export function toPlainData<Value>(value: Value, subject: string): Value {
-  const convert = (part: unknown): unknown => {
-    if (typeof part === 'function' || typeof part === 'symbol') throw incomparable(part);
-    if (typeof part !== 'object' || part === null || part instanceof ProcessId) return part;
-    if (types.isDate(part)) return { date: String(part.toJSON()) };
-    if (types.isUint8Array(part)) return { bytes: Buffer.from(part).toString('hex') };
-    if (!Array.isArray(part) && !isLiteral(part) && !isImmutable(part)) throw incomparable(part);
-    return mapChildren(part, convert);
+  const convert = (child: unknown): unknown => {
+    if (typeof child === 'function' || typeof child === 'symbol') throw incomparable(child);
+    if (typeof child !== 'object' || child === null || child instanceof ProcessId) return child;
+    if (types.isDate(child)) return { date: String(child.toJSON()) };
+    if (types.isUint8Array(child)) return { bytes: Buffer.from(child).toString('hex') };
+    if (!Array.isArray(child) && !isLiteral(child) && !isImmutable(child))
+      throw incomparable(child);
+    return mapChildren(child, convert);
   };
-  const incomparable = (part: unknown) =>
+  const incomparable = (child: unknown) =>
     new ModelError(
-      `${subject} ${describeValue(part)}, which cannot be compared. Record plain data: a string, a number, an object such as { ...row }, or just the relevant field.`,
+      `${subject} ${describeValue(child)}, which cannot be compared. Record plain data: a string, a number, an object such as { ...row }, or just the relevant field.`,
     );
   // Objects only pass on the parts whose types change here.
   return convert(value) as Value;

@@ -1,6 +1,6 @@
 /** Pairs each invocation in a history file with its completion, which is the next entry of the same process. */
 
-import type { HistoryEntry, LineGuard } from './parse-entries.ts';
+import type { HistoryEntry, WithLocation } from './parse-entries.ts';
 
 /** An entry with its logical time: its line number, or its entry number if lines have several entries. */
 interface TimedEntry extends HistoryEntry {
@@ -24,7 +24,7 @@ export interface PairedEntries {
 /** Pairs the entries of the clients, and skips all others. */
 export function pairEntries(
   entries: readonly TimedEntry[],
-  guard: LineGuard,
+  withLocation: WithLocation,
 ): readonly PairedEntries[] {
   const calls: PairedEntries[] = [];
   const running = new Map<string, number>();
@@ -44,6 +44,6 @@ export function pairEntries(
     running.set(client, index);
     calls.push({ invocation: entry });
   };
-  for (const entry of entries) if (entry.isClient) guard(entry.line, () => add(entry));
+  for (const entry of entries) if (entry.isClient) withLocation(entry.line, () => add(entry));
   return calls;
 }

@@ -5,7 +5,7 @@ import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors
 import { parseExactJson, parseExactNumber, parseJsonLine } from '../../language/exact-json.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
-import { childForms, formToValue, isUnclosed, mapEntries, parseForms } from './edn.ts';
+import { childNodes, isUnclosed, mapEntries, nodeToValue, parseNodes } from './edn.ts';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 
@@ -45,11 +45,11 @@ export interface ParsedEntries {
  */
 export function parseEntries(file: string, rawLines: readonly string[]): ParsedEntries {
   const lines = unquoteSpreadsheet(rawLines);
-  const guard = createLineGuard(file, lines);
+  const withLocation = locateErrors(file, lines);
   const entries: HistoryEntry[] = [];
   let truncatedLine: number | undefined;
   for (const { line, read, mayBeTruncated } of locateEntries(lines)) {
-    const entry = guard(line, read);
+    const entry = withLocation(line, read);
     if (entry !== undefined) entries.push({ ...entry, line });
     if (entry === undefined || mayBeTruncated) truncatedLine = line;
   }
@@ -60,10 +60,10 @@ export function parseEntries(file: string, rawLines: readonly string[]): ParsedE
  * Runs a function that parses a line.
  * @throws UsageError with the line's position and text, and the reason why it cannot be read
  */
-export type LineGuard = <Value>(line: number, read: () => Value) => Value;
+export type WithLocation = <Value>(line: number, read: () => Value) => Value;
 
-export const createLineGuard =
-  (file: string, lines: readonly string[]): LineGuard =>
+export const locateErrors =
+  (file: string, lines: readonly string[]): WithLocation =>
   (line, read) => {
     try {
       return read();
@@ -157,8 +157,8 @@ function* locateMaps(
   };
   /** The offset of the text after the last map. */
   let gapStart: number | undefined;
-  const all = parseForms(text).flatMap((topLevel) =>
-    isList(topLevel) ? childForms(topLevel) : topLevel,
+  const all = parseNodes(text).flatMap((topLevel) =>
+    isList(topLevel) ? childNodes(topLevel) : topLevel,
   );
   for (const [index, node] of all.entries()) {
     const isMap = node.name === 'Map';
@@ -198,7 +198,7 @@ function parseMapEntry(node: SyntaxNode, text: string): Omit<HistoryEntry, 'line
   const all = mapEntries(node, text);
   const fields = FIELD_NAMES.flatMap((name) => {
     const value = all.get(name);
-    return value === undefined ? [] : [[name, formToValue(value, text)]];
+    return value === undefined ? [] : [[name, nodeToValue(value, text)]];
   });
   return validateEntry(Object.fromEntries(fields), all.get('process')?.name !== 'Keyword');
 }
@@ -213,15 +213,15 @@ function parseLogLine(line: string, isLast: boolean): Omit<HistoryEntry, 'line'>
   const [match = '', type] = TYPE_IN_LOG.exec(line) ?? [];
   const offset = line.search(TYPE_IN_LOG);
   const after = line.slice(offset + match.length);
-  const [f, value] = parseForms(after);
+  const [f, value] = parseNodes(after);
   if (isLast && (value === undefined || isUnclosed(value))) return undefined;
   const caller = /[^\s[(]*$/.exec(line.slice(0, offset).trimEnd())?.[0] ?? '';
   return validateEntry(
     {
       process: /^\d+$/.test(caller) ? parseExactNumber(caller) : caller.replace(/^:/, ''),
       type,
-      f: f && formToValue(f, after),
-      ...(value && { value: formToValue(value, after) }),
+      f: f && nodeToValue(f, after),
+      ...(value && { value: nodeToValue(value, after) }),
     },
     !caller.startsWith(':'),
   );

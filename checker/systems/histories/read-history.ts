@@ -9,9 +9,9 @@ import { isInvocation, parseCall, parseResponse, withKeys } from './jepsen-conve
 import { returnsOk } from './normalize-responses.ts';
 import { type PairedEntries, pairEntries, withLogicalTimes } from './paired-entries.ts';
 import {
-  createLineGuard,
   type HistoryEntry,
   type HistoryLine,
+  locateErrors,
   parseEntries,
 } from './parse-entries.ts';
 import { anObject, clientId, type RecordedCall } from './recorded-call.ts';
@@ -75,7 +75,7 @@ export function readHistory(
   const { object, call = parseCall, answer } = module;
   const entries = withLogicalTimes(module.call ? parsed : withKeys(parsed));
   const isKeyed = entries.some(({ key }) => key !== undefined) && ignoresKeys(module, entries);
-  const guard = createLineGuard(file, lines);
+  const withLocation = locateErrors(file, lines);
   const invokedCall = (entry: HistoryEntry): Call => {
     if (entry.type === 'invoke') return call(entry);
     throw new Error(
@@ -85,10 +85,10 @@ export function readHistory(
   const toRecordedCall = ({ invocation, completion }: PairedEntries): RecordedCall | [] => {
     if (invocation.type === 'info') return [];
     const { process, line, logicalTime: from, key } = invocation;
-    const operation = guard(line, () => invokedCall(invocation));
+    const operation = withLocation(line, () => invokedCall(invocation));
     const pending = { client: String(process), call: operation, from, ...(isKeyed && { key }) };
     if (completion === undefined || completion.type === 'info') return pending;
-    const response = guard(completion.line, () =>
+    const response = withLocation(completion.line, () =>
       answer
         ? answer(completion)
         : parseResponse(completion, invocation, returnsOk(object, operation)),
@@ -97,7 +97,7 @@ export function readHistory(
       ? []
       : { ...pending, to: completion.logicalTime, answer: response };
   };
-  const pairs = pairEntries(entries, guard);
+  const pairs = pairEntries(entries, withLocation);
   const last = entries.findLast(({ line }) => line === truncatedLine);
   const isResponse = truncatedLine !== undefined && (last === undefined || last.type === 'ok');
   return {

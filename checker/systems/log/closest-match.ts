@@ -9,7 +9,7 @@ import {
   findMismatches,
   type TraceMismatch,
 } from '../../search/trace/mismatch.ts';
-import type { LinePart } from './line-matcher.ts';
+import type { MismatchKind } from './line-matcher.ts';
 import type { MismatchValues } from './process-tracker.ts';
 
 interface ClosestMatch {
@@ -21,10 +21,10 @@ interface ClosestMatch {
 
 export function findClosestMatch(
   { logged, expected, alreadyReceived: received }: MismatchValues,
-  part: LinePart,
+  kind: MismatchKind,
 ): ClosestMatch {
   // A log must contain all fields of a message, but only some of a state.
-  const needsAllFields = part === 'wrong-send' || part === 'unsent-message';
+  const needsAllFields = kind === 'wrong-send' || kind === 'unsent-message';
   const closestAmong = (candidates: readonly Json[]) =>
     fewestMismatches(
       candidates.map((candidate) =>

@@ -5,7 +5,7 @@ import { jsonOfMessage } from '../../search/semantics/protocol-state.ts';
 import type { Transition } from '../../search/semantics/transition.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { LocalStep } from './process-steps.ts';
-import type { LogDifference } from './trace-validator.ts';
+import type { LogMismatch } from './trace-validator.ts';
 import type { ValidatedLog } from './validate-log.ts';
 
 /**
@@ -14,9 +14,9 @@ import type { ValidatedLog } from './validate-log.ts';
  * step.
  * @param reason a description of the mismatch
  */
-export function traceToDifference(
+export function traceToMismatch(
   { configuration, protocol }: ValidatedLog,
-  { processIndex, recentSteps }: LogDifference,
+  { processIndex, recentSteps }: LogMismatch,
   reason: string,
 ): Trace {
   const { spec, parameters } = configuration;
@@ -73,7 +73,7 @@ export function traceToDifference(
 }
 
 /** How many steps the processes took between those in the trace, which omits them. */
-export function countOmittedSteps({ recentSteps }: LogDifference): number {
+export function countOmittedSteps({ recentSteps }: LogMismatch): number {
   const last = new Map<number, number>();
   let omitted = 0;
   for (const { processIndex, number } of recentSteps) {

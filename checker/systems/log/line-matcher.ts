@@ -20,7 +20,7 @@ import type { Projection } from './projection.ts';
  * - `wrong-send`: the model does not send a message of the line
  * - `state-after`: the state after the step differs
  */
-export type LinePart =
+export type MismatchKind =
   | 'missing-send'
   | 'state-before'
   | 'unsent-message'
@@ -30,9 +30,9 @@ export type LinePart =
 
 /** The first check that a line fails. */
 export interface LineMismatch {
-  readonly part: LinePart;
+  readonly kind: MismatchKind;
   /** The number of earlier checks, which pass. */
-  readonly matchedParts: number;
+  readonly passedChecks: number;
   readonly logged: unknown;
   /** The states that pass the earlier checks. */
   readonly from: readonly CandidateState[];
@@ -41,7 +41,7 @@ export interface LineMismatch {
 /** A state in which a process may be after its lines so far. */
 interface CandidateState extends ReachedState {
   /** The messages that the last step of the process sent, and that no line has logged yet. */
-  readonly unmatched: readonly Envelope[];
+  readonly pendingSends: readonly Envelope[];
 }
 
 export type Candidates = readonly CandidateState[];
@@ -75,12 +75,12 @@ export class LineMatcher {
   /** The states after one interpretation of a line, or the first check that it fails. */
   compare(before: Candidates, event: LogEvent, line: number): Candidates | LineMismatch {
     let from = before;
-    let matchedParts = 0;
-    for (const [part, logged, advance] of this.#parts(event, line)) {
+    let passedChecks = 0;
+    for (const [kind, logged, advance] of this.#checks(event, line)) {
       const next = advance(from);
-      if (next.length === 0) return { part, matchedParts, logged, from };
+      if (next.length === 0) return { kind, passedChecks, logged, from };
       from = next;
-      matchedParts++;
+      passedChecks++;
     }
     return from.length < 2 ? from : distinct(from);
   }
@@ -127,10 +127,10 @@ export class LineMatcher {
   }
 
   /** The checks of a line in order, each with a function that advances or filters the candidate states. */
-  *#parts(
+  *#checks(
     event: LogEvent,
     line: number,
-  ): Generator<readonly [LinePart, unknown, (from: Candidates) => Candidates]> {
+  ): Generator<readonly [MismatchKind, unknown, (from: Candidates) => Candidates]> {
     const { before, act, input, receives, restarts, sends, after } = event;
     const advanceBy =
       (step: (state: CandidateState) => readonly ReachedState[]) => (from: Candidates) =>
@@ -169,19 +169,21 @@ export class LineMatcher {
     const { unlogged } = this.#projection;
     return {
       ...reached,
-      unmatched: sent.filter(({ message }) => !unlogged.includes(message.kind)),
+      pendingSends: sent.filter(({ message }) => !unlogged.includes(message.kind)),
     };
   }
 
   /** Whether every message of the last step has been logged. */
-  #isFullyLogged({ unmatched }: CandidateState): boolean {
-    return unmatched.every((envelope) => this.#projection.keyOf(envelope) === '');
+  #isFullyLogged({ pendingSends }: CandidateState): boolean {
+    return pendingSends.every((envelope) => this.#projection.keyOf(envelope) === '');
   }
 
   /** Marks a message of the last step as logged. Returns no state if the step did not send such a message. */
   #matchSend(state: CandidateState, key: string): Candidates {
-    const position = state.unmatched.findIndex((sent) => this.#projection.keyOf(sent) === key);
-    return position < 0 ? [] : [{ ...state, unmatched: state.unmatched.toSpliced(position, 1) }];
+    const position = state.pendingSends.findIndex((sent) => this.#projection.keyOf(sent) === key);
+    return position < 0
+      ? []
+      : [{ ...state, pendingSends: state.pendingSends.toSpliced(position, 1) }];
   }
 
   /** The states, and those to which unlogged actions lead. */
@@ -215,8 +217,8 @@ export const sentMessages = (sends: LogEvent['sends'] = []): readonly object[] =
   // `Array.isArray` does not narrow a readonly array.
   Array.isArray(sends) ? (sends as readonly object[]) : [sends];
 
-const keyOf = ({ local, timers, unmatched }: CandidateState): string =>
-  canonicalKey([local, timers, unmatched]);
+const keyOf = ({ local, timers, pendingSends }: CandidateState): string =>
+  canonicalKey([local, timers, pendingSends]);
 
 const distinct = (all: Candidates): Candidates => [
   ...new Map(all.map((state) => [keyOf(state), state])).values(),

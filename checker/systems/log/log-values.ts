@@ -15,15 +15,15 @@ export function toLogValue(value: unknown, names: LogNames): Json {
   if (typeof value !== 'object' || value === null) return (value ?? null) as Json;
   if (value instanceof ProcessId) return names.get(value) ?? String(value);
   if (isRising(value)) return toLogValue(value.toJSON(), names);
-  const convert = (part: unknown) => toLogValue(part, names);
+  const convert = (child: unknown) => toLogValue(child, names);
   if (Set.isSet(value)) return value.toArray().map(convert).sort(compareAsStrings);
   const items = itemsOf(value);
   if (items !== undefined) return items.map(convert);
   const fields = ImmutableMap.isMap(value)
-    ? value.toArray().map(([key, part]) => [stringify(convert(key)), part] as const)
+    ? value.toArray().map(([key, child]) => [stringify(convert(key)), child] as const)
     : Object.entries(Record.isRecord(value) ? value.toObject() : value);
   return Object.fromEntries(
-    fields.flatMap(([name, part]) => (part === undefined ? [] : [[name, convert(part)]])),
+    fields.flatMap(([name, child]) => (child === undefined ? [] : [[name, convert(child)]])),
   );
 }
 

@@ -25,7 +25,7 @@ export interface MismatchValues {
 }
 
 /** How a process arrived at a line that does not match. */
-export interface DifferenceContext {
+export interface MismatchContext {
   /** The actions that are enabled there. */
   readonly enabledActions: readonly string[];
   /** The last steps of the process, and the steps that sent the messages which these received, in order. */
@@ -86,23 +86,23 @@ export class ProcessTracker {
    */
   recoverStates(
     loggedState: object | undefined,
-    { part, logged, from }: LineMismatch,
+    { kind, logged, from }: LineMismatch,
     line: number,
     resume: (local: unknown) => unknown,
   ): Candidates {
-    if (part === 'missing-send') return this.#candidates;
+    if (kind === 'missing-send') return this.#candidates;
     const agreesWithLog = (state: Candidates[number]) =>
       loggedState === undefined || this.#projection.matches(loggedState, state);
     // The step itself may be right, and only one of its messages wrong.
-    const sameStep = part === 'wrong-send' ? from.filter(agreesWithLog) : [];
+    const sameStep = kind === 'wrong-send' ? from.filter(agreesWithLog) : [];
     if (sameStep.length > 0)
-      return nearest(sameStep, ({ unmatched }) =>
-        Math.min(...unmatched.map(this.#distanceTo(logged))),
+      return nearest(sameStep, ({ pendingSends }) =>
+        Math.min(...pendingSends.map(this.#distanceTo(logged))),
       );
     const last = from[0]!;
     const others = this.#matcher.afterAnyStep(this.#candidates, agreesWithLog, line);
     // The messages of the line's own step were sent, although it leads to another state.
-    if (part === 'state-after' && others.length > 0)
+    if (kind === 'state-after' && others.length > 0)
       return others.map(({ local, timers }) => ({ ...last, local, timers }));
     if (others.length > 0) return others;
     const local = resume(last.local);
@@ -120,15 +120,15 @@ export class ProcessTracker {
     }
     const replaced: (readonly [key: string, replacement: Envelope | undefined])[] = [];
     const [first, ...others] = states;
-    let { unmatched } = first!;
+    let { pendingSends } = first!;
     for (const logged of sentMessages(event.sends)) {
       const key = this.#projection.keyOfFields(logged);
-      const [closest] = nearest(unmatched, this.#distanceTo(logged));
+      const [closest] = nearest(pendingSends, this.#distanceTo(logged));
       if (closest === undefined || this.#projection.keyOf(closest) !== key)
         replaced.push([key, closest && this.#alignWithLog(closest, logged)]);
-      unmatched = unmatched.filter((envelope) => envelope !== closest);
+      pendingSends = pendingSends.filter((envelope) => envelope !== closest);
     }
-    return { ...this.accept(event, [{ ...first!, unmatched }, ...others]), replaced };
+    return { ...this.accept(event, [{ ...first!, pendingSends }, ...others]), replaced };
   }
 
   #alignWithLog(sent: Envelope, logged: object): Envelope {
@@ -158,30 +158,30 @@ export class ProcessTracker {
   }
 
   /** Pairs the logged value that does not match with the model's values. */
-  mismatchValues({ part, logged, from }: LineMismatch): MismatchValues {
+  mismatchValues({ kind, logged, from }: LineMismatch): MismatchValues {
     /** Empty for a message that is never logged. */
     const project = (envelope: Envelope) => this.#projection.message(envelope) ?? [];
     const messages =
-      part === 'unsent-message'
+      kind === 'unsent-message'
         ? this.inFlight.all.map(({ message }) => message)
-        : from.flatMap(({ unmatched }) => unmatched);
+        : from.flatMap(({ pendingSends }) => pendingSends);
     const closestMessages =
-      part === 'wrong-send' ? nearest(messages, this.#distanceTo(logged)) : messages;
+      kind === 'wrong-send' ? nearest(messages, this.#distanceTo(logged)) : messages;
     return {
       logged: this.#projection.toLogValue(logged),
       expected:
-        part === 'state-before' || part === 'state-after'
+        kind === 'state-before' || kind === 'state-after'
           ? from.map((state) => this.#projection.state(state))
           : closestMessages.flatMap(project),
       alreadyReceived:
-        part === 'unsent-message'
+        kind === 'unsent-message'
           ? this.#recentSteps.flatMap(({ received }) => (received ? project(received) : []))
           : [],
     };
   }
 
-  differenceContext({ part, from }: LineMismatch): DifferenceContext {
-    const currentSteps = part === 'unsent-message' ? [] : (from[0]?.steps ?? []);
+  mismatchContext({ kind, from }: LineMismatch): MismatchContext {
+    const currentSteps = kind === 'unsent-message' ? [] : (from[0]?.steps ?? []);
     const recentSteps = [...this.#recentSteps.slice(-REPORTED_STEPS), ...currentSteps];
     const causes = recentSteps.flatMap(({ cause }) => cause ?? []);
     return {

@@ -116,7 +116,7 @@ export class PropertyMonitor {
 
 const weightedLength = ({ processes, history }: ProtocolState): number =>
   [...processes.map(({ local }) => local), history].reduce<number>(
-    (sum, part) => sum + canonicalKey(part).length,
+    (sum, value) => sum + canonicalKey(value).length,
     BASE_LENGTH,
   );
 

@@ -2,11 +2,11 @@
 
 import { getOrCreate } from '../../language/collections.ts';
 import { findClosestMatch } from './closest-match.ts';
-import type { LinePart } from './line-matcher.ts';
+import type { MismatchKind } from './line-matcher.ts';
 import type { MismatchValues } from './process-tracker.ts';
 
 /** How many steps of one kind the log has, and how many of them match the model completely. */
-export interface StepTally {
+export interface StepCounts {
   /** An action, or `receive vote`. */
   readonly name: string;
   readonly steps: number;
@@ -14,7 +14,7 @@ export interface StepTally {
 }
 
 /** The mismatches of one kind of step in the same fields. */
-export interface DifferenceGroup<Example> {
+export interface MismatchGroup<Example> {
   readonly name: string;
   readonly count: number;
   readonly first: Example;
@@ -29,26 +29,26 @@ interface CurrentStep {
 }
 
 export class MatchStatistics<Example> {
-  readonly #tallies = new Map<string, CurrentStep['tally']>();
+  readonly #counts = new Map<string, CurrentStep['tally']>();
   readonly #groups = new Map<string, { name: string; count: number; first: Example }>();
   /** By process index. */
   readonly #current: CurrentStep[] = [];
 
   /** Counts a step that a line begins. */
   begin(processIndex: number, name: string, mayBeConsequence = false): void {
-    const tally = getOrCreate(this.#tallies, name, () => ({ name, steps: 0, matched: 0 }));
-    tally.steps++;
-    tally.matched++;
-    this.#current[processIndex] = { tally, mayBeConsequence, isMatched: true };
+    const counts = getOrCreate(this.#counts, name, () => ({ name, steps: 0, matched: 0 }));
+    counts.steps++;
+    counts.matched++;
+    this.#current[processIndex] = { tally: counts, mayBeConsequence, isMatched: true };
   }
 
   /**
    * Counts a mismatch in the current step of a process.
    * @param example builds the details that a report shows for the first mismatch of a group
    */
-  recordDifference(
+  recordMismatch(
     processIndex: number,
-    part: LinePart,
+    kind: MismatchKind,
     values: MismatchValues,
     example: () => Example,
   ): void {
@@ -60,23 +60,23 @@ export class MatchStatistics<Example> {
     }
     if (current?.mayBeConsequence) return;
     const name = current?.tally.name ?? 'start';
-    const fields = findClosestMatch(values, part).fields?.map(({ path }) =>
+    const fields = findClosestMatch(values, kind).fields?.map(({ path }) =>
       path.replace(/\d+/g, ''),
     );
-    const key = [name, part, ...new Set(fields)].join('\n');
+    const key = [name, kind, ...new Set(fields)].join('\n');
     getOrCreate(this.#groups, key, () => ({ name, count: 0, first: example() })).count++;
   }
 
   /** The kinds of steps with the lowest share of matches come first. */
-  get tallies(): readonly StepTally[] {
-    const share = ({ steps, matched }: StepTally) => matched / steps;
-    return [...this.#tallies.values()]
+  get stepCounts(): readonly StepCounts[] {
+    const share = ({ steps, matched }: StepCounts) => matched / steps;
+    return [...this.#counts.values()]
       .filter(({ steps }) => steps > 0)
       .sort((a, b) => share(a) - share(b) || b.steps - a.steps);
   }
 
   /** The most frequent first. */
-  get differenceGroups(): readonly DifferenceGroup<Example>[] {
+  get mismatchGroups(): readonly MismatchGroup<Example>[] {
     return [...this.#groups.values()].sort((a, b) => b.count - a.count);
   }
 }

@@ -9,21 +9,21 @@ import type { ProtocolInstance } from '../../language/model/instance.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { SentMessage } from './in-flight-messages.ts';
-import { isStep, type LineMismatch, type LinePart } from './line-matcher.ts';
+import { isStep, type LineMismatch, type MismatchKind } from './line-matcher.ts';
 import type { LogEvent, LogMapping } from './mapping.ts';
 import { mappingErrorHint, normalizeEvents } from './null-fields.ts';
 import { type LocalStep, ProcessSteps, stepKindName } from './process-steps.ts';
-import { type DifferenceContext, type MismatchValues, ProcessTracker } from './process-tracker.ts';
+import { type MismatchContext, type MismatchValues, ProcessTracker } from './process-tracker.ts';
 import { Projection } from './projection.ts';
-import { type DifferenceGroup, MatchStatistics, type StepTally } from './statistics.ts';
+import { MatchStatistics, type MismatchGroup, type StepCounts } from './statistics.ts';
 
 /** A line that matches no step of the model. */
-export interface LogDifference extends MismatchValues, DifferenceContext {
+export interface LogMismatch extends MismatchValues, MismatchContext {
   readonly line: number;
   /** The line as it was read. */
   readonly text: unknown;
   readonly processIndex: number;
-  readonly part: LinePart;
+  readonly kind: MismatchKind;
 }
 
 /** The result of validating a log against the model. */
@@ -34,11 +34,11 @@ export interface ValidationResult {
   /** The number of lines that were not compared, because the state of their process was unknown after a mismatch. */
   readonly notCompared: number;
   /** The first mismatching line of each process. Those that may only be consequences of others come last. */
-  readonly differences: readonly LogDifference[];
+  readonly mismatches: readonly LogMismatch[];
   /** How often each kind of step matches. */
-  readonly tallies: readonly StepTally[];
+  readonly stepCounts: readonly StepCounts[];
   /** All mismatches, including later ones, grouped by what differs. */
-  readonly differenceGroups: readonly DifferenceGroup<LogDifference>[];
+  readonly mismatchGroups: readonly MismatchGroup<LogMismatch>[];
   /** How many messages were sent and never received. */
   readonly neverReceived: number;
   /** Whether several states of a process match the same lines. */
@@ -74,7 +74,7 @@ interface ProcessLog {
 
 /** Whether the first line may still match, once another process has sent a message. */
 const isWaiting = ({ mismatches }: ProcessLog): boolean =>
-  mismatches.some(({ part }) => part === 'unsent-message');
+  mismatches.some(({ kind }) => kind === 'unsent-message');
 
 /**
  * Matches a log with steps of a protocol. Each process is tracked separately, and waits when it receives a message that has not been sent
@@ -87,15 +87,15 @@ export class TraceValidator {
   readonly #byId: ReadonlyMap<unknown, ProcessLog>;
   readonly #byName: ReadonlyMap<string, ProcessLog>;
   readonly #ready: ProcessLog[] = [];
-  readonly #statistics = new MatchStatistics<LogDifference>();
+  readonly #statistics = new MatchStatistics<LogMismatch>();
   /** The keys of logged messages that the model sends differently or not at all. */
   readonly #replacedKeys = new Set<string>();
   readonly #locationOf: (line: number) => string;
   readonly #onStep: (step: LocalStep) => void;
-  #isPastDifferences = false;
+  #isRecovering = false;
   #lines = 0;
   #matched = 0;
-  #differenceCount = 0;
+  #mismatchCount = 0;
   #skipped = 0;
   #isAmbiguous: boolean;
 
@@ -168,11 +168,11 @@ export class TraceValidator {
    * up to an earlier mismatch.
    */
   end(): ValidationResult {
-    const differences = this.#blockedLogs().map((log) => this.#differenceOf(log));
+    const mismatches = this.#blockedLogs().map((log) => this.#mismatchOf(log));
     const summary = {
       lines: this.#lines,
       skipped: this.#skipped,
-      differences,
+      differences: mismatches,
       isAmbiguous: this.#isAmbiguous,
       silentProcesses: [...this.#byName].flatMap(([name, { hasLines }]) =>
         hasLines ? [] : [name],
@@ -180,13 +180,13 @@ export class TraceValidator {
       unloggedFields: [...new Set(this.#logs.flatMap(({ tracker }) => tracker.unloggedFields))],
       neverReceived: sumOf(this.#logs, ({ tracker }) => tracker.inFlight.count),
     };
-    this.#continuePastDifferences();
+    this.#continuePastMismatches();
     return {
       ...summary,
       matched: this.#matched,
-      notCompared: this.#lines - this.#skipped - this.#matched - this.#differenceCount,
-      tallies: this.#statistics.tallies,
-      differenceGroups: this.#statistics.differenceGroups,
+      notCompared: this.#lines - this.#skipped - this.#matched - this.#mismatchCount,
+      stepCounts: this.#statistics.stepCounts,
+      mismatchGroups: this.#statistics.mismatchGroups,
     };
   }
 
@@ -206,7 +206,7 @@ export class TraceValidator {
         if (!readyLog.isStateUnknown) this.#drain(readyLog);
       } catch (error) {
         // After a mismatch a process may be in a state that the model never reaches, and in which its functions fail.
-        if (!this.#isPastDifferences) throw error;
+        if (!this.#isRecovering) throw error;
         readyLog.isStateUnknown = true;
       }
     }
@@ -221,7 +221,7 @@ export class TraceValidator {
         log.mismatches = mismatches;
         return;
       }
-      if (log.first.isRetry) this.#differenceCount++;
+      if (log.first.isRetry) this.#mismatchCount++;
       else this.#matched++;
     }
   }
@@ -247,8 +247,7 @@ export class TraceValidator {
         );
       this.#isAmbiguous ||= outcome.length > 1;
       // Properties are evaluated only up to the first mismatches.
-      if (!this.#isAmbiguous && !this.#isPastDifferences)
-        for (const step of steps) this.#onStep(step);
+      if (!this.#isAmbiguous && !this.#isRecovering) for (const step of steps) this.#onStep(step);
       for (const outgoing of sent) this.#send(outgoing);
       break;
     }
@@ -267,8 +266,8 @@ export class TraceValidator {
   }
 
   /** Also compares the lines after the first mismatches, as long as the state of their process can be recovered. */
-  #continuePastDifferences(): void {
-    this.#isPastDifferences = true;
+  #continuePastMismatches(): void {
+    this.#isRecovering = true;
     for (let [log] = this.#blockedLogs(); log !== undefined; [log] = this.#blockedLogs()) {
       this.#recover(log);
       this.#wake(log);
@@ -280,16 +279,16 @@ export class TraceValidator {
     const { processIndex, tracker, mismatches } = log;
     const line = log.first!;
     const [event, mismatch] = furthestMatch(line, mismatches);
-    const { part } = mismatch;
-    const isBefore = part === 'missing-send' || part === 'state-before';
+    const { kind } = mismatch;
+    const isBefore = kind === 'missing-send' || kind === 'state-before';
     if (!isBefore && isStep(event))
       this.#statistics.begin(
         processIndex,
         tracker.stepName(event, mismatch),
-        this.#mayBeConsequence(event, part),
+        this.#mayBeConsequence(event, kind),
       );
-    this.#statistics.recordDifference(processIndex, part, tracker.mismatchValues(mismatch), () =>
-      this.#differenceOf(log),
+    this.#statistics.recordMismatch(processIndex, kind, tracker.mismatchValues(mismatch), () =>
+      this.#mismatchOf(log),
     );
     const { resume } = this.#mapping;
     const loggedState = isBefore ? event.before : event.after;
@@ -300,7 +299,7 @@ export class TraceValidator {
     );
     if (next.length === 0) {
       log.isStateUnknown = true;
-      this.#differenceCount++;
+      this.#mismatchCount++;
       return;
     }
     log.mismatches = [];
@@ -313,7 +312,7 @@ export class TraceValidator {
     }
     line.isRetry = true;
     if (isBefore) return;
-    this.#differenceCount++;
+    this.#mismatchCount++;
     log.first = line.next;
   }
 
@@ -333,9 +332,9 @@ export class TraceValidator {
    * Whether a mismatch in this line may only be a consequence of an earlier one: it receives a message that the model sends differently,
    * or that a process with an unknown state may have sent.
    */
-  #mayBeConsequence({ receives }: LogEvent, part?: LinePart): boolean {
+  #mayBeConsequence({ receives }: LogEvent, kind?: MismatchKind): boolean {
     if (receives === undefined) return false;
-    if (part === 'unsent-message' && this.#logs.some(({ isStateUnknown }) => isStateUnknown))
+    if (kind === 'unsent-message' && this.#logs.some(({ isStateUnknown }) => isStateUnknown))
       return true;
     return (
       this.#replacedKeys.size > 0 && this.#replacedKeys.has(this.#projection.keyOfFields(receives))
@@ -343,15 +342,15 @@ export class TraceValidator {
   }
 
   /** The mismatch of a process, for the interpretation that matches furthest. */
-  #differenceOf({ processIndex, tracker, first, mismatches }: ProcessLog): LogDifference {
+  #mismatchOf({ processIndex, tracker, first, mismatches }: ProcessLog): LogMismatch {
     const { number: line, text } = first!;
     const [, furthest] = furthestMatch(first!, mismatches);
-    const details = { ...tracker.mismatchValues(furthest), ...tracker.differenceContext(furthest) };
-    return { line, text, processIndex, part: furthest.part, ...details };
+    const details = { ...tracker.mismatchValues(furthest), ...tracker.mismatchContext(furthest) };
+    return { line, text, processIndex, kind: furthest.kind, ...details };
   }
 }
 
 const furthestMatch = ({ events }: Line, mismatches: readonly LineMismatch[]) =>
   mismatches
     .map((mismatch, index) => [events[index]!, mismatch] as const)
-    .reduce((best, next) => (next[1].matchedParts > best[1].matchedParts ? next : best));
+    .reduce((best, next) => (next[1].passedChecks > best[1].passedChecks ? next : best));

@@ -53,7 +53,9 @@ export function checkTransactions(
 ): CheckedTransactions {
   validateArguments('checkTransactions', EXPECTED, { history, level });
   const noAnomaly = { anomaly: undefined, contradiction: [] };
-  if (!history.some(({ answers }) => answers?.some((response) => response !== undefined))) {
+  if (
+    !history.some(({ answers: responses }) => responses?.some((response) => response !== undefined))
+  ) {
     const text = 'no read completed.';
     return { outcome: 'inconclusive', strongest: undefined, text, ...noAnomaly };
   }
@@ -85,21 +87,21 @@ const rankOf = (level: Level | undefined): number => (level ? LEVELS.indexOf(lev
 
 function formatAnomaly(
   history: readonly RecordedTransaction[],
-  { name, transactions, why }: Anomaly,
+  { name, transactions, explanation }: Anomaly,
 ): readonly string[] {
   const { alias, hint } = ANOMALIES[name];
   const title = `${name.charAt(0).toUpperCase()}${name.slice(1)}${alias ? ` (${alias})` : ''}:`;
   const rows = transactions.map(
     (position, index) => `T${index + 1}  ${clip(formatTransaction(history[position]!), 200)}`,
   );
-  return [title, ...rows, ...why.map(escapeInvisible), hint];
+  return [title, ...rows, ...explanation.map(escapeInvisible), hint];
 }
 
 function formatTransaction(transaction: RecordedTransaction): string {
-  const { client, operations, answers, to } = transaction;
+  const { client, operations, answers: responses, to } = transaction;
   const steps = operations.map(({ key, value }, index) => {
     if (value !== undefined) return `append ${value} to ${key}`;
-    return answers?.[index] ? `read ${key}: ${formatList(answers[index])}` : `read ${key}`;
+    return responses?.[index] ? `read ${key}: ${formatList(responses[index])}` : `read ${key}`;
   });
   const end = isAborted(transaction) ? ' (aborted)' : to === undefined ? ' (no response)' : '';
   return escapeInvisible(`${client}${end}: ${steps.join(', ')}`);

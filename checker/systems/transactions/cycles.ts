@@ -15,11 +15,11 @@ export function findCycle(graph: DependencyGraph): readonly Dependency[] | undef
   const states = Int32Array.from({ length: graph.size }, (_, state) => state);
   const componentOf = new Int32Array(graph.size);
   const cycles = new StrongComponents(graph).within(states, componentOf, 0);
-  for (const [index, members] of cycles.entries())
-    for (const member of members) componentOf[member] = index + 1;
+  for (const [index, component] of cycles.entries())
+    for (const node of component) componentOf[node] = index + 1;
   return findShortestPath(
     graph,
-    cycles.flatMap((members) => [...members]).filter((node) => isStart(graph, node)),
+    cycles.flatMap((component) => [...component]).filter((node) => isStart(graph, node)),
     (node, start) => componentOf[node] === componentOf[start],
     (node, start) => node === start,
   );

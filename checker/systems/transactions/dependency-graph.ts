@@ -33,10 +33,10 @@ class GraphBuilder {
 
   build(transactions: Int32Array): DependencyGraph {
     const size = transactions.length;
-    const starts = new Int32Array(size + 1);
-    for (const [from] of this.#ends) starts[from + 1]!++;
-    for (let node = 0; node < size; node++) starts[node + 1]! += starts[node]!;
-    const next = starts.slice();
+    const offsets = new Int32Array(size + 1);
+    for (const [from] of this.#ends) offsets[from + 1]!++;
+    for (let node = 0; node < size; node++) offsets[node + 1]! += offsets[node]!;
+    const next = offsets.slice();
     const targets = new Int32Array(this.#ends.length);
     const labels = new Int32Array(this.#ends.length);
     for (const [label, [from, to]] of this.#ends.entries()) {
@@ -48,7 +48,7 @@ class GraphBuilder {
     return {
       size,
       roots: new Int32Array(0),
-      offsets: starts,
+      offsets,
       targets,
       labels,
       transactions,
@@ -72,7 +72,9 @@ export function buildGraph(
   if (nodesPerTxn === 2)
     for (const txn of history.keys()) edges.add(readNode(txn), appendNode(txn));
   for (const list of lists) {
-    const reads = list.reads.filter(({ isLast }) => isLast || level !== 'all levels');
+    const reads = list.reads.filter(
+      ({ isLast: isFinalRead }) => isFinalRead || level !== 'all levels',
+    );
     addWriteDependencies(edges, list, { readNode, appendNode, first: size });
     size += list.order.length;
     addAntiDependencies(edges, { ...list, reads }, { readNode, appendNode, first: size });
@@ -80,9 +82,9 @@ export function buildGraph(
   }
   // Every committed transaction ended before the final reads.
   const end = size++;
-  for (const [txn, { answers, isLast }] of history.entries())
-    if (isLast) edges.add(end, readNode(txn), { reason: 'real-time' });
-    else if (answers) edges.add(appendNode(txn), end);
+  for (const [txn, { answers: responses, isLast: isFinalRead }] of history.entries())
+    if (isFinalRead) edges.add(end, readNode(txn), { reason: 'real-time' });
+    else if (responses) edges.add(appendNode(txn), end);
   for (const { from, to, ...info } of extraEdges) edges.add(appendNode(from), readNode(to), info);
   const transactions = Int32Array.from({ length: size }, (_, node) =>
     node < nodesPerTxn * history.length ? Math.floor(node / nodesPerTxn) : -1,

@@ -16,7 +16,7 @@ export function explainCycle(path: readonly Dependency[]): Anomaly {
   return {
     name: classifyCycle(path),
     transactions,
-    why: [...explanation, `So each would have to come before ${rest}.`],
+    explanation: [...explanation, `So each would have to come before ${rest}.`],
   };
 }
 
@@ -28,7 +28,7 @@ function explainLostAppend(path: readonly Dependency[]): Anomaly {
   return {
     name: 'lost append',
     transactions,
-    why: [...describePath(others, transactions), explanation],
+    explanation: [...describePath(others, transactions), explanation],
   };
 }
 
@@ -39,7 +39,7 @@ export function explainRealTimeViolation(path: readonly Dependency[]): Anomaly {
   return {
     name: path.some(isAntiDependency) ? 'stale read' : 'effect before its cause',
     transactions,
-    why: [
+    explanation: [
       ...describePath(path, transactions),
       `So T1 would have to come before ${last}, which ended before T1 began.`,
     ],

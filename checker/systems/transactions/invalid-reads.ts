@@ -71,12 +71,15 @@ function checkPosition(
   next: Map<ListPosition, Append>,
 ): Anomaly | undefined {
   const { txn } = read;
-  append.previous ??= previous;
+  append.predecessor ??= previous;
   append.reader ??= txn;
-  if (append.previous !== previous) return positionConflict(append, previous, read);
-  if (append.earlier !== undefined)
-    return append.earlier === previous ? undefined : intermediateRead(txn, append.earlier, append);
-  if (previous !== START && previous.later) return intermediateRead(txn, previous, previous.later);
+  if (append.predecessor !== previous) return positionConflict(append, previous, read);
+  if (append.previousInTxn !== undefined)
+    return append.previousInTxn === previous
+      ? undefined
+      : intermediateRead(txn, append.previousInTxn, append);
+  if (previous !== START && previous.nextInTxn)
+    return intermediateRead(txn, previous, previous.nextInTxn);
   const other = next.get(previous) ?? append;
   next.set(previous, other);
   return other === append ? undefined : successorConflict(append, other, previous, read);
@@ -91,7 +94,7 @@ function positionConflict(
     const reason = `T1 read ${value} in ${key} twice, but it was appended only once.`;
     return createAnomaly('repeated append', [txn], reason);
   }
-  const [first, second] = [previous, known.previous].map((position) =>
+  const [first, second] = [previous, known.predecessor].map((position) =>
     typeof position === 'object' ? `after ${position.value}` : 'first',
   );
   const label = known.reader === txn ? 'T1' : 'T2';
@@ -117,8 +120,8 @@ function checkEnd(list: ListHistory, read: ListRead): Anomaly | undefined {
     return createAnomaly('forgotten append', [txn], reason);
   }
   const end = endPosition(list, read);
-  return end !== START && end.txn !== txn && end.later
-    ? intermediateRead(txn, end, end.later)
+  return end !== START && end.txn !== txn && end.nextInTxn
+    ? intermediateRead(txn, end, end.nextInTxn)
     : undefined;
 }
 
@@ -135,5 +138,5 @@ const createAnomaly = (
 ): Anomaly => ({
   name,
   transactions: [...new Set(transactions)],
-  why: [reason],
+  explanation: [reason],
 });

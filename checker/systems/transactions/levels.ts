@@ -90,5 +90,5 @@ export interface Anomaly {
   readonly name: keyof typeof ANOMALIES;
   /** The transactions, as indices of the history. The explanation calls them T1, T2 … in this order. */
   readonly transactions: readonly number[];
-  readonly why: readonly string[];
+  readonly explanation: readonly string[];
 }

@@ -12,12 +12,12 @@ export interface Append {
   /** Its index in the operations of the transaction. */
   readonly opIndex: number;
   /** The same transaction's previous append to the list, and its latest read of the list. */
-  readonly earlier: Append | undefined;
+  readonly previousInTxn: Append | undefined;
   readonly read: ListRead | undefined;
   /** The next append of the same transaction to the list. */
-  later?: Append;
+  nextInTxn?: Append;
   /** Its predecessor in the list; `START` if it is the first element. */
-  previous?: ListPosition | undefined;
+  predecessor?: ListPosition | undefined;
   /** A transaction that read it there. */
   reader?: number;
 }
@@ -55,7 +55,7 @@ interface MutableListHistory extends ListHistory {
 /** @throws UsageError if a value was appended to a list twice, because its writer would be ambiguous */
 export function indexLists(history: readonly RecordedTransaction[]): readonly ListHistory[] {
   const lists = new Map<string, MutableListHistory>();
-  for (const [txn, { operations, answers, isLast = false }] of history.entries()) {
+  for (const [txn, { operations, answers: responses, isLast = false }] of history.entries()) {
     // The transaction's latest append to each list, and its latest read of it.
     const lastAppends = new Map<string, Append>();
     const read = new Map<string, ListRead>();
@@ -63,14 +63,14 @@ export function indexLists(history: readonly RecordedTransaction[]): readonly Li
       const list: MutableListHistory = lists.get(key) ?? { key, appends: new Map(), reads: [] };
       lists.set(key, list);
       const ownAppend = lastAppends.get(key);
-      const values = answers?.[opIndex];
+      const values = responses?.[opIndex];
       if (value !== undefined) {
         const append: Append = {
           key,
           value,
           txn,
           opIndex,
-          earlier: ownAppend,
+          previousInTxn: ownAppend,
           read: read.get(key),
         };
         addAppend(history, list, append);
@@ -97,7 +97,7 @@ function addAppend(
       `${append.value} is appended to ${key} twice, by ${first} and ${second}. Append each value only once, because values identify the transaction that wrote them.`,
     );
   }
-  if (append.earlier !== undefined) append.earlier.later = append;
+  if (append.previousInTxn !== undefined) append.previousInTxn.nextInTxn = append;
   appends.set(append.value, append);
 }
 

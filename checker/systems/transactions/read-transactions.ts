@@ -3,7 +3,7 @@
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
 import { pairEntries, withLogicalTimes } from '../histories/paired-entries.ts';
-import { createLineGuard, type HistoryEntry, parseEntries } from '../histories/parse-entries.ts';
+import { type HistoryEntry, locateErrors, parseEntries } from '../histories/parse-entries.ts';
 import { aLevel } from './check-transactions.ts';
 import { LEVELS, type Level } from './levels.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
@@ -24,21 +24,23 @@ export function readTransactions(
   file: string,
   lines: readonly string[],
 ): readonly RecordedTransaction[] {
-  const guard = createLineGuard(file, lines);
-  const history = pairEntries(withLogicalTimes(parseEntries(file, lines).entries), guard).map(
-    ({ invocation, completion }): RecordedTransaction => {
-      const { process, line, logicalTime: from } = invocation;
-      const client = typeof process === 'number' ? `process ${process}` : process;
-      const operations = guard(line, () => microOperations(invocation).map(parseOperation));
-      // A call of type info may have taken effect at any time after it began, or not at all.
-      if (completion === undefined || completion.type === 'info')
-        return { client, operations, from };
-      const { type, logicalTime: to } = completion;
-      if (type === 'fail') return { client, operations, from, to };
-      const answers = guard(completion.line, () => microOperations(completion).map(parseResponse));
-      return { client, operations, from, to, answers };
-    },
-  );
+  const withLocation = locateErrors(file, lines);
+  const history = pairEntries(
+    withLogicalTimes(parseEntries(file, lines).entries),
+    withLocation,
+  ).map(({ invocation, completion }): RecordedTransaction => {
+    const { process, line, logicalTime: from } = invocation;
+    const client = typeof process === 'number' ? `process ${process}` : process;
+    const operations = withLocation(line, () => microOperations(invocation).map(parseOperation));
+    // A call of type info may have taken effect at any time after it began, or not at all.
+    if (completion === undefined || completion.type === 'info') return { client, operations, from };
+    const { type, logicalTime: to } = completion;
+    if (type === 'fail') return { client, operations, from, to };
+    const responses = withLocation(completion.line, () =>
+      microOperations(completion).map(parseResponse),
+    );
+    return { client, operations, from, to, answers: responses };
+  });
   if (history.length === 0)
     throw new UsageError(
       `${file} contains no transactions. Expected lines such as {"process": 1, "type": "invoke", "f": "txn", "value": [["append", "x", 1], ["r", "y", null]]}. See docs/transactions.md.`,

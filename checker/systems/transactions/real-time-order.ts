@@ -13,7 +13,7 @@ export function findRealTimeViolation(
   history: readonly RecordedTransaction[],
   graph: DependencyGraph,
 ): Anomaly | undefined {
-  const { size, offsets: starts, targets } = graph;
+  const { size, offsets, targets } = graph;
   const inDegree = new Int32Array(size);
   for (const target of targets) inDegree[target]!++;
   const ready = [...inDegree.keys()].filter((node) => inDegree[node] === 0);
@@ -23,7 +23,7 @@ export function findRealTimeViolation(
   const hadEnded = (node: number, other: number) =>
     (history[node]?.to ?? Number.POSITIVE_INFINITY) < startTime(other);
   for (const node of ready)
-    for (let edge = starts[node]!; edge < starts[node + 1]!; edge++) {
+    for (let edge = offsets[node]!; edge < offsets[node + 1]!; edge++) {
       const target = targets[edge]!;
       if (startTime(latest[node]!) > startTime(latest[target]!)) latest[target] = latest[node]!;
       inDegree[target]!--;

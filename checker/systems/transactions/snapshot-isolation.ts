@@ -20,7 +20,9 @@ export function findSnapshotAnomaly(
   lists: readonly OrderedList[],
 ): Anomaly | 'undecided' | undefined {
   // Only the first append of each transaction.
-  const unread = lists.map((list) => list.unread.filter(({ earlier }) => earlier === undefined));
+  const unread = lists.map((list) =>
+    list.unread.filter(({ previousInTxn }) => previousInTxn === undefined),
+  );
   const cycle = (assumptions: readonly Dependency[]) =>
     findCycle(buildGraph(history, lists, 'snapshots', assumptions));
   let attempts = 0;

@@ -93,8 +93,8 @@ export async function transactions(
   };
   const hasCommitted = (kind: Operation['kind']) =>
     history.some(
-      ({ answers, operations }) =>
-        answers && operations.some((operation) => operation.kind === kind),
+      ({ answers: responses, operations }) =>
+        responses && operations.some((operation) => operation.kind === kind),
     );
   let remaining = total;
   const recordAll = async (client: string): Promise<void> => {
@@ -123,8 +123,8 @@ export async function transactions(
     const operations = [{ kind: 'read', key }] as const;
     const invocation = { client: 'at the end', operations, from: now++ };
     const results = await retryUntil(() => run(operations, invocation.client), deadline);
-    const answers = parseResponses(results, operations);
-    history.push({ ...invocation, to: now++, answers, isLast: true });
+    const responses = parseResponses(results, operations);
+    history.push({ ...invocation, to: now++, answers: responses, isLast: true });
   }
   return history;
 }

@@ -85,7 +85,7 @@ export function findReadPastOwnAppend(
 export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependency[] | undefined {
   for (const { order, unread } of lists) {
     const updates = [...order, ...unread].flatMap((append) =>
-      append.earlier === undefined && append.read
+      append.previousInTxn === undefined && append.read
         ? { append, readLength: append.read.values.length }
         : [],
     );
@@ -110,7 +110,9 @@ export function findLostUpdate(lists: readonly OrderedList[]): readonly Dependen
  */
 export const extendVersionOrders = (lists: readonly OrderedList[]): readonly OrderedList[] =>
   lists.map((list) => {
-    const next = list.unread.find(({ earlier, read }) => earlier === undefined && read)?.txn;
+    const next = list.unread.find(
+      ({ previousInTxn, read }) => previousInTxn === undefined && read,
+    )?.txn;
     const isNext = ({ txn }: Append) => txn === next || txn === list.order.at(-1)?.txn;
     const nextAppends = list.unread.filter(isNext).sort((a, b) => a.opIndex - b.opIndex);
     const order = [...list.order, ...nextAppends];

@@ -1,14 +1,17 @@
 import { expect, test } from 'vitest';
 import { runsToDrive } from '../../../checker/commands/library/vitest.ts';
 import { descriptionOf } from '../../../checker/search/semantics/transition-text.ts';
-import { type CoverOptions, generateRuns } from '../../../checker/systems/driving/covering-runs.ts';
+import {
+  type CoverOptions,
+  generateTestCases,
+} from '../../../checker/systems/driving/covering-runs.ts';
 import { transactionCommit } from '../../../models/transaction-commit.ts';
 import { circuitBreakerSpec } from '../../../specs/circuit-breaker.ts';
 import { lockServerSpec } from '../../../specs/lock-server.ts';
 import { transactionCommitSpec } from '../../../specs/transaction-commit.ts';
 
 const covers = async (spec = lockServerSpec, options?: CoverOptions) =>
-  (await generateRuns(spec, options)).map((run) => run.covers);
+  (await generateTestCases(spec, options)).map((run) => run.goalNames);
 
 test('a few executions cover the whole model', async () => {
   expect(await covers()).toMatchInlineSnapshot(`
@@ -47,7 +50,7 @@ test('a few executions cover the whole model', async () => {
 
 test('the executions are deterministic', async () => {
   const texts = async () =>
-    (await generateRuns(circuitBreakerSpec)).map(({ run }) =>
+    (await generateTestCases(circuitBreakerSpec)).map(({ execution: run }) =>
       run.steps.map(({ transition }) => descriptionOf(transition)),
     );
   expect(await texts()).toEqual(await texts());

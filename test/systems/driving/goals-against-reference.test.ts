@@ -51,7 +51,7 @@ const expectShortest = async (spec: Spec) => {
   const expected = distances(scope);
   fc.pre(expected !== undefined);
   const ways = await findPathsToGoals(scope, Infinity);
-  for (const { goal, steps, run } of ways) {
+  for (const { goal, steps, buildExecution: run } of ways) {
     const way = run();
     expect(way.steps).toHaveLength(steps);
     const last = { ...way, steps: way.steps.slice(0, -1) };

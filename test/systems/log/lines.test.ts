@@ -9,7 +9,7 @@ import { lockServerLog, RUN } from './lock-server-log.ts';
 /** What is explained of the text of a log, and what the report says of its lines. */
 function read(text: string, mapping: LogMapping = lockServerLog) {
   const lines = new LogLines(mapping, { 'a.log': text.split('\n') });
-  const { matched, differences } = validateLog(mapping, lines, lines).result;
+  const { matched, mismatches: differences } = validateLog(mapping, lines, lines).result;
   return { matched, differences: differences.length, notes: lines.notes };
 }
 

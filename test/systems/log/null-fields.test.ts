@@ -45,7 +45,9 @@ test('a line that is mapped to null is skipped', () => {
 });
 
 test('null in a state is a value, so a field that was lost is a difference', () => {
-  const { differences } = validateLog(asWritten, [{ ...LOG[0], after: { on: null } }]).result;
+  const { mismatches: differences } = validateLog(asWritten, [
+    { ...LOG[0], after: { on: null } },
+  ]).result;
   expect(differences).toMatchObject([{ line: 1, kind: 'state-after' }]);
 });
 

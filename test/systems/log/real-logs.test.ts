@@ -46,7 +46,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
     const log = linesOf('etcd-raft.ndjson');
     const { event } = log[number - 1]!;
     const wrong = log.with(number - 1, { event: { ...event, ...planted(event) } });
-    expect(explained(wrong).differences[0]?.line).toBe(number);
+    expect(explained(wrong).mismatches[0]?.line).toBe(number);
   });
 
   test('three bugs in the model are three groups of differences, the most frequent first', () => {
@@ -62,7 +62,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
           return message;
       }
     });
-    const { differenceGroups: findings } = validateLog(wrong, linesOf('etcd-raft.ndjson')).result;
+    const { mismatchGroups: findings } = validateLog(wrong, linesOf('etcd-raft.ndjson')).result;
     expect(findings.map(({ name, count }) => [name, count])).toMatchInlineSnapshot(`
       [
         [

@@ -45,7 +45,11 @@ const explained = (mapping: LogMapping, lines: readonly Line[]) =>
   validateLog(mapping, lines).result;
 
 test('after a difference, a process continues from a state that agrees with the line', () => {
-  const { differences, tallies, notCompared: left } = explained(lockServerLog, BOTH);
+  const {
+    mismatches: differences,
+    stepCounts: tallies,
+    notCompared: left,
+  } = explained(lockServerLog, BOTH);
   expect(differences[0]?.line).toBe(4);
   expect({ left, tallies }).toMatchInlineSnapshot(`
     {

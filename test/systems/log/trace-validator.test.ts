@@ -4,7 +4,7 @@ import { each, eachPair, logOf, reachable, spec } from '../../../checker/index.t
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { createColours } from '../../../checker/output/report/colours.ts';
 import type { LogEvent } from '../../../checker/systems/log/mapping.ts';
-import { differenceTrace, formatLogReport } from '../../../checker/systems/log/report/report.ts';
+import { formatLogReport, mismatchTrace } from '../../../checker/systems/log/report/report.ts';
 import { validateLog } from '../../../checker/systems/log/validate-log.ts';
 import { writeLog } from '../../../checker/systems/log/write.ts';
 import { lockServer } from '../../../models/lock-server.ts';
@@ -20,7 +20,7 @@ const changed = (number: number, fields: Partial<Line>): readonly Line[] =>
 /** The report of a log that differs. */
 function report(lines: readonly unknown[]): string {
   const compared = validateLog(lockServerLog, lines);
-  const trace = differenceTrace(compared);
+  const trace = mismatchTrace(compared);
   return formatLogReport(compared, createColours(false), trace && traceToText(trace));
 }
 
@@ -43,9 +43,9 @@ test.each<readonly [string, number, Partial<Line>, string]>([
   ['a message that no line shows', 3, { to: [] }, 'missing-send'],
   ['a message that nobody sent', 5, { from: 'a' }, 'unsent-message'],
 ])('%s is found at its line', (_, number, fields, part) => {
-  const [first] = explained(changed(number, fields)).differences;
+  const [first] = explained(changed(number, fields)).mismatches;
   // A message that is missing is noticed at the next step of its process.
-  expect([first?.line, first?.part]).toEqual([part === 'missing-send' ? number + 1 : number, part]);
+  expect([first?.line, first?.kind]).toEqual([part === 'missing-send' ? number + 1 : number, part]);
 });
 
 test('the report has the line, the fields that differ, and the steps that led there', () => {
@@ -92,7 +92,7 @@ test('the report names first the processes that have no lines, if their messages
 test('omitted steps still change their process, and are counted', () => {
   // The server has not heard that client-2 got the lock.
   const wrong = changed(7, { queue: [] });
-  const trace = differenceTrace(validateLog(lockServerLog, wrong));
+  const trace = mismatchTrace(validateLog(lockServerLog, wrong));
   const leave = trace?.steps.find(({ meanwhile }) => meanwhile !== undefined);
   expect(leave).toMatchObject({
     meanwhile: { 'client-2': 'inside' },
@@ -130,7 +130,7 @@ test('a message that arrives twice matches only if the network may duplicate', (
   const twice = [...RUN.slice(0, 5), { ...RUN[4]! }];
   expect(report(twice)).toContain('has already been received');
   const set = { clients: 2, duplication: 1 };
-  expect(validateLog({ ...lockServerLog, set }, twice).result.differences).toEqual([]);
+  expect(validateLog({ ...lockServerLog, set }, twice).result.mismatches).toEqual([]);
 });
 
 test('a log may omit the sender of a message, and some actions', () => {
@@ -170,7 +170,7 @@ test('every log that the model generates matches, in any order of the hosts', ()
 test("etcd's raft generates logs that match its mapping", () => {
   for (const seed of [1, 2, 3]) {
     const log = [...writeLog(etcdRaftLog, 500, seed)];
-    const { matched, differences } = validateLog(etcdRaftLog, log).result;
+    const { matched, mismatches: differences } = validateLog(etcdRaftLog, log).result;
     expect([matched, differences]).toEqual([log.length, []]);
   }
 });

@@ -78,8 +78,9 @@ function fieldRead(owner: object, name: string | symbol): string | undefined {
   if (!isImmutable(owner) && !Array.isArray(owner))
     return typeof name === 'string' && Object.hasOwn(owner, name) ? name : undefined;
   if (name === 'size' || name === 'length') return name;
-  const isMember = typeof Reflect.get(owner, name) === 'function' || Object.hasOwn(owner, name);
-  return isMember && name !== 'constructor' ? ALL : undefined;
+  const isElementAccess =
+    typeof Reflect.get(owner, name) === 'function' || Object.hasOwn(owner, name);
+  return isElementAccess && name !== 'constructor' ? ALL : undefined;
 }
 
 /** The name of something that only the first call read, preferably a field. */

@@ -69,7 +69,7 @@ const reachableFrom = (functions: readonly object[]): ReadonlyMap<object, Conten
         const others = [...valuesFor(found.keys(), object), ...inner];
         const next = [...contents, ...others.map((value) => [value, variable] as const)];
         const mutable = next.flatMap(([value, origin]) =>
-          mutableIn(value).map((part) => [part, origin] as const),
+          mutableIn(value).map((child) => [child, origin] as const),
         );
         for (const [reached, origin] of mutable)
           if (!found.has(reached)) found.set(reached, origin);
@@ -86,7 +86,7 @@ function contentsOf(object: object, variable: OuterVariable, variablesOf: Variab
   const reader = typeof object === 'function' ? object : variable.reader;
   const variables = isOpaque(object) ? [] : variablesOf(object);
   return [
-    ...shallowContents(object).map((part) => [part, variable] as const),
+    ...shallowContents(object).map((child) => [child, variable] as const),
     ...variables.map(
       ([value, name]) => [value, isProxy(object) ? variable : { name, reader }] as const,
     ),

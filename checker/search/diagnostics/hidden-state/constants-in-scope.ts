@@ -74,7 +74,7 @@ const childObjects = (object: object): readonly object[] =>
     : isPlain(object) || Array.isArray(object)
       ? Object.values(object)
       : []
-  ).filter((part) => typeof part === 'object' && part !== null);
+  ).filter((child) => typeof child === 'object' && child !== null);
 
 /** Caches the key of each object; empty for an object that cannot be part of a state. */
 const keyCache = new WeakMap<object, string>();
@@ -99,7 +99,7 @@ function isNormalised(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;
   if (isCollection(value))
-    return value.every((part, key) => isNormalised(key) && isNormalised(part));
+    return value.every((child, key) => isNormalised(key) && isNormalised(child));
   if (isRecord(value)) return value.toSeq().every(isNormalised);
   return (
     Object.getPrototypeOf(value) !== null &&

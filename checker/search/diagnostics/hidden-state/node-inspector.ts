@@ -15,13 +15,13 @@ export const NODE_INSPECTOR: Inspector = {
   isProxy,
   locationOf: functionLocation,
   watchPendingWork,
-  hiddenVariablesOf(holder) {
-    const inspect = () => withScopes((scopesOf) => scopesOf(holder));
-    if (typeof holder !== 'function')
+  hiddenVariablesOf(owner) {
+    const inspect = () => withScopes((scopesOf) => scopesOf(owner));
+    if (typeof owner !== 'function')
       return inspect()
         .flatMap(Object.entries)
         .map(([name, value]) => ({ name, value, isAssigned: true, compared: [] }));
-    const syntax = syntaxOf(holder);
+    const syntax = syntaxOf(owner);
     const uses = syntax?.scopes.globalScope?.through ?? [];
     const names = new Set(uses.map(({ identifier }) => identifier.name));
     if ([...names].every((name) => name in globalThis)) return [];

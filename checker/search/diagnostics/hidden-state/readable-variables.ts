@@ -50,35 +50,35 @@ let outerNames: ReadonlySet<string> | undefined;
  * Returns a function that lists the outer variables of another: those of modules, and of the calls that created it. For a generator it lists
  * the local variables, for an instance its private fields and its class, and for a proxy its target.
  */
-export function readableVariables(scopesOf: ScopesOf): (holder: object) => readonly Variable[] {
+export function readableVariables(scopesOf: ScopesOf): (owner: object) => readonly Variable[] {
   const variables = variablesOfModules?.();
   const byValue = new Map(
     Object.values(variables ?? {}).map((variable) => [variable[0], variable]),
   );
-  const inspectVariables = (holder: object) => {
-    const scopes = scopesOf(holder);
+  const inspectVariables = (owner: object) => {
+    const scopes = scopesOf(owner);
     const bundle = outerNames === undefined && scopes.find(isBundleScope);
     if (bundle) outerNames = new Set([...GLOBALS, ...Object.keys(bundle)]);
     return scopes.filter(isCallScope).flatMap(variablesIn);
   };
-  const variablesOfObject = (holder: object): readonly Variable[] => {
-    if (isProxy(holder) || isGenerator(holder)) return inspectVariables(holder);
-    const constructorClass = variables ? byValue.get(holder.constructor) : classOf(holder);
-    const fields = hasPrivateFields(holder.constructor) ? inspectVariables(holder) : [];
+  const variablesOfObject = (owner: object): readonly Variable[] => {
+    if (isProxy(owner) || isGenerator(owner)) return inspectVariables(owner);
+    const constructorClass = variables ? byValue.get(owner.constructor) : classOf(owner);
+    const fields = hasPrivateFields(owner.constructor) ? inspectVariables(owner) : [];
     return constructorClass === undefined ? fields : [constructorClass, ...fields];
   };
-  return (holder) => {
-    if (typeof holder !== 'function') return variablesOfObject(holder);
-    const names = syntaxOf(holder)?.freeNames;
+  return (owner) => {
+    if (typeof owner !== 'function') return variablesOfObject(owner);
+    const names = syntaxOf(owner)?.freeNames;
     if (variables === undefined)
-      return names ? usedVariables(holder, names, scopesOf(holder)) : inspectVariables(holder);
+      return names ? usedVariables(owner, names, scopesOf(owner)) : inspectVariables(owner);
     const isModuleVariable = (name: string) => Object.hasOwn(variables, name);
     const isResolved = names?.every((name) => isModuleVariable(name) || outerNames?.has(name));
     // A scope also has the variables of other closures. A class may have static private fields.
     const isUsed = ([, name]: Variable) => names?.includes(name) !== false || name.startsWith('#');
     const closure =
-      isResolved || moduleLevelFunctions.has(holder) ? [] : inspectVariables(holder).filter(isUsed);
-    if (closure.length === 0) moduleLevelFunctions.add(holder);
+      isResolved || moduleLevelFunctions.has(owner) ? [] : inspectVariables(owner).filter(isUsed);
+    if (closure.length === 0) moduleLevelFunctions.add(owner);
     return [...(names ?? []).filter(isModuleVariable).map((name) => variables[name]!), ...closure];
   };
 }

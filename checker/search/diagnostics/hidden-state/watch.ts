@@ -25,14 +25,14 @@ import { compareWithFreshCopies } from './fresh-copy.ts';
 export function watchHiddenState(
   configuration: Configuration,
   changes: () => readonly OuterVariable[],
-  isRound: boolean,
+  isGuided: boolean,
 ): (exploration: Exploration, deadline: Deadline) => Promise<readonly Finding[]> {
   return async ({ stopped, samples = [] }, deadline) => {
     const variables = changes().toReversed();
     const changed = new Map(variables.map((variable) => [variable.name, variable]));
     const isExpectedStop =
       stopped === 'continuations exhausted' ||
-      (isRound && (stopped === 'states' || stopped === 'partial search exhausted'));
+      (isGuided && (stopped === 'states' || stopped === 'partial search exhausted'));
     const wasInterrupted = stopped !== undefined && !isExpectedStop;
     if (changed.size > 0 && !wasInterrupted)
       await compareWithFreshCopies(configuration, samples, deadline);

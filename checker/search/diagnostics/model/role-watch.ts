@@ -29,14 +29,14 @@ type PureCall = { readonly name: string; readonly fn: object; outcome?: unknown 
  */
 export function watchRoles(model: ModelInstance) {
   const mutable = Object.entries(model.roles).filter(([, role]) => definitionOf(role));
-  const guards = new Map(mutable.map(([name]) => [name, new CopyChecker()]));
+  const cloneChecks = new Map(mutable.map(([name]) => [name, new CopyChecker()]));
   const isUnordered = mutable.every(([, role]) => definitionOf(role)?.unordered);
   const causes = mutable.length > 0 ? MODULE_STATE_HINT : IMPURE_OR_BUG;
   /** The function of a pure role that ran last, and its result. */
   let last: PureCall | undefined;
   return {
     call(name: string, role: string, fn: AnyFunction, args: never[]): unknown {
-      activeCaller.copyChecker = guards.get(role);
+      activeCaller.copyChecker = cloneChecks.get(role);
       last = activeCaller.copyChecker ? undefined : { name, fn };
       try {
         const outcome = fn(...args);
@@ -48,12 +48,12 @@ export function watchRoles(model: ModelInstance) {
     },
     /** @throws ModelError if a copy of an object behaves differently from the original */
     findings: (): readonly Finding[] =>
-      [...guards].flatMap(([role, guard]) => {
-        guard.check(role, (call) => {
+      [...cloneChecks].flatMap(([role, cloneCheck]) => {
+        cloneCheck.check(role, (call) => {
           checkDeadline();
           return runAttributed(`${model.name}: a function of role ${role}`, call);
         });
-        return guard.findings(role);
+        return cloneCheck.findings(role);
       }),
     /** Adds the location and the remedy to an error that ended the search. */
     explain(error: unknown): unknown {

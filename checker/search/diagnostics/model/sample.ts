@@ -36,7 +36,7 @@ export function objectsIn(value: unknown, found = new Set<object>()): ReadonlySe
   if (!isObject(value) || found.has(value)) return found;
   if (!isImmutable(value) && !isPlain(value) && !Array.isArray(value)) return found;
   found.add(value);
-  for (const part of isImmutable(value) ? value.toSeq() : Object.values(value))
-    objectsIn(part, found);
+  for (const child of isImmutable(value) ? value.toSeq() : Object.values(value))
+    objectsIn(child, found);
   return found;
 }

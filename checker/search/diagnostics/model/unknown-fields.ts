@@ -23,7 +23,7 @@ const MAX_STATES = 6;
 
 const SIZES: readonly unknown[] = ['size', 'length'];
 
-type KeySearch = (parts: readonly string[]) => boolean;
+type KeySearch = (substrings: readonly string[]) => boolean;
 
 /** A read of a field that an object lacks. */
 interface Read {

@@ -9,25 +9,25 @@ import { nameOfAction } from '../../semantics/transition-text.ts';
 import { functionLocation } from '../function-location.ts';
 
 /** The actions, handlers, faults and rules that played no part in any scope. Every search must be complete. */
-export const findUnusedParts = (
+export const findUnusedDefinitions = (
   configurations: readonly Configuration[],
   results: readonly CheckResult[],
 ): readonly Finding[] => [
-  ...untakenActions(configurations, results),
+  ...unusedActions(configurations, results),
   ...constantRules(configurations[0]!, results),
 ];
 
-function untakenActions(
+function unusedActions(
   configurations: readonly Configuration[],
   results: readonly CheckResult[],
 ): readonly Finding[] {
   const actions = results.flatMap((result) => result.actions);
-  const untaken = new Set(actions.map(({ name }) => name));
-  for (const { name, taken } of actions) if (taken > 0) untaken.delete(name);
+  const unused = new Set(actions.map(({ name }) => name));
+  for (const { name, taken } of actions) if (taken > 0) unused.delete(name);
   for (const { name, isOptional } of configurations.flatMap(({ model }) => model.actions))
-    if (isOptional) untaken.delete(name);
+    if (isOptional) unused.delete(name);
   const functions = new Map(configurations.flatMap(({ model }) => functionsByAction(model)));
-  return Array.from(untaken, (name) => {
+  return Array.from(unused, (name) => {
     const fn = functions.get(name);
     return {
       code: 'action-never-taken',

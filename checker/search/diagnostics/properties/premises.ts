@@ -22,7 +22,7 @@ export function premisesOf(property: Property<Subject>): readonly Premise[] {
   const { kind, name, predicate, trigger } = property;
   if (isWitness(kind)) return [];
   const premises: Premise[] = [];
-  const vacuityReason = whyNeverEvaluated(predicate);
+  const vacuityReason = reasonNeverEvaluated(predicate);
   if (vacuityReason !== undefined && 'holds' in predicate) {
     const isStepPredicate = predicate.type === 'step' || predicate.type === 'transition';
     const witness = { ...predicate, holds: always };
@@ -79,7 +79,7 @@ const negation = (predicate: Predicate): Predicate =>
   );
 
 /** Why a predicate might never be evaluated; undefined if it is evaluated in every state. */
-function whyNeverEvaluated(predicate: Predicate): string | undefined {
+function reasonNeverEvaluated(predicate: Predicate): string | undefined {
   switch (predicate.type) {
     case 'each':
       return `role ${predicate.role} has no process`;

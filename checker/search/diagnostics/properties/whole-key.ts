@@ -18,16 +18,16 @@ export function isInjectiveKey(event: unknown, keyOf: (event: never) => unknown)
 
 /** Yields values that each differ from `value` in one part. */
 function* mutantsOf(value: unknown): Generator<unknown, void, void> {
-  const parts: unknown[] = [];
-  const hasParts =
+  const children: unknown[] = [];
+  const isComposite =
     isObject(value) &&
     !(value instanceof ProcessId || isRising(value)) &&
     mapChildren(value, (part) => {
-      parts.push(part);
+      children.push(part);
       return part;
     });
-  if (parts.length === 0 || !hasParts) yield differentValue(value);
-  for (const [index, part] of parts.entries())
+  if (children.length === 0 || !isComposite) yield differentValue(value);
+  for (const [index, part] of children.entries())
     for (const mutant of mutantsOf(part)) {
       let next = 0;
       yield mapChildren(Object(value), (child) => (next++ === index ? mutant : child));

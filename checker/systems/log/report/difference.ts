@@ -3,11 +3,11 @@
 import { formatJson } from '../../../language/values/format.ts';
 import { clip } from '../../../output/report/layout.ts';
 import { findClosestMatch } from '../closest-match.ts';
-import type { LinePart } from '../line-matcher.ts';
-import type { LogDifference } from '../trace-validator.ts';
+import type { MismatchKind } from '../line-matcher.ts';
+import type { LogMismatch } from '../trace-validator.ts';
 
 /** The headline for each kind of mismatch, with the process as its subject. */
-export const TITLES: Readonly<Record<LinePart, string>> = {
+export const TITLES: Readonly<Record<MismatchKind, string>> = {
   'unsent-message': 'receives a message that was never sent',
   'missing-send': 'should have sent a message that is missing from the log',
   'state-before': 'is in a state that the model does not reach',
@@ -20,15 +20,15 @@ export const TITLES: Readonly<Record<LinePart, string>> = {
 export const MAX_QUOTE_LENGTH = 300;
 
 /** One line for each field that differs from the closest match in the model. */
-export function describeDifference(difference: LogDifference): readonly string[] {
-  const { part, logged: loggedValue, expected: modelValues } = difference;
-  if (part === 'disabled-step')
+export function describeMismatch(mismatch: LogMismatch): readonly string[] {
+  const { kind, logged: loggedValue, expected: modelValues } = mismatch;
+  if (kind === 'disabled-step')
     return [`${formatJson(loggedValue)} is not possible in this state.`];
-  if (part === 'missing-send')
+  if (kind === 'missing-send')
     return [
       `the model sends ${clip(modelValues.map(formatJson).join(' and '), MAX_QUOTE_LENGTH)} in the previous step. If the system does not log these messages, add their kind to unlogged.`,
     ];
-  const { fields, wasReceived } = findClosestMatch(difference, part);
+  const { fields, wasReceived } = findClosestMatch(mismatch, kind);
   if (wasReceived)
     return [
       'an identical message was sent, but has already been received. If the network can duplicate messages, add set: { duplication: 1 }.',
@@ -42,7 +42,7 @@ export function describeDifference(difference: LogDifference): readonly string[]
     'wrong-send': 'the model sends',
     'state-before': 'the model has',
     'state-after': 'the model has',
-  }[part];
+  }[kind];
   return fields.map(({ path, trace, model }) => {
     const [logged, expected] = [trace, model].map((value) =>
       value === 'missing' ? 'no value' : value,

@@ -1,9 +1,9 @@
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { findClosestMatch } from '../closest-match.ts';
-import type { DifferenceGroup } from '../statistics.ts';
-import type { LogDifference } from '../trace-validator.ts';
+import type { MismatchGroup } from '../statistics.ts';
+import type { LogMismatch } from '../trace-validator.ts';
 import type { ValidatedLog } from '../validate-log.ts';
-import { describeDifference, TITLES } from './difference.ts';
+import { describeMismatch, TITLES } from './difference.ts';
 import { isValidLog, notExercised } from './report.ts';
 
 /**
@@ -11,7 +11,7 @@ import { isValidLog, notExercised } from './report.ts';
  */
 export function logResultToJson(log: ValidatedLog): object {
   const { configuration, result, monitor, source } = log;
-  const [first] = result.differences;
+  const [first] = result.mismatches;
   return {
     spec: configuration.spec,
     parameters: configuration.parameters,
@@ -22,9 +22,13 @@ export function logResultToJson(log: ValidatedLog): object {
     notCompared: result.notCompared,
     neverReceived: result.neverReceived,
     isUnclear: result.isAmbiguous,
-    first: first && serializeDifference(log, first),
-    steps: result.tallies.map(({ name, steps, matched }) => ({ name, steps, explained: matched })),
-    differences: result.differenceGroups.map((group) => serializeGroup(log, group)),
+    first: first && serializeMismatch(log, first),
+    steps: result.stepCounts.map(({ name, steps, matched }) => ({
+      name,
+      steps,
+      explained: matched,
+    })),
+    differences: result.mismatchGroups.map((group) => serializeGroup(log, group)),
     properties: configuration.properties.map(({ name, kind }) => {
       const propertyResult = monitor.results.get(name);
       const status = isWitness(kind) ? ['reached', 'not reached'] : ['violated', 'holds'];
@@ -41,26 +45,24 @@ export function logResultToJson(log: ValidatedLog): object {
   };
 }
 
-const serializeGroup = (
-  log: ValidatedLog,
-  { name, count, first }: DifferenceGroup<LogDifference>,
-) => ({ step: name, count, ...serializeDifference(log, first) });
+const serializeGroup = (log: ValidatedLog, { name, count, first }: MismatchGroup<LogMismatch>) => ({
+  step: name,
+  count,
+  ...serializeMismatch(log, first),
+});
 
-function serializeDifference(
-  { protocol, source }: ValidatedLog,
-  difference: LogDifference,
-): object {
-  const { processIndex, line, part, text, enabledActions } = difference;
+function serializeMismatch({ protocol, source }: ValidatedLog, mismatch: LogMismatch): object {
+  const { processIndex, line, kind, text, enabledActions } = mismatch;
   return {
     place: source.locationOf(line),
     process: String(protocol.processes[processIndex]!.id),
-    what: TITLES[part],
-    fields: findClosestMatch(difference, part).fields?.map(({ path, trace, model }) => ({
+    what: TITLES[kind],
+    fields: findClosestMatch(mismatch, kind).fields?.map(({ path, trace, model }) => ({
       field: path,
       log: trace,
       model,
     })),
-    text: describeDifference(difference),
+    text: describeMismatch(mismatch),
     possibleActions: enabledActions,
     line: text,
   };

@@ -11,15 +11,15 @@ import { actionNames } from '../../../search/semantics/action-names.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { ENVIRONMENT_TRANSITIONS } from '../../../search/semantics/transition-text.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { countOmittedSteps, traceToDifference } from '../difference-trace.ts';
-import type { LogDifference, ValidationResult } from '../trace-validator.ts';
+import { countOmittedSteps, traceToMismatch } from '../difference-trace.ts';
+import type { LogMismatch, ValidationResult } from '../trace-validator.ts';
 import type { ValidatedLog } from '../validate-log.ts';
-import { describeDifference, MAX_QUOTE_LENGTH, TITLES } from './difference.ts';
+import { describeMismatch, MAX_QUOTE_LENGTH, TITLES } from './difference.ts';
 import { formatStatistics } from './statistics.ts';
 
 /** The steps that led to the first mismatching line, with the fields that differ; undefined if all lines match. */
-export function differenceTrace(log: ValidatedLog): Trace | undefined {
-  const [first] = log.result.differences;
+export function mismatchTrace(log: ValidatedLog): Trace | undefined {
+  const [first] = log.result.mismatches;
   if (first === undefined) return undefined;
   const { enabledActions, line } = first;
   const omitted = countOmittedSteps(first);
@@ -28,13 +28,13 @@ export function differenceTrace(log: ValidatedLog): Trace | undefined {
     ...(missingNote === undefined
       ? []
       : [`${missingNote[0]!.toUpperCase()}${missingNote.slice(1)}.`]),
-    ...describeDifference(first),
+    ...describeMismatch(first),
     ...(enabledActions.length === 0
       ? []
       : [`Actions possible in this state: ${enabledActions.join(', ')}.`]),
     ...(omitted === 0 ? [] : [`${pluralise(omitted, 'step')} omitted from the trace.`]),
   ];
-  return traceToDifference(log, first, [`${log.source.locationOf(line)}:`, ...lines].join('\n'));
+  return traceToMismatch(log, first, [`${log.source.locationOf(line)}:`, ...lines].join('\n'));
 }
 
 /**
@@ -42,8 +42,8 @@ export function differenceTrace(log: ValidatedLog): Trace | undefined {
  * sent.
  */
 function missingSenders({ result }: ValidatedLog): string | undefined {
-  const { differences, silentProcesses } = result;
-  return differences[0]?.part === 'unsent-message' && silentProcesses.length > 0
+  const { mismatches, silentProcesses } = result;
+  return mismatches[0]?.kind === 'unsent-message' && silentProcesses.length > 0
     ? `the log has no lines from ${joinNames(silentProcesses)}`
     : undefined;
 }
@@ -51,9 +51,9 @@ function missingSenders({ result }: ValidatedLog): string | undefined {
 /** @param traceText the formatted steps that led to the first mismatch */
 export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?: string): string {
   const { result, protocol, source, configuration } = log;
-  const [first] = result.differences;
-  const describeLine = ({ line, processIndex, part }: LogDifference) =>
-    `${source.locationOf(line)}: ${protocol.processes[processIndex]!.id} ${TITLES[part]}`;
+  const [first] = result.mismatches;
+  const describeLine = ({ line, processIndex, kind }: LogMismatch) =>
+    `${source.locationOf(line)}: ${protocol.processes[processIndex]!.id} ${TITLES[kind]}`;
   const isViolated = violatedProperties(log).length > 0;
   const missingNote = missingSenders(log);
   const headline =
@@ -87,7 +87,7 @@ export function formatLogReport(log: ValidatedLog, colours: Colours, traceText?:
 
 function formatCounts(result: ValidationResult): string {
   const { lines, matched, skipped, notCompared, isAmbiguous, neverReceived } = result;
-  const parts = [
+  const phrases = [
     `${count(matched)} of ${pluralise(lines, 'line')} matched`,
     ...(skipped > 0 ? [`${count(skipped)} skipped`] : []),
     ...(neverReceived > 0 ? [`${pluralise(neverReceived, 'message')} never received`] : []),
@@ -100,12 +100,12 @@ function formatCounts(result: ValidationResult): string {
     notCompared > 0
       ? ' After a mismatch, the state of the process is unknown. To keep comparing, add a resume function to the mapping.'
       : '';
-  return `${parts.join(', ')}.${resumeNote}${ambiguityNote}`;
+  return `${phrases.join(', ')}.${resumeNote}${ambiguityNote}`;
 }
 
 /** Whether every line matches, and no property is violated. */
 export const isValidLog = (log: ValidatedLog): boolean =>
-  log.result.differences.length === 0 && violatedProperties(log).length === 0;
+  log.result.mismatches.length === 0 && violatedProperties(log).length === 0;
 
 /** The properties that are violated in a state of the matching execution. */
 const violatedProperties = ({ configuration, monitor }: ValidatedLog): readonly string[] =>

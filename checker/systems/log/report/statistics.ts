@@ -4,7 +4,7 @@ import { alignColumns } from '../../../output/report/details.ts';
 import { clip, section, WIDTH, wrapAfter } from '../../../output/report/layout.ts';
 import { count } from '../../../output/report/numbers.ts';
 import type { ValidatedLog } from '../validate-log.ts';
-import { describeDifference, TITLES } from './difference.ts';
+import { describeMismatch, TITLES } from './difference.ts';
 
 /** How many kinds of mismatches the report lists, and how many fields of each. */
 const MAX_GROUPS = 3;
@@ -15,14 +15,14 @@ export function formatStatistics(
   { result, source }: ValidatedLog,
   colours: Colours,
 ): readonly string[] {
-  const { differenceGroups, tallies } = result;
-  const total = sumOf(differenceGroups, (group) => group.count);
-  const groupLines = differenceGroups
+  const { mismatchGroups, stepCounts } = result;
+  const total = sumOf(mismatchGroups, (group) => group.count);
+  const groupLines = mismatchGroups
     .slice(0, MAX_GROUPS)
     .flatMap(({ name, count: times, first }) => {
-      const fields = describeDifference(first).slice(0, MAX_FIELDS);
+      const fields = describeMismatch(first).slice(0, MAX_FIELDS);
       return [
-        ...wrapAfter(`  ${count(times)} × `, `${name}: ${TITLES[first.part]}`),
+        ...wrapAfter(`  ${count(times)} × `, `${name}: ${TITLES[first.kind]}`),
         ...fields.map((text) => clip(`      ${text}`, WIDTH)),
         `      first at ${source.locationOf(first.line)}`,
       ];
@@ -33,7 +33,7 @@ export function formatStatistics(
     ...section(
       'Matched steps',
       alignColumns(
-        tallies.map(({ name, steps, matched }) => [
+        stepCounts.map(({ name, steps, matched }) => [
           name,
           matched < steps ? `${count(matched)} of ${count(steps)}` : count(steps),
         ]),
