@@ -8,7 +8,7 @@ import type { CheckResult, PropertyResult } from '../engine/result.ts';
 import { coverageFindings } from './coverage/findings.ts';
 import type { Diagnostic } from './diagnostic.ts';
 import { confirmedFindings, type DiagnosticEvidence, mergeEvidence } from './evidence.ts';
-import { findUnusedDefinitions } from './model/unused-parts.ts';
+import { findUnusedDefinitions } from './model/unused-definitions.ts';
 import { vacuousProperties } from './properties/vacuity.ts';
 import { reductionFindings } from './reductions.ts';
 

@@ -16,7 +16,7 @@ import { findMisspeltWrites } from './model/misspelt-writes.ts';
 import { sampleOf } from './model/sample.ts';
 import { type Premise, premisesOf } from './properties/premises.ts';
 import { trivialWitnesses } from './properties/vacuity.ts';
-import { SearchMonitor } from './search-watch.ts';
+import { SearchMonitor } from './search-monitor.ts';
 
 /** Runs all diagnostics for one search, and gathers their findings: before it starts, while it runs and after it ends. */
 export class SearchDiagnosis {

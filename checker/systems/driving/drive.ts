@@ -13,8 +13,8 @@ import type { Transition } from '../../search/semantics/transition.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { descriptionOf } from '../../search/semantics/transition-text.ts';
 import { statesOf } from '../../search/trace/execution.ts';
-import { type TestCase, traceOfTestCase } from './covering-runs.ts';
 import type { Driver, RoleDriver } from './driver.ts';
+import { type TestCase, traceOfTestCase } from './test-cases.ts';
 
 /** Saved early, so that it also works while a test uses fake timers. */
 const { setImmediate: realSetImmediate } = globalThis;

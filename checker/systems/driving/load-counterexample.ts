@@ -4,7 +4,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { executionsOfTrace } from '../../search/trace/replay.ts';
-import { type TestCase, toCoverageScope } from './covering-runs.ts';
+import { type TestCase, toCoverageScope } from './test-cases.ts';
 
 /**
  * Loads a saved counterexample as an execution of its model or variant, so that `runsToDrive` can replay it against an

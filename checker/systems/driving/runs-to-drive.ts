@@ -18,10 +18,10 @@ import {
   recordOf,
   validateArguments,
 } from '../../language/validators.ts';
-import { type CoverOptions, generateTestCases } from './covering-runs.ts';
 import { drive, findDivergence } from './drive.ts';
 import type { Driver } from './driver.ts';
 import { loadCounterexample } from './load-counterexample.ts';
+import { type CoverOptions, generateTestCases } from './test-cases.ts';
 
 /** Options of `runsToDrive`. */
 export interface DriveOptions<S extends Subject = Subject> extends CoverOptions {

@@ -4,7 +4,7 @@ import { UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
 import { traceToJson } from '../../output/render/trace-json.ts';
-import { type CoverOptions, generateTestCases, traceOfTestCase } from './covering-runs.ts';
+import { type CoverOptions, generateTestCases, traceOfTestCase } from './test-cases.ts';
 
 /** The arguments of the command. */
 export interface RunsRequest extends Pick<CoverOptions, 'scope' | 'set' | 'pairs'> {

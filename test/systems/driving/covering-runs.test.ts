@@ -4,7 +4,7 @@ import { descriptionOf } from '../../../checker/search/semantics/transition-text
 import {
   type CoverOptions,
   generateTestCases,
-} from '../../../checker/systems/driving/covering-runs.ts';
+} from '../../../checker/systems/driving/test-cases.ts';
 import { transactionCommit } from '../../../models/transaction-commit.ts';
 import { circuitBreakerSpec } from '../../../specs/circuit-breaker.ts';
 import { lockServerSpec } from '../../../specs/lock-server.ts';

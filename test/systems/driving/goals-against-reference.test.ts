@@ -9,14 +9,11 @@ import {
   withStep,
 } from '../../../checker/search/trace/execution.ts';
 import {
-  findPathsToGoals,
-  toCoverageScope,
-} from '../../../checker/systems/driving/covering-runs.ts';
-import {
   type CoverageScope,
   goalsOfStep,
   nextSteps,
 } from '../../../checker/systems/driving/reached-goals.ts';
+import { findPathsToGoals, toCoverageScope } from '../../../checker/systems/driving/test-cases.ts';
 import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';
 import { runs } from '../../reference/runs.ts';
 import { symmetricSpecOf, symmetricTables } from '../../reference/symmetric-protocols.ts';

@@ -4,8 +4,8 @@ import { Set as ImmutableSet } from 'immutable';
 import { getOrCreate } from '../../../language/collections.ts';
 import type { OnePerListener } from '../../../language/property/predicates.ts';
 import { isObject } from '../../../language/validators.ts';
-import { EventsByKey } from './facts-by-key.ts';
-import { isInjectiveKey } from './whole-key.ts';
+import { EventsByKey } from './events-by-key.ts';
+import { isInjectiveKey } from './injective-key.ts';
 
 /** The maximum number of calls in which the key of a `onePer` is tested. */
 const MAX_TESTS = 32;

@@ -3,7 +3,7 @@ import { findClosestMatch } from '../closest-match.ts';
 import type { MismatchGroup } from '../statistics.ts';
 import type { LogMismatch } from '../trace-validator.ts';
 import type { ValidatedLog } from '../validate-log.ts';
-import { describeMismatch, TITLES } from './difference.ts';
+import { describeMismatch, TITLES } from './mismatch.ts';
 import { isValidLog, notExercised } from './report.ts';
 
 /**

@@ -11,10 +11,10 @@ import { actionNames } from '../../../search/semantics/action-names.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { ENVIRONMENT_TRANSITIONS } from '../../../search/semantics/transition-text.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
-import { countOmittedSteps, traceToMismatch } from '../difference-trace.ts';
+import { countOmittedSteps, traceToMismatch } from '../mismatch-trace.ts';
 import type { LogMismatch, ValidationResult } from '../trace-validator.ts';
 import type { ValidatedLog } from '../validate-log.ts';
-import { describeMismatch, MAX_QUOTE_LENGTH, TITLES } from './difference.ts';
+import { describeMismatch, MAX_QUOTE_LENGTH, TITLES } from './mismatch.ts';
 import { formatStatistics } from './statistics.ts';
 
 /** The steps that led to the first mismatching line, with the fields that differ; undefined if all lines match. */

@@ -4,7 +4,7 @@ import { alignColumns } from '../../../output/report/details.ts';
 import { clip, section, WIDTH, wrapAfter } from '../../../output/report/layout.ts';
 import { count } from '../../../output/report/numbers.ts';
 import type { ValidatedLog } from '../validate-log.ts';
-import { describeMismatch, TITLES } from './difference.ts';
+import { describeMismatch, TITLES } from './mismatch.ts';
 
 /** How many kinds of mismatches the report lists, and how many fields of each. */
 const MAX_GROUPS = 3;
