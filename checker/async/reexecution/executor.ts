@@ -23,7 +23,7 @@ import { ScheduleSearch } from './search/search.ts';
 import { type CheckSession, withSession } from './session.ts';
 
 /**
- * Checks a program by running it from the beginning for each schedule. In the result, `cuts` counts the steps that each bound pruned, and
+ * Checks a program by running it from the beginning for each schedule. In the result,
  * `refuted` lists the findings of other scopes that this search disproves.
  */
 export const reexecutorOf = (program: LiveProgram): Executor => ({

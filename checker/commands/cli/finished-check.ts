@@ -161,7 +161,6 @@ export async function finishCheck(
   const report: CheckReport = {
     ...initial,
     pruned,
-    // Whether the original model violates the variant's property, too.
     originalFails: await interruptible(io, (signal) =>
       originalAlsoFails(spec, initial, request, context, signal),
     ),

@@ -150,7 +150,7 @@ export function parseSweep(
   return all;
 }
 
-/** The values in a part of a list: `1..3`, as some write `1-3`, or a single one. An empty part has none. */
+/** The values in an item of a list: `1..3`, as some write `1-3`, or a single one. An empty item has none. */
 function parseRange(item: string): { readonly size: number; values(): readonly string[] } {
   const text = unquote(item);
   const [, first, last] = /^(\d+) *(?:\.{2,3}|…|-|–) *(\d+)$/.exec(text) ?? [];
@@ -167,15 +167,13 @@ export interface Shard {
 }
 
 /** The items that belong to a shard. */
-export const inShard = <Item>(
-  items: readonly Item[],
-  { number: part, total: of }: Shard,
-): readonly Item[] => items.filter((_, index) => index % of === part - 1);
+export const inShard = <Item>(items: readonly Item[], { number, total }: Shard): readonly Item[] =>
+  items.filter((_, index) => index % total === number - 1);
 
 /** Parses `--shard 1/4`. @throws UsageError unless the first number is from 1 to the second */
 export function parseShard(text: string): Shard {
-  const [, part = 0, of = 0] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
-  if (part >= 1 && part <= of) return { number: part, total: of };
+  const [, number = 0, total = 0] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
+  if (number >= 1 && number <= total) return { number, total };
   throw new UsageError(
     `--shard ${text} is invalid: for the first of four shards, write --shard 1/4.`,
   );

@@ -97,7 +97,7 @@ export async function runRegression(
   const passing = results
     .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
     .map(({ report }) => report.result.spec);
-  const known = { all: hasAllSpecs && request.spec === undefined, holding: passing };
+  const known = { hasAllSpecs: hasAllSpecs && request.spec === undefined, passing };
   const obsolete = await findObsoleteFiles(selected, known, io.files);
   const removes = request.update && !isInterrupted;
   if (removes) for (const path of obsolete) io.files.remove(path);

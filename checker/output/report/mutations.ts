@@ -118,18 +118,18 @@ function survivorText({ searched }: WideningResult['exhaustive']): string {
 export const largerScopeHeading = (ansi: Colours): string =>
   `\n${ansi.bold('Beyond the scopes')}  larger settings for the surviving mutants\n`;
 
-/** The result of searching a surviving mutant with larger settings. With `failsAnyway`, the original model fails with them too. */
+/** The result of searching a surviving mutant with larger settings. */
 export function largerScopeLine(
   spec: Spec,
   { subject, within, description: by }: Mutant,
-  { exhaustive, violated, originalFails: failsAnyway }: WideningResult,
+  { exhaustive, violated, originalFails }: WideningResult,
   ansi: Colours,
 ): string {
   const property = violated?.properties.find(({ status }) => status === 'violated');
-  const isKilled = property !== undefined && !failsAnyway;
+  const isKilled = property !== undefined && !originalFails;
   const caller = within === undefined ? '' : `, only in ${within}`;
   const text = property === undefined ? survivorText(exhaustive) : violationText(property);
-  const advice = failsAnyway ? 'the original model also fails in the scope' : 'add the scope';
+  const advice = originalFails ? 'the original model also fails in the scope' : 'add the scope';
   const start = `${spec.name}  ${subject}${caller}  ${by}  `;
   const [first = '', ...others] = wrapAfter(`  ${start}`, text);
   return [

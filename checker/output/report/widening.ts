@@ -100,7 +100,7 @@ const noViolationText = ({ scopes }: WideningResult): string =>
 const resumedText = (resumed: number): string =>
   resumed === 0 ? '' : ` (plus ${count(resumed)} resumed from --keep)`;
 
-/** The table of how far each scope was searched in each setting that can be raised (`raisable`). */
+/** The table of how far each scope was searched in each setting that can be raised. */
 const extentTable = (spec: Spec, { exhaustive }: WideningResult): readonly string[] => [
   '',
   ...table([

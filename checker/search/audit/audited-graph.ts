@@ -103,7 +103,7 @@ export class AuditedGraph {
       if (this.cost >= limit) return undefined;
       const key = this.#keyOf(successor.target);
       const known = this.nodes.get(key);
-      // A step property gets the target itself and not an equal state, so that it shares the parts that did not change.
+      // A step property gets the successor itself and not an equal state, so that it shares the parts that did not change.
       const to = this.#childOf(from, successor);
       if (known === undefined && exceededBound(this.#configuration, to.state, to.view)) continue;
       next.push(known ?? this.#add(key, to, engineIndex, next.length));

@@ -126,7 +126,7 @@ function createPlans(
   );
   const exhaustive = {
     scopes: scopes.map((result) => ({ ...summariseSearch(result), end: 'complete' }) as const),
-    raisable: settings,
+    settings,
     searched: [...(saved?.searched ?? [])],
     earlier: isWithinScopes ? [] : (saved?.earlier ?? []),
     running: [],

@@ -19,11 +19,9 @@ export function toLcov(checks: readonly CheckResult[]): string {
     throw new Error('branch coverage was not measured');
   const hits = new Set(hitsIn(results));
   const probes = code.moduleProbes([...hits]);
-  // A probe is a counter in the instrumented code, `within` is the enclosing probe, and `sink` holds the counts. Some functions are called
+  // Some functions are called
   // by no search, but declare the model or create its initial states.
-  const setupProbes = probes.filter(
-    ({ id, parent: within }) => !hits.has(within) && sink.hits[id] === 1,
-  );
+  const setupProbes = probes.filter(({ id, parent }) => !hits.has(parent) && sink.hits[id] === 1);
   const executed = new Set([...hits, ...setupProbes.map(({ id }) => id)]);
   const locatedProbes = probes.flatMap((probe) => {
     const span = probe.span();
@@ -47,23 +45,17 @@ function fileRecord(
   executed: ReadonlySet<number>,
 ): readonly string[] {
   const counts = new Map(linesWithCode.map((line) => [line, 1]));
-  for (const { id, line, isFirstInLine, lastLine } of probes)
-    for (
-      let inner = isFirstInLine ? line : line + 1;
-      !executed.has(id) && inner <= lastLine;
-      inner++
-    )
+  for (const { line, isFirstInLine, lastLine } of probes.filter(({ id }) => !executed.has(id)))
+    for (let inner = isFirstInLine ? line : line + 1; inner <= lastLine; inner++)
       if (counts.has(inner)) counts.set(inner, 0);
   for (const { id, line } of probes) if (executed.has(id)) counts.set(line, 1);
-  const branches = probes.flatMap(
-    ({ id, parent: within, kind, condition: guard, line: probeLine }, block) => {
-      if (!executed.has(within)) return [];
-      const { line } = guard()?.location ?? { line: kind === 'branch' ? probeLine : 0 };
-      if (counts.get(line) !== 1) return [];
-      // If the branch never ran, the path around it did. genhtml rejects an executed line without any branch taken.
-      return (executed.has(id) ? [1] : [0, 1]).map((taken, arm) => ({ line, block, arm, taken }));
-    },
-  );
+  const branches = probes.flatMap(({ id, parent, kind, condition, line: probeLine }, block) => {
+    if (!executed.has(parent)) return [];
+    const { line } = condition()?.location ?? { line: kind === 'branch' ? probeLine : 0 };
+    if (counts.get(line) !== 1) return [];
+    // If the branch never ran, the path around it did. genhtml rejects an executed line without any branch taken.
+    return (executed.has(id) ? [1] : [0, 1]).map((taken, arm) => ({ line, block, arm, taken }));
+  });
   const lines = [...counts].sort(([a], [b]) => a - b);
   return [
     'TN:',

@@ -1,7 +1,4 @@
-/**
- * Finds the branches of the user's model and properties that no search reached, from the coverage probes that ran. A probe has the ids of
- * the probes that enclose it (`within`) and precede it (`after`).
- */
+/** Finds the branches of the user's model and properties that no search reached, from the coverage probes that ran. */
 
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import type { BranchCondition, Probe } from '../../../loading/user-code.mjs';
@@ -32,7 +29,7 @@ export const probesOfModules = (hits: readonly number[]): readonly Probe[] =>
 
 /**
  * Finds the outermost branches that ran in none of the searches, and whose guards depend on the state. Each property must run its own
- * branches, except those that only choose its result (`isVerdict`), but those of a helper function count wherever they ran. Witnesses are
+ * branches, except those that only choose its result, but those of a helper function count wherever they ran. Witnesses are
  * exempt, since they are no longer evaluated once reached.
  */
 export function findUnreachedBranches(results: readonly CheckResult[]): readonly UnreachedBranch[] {
@@ -40,15 +37,15 @@ export function findUnreachedBranches(results: readonly CheckResult[]): readonly
   const allHits = new Set(hits);
   const probes = probesOfModules(hits);
   const helperIds = new Set<number>();
-  for (const { id, parent: within, kind } of probes)
-    if (helperIds.has(within) || (kind === 'function' && allHits.has(id))) helperIds.add(id);
+  for (const { id, parent, kind } of probes)
+    if (helperIds.has(parent) || (kind === 'function' && allHits.has(id))) helperIds.add(id);
   const missedBy = (ids: readonly number[], isShared: (id: number) => boolean) => {
     const ownHits = new Set(ids);
     const hasRun = (id: number) => ownHits.has(id) || (isShared(id) && allHits.has(id));
     return probes
       .filter(
-        ({ id, parent: within, predecessor: after }) =>
-          !hasRun(id) && ownHits.has(within) && ownHits.has(after),
+        ({ id, parent, predecessor }) =>
+          !hasRun(id) && ownHits.has(parent) && ownHits.has(predecessor),
       )
       .flatMap((probe) => toUnreachedBranch(probe, allHits) ?? []);
   };
