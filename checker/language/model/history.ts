@@ -66,15 +66,16 @@ export function addHistory<Locals, Parameters, History, Event, R extends Rules>(
   protocol: Protocol<Locals, Parameters, undefined, R>,
   history: HistoryDefinition<Locals, History, Event> & Pick<HistoryVariable, 'isMonotonic'>,
 ): Protocol<Locals, Parameters, History, R> {
-  const { initial } = history;
+  const { initial, note: observers, ...rest } = history;
   // A history is data, so a function can only be the one that computes it from this protocol's initial states.
   const initialFrom = initial as (start: unknown) => unknown;
   return withHistoryVariable(
     protocol,
     (instance) =>
-      // `note` is called with states of its own role only, and `record` with events that `note` returned.
+      // An observer is called with states of its own role only, and `record` with events that an observer returned.
       ({
-        ...history,
+        ...rest,
+        observers,
         initial: (locals: readonly unknown[]) =>
           typeof initial === 'function' ? initialFrom(groupByRole(instance, locals)) : initial,
       }) as unknown as HistoryVariable,

@@ -8,8 +8,8 @@ import { Rising } from './rising.ts';
 
 /** The minimum and the maximum of a family of rising numbers. */
 export interface RisingSpan {
-  readonly least: number;
-  readonly greatest: number;
+  readonly min: number;
+  readonly max: number;
 }
 
 /** The range of each family of rising numbers in some values. A family's placeholder for "no value yet" (`none`) does not count. */
@@ -20,10 +20,10 @@ export function risingSpans(...values: readonly unknown[]): ReadonlyMap<string, 
       if (opaque instanceof ProcessId) return opaque;
       const number = Rising.numberOf(opaque);
       if (!Number.isFinite(number)) return opaque;
-      const { least, greatest } = spans.get(opaque.family) ?? { least: number, greatest: number };
+      const { min, max } = spans.get(opaque.family) ?? { min: number, max: number };
       spans.set(opaque.family, {
-        least: Math.min(least, number),
-        greatest: Math.max(greatest, number),
+        min: Math.min(min, number),
+        max: Math.max(max, number),
       });
       return opaque;
     });

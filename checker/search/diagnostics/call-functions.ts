@@ -52,16 +52,16 @@ export function callFunctions(
 }
 
 /**
- * Also wraps the observers (`note`) of a model's history. The function that records their events is not wrapped, since it may belong to
+ * Also wraps the observers of a model's history. The function that records their events is not wrapped, since it may belong to
  * Holds.
  */
 function wrapHistory(model: ModelInstance, wrap: Wrap): ModelInstance {
   if (model.history === undefined) return model;
-  const note = mapValues(
-    model.history.note,
+  const observers = mapValues(
+    model.history.observers,
     (fn, role) => fn && wrap(`history note of role ${role}`, fn),
   );
-  return { ...model, history: { ...model.history, note } };
+  return { ...model, history: { ...model.history, observers } };
 }
 
 const STEP_PREDICATES: readonly Predicate['type'][] = ['transition', 'step', 'refinement'];

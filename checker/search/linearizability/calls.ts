@@ -135,12 +135,12 @@ function createHistoryVariable(
           record(history, startEvent(clients, caller.id, locals[processes.indexOf(caller)])),
         isMonitor ? initialLinearizations(ids, object) : emptyHistory(ids),
       ),
-    note: fromKeys(
+    observers: fromKeys(
       Object.keys(clients),
       (role) => (before, after, self, kind) =>
         stepEvent(clients, { role, before, after, self, kind }),
     ),
-    // It receives only the events that `note` extracts from steps. It needs no purity check by the engine, because the
+    // It receives only the events that the observers extract from steps. It needs no purity check by the engine, because the
     // only user code that it runs is the object's, which `MemoisedObject` checks.
     record: (history, event) => record(history, event as CallEvent),
     isBuiltIn: true,

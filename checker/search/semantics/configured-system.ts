@@ -62,7 +62,7 @@ function exceeds({ limit, measure }: ConfiguredBound, state: ModelState, view: S
       return measure.compute(view.view, view.world) > limit;
     case 'range': {
       const span = risingSpans(state).get(measure.family);
-      return span !== undefined && span.greatest - (measure.fromFirst ? 0 : span.least) > limit;
+      return span !== undefined && span.max - (measure.fromFirst ? 0 : span.min) > limit;
     }
   }
 }

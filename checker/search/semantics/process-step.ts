@@ -170,13 +170,13 @@ export function takeStep(
   };
 }
 
-/** The history after a step that changed a local state. `note` has each role's observer, which maps a step to an event. */
+/** The history after a step that changed a local state. */
 export function historyAfter(
   { history }: ProtocolInstance,
   before: unknown,
   step: ProcessStep,
 ): unknown {
-  const event = history?.note[step.role]?.(step.before, step.after, step.self, step.kind);
+  const event = history?.observers[step.role]?.(step.before, step.after, step.self, step.kind);
   return event === undefined ? before : history?.record(before, toStateValue(event));
 }
 

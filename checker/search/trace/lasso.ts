@@ -52,17 +52,12 @@ export function confirmLasso(
   if (bound !== undefined)
     return `the execution does not stop in its last state: the bound ${bound} only prunes the steps that follow`;
   const risingFamilies = new Set(shifts.keys());
-  const checks = checkFairness(
-    configuration,
-    property.fairness ?? [],
-    execution,
-    loop,
-    risingFamilies,
-  );
+  const { predicate, fairness = [] } = property;
+  const checks = checkFairness(configuration, fairness, execution, loop, risingFamilies);
   const unfair = checks.find(({ isSatisfied }) => !isSatisfied);
   if (unfair !== undefined) return `the execution is not fair: ${unfair.text}`;
   const views = states.map((state) => system.view(state));
-  const { predicate } = property;
+
   // A predicate over a `run` is a temporal formula.
   const reason =
     predicate.type === 'formula'
@@ -100,7 +95,7 @@ function shiftsBetween(
     bounds.flatMap(({ measure }): [string, number][] => {
       if (measure.type !== 'range') return [];
       const { family } = measure;
-      const by = (now.get(family)?.least ?? 0) - (old.get(family)?.least ?? 0);
+      const by = (now.get(family)?.min ?? 0) - (old.get(family)?.min ?? 0);
       return by > 0 ? [[family, by]] : [];
     }),
   );

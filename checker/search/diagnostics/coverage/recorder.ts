@@ -93,13 +93,13 @@ export class CoverageRecorder {
       }),
     );
     const { history } = model;
-    // A built-in history variable has no code of the user's. `note` has the observers of the roles.
+    // A built-in history variable has no code of the user's.
     if (history === undefined || history.isBuiltIn) return { ...withRoles, actions };
-    const note = mapValues(history.note, (fn) => fn && recordHits(fn));
+    const observers = mapValues(history.observers, (fn) => fn && recordHits(fn));
     return {
       ...withRoles,
       actions,
-      history: { ...history, note, record: recordHits(history.record) },
+      history: { ...history, observers, record: recordHits(history.record) },
     };
   }
 

@@ -84,10 +84,9 @@ function evaluateAll(
     record('a bound', () => String(exceededBound(configuration, target, after)?.name));
     evaluateProperties({ state: after, before, step });
     if (step === undefined || model.kind === 'system') continue;
-    // `note` has each role's observer, which maps a step to an event of the history variable.
     const { role, self, kind } = step;
     record(`history note of role ${role}`, () =>
-      canonicalKey(model.history?.note[role]?.(step.before, step.after, self, kind)),
+      canonicalKey(model.history?.observers[role]?.(step.before, step.after, self, kind)),
     );
   }
   return results;

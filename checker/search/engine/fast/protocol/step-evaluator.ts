@@ -17,7 +17,7 @@ import { StepPredicate } from './step-predicate.ts';
 /** The consequences of a step for the bounds, the properties and the history of a spec. */
 export interface StepEvaluation {
   /** The indices of the step properties that it violates or witnesses. */
-  readonly decides: readonly number[];
+  readonly matches: readonly number[];
   /** The id of the event for the history, or -1. */
   readonly event: number;
   /** The bound that prunes the step, or -1. One past the last bound means that a function threw. */
@@ -28,7 +28,7 @@ export interface StepEvaluation {
 
 export interface EvaluatesSteps {
   /** Evaluates a step of a process between the ids of two local states, which may be equal. */
-  of(process: number, before: number, after: number, kind: StepKind): StepEvaluation;
+  evaluate(process: number, before: number, after: number, kind: StepKind): StepEvaluation;
 }
 
 export class StepEvaluator implements EvaluatesSteps {
@@ -54,19 +54,19 @@ export class StepEvaluator implements EvaluatesSteps {
     this.#steps = new StepPredicate(configuration, values, components, calls);
   }
 
-  of(process: number, before: number, after: number, kind: StepKind): StepEvaluation {
+  evaluate(process: number, before: number, after: number, kind: StepKind): StepEvaluation {
     const prunedBy = this.#exceededBound(process, after);
     if (this.#values.stateOf(before) === this.#values.stateOf(after))
-      return { decides: [], event: -1, prunedBy };
+      return { matches: [], event: -1, prunedBy };
     const { roleName } = this.#values.process(process);
     try {
-      const decides = this.#steps.decidedBy(roleName, process, before, after, kind);
-      return { decides, event: this.#eventOf(process, before, after, kind), prunedBy };
+      const matches = this.#steps.matchingProperties(roleName, process, before, after, kind);
+      return { matches, event: this.#eventOf(process, before, after, kind), prunedBy };
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
-      if (prunedBy >= 0) return { decides: [], event: -1, prunedBy };
+      if (prunedBy >= 0) return { matches: [], event: -1, prunedBy };
       const { bounds } = this.#configuration;
-      return { decides: [], event: -1, prunedBy: bounds.length, failure: error };
+      return { matches: [], event: -1, prunedBy: bounds.length, failure: error };
     }
   }
 
@@ -88,15 +88,15 @@ export class StepEvaluator implements EvaluatesSteps {
     );
   }
 
-  /** The id of the event that the history variable's `note` function derives from a step, or -1. */
+  /** The id of the event that the history variable's observer derives from a step, or -1. */
   #eventOf(process: number, before: number, after: number, kind: StepKind): number {
     const { roleName, id } = this.#values.process(process);
-    const note = this.#history?.note[roleName];
-    if (note === undefined) return -1;
+    const observer = this.#history?.observers[roleName];
+    if (observer === undefined) return -1;
     const event = this.#call(
       `history note of role ${roleName}`,
       [before, after],
-      ([previous, next]) => note(previous, next, id, kind),
+      ([previous, next]) => observer(previous, next, id, kind),
       canonicalKey,
     );
     return event === undefined ? -1 : this.#values.events.idOf(event);

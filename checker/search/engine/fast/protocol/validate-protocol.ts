@@ -25,16 +25,16 @@ function validateRoles(
 ): void {
   const references = [
     ...properties.flatMap(({ name, predicate, trigger = predicate }) =>
-      [predicate, trigger].map((part) => ({
+      [predicate, trigger].map((condition) => ({
         what: `property "${name}"`,
-        role: 'role' in part ? part.role : undefined,
+        role: 'role' in condition ? condition.role : undefined,
       })),
     ),
     ...bounds.map((bound) => ({
       what: `bound "${bound.name}"`,
       role: bound.measure.type === 'each' ? bound.measure.role : undefined,
     })),
-    ...Object.keys(history?.note ?? {}).map((role) => ({ what: 'the history', role })),
+    ...Object.keys(history?.observers ?? {}).map((role) => ({ what: 'the history', role })),
     ...rolesNamed(environment),
   ];
   const unknown = references.find(({ role }) => role !== undefined && !Object.hasOwn(roles, role));

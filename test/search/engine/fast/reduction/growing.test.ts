@@ -3,8 +3,8 @@ import { ShiftedValues } from '../../../../../checker/search/engine/fast/reducti
 
 test('the minimum counter is also correct for the value at which the table grows', () => {
   const numbers = new ShiftedValues(1, {
-    spanOf: (id) => ({ least: id, greatest: id }),
+    spanOf: (id) => ({ min: id, max: id }),
     shifted: (id, _, by) => id + by,
   });
-  for (let id = 0; id < 1000; id++) expect(numbers.least(id, 0)).toBe(id);
+  for (let id = 0; id < 1000; id++) expect(numbers.minOf(id, 0)).toBe(id);
 });

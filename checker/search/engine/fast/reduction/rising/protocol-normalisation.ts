@@ -1,7 +1,6 @@
 /**
  * Applies the reduction by rising numbers (monotonic counters) to a protocol, so that states that differ only by a constant offset of those
- * numbers are merged. An image is a value after such a shift, and a span is the minimum and maximum of one family in a value. An envelope
- * is a message with its sender.
+ * numbers are merged.
  */
 
 import { getOrCreate } from '../../../../../language/collections.ts';
@@ -87,7 +86,7 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
     return this.values.withRuntime(image, { ...runtime, clock: shifted });
   }
 
-  /** The image table for the states of one process, or of all processes in a symmetry class. */
+  /** The image table for the states of one process, or of all processes in a symmetric role. */
   processStates(states: ProcessStates): ShiftedValues {
     return new ShiftedValues(this.#families, {
       spanOf: (id, family) =>
@@ -105,29 +104,27 @@ class ShiftedProtocol extends ProtocolImages<ShiftedValues> {
     const { clock } = this.values.runtimeOf(local);
     if (clock === undefined || clock.family !== this.#names[family]) return NO_SPAN;
     const number = Rising.numberOf(clock);
-    return { least: number, greatest: number };
+    return { min: number, max: number };
   }
 
   /** A bit mask of the families that occur in a message. */
   familiesIn(message: number): number {
     let families = 0;
     for (let family = 0; family < this.#families; family++)
-      if (this.messages.greatest(message, family) >= 0) families |= 1 << family;
+      if (this.messages.maxOf(message, family) >= 0) families |= 1 << family;
     return families;
   }
 }
 
-const NO_SPAN: RisingSpan = { least: ABSENT, greatest: -1 };
+const NO_SPAN: RisingSpan = { min: ABSENT, max: -1 };
 
 const spanIn = (values: ShiftedValues, id: number, family: number): RisingSpan => ({
-  least: values.least(id, family),
-  greatest: values.greatest(id, family),
+  min: values.minOf(id, family),
+  max: values.maxOf(id, family),
 });
 
 /** The smallest span that covers all spans, or undefined if they are all empty. */
 function union(spans: readonly RisingSpan[]): RisingSpan | undefined {
-  const least = Math.min(ABSENT, ...spans.map((span) => span.least));
-  return least === ABSENT
-    ? undefined
-    : { least, greatest: Math.max(...spans.map((span) => span.greatest)) };
+  const min = Math.min(ABSENT, ...spans.map((span) => span.min));
+  return min === ABSENT ? undefined : { min, max: Math.max(...spans.map((span) => span.max)) };
 }

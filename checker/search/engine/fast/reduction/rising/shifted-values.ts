@@ -1,7 +1,6 @@
 /**
  * Supports the reduction by rising numbers (monotonic counters), which merges states that differ only by a constant offset. For each
- * interned value, it caches the minimum and maximum of each family of numbers (its span), and the id of the value after a shift (its
- * image).
+ * interned value, it caches the minimum and maximum of each family of numbers, and the id of the value after a shift.
  */
 
 import type { RisingSpan } from '../../../../../language/values/rising-spans.ts';
@@ -45,7 +44,7 @@ export class ShiftedValues {
   }
 
   /** The minimum of a family in a value, or ABSENT. */
-  least(id: number, family: number): number {
+  minOf(id: number, family: number): number {
     // This call must come first, because it may replace the array.
     const index = this.#spanOffset(id, family);
     const cached = this.#spans[index]!;
@@ -53,14 +52,14 @@ export class ShiftedValues {
   }
 
   /** The maximum of a family in a value, or -1. */
-  greatest(id: number, family: number): number {
+  maxOf(id: number, family: number): number {
     const index = this.#spanOffset(id, family);
     return this.#spans[index] === 1 ? -1 : this.#spans[index + 1]!;
   }
 
   image(id: number, shift: number): number {
     const family = familyOf(shift, this.#families);
-    if (this.least(id, family) === ABSENT) return id;
+    if (this.minOf(id, family) === ABSENT) return id;
     const cached = findPair(this.#images, id, shift);
     if (cached >= 0) return cached;
     const image = this.#values.shifted(id, family, offsetOf(shift, this.#families));
@@ -74,8 +73,8 @@ export class ShiftedValues {
     while (index + 1 >= this.#spans.length) this.#spans = enlarged(this.#spans);
     if (this.#spans[index] !== 0) return index;
     const span = this.#values.spanOf(id, family);
-    this.#spans[index] = span === undefined ? 1 : span.least + 2;
-    this.#spans[index + 1] = span?.greatest ?? -1;
+    this.#spans[index] = span === undefined ? 1 : span.min + 2;
+    this.#spans[index + 1] = span?.max ?? -1;
     return index;
   }
 }
