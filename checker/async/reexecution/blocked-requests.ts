@@ -93,9 +93,8 @@ export class BlockedRequests {
     const text = shortenStatement(request.text);
     const keepWaiting = () => {
       this.#context.log(actor, () => `has no connection any more, but ${text} still waits`);
-      this.#orphans.set(connection, () =>
-        this.#context.log(actor, () => `the abandoned ${text} ends`),
-      );
+      const logEnd = () => this.#context.log(actor, () => `the abandoned ${text} ends`);
+      this.#orphans.set(connection, logEnd);
     };
     const choice = (tag: string, decide: () => unknown): EnabledStep => {
       const take = () => {

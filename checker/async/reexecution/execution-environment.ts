@@ -25,11 +25,11 @@ export interface ExecutionMode {
   /** Whether the log is known to become a trace. */
   readonly isTraced?: boolean;
   /** Captures the stack of each request, to annotate a counterexample. That is slow. */
-  readonly origins?: { ofRequest(): RequestStack } | undefined;
+  readonly callSites?: { captureRequest(): RequestStack } | undefined;
   /** Notes which servers the tasks queue for, and says which responses may therefore be late. */
   readonly sharing?: ConnectionSharing;
   /** Notes the random choices of the code. */
-  readonly choices?: Pick<RandomChoices, 'note'> | undefined;
+  readonly choices?: Pick<RandomChoices, 'record'> | undefined;
 }
 
 /** The runtime of a task, or of a call of a fake. */
@@ -55,7 +55,7 @@ export class ExecutionEnvironment {
   readonly quiescence: Quiescence;
   readonly hasServers: boolean;
   /** With real servers, the clock starts at the real date, because code compares it with theirs. */
-  readonly origin = runAs(HOLDS, Date.now);
+  readonly startDate = runAs(HOLDS, Date.now);
   /** The virtual milliseconds that have passed. */
   time: number;
   /** The value of `time` when the execution began. */
@@ -86,7 +86,7 @@ export class ExecutionEnvironment {
     const options: HostOptions = {
       seed: isPerturbed ? `varied ${seed}` : seed,
       time: () => this.time,
-      origin: this.hasServers ? this.origin : undefined,
+      origin: this.hasServers ? this.startDate : undefined,
       identify: (kind) => {
         this.quiescence.noteEvent();
         if (this.hasServers && kind !== 'immediate')

@@ -90,16 +90,16 @@ export class Execution implements StepContext {
   }
 
   /** The steps that are possible now, with the faults last. There are none at the end. */
-  steps(): readonly NamedStep[] {
+  enabledSteps(): readonly NamedStep[] {
     const names = this.tasks.map(({ name }) => name);
     if (this.#isFinished) return [];
     const choices = this.serverSteps.choices();
     if (choices.length > 0) return nameSteps(choices, names);
     const candidates = [
       ...taskSteps(this),
-      ...this.serverSteps.steps(),
-      ...this.#fakeSteps.steps(),
-      ...this.timerSteps.steps(),
+      ...this.serverSteps.enabled(),
+      ...this.#fakeSteps.enabled(),
+      ...this.timerSteps.enabled(),
     ].filter(({ budget }) => budget === undefined || this.hasBudget(budget));
     const ready = this.environment.mode.isSerial ? this.#withoutOverlap(candidates) : candidates;
     // A restart may come at any time, so it does not keep the clock from moving.

@@ -29,7 +29,7 @@ export class FakeSteps {
     this.#justDelayed = undefined;
   }
 
-  steps(): readonly EnabledStep[] {
+  enabled(): readonly EnabledStep[] {
     const calls = [...this.#context.fakes.calls].filter(({ task }) => !task.isDown);
     return [
       ...calls.flatMap((call) =>

@@ -3,7 +3,12 @@
 import { getOrCreate } from '../../language/collections.ts';
 import { isObject } from '../../language/validators.ts';
 import { IMPLICIT_MEMBERS } from '../tasks/client-findings.ts';
-import { isAsyncFunction, isAsyncGenerator, isPart, methodsOf } from '../tasks/values/members.ts';
+import {
+  isAsyncFunction,
+  isAsyncGenerator,
+  isNestedFake,
+  methodsOf,
+} from '../tasks/values/members.ts';
 
 /** Makes a call of a fake's method a step. `invoke` calls the method when the scheduler decides. */
 export type Submit = (
@@ -36,16 +41,16 @@ export class LiveClients {
   }
 
   /** Every call of a method of the fake, or of a nested object such as `prisma.order`, is a step. */
-  of(fake: object, label: string): object {
-    return this.#clientOf(fake, () =>
+  clientFor(fake: object, label: string): object {
+    return this.#memoised(fake, () =>
       typeof fake === 'function'
         ? this.#step(label, undefined, fake)
         : proxyOf(fake, (name, member) => {
             if (!(name in fake || IMPLICIT_MEMBERS.includes(name)))
               this.#onMissing(`${label}.${name}`);
             if (typeof member === 'function') return this.#step(`${label}.${name}`, fake, member);
-            return isObject(member) && isPart(member)
-              ? this.of(member, `${label}.${name}`)
+            return isObject(member) && isNestedFake(member)
+              ? this.clientFor(member, `${label}.${name}`)
               : member;
           }),
     );
@@ -56,7 +61,7 @@ export class LiveClients {
    */
   #wrapResult(value: unknown, label: string): unknown {
     if (!isObject(value) || (!this.#clients.has(value) && !isHandle(value))) return value;
-    return this.#clientOf(value, () =>
+    return this.#memoised(value, () =>
       proxyOf(value, (name, member) => {
         if (typeof member !== 'function') return member;
         return isAsyncFunction(member)
@@ -66,7 +71,7 @@ export class LiveClients {
     );
   }
 
-  #clientOf(object: object, create: () => object): object {
+  #memoised(object: object, create: () => object): object {
     return getOrCreate(this.#clients, object, () => {
       const client = create();
       this.#arguments.set(client, object);
@@ -85,7 +90,7 @@ export class LiveClients {
 
   /** Each item of an async generator is a step. */
   #iterator(label: string, generator: object): AsyncIterableIterator<unknown> {
-    const iterator = this.of(generator, `${label}(…)`);
+    const iterator = this.clientFor(generator, `${label}(…)`);
     const forward = (name: string) => (value: unknown) => Reflect.get(iterator, name)(value);
     const steps = { next: forward('next'), return: forward('return'), throw: forward('throw') };
     const iterable = { ...steps, [Symbol.asyncIterator]: () => iterable };

@@ -81,7 +81,7 @@ export class LiveFakes {
       (callback) => (task.isDown ? undefined : runAs(task, callback)),
       (member) => this.findings.push(missingMember(member)),
     );
-    const byName = mapValues(this.byName, (fake, name) => clients.of(fake, name));
+    const byName = mapValues(this.byName, (fake, name) => clients.clientFor(fake, name));
 
     return {
       byName,

@@ -51,7 +51,7 @@ export class RequestTracker {
     const isOther = (candidate: Connection) =>
       candidate !== shared &&
       candidate.server === shared.server &&
-      candidate.user?.environment === environment;
+      candidate.lastTask?.environment === environment;
     environment.mode.sharing?.note(shared.server, servers.connections.some(isOther));
   }
 
@@ -71,7 +71,7 @@ export class RequestTracker {
       if (issuingTask === sender || issuingTask.environment !== sender.environment) return;
       for (const line of lines) {
         line.lane = issuingTask.name;
-        if (line.statement) line.statement = { ...line.statement, origin: undefined };
+        if (line.statement) line.statement = { ...line.statement, stack: undefined };
       }
       this.#noteQueue(connection);
     });

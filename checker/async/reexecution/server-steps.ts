@@ -52,7 +52,7 @@ export class ServerSteps {
   }
 
   /** Which connection of a pool a task gets varies, so the steps are ordered by their statements. */
-  steps(): readonly EnabledStep[] {
+  enabled(): readonly EnabledStep[] {
     return this.#context.servers.connections
       .flatMap((connection) => [
         ...this.#sendSteps(connection),
@@ -128,10 +128,11 @@ export class ServerSteps {
   }
 
   #messageSteps(connection: Connection): readonly EnabledStep[] {
-    const { message, user } = connection;
+    const { message, lastTask } = connection;
     const { tasks, environment } = this.#context;
     // A connection that subscribed before the check belongs to no task.
-    const task = user?.environment === environment ? user : tasks.find(({ isDown }) => !isDown);
+    const task =
+      lastTask?.environment === environment ? lastTask : tasks.find(({ isDown }) => !isDown);
     if (message === undefined || task === undefined || task.isDown) return [];
     const actor = { task, call: task.call };
     const take = () => {
@@ -195,6 +196,6 @@ function problemOf(pending: Connection['pending']): string | undefined {
 }
 
 function waitText(blockers: readonly Connection[]): string {
-  const names = [...new Set(blockers.flatMap(({ user }) => user?.name ?? []))].sort();
+  const names = [...new Set(blockers.flatMap(({ lastTask }) => lastTask?.name ?? []))].sort();
   return names.length === 0 ? '→ waits' : `→ waits for ${names.join(' and ')}`;
 }

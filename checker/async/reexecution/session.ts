@@ -115,7 +115,7 @@ export class CheckSession {
       const fakes = new LiveFakes(this.#program, environment, this.#world.replaced);
       this.#world.rejectReused(fakes.byName);
       active.execution = new Execution(this.#program, environment, this.#world.servers, fakes);
-      this.#world.servers.clock.origin = environment.origin + environment.time;
+      this.#world.servers.clock.startDate = environment.startDate + environment.time;
       this.#world.servers.hold();
       return await drive(active.execution);
     } finally {
@@ -197,13 +197,13 @@ class ActiveExecution implements Scheduler<Task> {
     return owner === undefined || owner instanceof Task ? owner : this.execution?.lastTask;
   }
 
-  origin = () => this.environment?.mode.origins?.ofRequest();
+  captureStack = () => this.environment?.mode.callSites?.captureRequest();
 
   runAs<Result>(task: Task | undefined, code: () => Result): Result {
     return runAs(task ?? HOLDS, code);
   }
 
-  readonly onPassed: Scheduler<Task>['onPassed'] = (request, response) =>
+  readonly onForwarded: Scheduler<Task>['onForwarded'] = (request, response) =>
     this.execution?.serverSteps.logForwarded(request, response);
 }
 

@@ -50,7 +50,7 @@ function crashSteps(context: StepContext, task: Task): readonly EnabledStep[] {
     !environment.hasServers ||
     fakes.observesCrashes ||
     (task.isServer && current?.task === task) ||
-    servers.connections.some(({ user, holdsLocks }) => user === task && holdsLocks);
+    servers.connections.some(({ lastTask, holdsLocks }) => lastTask === task && holdsLocks);
   if (!isDistinct) return [];
   const take = () => {
     environment.log.add(task.name, () => 'crashes');

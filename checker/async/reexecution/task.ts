@@ -134,8 +134,8 @@ export class Task implements LiveRuntime {
     );
     const started = [...this.#started].filter((call) => call !== '');
     return {
-      isOver: !this.isActive,
-      exposed: Object.fromEntries(fields),
+      isFinished: !this.isActive,
+      fields: Object.fromEntries(fields),
       idle: this.idleCalls,
       started,
     };

@@ -67,7 +67,7 @@ export class TimerSteps {
   }
 
   /** The timers that are due now. */
-  steps(): readonly EnabledStep[] {
+  enabled(): readonly EnabledStep[] {
     const { hasServers, time } = this.#context.environment;
     return hasServers ? [] : this.#stepsAt(time);
   }

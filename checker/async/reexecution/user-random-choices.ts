@@ -7,7 +7,10 @@ import { userFrames } from '../../language/findings/stack.ts';
 import { RandomChoices } from '../../language/sources/random-choices.ts';
 import { builtIn } from '../runtime/shared.ts';
 
-/** Captures the direct caller of whichever of these functions is running. The returned function determines whether that is the user's code, which is slow. */
+/**
+ * Captures the direct caller of whichever of these functions is running. The returned function determines whether that is the user's code,
+ * which is slow.
+ */
 export function isCalledByUser(callees: readonly (CallableFunction | undefined)[]): () => boolean {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = 1;
@@ -29,7 +32,7 @@ export class UserRandomChoices {
   readonly #choices = new RandomChoices();
   #examined = 0;
 
-  readonly note = (source: string): void => {
+  readonly record = (source: string): void => {
     if (this.#examined++ >= MAX_EXAMINED) return;
     const draw = source === 'Math.random' ? Math.random : builtIn?.('node:crypto').randomInt;
     if (isCalledByUser([draw])()) this.#choices.record(source);

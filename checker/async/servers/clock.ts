@@ -11,7 +11,7 @@ const TOLERANCE = 10;
 /** The virtual time of the current execution. Its findings accumulate over the whole check. */
 export class ServerClock {
   /** The date at which the execution began, in milliseconds since 1970. */
-  origin = Date.now();
+  startDate = Date.now();
   /** The virtual milliseconds that have passed since then. */
   elapsed = 0;
   readonly findings = new Map<string, Finding>();

@@ -55,7 +55,7 @@ export abstract class ProxiedConnection<
   readonly messages: (WireResponse & { readonly after: WireResponse | undefined })[] = [];
   readonly channel: Channel<Wire>;
   inFlight: InFlightRequest<Task, Wire> | undefined;
-  user: Task | undefined;
+  lastTask: Task | undefined;
   protected readonly proxy: ProxyState<Task>;
   readonly #codec: Codec<Wire>;
   #isReleased = false;
@@ -159,15 +159,11 @@ export abstract class ProxiedConnection<
 
   /** Receives the bytes that the client writes. */
   write(bytes: Buffer): void {
-    const task = this.proxy.scheduler.currentTask();
-    const sender = task?.name ?? this.proxy.sandbox.subject;
+    const { scheduler, sandbox } = this.proxy;
+    const task = scheduler.currentTask();
+    const sender = task?.name ?? sandbox.callerName;
     for (const request of this.#codec.readRequests(bytes))
-      this.queue.push({
-        ...request,
-        task,
-        subject: sender,
-        origin: this.proxy.scheduler.origin?.(),
-      });
+      this.queue.push({ ...request, task, sender, stack: scheduler.captureStack?.() });
     this.proxy.hasUnseenRequest ||= this.next === undefined;
     this.#continue();
   }
@@ -214,7 +210,7 @@ export abstract class ProxiedConnection<
     if (inFlight === undefined || inFlight.response) return;
     this.proxy.hasChanged = true;
     await this.cancel();
-    // A request that had not begun to wait misses the first cancellation.
+    // A request that had not started to wait misses the first cancellation.
     while (this.channel.isOpen && !inFlight.response)
       if (!(await this.proxy.activity.occursWithin(100))) await this.cancel();
   }
@@ -291,7 +287,7 @@ export abstract class ProxiedConnection<
 
   #launch(request: QueuedRequest<Task, Wire>, isScheduled: boolean, wire: Wire = request): void {
     this.inFlight = { request, isScheduled, response: undefined, isBlocked: false, blockers: [] };
-    this.user = request.task ?? this.user;
+    this.lastTask = request.task ?? this.lastTask;
     this.proxy.hasChanged = true;
     this.proxy.scheduler.runAs(undefined, () => this.channel.toServer(this.rewrite(wire)));
   }
@@ -301,7 +297,7 @@ export abstract class ProxiedConnection<
     if (response === undefined || (isScheduled && !this.isPreparing)) return undefined;
     const appearsInTrace = request.kind === 'setting' && request.task && !this.isPreparing;
     if (appearsInTrace && !this.#hasCrashed(request))
-      this.proxy.scheduler.onPassed(request, response);
+      this.proxy.scheduler.onForwarded(request, response);
     this.deliver();
     return 'delivered';
   }
@@ -318,9 +314,9 @@ export abstract class ProxiedConnection<
 
   /** The error comes later, because a client does not expect a response while it is still writing. */
   #failIfOutsideWorld(request: QueuedRequest<Task, Wire>): boolean {
-    const outsideAccess = request.subject && this.outsideAccessOf(request);
+    const outsideAccess = request.sender && this.outsideAccessOf(request);
     if (!outsideAccess) return false;
-    this.proxy.sandbox.reject(`${request.subject} ${outsideAccess}`);
+    this.proxy.sandbox.reject(`${request.sender} ${outsideAccess}`);
     queueMicrotask(() => this.deliverToClient(this.errorFor(request, 'crash'), undefined));
     if (!this.proxy.isHolding) this.passThrough();
     return true;

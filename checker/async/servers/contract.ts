@@ -18,13 +18,13 @@ export interface Scheduler<Task extends TaskRef = TaskRef> {
   /** The task whose code is running. It is undefined for Holds's own code, and for all code between executions. */
   currentTask(): Task | undefined;
   /** Captures the stack of the running code, in an execution that is replayed to explain a counterexample. */
-  origin?(): RequestStack | undefined;
+  captureStack?(): RequestStack | undefined;
   /** Runs code in the async context of a task, or without one in that of Holds, which has real timers. */
   runAs<Result>(task: Task | undefined, code: () => Result): Result;
   /** Something has happened on a connection: a new request, a response, a message or its end. */
   onActivity(): void;
   /** A request that touches no data but matters to a reader, such as `SET` or `SAVEPOINT`, has passed without a step of its own. */
-  onPassed(request: ServerRequest<Task>, response: Response): void;
+  onForwarded(request: ServerRequest<Task>, response: Response): void;
 }
 
 /** Returns the frames of the user's code that has made a request. */
@@ -45,7 +45,7 @@ export interface ServerRequest<Task extends TaskRef = TaskRef> {
   readonly signature: string;
   /** The SQL as the client wrote it. */
   readonly source?: string;
-  readonly origin?: RequestStack | undefined;
+  readonly stack?: RequestStack | undefined;
   /** For a blocking command such as `BLPOP`: the milliseconds after which the executor must call `timeOut`, or Infinity. */
   readonly timeout?: number;
 }
@@ -79,7 +79,7 @@ export interface ServerConnection<Task extends TaskRef = TaskRef> {
   /** The server's name in the world. */
   readonly server: string;
   /** The task that has used it last, possibly in an earlier execution. */
-  readonly user: Task | undefined;
+  readonly lastTask: Task | undefined;
   /** The requests that the client has written and the server has not seen, in order. */
   readonly queue: readonly ServerRequest<Task>[];
   /** The request that `send` would send. There is none while another is pending, or if its task has crashed. */
@@ -176,12 +176,12 @@ export interface Servers<Task extends TaskRef = TaskRef> {
   /** Skips one value of each sequence, so that this execution gets other ids. */
   advanceSequences(): Promise<void>;
   /** The committed rows and the keys of each server, by its name in the world, as JSON values. */
-  view(): Promise<Record<string, unknown>>;
+  readData(): Promise<Record<string, unknown>>;
   footprintOf(server: string, source: string): Promise<StatementFootprint | undefined>;
   /** Ends an execution: silently closes connections that still have requests, resets the others, releases, and restores the data. */
   restore(): Promise<void>;
   /** If the last execution has changed a session in a new way, calls a function that repeats it, to learn whether to undo the change. */
   learnSessionChanges(repeat: () => Promise<unknown>): Promise<void>;
-  /** Restores the data if an execution has begun since `restore`, removes the proxy and lets the next check use the servers. */
+  /** Restores the data if an execution has started since `restore`, removes the proxy and lets the next check use the servers. */
   close(): Promise<void>;
 }

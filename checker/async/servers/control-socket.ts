@@ -27,13 +27,13 @@ export class ControlSocket<Reply> {
   readonly #pendingReplies: { resolve(reply: Reply): void; reject(error: Error): void }[] = [];
 
   /** @param decode returns the replies that these bytes complete */
-  constructor({ target, label }: Endpoint, decode: (bytes: Buffer) => readonly Reply[]) {
+  constructor({ connectOptions, label }: Endpoint, decode: (bytes: Buffer) => readonly Reply[]) {
     this.#label = label;
     this.socket = new (process.getBuiltinModule('node:net').Socket)();
     sockets.bypassed.add(this.socket);
     controlSockets.add(this);
     this.socket
-      .connect(target)
+      .connect(connectOptions)
       .setNoDelay()
       .setTimeout(1000 * CONNECT_SECONDS)
       .on('data', (bytes) => this.#receive(() => decode(bytes)))

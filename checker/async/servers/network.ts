@@ -153,7 +153,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
     if (connection === undefined) return;
     const unsent = connection.queue.splice(0);
     if (isAdopted && connection.isInWorld) exemptFromQuarantine(socket);
-    if (this.#proxy.sandbox.hasRejected && unsent.some(({ subject: sender }) => sender))
+    if (this.#proxy.sandbox.hasRejected && unsent.some(({ sender }) => sender))
       cutConnection(socket);
     for (const { bytes } of unsent) writeDirectly(socket, bytes);
     connection.channel.detach();
@@ -163,7 +163,7 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
   #rejectSocket(socket: Socket): boolean {
     const task = this.#proxy.scheduler.currentTask();
     const { sandbox } = this.#proxy;
-    const sender = task?.name ?? (addressOfSocket(socket) && sandbox.subject);
+    const sender = task?.name ?? (addressOfSocket(socket) && sandbox.callerName);
     if (sender === undefined || socket.destroyed) return false;
     const message = `${sender} ${this.#describeForbiddenUse(socket)}`;
     if (task === undefined) sandbox.reject(message);

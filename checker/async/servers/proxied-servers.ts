@@ -24,7 +24,7 @@ const RESPONSE_SECONDS = 30;
 
 /** The servers of one check, once their data has been saved. */
 export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, InterruptibleWaits {
-  /** Whether an execution has begun since the data was last restored. */
+  /** Whether an execution has started since the data was last restored. */
   isDirty = false;
   /** Set once a signal has made Holds restore the data. No execution may follow. */
   interruption: Error | undefined;
@@ -69,8 +69,8 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
   }
 
   get awaited(): string {
-    const { running } = this.#proxy.sandbox;
-    if (running !== undefined) return `${running} to return`;
+    const { runningHook } = this.#proxy.sandbox;
+    if (runningHook !== undefined) return `${runningHook} to return`;
     const slow = this.#awaitingResponse().find(({ inFlight }) => !inFlight?.isBlocked);
     const request = slow?.inFlight?.request;
     if (slow && request)
@@ -157,7 +157,7 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
   async crash(task: Task): Promise<void> {
     this.#proxy.crashed.set(task, ERRORS_AFTER_CRASH);
     const connections = this.connections.filter(
-      ({ user, isAbandoned }) => user === task && !isAbandoned,
+      ({ lastTask, isAbandoned }) => lastTask === task && !isAbandoned,
     );
     // A blocked request must end before the lock that it waits for is released.
     for (const connection of connections) await connection.timeOut();
@@ -182,9 +182,9 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
     await Promise.all(this.#databases.map((database) => database.advanceSequences?.()));
   }
 
-  async view(): Promise<Record<string, unknown>> {
+  async readData(): Promise<Record<string, unknown>> {
     const entries = this.#databases.map(
-      async (database) => [database.name, await database.view()] as const,
+      async (database) => [database.name, await database.readData()] as const,
     );
     return Object.fromEntries(await Promise.all(entries));
   }

@@ -20,13 +20,13 @@ export class Sandbox implements QuarantineStatus {
    * The name of the calling code, if it is sandboxed. Code that Holds has not started is unrestricted until a rejection, after which a
    * client may reconnect in any context.
    */
-  get subject(): string | undefined {
+  get callerName(): string | undefined {
     const running = currentOwner() === undefined ? undefined : this.#running?.name;
     return running ?? sandboxedName() ?? (this.rejection && 'the code');
   }
 
   /** The name of the hook that has not returned. */
-  get running(): string | undefined {
+  get runningHook(): string | undefined {
     return this.#running?.name;
   }
 

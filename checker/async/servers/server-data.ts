@@ -40,15 +40,15 @@ interface Details {
 const DETAILS = Symbol.for('holds.details');
 
 /** The details are not enumerable, so a comparison of the data with a literal ignores them. */
-export const withDetails = <Data extends object>(view: Data, details: Details): Data =>
-  Object.defineProperty(view, DETAILS, { value: details });
+export const withDetails = <Data extends object>(data: Data, details: Details): Data =>
+  Object.defineProperty(data, DETAILS, { value: details });
 
-export const detailsOf = (view: unknown): Details => Reflect.get(Object(view), DETAILS) ?? {};
+export const detailsOf = (data: unknown): Details => Reflect.get(Object(data), DETAILS) ?? {};
 
 /** In a property, returns the details of a key of a real Redis database, or undefined if the key does not exist. */
-export function keyDetails(view: object, key: string): KeyDetails | undefined {
+export function keyDetails(data: object, key: string): KeyDetails | undefined {
   validateArguments('keyDetails', { key: aString }, { key });
-  const { keys } = detailsOf(view);
+  const { keys } = detailsOf(data);
   if (keys !== undefined) return keys.get(key);
   throw new ModelError(
     `keyDetails needs the view of a real Redis database. Write ({ cache }) => keyDetails(cache, '${key}'), where world has cache: redis(url).`,

@@ -12,12 +12,12 @@ export type { Keys, Tables };
 /** Marks a server, for all copies of this module. */
 export const SERVER: unique symbol = Symbol.for('holds.server');
 
-/** A real server in the world of `inEveryOrder`. Properties see its data as `View`. */
-export interface Server<View = unknown> {
+/** A real server in the world of `inEveryOrder`. Properties see its data as `Data`. */
+export interface Server<Data = unknown> {
   /** A function, so that printing a server shows no password. */
   readonly [SERVER]: () => ServerSettings;
   /** Exists only as a type. */
-  readonly view?: View;
+  readonly view?: Data;
 }
 
 export const isServer = (value: unknown): value is Server =>
@@ -32,10 +32,10 @@ export interface PostgresOptions {
  * A real PostgreSQL database, whose name must contain the word `test`. Every execution begins with the rows and sequences that it has when
  * the check begins, and the check leaves it with them.
  */
-export function postgres<View = Tables>(
+export function postgres<Data = Tables>(
   url: string | undefined,
   options: PostgresOptions = {},
-): Server<View> {
+): Server<Data> {
   validateArguments('postgres', { options: fields({ reset: optional(aFunction) }) }, { options });
   watchSockets();
   return { [SERVER]: () => ({ kind: 'postgres', url, reset: options.reset }) };
@@ -45,7 +45,7 @@ export function postgres<View = Tables>(
  * A real Redis database, which must be empty or have the key `holds:test`. Every execution begins with the keys that it has when the check
  * begins, and the check leaves it with them.
  */
-export function redis<View = Keys>(url: string | undefined): Server<View> {
+export function redis<Data = Keys>(url: string | undefined): Server<Data> {
   watchSockets();
   return { [SERVER]: () => ({ kind: 'redis', url }) };
 }

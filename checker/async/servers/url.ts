@@ -11,7 +11,9 @@ export interface Endpoint {
   readonly label: string;
   /** `host:port`, or the path of a Unix socket. */
   readonly address: string;
-  readonly target: { readonly host: string; readonly port: number } | { readonly path: string };
+  readonly connectOptions:
+    | { readonly host: string; readonly port: number }
+    | { readonly path: string };
   readonly database: string;
   readonly user: string | undefined;
   readonly password: string | undefined;
@@ -89,7 +91,7 @@ export function parseEndpoint(name: string, { kind, url }: ServerSettings): Endp
   return {
     label,
     address,
-    target: connectOptions,
+    connectOptions,
     database,
     user,
     password,

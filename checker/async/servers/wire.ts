@@ -14,7 +14,7 @@ export interface WireRequest extends Omit<ServerRequest, 'task'> {
 export type QueuedRequest<Task extends TaskRef, Wire extends WireRequest> = Wire &
   ServerRequest<Task> & {
     /** The name of the task or hook that has written it. */
-    readonly subject?: string | undefined;
+    readonly sender?: string | undefined;
   };
 
 export interface WireResponse extends Response {

@@ -35,7 +35,7 @@ export class ByHand {
       currentTask: () => context.getStore(),
       runAs: (task, code) => context.run(task, code),
       onActivity: () => undefined,
-      onPassed: ({ text }) => passed.push(text),
+      onForwarded: ({ text }) => passed.push(text),
     });
     const hand = new ByHand(servers, passed);
     try {
@@ -94,7 +94,7 @@ export class ByHand {
     if (connection.pending === undefined) await connection.send(deferCommit);
     const { request, response, blockers } = await this.until(() => connection.pending);
     connection.deliver();
-    const waiting = ['waits', ...blockers.map(({ user }) => `for ${user?.name}`)].join(' ');
+    const waiting = ['waits', ...blockers.map(({ lastTask }) => `for ${lastTask?.name}`)].join(' ');
     return `${request.text} ${response?.text ?? waiting}`.trim();
   }
 

@@ -105,9 +105,9 @@ test.each(['pg', 'postgres.js'])(
         `${update.replace('$1', '7')} → (7), not yet committed`,
       );
       expect((await hand.connectionOf(ann)).hasDeferredCommit).toBe(true);
-      expect([ann.outcome, await hand.servers.view()]).toEqual([undefined, balances(100, 100)]);
+      expect([ann.outcome, await hand.servers.readData()]).toEqual([undefined, balances(100, 100)]);
       await hand.step(ann);
-      expect([await hand.outcomeOf(ann), await hand.servers.view()]).toEqual([
+      expect([await hand.outcomeOf(ann), await hand.servers.readData()]).toEqual([
         [{ balance: 7 }],
         balances(7, 100),
       ]);
@@ -137,7 +137,7 @@ test.each(['crash', 'drop'])('a %s releases the locks of a task and rolls it bac
     else await (await hand.connectionOf(ann)).drop(ann);
     await hand.steps(bob, bob);
     expect(await hand.outcomeOf(ann)).toBe(fault === 'crash' ? '08006' : 'ECONNRESET');
-    expect(await hand.servers.view()).toEqual(balances(101, 100));
+    expect(await hand.servers.readData()).toEqual(balances(101, 100));
   }),
 );
 
@@ -169,7 +169,7 @@ test('reset is called before and after an execution, and may use COPY', async ()
   }
   await ByHand.run({ db: postgres(db.url, { reset }) }, async (hand) => {
     await hand.step(hand.start('ann', sending(add(1))));
-    expect(await hand.servers.view()).toEqual(balances(6));
+    expect(await hand.servers.readData()).toEqual(balances(6));
   });
   expect([...(await sql`TABLE accounts`)]).toEqual(balances(5).db.accounts);
 });
@@ -206,7 +206,7 @@ test('rows, their order and sequences are restored, without triggers', async () 
       ),
     );
     await hand.steps(ann, ann, ann, ann);
-    expect(await hand.servers.view()).toMatchObject({
+    expect(await hand.servers.readData()).toMatchObject({
       db: { Users: [{ id: 2 }], posts: [], log: [{}, {}] },
     });
     throw failure;

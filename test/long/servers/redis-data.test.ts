@@ -16,7 +16,7 @@ const folder = backupFolder();
 const command = (line: string) => server.command('-n', '3', ...line.split(' ')).trim();
 const digest = () => command('DEBUG DIGEST');
 const view = async () =>
-  Object((await ByHand.run({ cache: redis(url) }, ({ servers }) => servers.view()))['cache']);
+  Object((await ByHand.run({ cache: redis(url) }, ({ servers }) => servers.readData()))['cache']);
 
 beforeAll(async () => {
   server = await redisServer({ appendonly: 'no', save: '', 'enable-debug-command': 'local' });

@@ -85,9 +85,9 @@ test('keys age, and are restored with their time to live', async () => {
   const lasting = { user: { name: 'Ann' }, tags: ['a', 'b'] };
   await run(async ({ servers }) => {
     await servers.passTime(1000);
-    expect(await servers.view()).toEqual({ cache: { lock: 'ann', ...lasting } });
+    expect(await servers.readData()).toEqual({ cache: { lock: 'ann', ...lasting } });
     await servers.passTime(600_000);
-    expect(await servers.view()).toEqual({ cache: lasting });
+    expect(await servers.readData()).toEqual({ cache: lasting });
   });
   expect(await one.getBuffer('holds:test')).toEqual(bytes);
   expect(await one.ttl('lock')).toBeGreaterThan(0);

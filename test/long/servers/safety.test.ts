@@ -272,7 +272,7 @@ test.each([
   async (_, server, data) => {
     const { child, ended } = await otherCheck('wait');
     expect(await notes()).toHaveLength(2);
-    const view = ByHand.run({ one: server() }, ({ servers }) => servers.view());
+    const view = ByHand.run({ one: server() }, ({ servers }) => servers.readData());
     expect(await Promise.race([view, setTimeout(300, 'waiting')])).toBe('waiting');
     child.kill('SIGINT');
     expect(await ended).toEqual([null, 'SIGINT']);

@@ -69,7 +69,7 @@ const isInUserCode = ({ error }: Capture): boolean =>
  * chosen.
  */
 export function sourcesOf(lines: readonly LoggedStep[]): readonly (SourceLocation | undefined)[] {
-  const stacks = lines.map(({ statement }) => statement?.origin?.() ?? []);
+  const stacks = lines.map(({ statement }) => statement?.stack?.() ?? []);
   const signatures = new Map<string, Set<string | undefined>>();
   for (const [index, frames] of stacks.entries())
     for (const location of frames.map(formatLocation))

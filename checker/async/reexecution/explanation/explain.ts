@@ -23,7 +23,7 @@ export function explain(
   { initial, steps }: SearchPath,
   lines: readonly LoggedStep[],
   keys: NonNullable<Trace['primaryKeys']>,
-  { reason, shortReason: brief, tables = [] }: PropertyEvidence,
+  { reason, shortReason, tables = [] }: PropertyEvidence,
 ) {
   const tasks = lines.flatMap(({ lane }) => lane ?? []);
   const [first = {}, ...states] = [initial, ...steps.map(({ state }) => state)].map((state) =>
@@ -40,9 +40,10 @@ export function explain(
   const changesRead = rowChanges(first, states.at(-1) ?? first, tasks).filter((change) =>
     tables.includes(tableOf(change)),
   );
-  const isLong = brief !== undefined && reason.length > MAX_REASON_LENGTH && changesRead.length > 0;
+  const isLong =
+    shortReason !== undefined && reason.length > MAX_REASON_LENGTH && changesRead.length > 0;
   return {
-    reason: isLong ? `${brief} after ${limitChanges(4, changesRead).join(', ')}` : reason,
+    reason: isLong ? `${shortReason} after ${limitChanges(4, changesRead).join(', ')}` : reason,
     focus: [...new Set([...focus, ...tables])],
     steps: steps.map(({ transition }, index) => {
       const { text = '', statement: { rows, footprint } = {} } = lines[index] ?? {};

@@ -106,8 +106,8 @@ function describeWait({ servers, fakes }: Execution, task: Task, call: string): 
 /** Describes the task that has left a transaction open at the end of an execution, if there is one. */
 export function describeOpenTransaction({ servers, environment }: Execution): string | undefined {
   const open = servers.connections.find(
-    ({ isInTransaction, user }) =>
-      isInTransaction && user?.environment === environment && !user.isDown,
+    ({ isInTransaction, lastTask }) =>
+      isInTransaction && lastTask?.environment === environment && !lastTask.isDown,
   );
-  return open && `${open.user?.name} has ended without COMMIT or ROLLBACK on ${open.server}`;
+  return open && `${open.lastTask?.name} has ended without COMMIT or ROLLBACK on ${open.server}`;
 }

@@ -33,27 +33,27 @@ export interface PropertyEvidence {
 
 /** The state at one point of an execution: the data of the servers, the fakes themselves, and the status of each task. */
 export class ExecutionState {
-  readonly view: Readonly<Record<string, unknown>>;
+  readonly byName: Readonly<Record<string, unknown>>;
   readonly #execution: Execution;
   readonly #servers: Readonly<Record<string, unknown>>;
 
   constructor(execution: Execution, servers: Readonly<Record<string, unknown>>) {
     const statuses = execution.tasks.map(({ name, status }) => [name, status]);
-    this.view = { ...servers, ...execution.fakes.byName, ...Object.fromEntries(statuses) };
+    this.byName = { ...servers, ...execution.fakes.byName, ...Object.fromEntries(statuses) };
     this.#execution = execution;
     this.#servers = servers;
   }
 
-  static async of(execution: Execution): Promise<ExecutionState> {
-    return new ExecutionState(execution, await execution.servers.view());
+  static async capture(execution: Execution): Promise<ExecutionState> {
+    return new ExecutionState(execution, await execution.servers.readData());
   }
 
   /** @param previous supplies the rows of tables that a task has locked */
-  serialise(names: readonly string[] = Object.keys(this.view), previous?: StateJson): StateJson {
+  serialise(names: readonly string[] = Object.keys(this.byName), previous?: StateJson): StateJson {
     const jsonOf = (name: string) =>
       name in this.#servers
-        ? serialiseServer(this.view[name], previous?.[name])
-        : serialiseLiveValue(this.view[name]);
+        ? serialiseServer(this.byName[name], previous?.[name])
+        : serialiseLiveValue(this.byName[name]);
     return runAs(this.#execution.fakes.runtime, () => fromKeys(names, jsonOf));
   }
 
@@ -112,7 +112,7 @@ export class ExecutionState {
       Object.keys(this.#servers).some((name) => read.startsWith(`${name}.`)),
     );
     if (verdict instanceof Because) return { reason: verdict.reason, tables };
-    const names = Object.keys(this.view).filter((name) => reads.has(name));
+    const names = Object.keys(this.byName).filter((name) => reads.has(name));
     const maxLength = MAX_STATE_LENGTH / names.length;
     const descriptions = Object.entries(this.serialise(names)).map(([name, json]) => {
       const read = Object.entries(Object(json)).filter(([key]) => reads.has(`${name}.${key}`));
@@ -121,10 +121,10 @@ export class ExecutionState {
     });
     const reasonWith = (included: readonly string[]) =>
       `the condition is ${verdict}${included.length === 0 ? '' : ` with ${included.join(', ')}`}`;
-    const brief = reasonWith(
+    const shortReason = reasonWith(
       descriptions.filter((_, index) => !(String(names[index]) in this.#servers)),
     );
-    return { reason: reasonWith(descriptions), tables, shortReason: brief };
+    return { reason: reasonWith(descriptions), tables, shortReason };
   }
 
   /** Fakes stay unwrapped, because a proxy would hide their private fields. */
@@ -140,7 +140,7 @@ export class ExecutionState {
           return isWatched && isObject(value) ? watch(value, `${prefix}${key}.`) : value;
         },
       });
-    return watch(this.view, '');
+    return watch(this.byName, '');
   }
 }
 

@@ -41,7 +41,7 @@ function contentsOf(outcome: FinalData) {
   return { values, keys };
 }
 
-/** Learns which parts of outcomes are generated, and removes them. */
+/** Learns which values in outcomes are generated, and removes them. */
 export class Mask {
   readonly #ignored: ReadonlySet<string>;
   /** The paths with generated values, and those of objects with generated keys. */
@@ -88,7 +88,7 @@ export class Mask {
   }
 
   /**
-   * Returns JSON that is equal for outcomes that differ only in ignored parts and in the order of rows.
+   * Returns JSON that is equal for outcomes that differ only in ignored values and in the order of rows.
    * @param container inside a row of a table, such as in a JSON column, an array has an order
    */
   apply(json: Json, path = '', container?: 'table' | 'row'): Json {

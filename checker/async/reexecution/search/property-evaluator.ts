@@ -40,14 +40,14 @@ export class PropertyEvaluator {
     this.builtIns = new BuiltInChecks(properties.flatMap(testsOf));
   }
 
-  /** @param isUndecided whether a property is still to be decided */
+  /** @param isUndecided whether a property has no verdict yet */
   async afterStep(
     execution: Execution,
     isUndecided: (name: string) => boolean,
   ): Promise<readonly PropertyVerdict[]> {
     const undecided = this.#properties.filter(({ name, atEnd }) => !atEnd && isUndecided(name));
     if (undecided.length === 0) return [];
-    const state = await ExecutionState.of(execution);
+    const state = await ExecutionState.capture(execution);
     return undecided.flatMap((property): readonly PropertyVerdict[] => {
       const { name, kind } = property;
       const evidence = state.evaluate(property);
@@ -67,7 +67,7 @@ export class PropertyEvaluator {
     const hang = describeHang(execution);
     if (hang !== undefined) await execution.environment.quiescence.confirmHang('a task');
     const transaction = hang === undefined ? describeOpenTransaction(execution) : undefined;
-    const state = await ExecutionState.of(execution);
+    const state = await ExecutionState.capture(execution);
     const reads = new Set<string>();
     const declared: PropertyVerdict[] = [];
     if (hang === undefined && transaction === undefined) {
@@ -85,7 +85,7 @@ export class PropertyEvaluator {
     }
     // A failed task is the likely cause of whatever else is wrong.
     return [
-      ...violation(NO_TASK_FAILURE, this.builtIns.note(execution, state.view, reads)),
+      ...violation(NO_TASK_FAILURE, this.builtIns.note(execution, state.byName, reads)),
       ...violation(NO_HANG, hang),
       ...violation(NO_OPEN_TRANSACTION, transaction),
       ...declared,

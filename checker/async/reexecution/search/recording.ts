@@ -30,14 +30,14 @@ export class StateRecorder {
 
   async note(execution: Execution): Promise<void> {
     const { servers, environment } = execution;
-    const contents = await servers.view();
+    const contents = await servers.readData();
     const state = new ExecutionState(execution, contents).serialise(undefined, this.#latest);
     const unquoted = (name: string) => name.replaceAll('"', '');
     for (const [server, data] of Object.entries(contents))
       for (const { id, primaryKey } of detailsOf(data).tables ?? [])
         if (primaryKey[0])
           this.#primaryKeys[`${server}.${unquoted(id)}`] = primaryKey.map(unquoted);
-    for (const { statement } of environment.mode.origins ? environment.log.lines : [])
+    for (const { statement } of environment.mode.callSites ? environment.log.lines : [])
       if (statement?.source)
         statement.footprint ??= await servers.footprintOf(statement.server, statement.source);
     this.#latest = state;

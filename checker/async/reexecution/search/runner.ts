@@ -25,7 +25,7 @@ interface RunOptions {
   /** Whether the servers and the stacks are examined too, to explain a violation. */
   readonly isAnnotated?: boolean;
   isUndecided(property: string): boolean;
-  /** Receives a verdict about an open property, and returns whether the execution should end there. */
+  /** Receives a verdict about a property that had none, and returns whether the execution should end there. */
   onVerdict(verdict: PropertyVerdict, recording: Recording): boolean;
 }
 
@@ -59,12 +59,8 @@ export class Runner {
   /** Runs one execution, and returns its steps, or how it has left its prefix. */
   async run(options: RunOptions): Promise<readonly NamedStep[] | Divergence> {
     const callSites = options.isAnnotated && this.#session.hasServers ? new CallSites() : undefined;
-    const mode = {
-      ...options.mode,
-      isTraced: options.isRecorded,
-      sharing: this.sharing,
-      origins: callSites,
-    };
+    const { sharing } = this;
+    const mode = { ...options.mode, isTraced: options.isRecorded, sharing, callSites };
     let schedule: readonly string[] = [];
     const steps = await this.#session.execute(mode, async (execution) => {
       schedule = execution.schedule;
@@ -89,7 +85,7 @@ export class Runner {
     const mode = { isLogged: false, isSilent: true, sharing: this.sharing };
     return this.#session.execute(mode, async (execution) => {
       for (let remaining = schedule.length + this.#maxSteps; remaining > 0; remaining--) {
-        const step = policy.choose(execution.steps(), execution);
+        const step = policy.choose(execution.enabledSteps(), execution);
         if (step === undefined) return;
         await takeStep(step, execution);
       }
@@ -109,7 +105,7 @@ export class Runner {
       if (options.isRecorded) await recorder.note(execution);
       const isNew = policy.isNew(execution);
       if (isNew && stopsAt(await this.#evaluator.afterStep(execution, isUndecided))) break;
-      const steps = execution.steps();
+      const steps = execution.enabledSteps();
       for (const item of execution.timerSteps.findings())
         this.timerFindings.set(findingKey(item), item);
       const step = policy.choose(steps, execution);

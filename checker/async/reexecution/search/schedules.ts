@@ -26,12 +26,9 @@ export function pathTo(last: Choice | undefined): readonly Choice[] {
 }
 
 /** Describes the last responses and the possible steps, one line each. A repetition of the same prefix must produce the same signature. */
-export const signatureOf = (
-  { responses: observed }: Execution,
-  steps: readonly NamedStep[],
-): string =>
+export const signatureOf = ({ responses }: Execution, steps: readonly NamedStep[]): string =>
   [
-    `the last step gave ${observed.join(', ') || 'no response'}`,
+    `the last step gave ${responses.join(', ') || 'no response'}`,
     ...steps.flatMap(({ key, label, delayedStep }) =>
       delayedStep ? [] : `${key} is at ${label || 'this point'}`,
     ),
@@ -83,7 +80,7 @@ export class Schedules {
       const preemptions = (previous?.preemptions ?? 0) + Number(isPreemption);
       const cost = (previous?.cost ?? 0) + Number(!free.includes(step));
       const delayKey = steps.find(({ delayedStep }) => delayedStep === step)?.key;
-      const choice = { previous, key: step.key, signature, preemptions, cost, dormant: delayKey };
+      const choice = { previous, key: step.key, signature, preemptions, cost, delayKey };
       if (preemptions > this.#bound) this.pruned++;
       else if (step === free[0]) first = choice;
       else this.#queue(choice);

@@ -135,12 +135,12 @@ export class SerialOutcomes {
     const order: string[] = [];
     const prefixes: SerialPrefix[] = [];
     while (schedule.length < this.#settings.maxSteps * (tasks.length + 1)) {
-      const steps = execution.steps();
+      const steps = execution.enabledSteps();
       const step = policy.choose(steps, execution);
       if (step === undefined && describeHang(execution) !== undefined) break;
       if (step === undefined || isStart(step)) {
-        const state = await ExecutionState.of(execution);
-        this.#rejectUnknown(Object.keys(state.view));
+        const state = await ExecutionState.capture(execution);
+        this.#rejectUnknown(Object.keys(state.byName));
         prefixes.push({ order: [...order], outcome: outcomeOf(execution, state) });
         if (step === undefined) return { schedule, prefixes };
         order.push(actorNameOf(step));
@@ -165,7 +165,9 @@ export class SerialOutcomes {
 
 /** A task that has failed is absent, like one that has not run. */
 function outcomeOf({ tasks }: Execution, state: ExecutionState): FinalData {
-  const world = Object.keys(state.view).filter((name) => !tasks.some((task) => task.name === name));
+  const world = Object.keys(state.byName).filter(
+    (name) => !tasks.some((task) => task.name === name),
+  );
   const results = tasks.flatMap(({ name, succeeded }) =>
     succeeded.map(([call]) => {
       const status: Json = Object(state.serialise([name])[name]);
@@ -174,7 +176,7 @@ function outcomeOf({ tasks }: Execution, state: ExecutionState): FinalData {
   );
   const data = Object.entries(state.serialise(world)).map(([name, json]) => [
     name,
-    withKeyMetadata(json, state.view[name]),
+    withKeyMetadata(json, state.byName[name]),
   ]);
   return Object.fromEntries([...data, ...results]);
 }

@@ -13,7 +13,7 @@ import { type SavedRelation, saveSequence, saveTable } from './saved-relations.t
 import { literal } from './sql.ts';
 
 /** A table or sequence with its checksum at the start of the check. */
-type RelationWithChecksum = SavedRelation & { readonly originalChecksum: string | undefined };
+type Checksummed = SavedRelation & { readonly originalChecksum: string | undefined };
 
 const arrayOf = (queries: readonly string[]) =>
   `ARRAY[${queries.map((query) => `(${query})`)}]::text[]`;
@@ -29,22 +29,18 @@ const DUMP_SETTINGS = `SELECT format('SET client_encoding = UTF8; SET session_re
 export class Backup {
   readonly file: BackupFile;
   readonly #client: PostgresClient;
-  readonly #relations: readonly RelationWithChecksum[];
+  readonly #relations: readonly Checksummed[];
   /** The results of the probes after the last restoration. */
   #restored: readonly string[] = [];
 
-  private constructor(
-    client: PostgresClient,
-    relations: readonly RelationWithChecksum[],
-    file: BackupFile,
-  ) {
+  private constructor(client: PostgresClient, relations: readonly Checksummed[], file: BackupFile) {
     this.#client = client;
     this.#relations = relations;
     this.file = file;
   }
 
   /** @throws ModelError if the data could not be restored exactly. The database is then unchanged. */
-  static async of(client: PostgresClient, endpoint: Endpoint): Promise<Backup> {
+  static async create(client: PostgresClient, endpoint: Endpoint): Promise<Backup> {
     const stored = (await queryTables(client)).filter(({ hasStorage }) => hasStorage);
     const sequences = await querySequences(client);
     const saving = [
@@ -53,7 +49,7 @@ export class Backup {
     ];
     const withChecksum = async (relation: SavedRelation) => ({
       ...relation,
-      original: await client.run(relation.checksum),
+      originalChecksum: await client.run(relation.checksum),
     });
     const relations = await Promise.all((await Promise.all(saving)).map(withChecksum));
     await tryRestoration(client, endpoint, relations);
@@ -66,10 +62,8 @@ export class Backup {
     const confirmation = String(await client.run(digest));
     const dump = [await client.run(DUMP_SETTINGS), ...relations.map(({ dump }) => dump), ''];
     const file = writeBackupFile(endpoint, dump.join(';\n'), 'sql', 'psql YOUR_URL -f');
-    const lastRequest = queryMessage(
-      `${emergencyRestoreScript(relations)}; COMMIT; ${digest}`,
-    ).bytes;
-    client.control.sendOnDeath(lastRequest, { ...file, confirmation });
+    const lastRequest = queryMessage(`${emergencyRestoreScript(relations)}; COMMIT; ${digest}`);
+    client.control.sendOnDeath(lastRequest.bytes, { ...file, confirmation });
     return new Backup(client, relations, file);
   }
 
@@ -82,13 +76,13 @@ export class Backup {
     const stale = this.#relations.filter(
       (relation) => changed.includes(relation) || truncated.has(relation.id),
     );
-    const emptied = stale.filter(({ id, deleteSql: empty }) => empty && !truncated.has(id));
+    const emptied = stale.filter(({ id, deleteSql }) => deleteSql && !truncated.has(id));
     const truncation = truncated.size > 0 ? `TRUNCATE ONLY ${[...truncated].join(', ONLY ')}` : '';
     // Without VACUUM, rows would land at other positions each time, and a query without ORDER BY would not repeat its result.
     this.#restored = await this.#client.json(
-      emptied.map(({ deleteSql: empty }) => empty).join(';'),
+      emptied.map(({ deleteSql }) => deleteSql).join(';'),
       ...vacuum(emptied),
-      [truncation, ...stale.map(({ restoreSql: refill }) => refill)].join(';'),
+      [truncation, ...stale.map(({ restoreSql }) => restoreSql)].join(';'),
       ...vacuum(stale.filter(({ needsRecount }) => needsRecount)),
       'EXECUTE holds_probe',
     );
@@ -99,17 +93,12 @@ export class Backup {
     this.#client.run(emergencyRestoreScript(this.#relations)).catch(() => undefined);
   }
 
-  /** Refills each relation that differs from the original, and describes those that still do. If there are none, it deletes the file. */
+  /** Restores each relation that differs from the original, and describes those that still do. If there are none, it deletes the file. */
   async finish(): Promise<readonly string[]> {
-    const repair = async ({
-      id,
-      checksum,
-      restoreSql: refill,
-      originalChecksum: original,
-    }: RelationWithChecksum) => {
+    const repair = async ({ id, checksum, restoreSql, originalChecksum }: Checksummed) => {
       try {
-        if ((await this.#client.run(checksum)) === original) return [];
-        if ((await this.#client.run(refill, checksum)) === original) return [];
+        if ((await this.#client.run(checksum)) === originalChecksum) return [];
+        if ((await this.#client.run(restoreSql, checksum)) === originalChecksum) return [];
         return [`${id} (its rows come back with other values)`];
       } catch (error) {
         if (error instanceof StatementError) return [`${id} (${error.reason})`];
@@ -122,21 +111,21 @@ export class Backup {
   }
 }
 
-/** Empties and refills everything in a transaction that is rolled back. */
+/** Empties and restores everything in a transaction that is rolled back. */
 async function tryRestoration(
   client: PostgresClient,
   { label }: Endpoint,
-  relations: readonly RelationWithChecksum[],
+  relations: readonly Checksummed[],
 ) {
   const rejection = (reason: string) =>
     new ModelError(
       `${label}: Holds restores tables by deleting their rows and inserting them again, but in a trial, ${reason}. The database is unchanged. Correct those rows or the constraint, or say how to reset the database: postgres(url, { reset }).`,
     );
   try {
-    await client.run(['BEGIN', ...relations.map(({ restoreSql: refill }) => refill)].join(';'));
+    await client.run(['BEGIN', ...relations.map(({ restoreSql }) => restoreSql)].join(';'));
     const checksums = await Promise.all(relations.map(({ checksum }) => client.run(checksum)));
     const changed = relations.filter(
-      ({ originalChecksum: original }, index) => checksums[index] !== original,
+      ({ originalChecksum }, index) => checksums[index] !== originalChecksum,
     );
     if (changed.length > 0)
       throw rejection(`the rows of ${changed.map(({ id }) => id).join(', ')} came back changed`);
@@ -152,10 +141,10 @@ async function tryRestoration(
  * that a dead process has left running.
  */
 function emergencyRestoreScript(relations: readonly SavedRelation[]): string {
-  const locks = relations.flatMap(({ id, deleteSql: empty }) =>
-    empty ? `LOCK ONLY ${id} IN EXCLUSIVE MODE` : [],
+  const locks = relations.flatMap(({ id, deleteSql }) =>
+    deleteSql ? `LOCK ONLY ${id} IN EXCLUSIVE MODE` : [],
   );
-  const attempts = [...locks, ...relations.map(({ restoreSql: refill }) => refill)].map(
+  const attempts = [...locks, ...relations.map(({ restoreSql }) => restoreSql)].map(
     (sql) => `BEGIN EXECUTE ${literal(sql)}; EXCEPTION WHEN OTHERS THEN END;`,
   );
   return `DO ${literal(`BEGIN IF current_setting('holds.restored', true) = 'on' THEN RETURN; END IF;

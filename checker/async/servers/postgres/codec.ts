@@ -58,7 +58,7 @@ export class PostgresCodec implements Codec<PostgresRequest> {
   readonly #response: PostgresMessage[] = [];
   #expected: string[] = [];
   #awaitsStartup: boolean;
-  /** Whether a simple query has begun a COPY, which needs no Sync after its data. */
+  /** Whether a simple query has started a COPY, which needs no Sync after its data. */
   #awaitsCopyData = false;
 
   constructor(isNew: boolean, onSent: (sql: Sql) => void) {

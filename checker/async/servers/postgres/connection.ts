@@ -221,7 +221,7 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
   }
 
   protected async prepare(request: PostgresRequest, deferCommit: boolean) {
-    const inheritedSet = this.queue[0]?.task !== this.user && this.#session.activeSetStatement;
+    const inheritedSet = this.queue[0]?.task !== this.lastTask && this.#session.activeSetStatement;
     if (inheritedSet) this.warn(inheritedSettingWarning(this.server, inheritedSet));
     const source = this.#backends.dependencies.sourceOf(request.sql);
     if (this.#mayChangeSession(request.sql))

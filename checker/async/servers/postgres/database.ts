@@ -107,7 +107,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
       `PREPARE holds_relations AS ${RELATIONS_CHECKSUM}`,
       'EXECUTE holds_relations',
     );
-    this.#backup = await Backup.of(this.#client, this.endpoint);
+    this.#backup = await Backup.create(this.#client, this.endpoint);
     await this.#backup.restore();
   }
 
@@ -184,7 +184,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
     for (const { id } of owned) await this.#client.run(`SELECT nextval(${literal(id)})`);
   }
 
-  view(): Promise<unknown> {
+  readData(): Promise<unknown> {
     if (this.#reset || this.#mayHaveOtherSchema) return readCurrentTables(this.#client, this.name);
     return readRows(this.#client, this.#tables, 'EXECUTE holds_rows');
   }

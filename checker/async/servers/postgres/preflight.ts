@@ -15,7 +15,7 @@ const OLDEST_VERSION = 14;
 /** How long another test file may take to close its connections after its check. */
 const CLOSING_SECONDS = 3;
 
-/** The first key of Holds's advisory locks: "hold" in ASCII. The second is 0 for the database, or the pid of a waiting check's connection. */
+/** The first key of Holds's advisory locks: "hold" in ASCII. The second is 0 for the database, or a waiting check's backend pid. */
 const LOCKS = 0x686f6c64;
 
 export function requireTestName({ label }: Endpoint, database: string): void {

@@ -16,7 +16,7 @@ export interface SavedRelation {
   readonly restoreSql: string;
   /** The tables to truncate together with this one, instead of emptying and vacuuming it. */
   readonly truncates?: readonly string[];
-  /** Whether VACUUM must count the rows again after a refill. */
+  /** Whether VACUUM must count the rows again after a restoration. */
   readonly needsRecount?: boolean;
   /** The statements of `restoreSql` for `psql`, without Holds's temporary tables. */
   readonly dump: string;

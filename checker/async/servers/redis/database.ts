@@ -185,7 +185,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
     await agePendingEntries(this.#client, milliseconds);
   }
 
-  view(): Promise<unknown> {
+  readData(): Promise<unknown> {
     return readKeys(this.#client);
   }
 }

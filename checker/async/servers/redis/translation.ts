@@ -60,7 +60,7 @@ export function translateToVirtualTime(request: RedisRequest, clock: ServerClock
     name.endsWith('_RO') ? 'EVAL_RO' : 'EVAL',
     Buffer.from(flags + PRELUDE + body, 'latin1'),
     ...(isTimed ? ['0', name, ...args] : args.slice(1)),
-    ...[clock.origin, clock.elapsed].map(String),
+    ...[clock.startDate, clock.elapsed].map(String),
   ]);
   return { ...request, bytes };
 }
