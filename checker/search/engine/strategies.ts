@@ -14,7 +14,7 @@ export interface Frontier {
  * A kind of feature by which a guided search measures how rare a state is: one process without its numbers, the contents of two processes,
  * or the relative order of the numbers in one field across all processes.
  */
-export type FeatureKind = 'processes' | 'pairs' | 'columns';
+export type FeatureKind = 'processes' | 'pairs' | 'fields';
 
 /** How a guided search ranks states. A state's rank is its cost plus a penalty for features that are common. */
 export interface Heuristic {

@@ -17,11 +17,11 @@ interface RoundPlan extends Pick<SearchOptions, 'episodes'> {
 
 /**
  * Looks for replicas that disagree in a new way, mostly in executions that deliver their messages promptly. In a heuristic, `features` are
- * the abstractions of a state whose rarity counts (`columns` compares a field across processes), the `per…` fields are costs, and `dive` is
+ * the abstractions of a state whose rarity counts (`fields` compares a field across processes), the `per…` fields are costs, and `dive` is
  * the number of greedy steps from each chosen state.
  */
 const DISAGREEMENTS: Heuristic = {
-  features: ['processes', 'columns'],
+  features: ['processes', 'fields'],
   perInput: 4,
   perFault: 8,
   perMessage: 3,

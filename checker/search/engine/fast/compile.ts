@@ -3,7 +3,7 @@ import type { SearchOptions } from '../result.ts';
 import type { CompiledModel } from './compiled-model.ts';
 import type { EngineConfiguration } from './engine-configuration.ts';
 import { compileProtocol } from './protocol/compile-protocol.ts';
-import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
+import { shouldNormalise, symmetryObstacle } from './reduction/applicability.ts';
 import { startAfterPrefix } from './search/start-after-prefix.ts';
 import { compileSystem } from './system/compile-system.ts';
 
@@ -13,8 +13,8 @@ import { compileSystem } from './system/compile-system.ts';
  */
 export function compile(configuration: EngineConfiguration, options: SearchOptions): CompiledModel {
   const { model, spec } = configuration;
-  const isSymmetric = whyUnreduced(configuration, options) === undefined;
-  const normalisesRising = shiftsFor(configuration, options);
+  const isSymmetric = symmetryObstacle(configuration, options) === undefined;
+  const normalisesRising = shouldNormalise(configuration, options);
   const compiled = runAttributed(`${spec}: an initial state or a symmetry`, () =>
     model.kind === 'protocol'
       ? compileProtocol(model, configuration, isSymmetric, normalisesRising)

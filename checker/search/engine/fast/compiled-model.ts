@@ -6,7 +6,7 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Receivers } from '../../diagnostics/model/unhandled-messages.ts';
 import type { StateJson } from '../../semantics/transition.ts';
-import type { StateParts } from './guided/state-parts.ts';
+import type { StateDecomposition } from './guided/decomposition.ts';
 import type { KernelMemory } from './kernel/kernel-memory.ts';
 import type { ModelCalls } from './memo/model-calls.ts';
 import type { StateDecoder } from './properties/predicates.ts';
@@ -80,7 +80,7 @@ export interface CompiledModel {
   /** The message that the transitions with this label concern, if any. */
   messageOf(label: number): MessageIdentity | undefined;
   jsonOf(state: Int32Array): StateJson;
-  readonly stateParts: StateParts;
+  readonly decomposition: StateDecomposition;
   /** Whether the canonical key of some message, or of some value in a state, contains all these substrings. */
   hasKeyContaining(substrings: readonly string[]): boolean;
   /** The kinds of message that were sent, with their receivers. */

@@ -1,5 +1,5 @@
 /**
- * Runs one search of the fast engine from start to finish: drives the chosen strategy, checks liveness, and turns the findings into
+ * Runs one search of the fast engine from start to finish: drives the chosen strategy, checks liveness, and turns the results into
  * statistics and replayable paths.
  */
 
@@ -20,7 +20,7 @@ import { Episodes } from './guided/episodes.ts';
 import { checkLiveness, reserveForLiveness } from './liveness/check-liveness.ts';
 import { walkChecker } from './liveness/check-walks.ts';
 import type { LivenessDecision } from './liveness/decide-liveness.ts';
-import { shiftsFor, whyUnreduced } from './reduction/applicability.ts';
+import { shouldNormalise, symmetryObstacle } from './reduction/applicability.ts';
 import { breadthFirst } from './search/breadth-first.ts';
 import { retryWithWiderSlots } from './search/create-search.ts';
 import { expandOneByOne } from './search/one-by-one.ts';
@@ -36,8 +36,8 @@ import { randomWalk, walkLimitsOf } from './search/random-walk.ts';
 import type { Search } from './search/search.ts';
 import { searchedStates } from './search/searched-states.ts';
 import { FINGERPRINT_BITS } from './search/visited-set.ts';
-import { ShortPaths } from './shortening/short-paths.ts';
-import { splitReviewer } from './slots/layout.ts';
+import { TraceShortener } from './shortening/trace-shortener.ts';
+import { layoutChecker } from './slots/layout.ts';
 import { unfinishedStatistics } from './unfinished-search.ts';
 
 export async function runSearch(
@@ -48,7 +48,7 @@ export async function runSearch(
   disk?: DiskSearch,
 ): Promise<Exploration> {
   const { compiled } = search;
-  const results = new Map<number, LivenessDecision>();
+  const lassos = new Map<number, LivenessDecision>();
   const options = reserveForLiveness(configuration, originalOptions);
   let failure: FunctionFailed | undefined;
   const untilFailure = async (task: Promise<void>) => {
@@ -60,7 +60,7 @@ export async function runSearch(
       search.end();
     }
   };
-  const slices = runStrategy(search, configuration, options, results, disk);
+  const slices = runStrategy(search, configuration, options, lassos, disk);
   await untilFailure(runWithin(options, search, slices, seconds));
   disk?.finish();
   if (options.isPartial && !search.isOver) search.stop('partial search exhausted');
@@ -68,12 +68,12 @@ export async function runSearch(
   const modelRuns = modelCallStatistics(search);
   const isProven = complete && (await completeProof(configuration, options, search, seconds));
   const { states, transitions, depth } = search;
-  const counts = search.taken();
-  await untilFailure(checkLiveness(configuration, originalOptions, search, results, seconds));
+  const counts = search.stepCounts();
+  await untilFailure(checkLiveness(configuration, originalOptions, search, lassos, seconds));
   return runInMacrotask(() => ({
     symmetry: symmetryEffect(search, isProven),
-    whyUnreduced: whyUnreduced(configuration, options),
-    ...(shiftsFor(configuration, options) && { rising: true }),
+    whyUnreduced: symmetryObstacle(configuration, options),
+    ...(shouldNormalise(configuration, options) && { rising: true }),
     workers: 1,
     complete: complete && !failure,
     stopped: search.stopped,
@@ -95,14 +95,14 @@ export async function runSearch(
     ...disk?.statistics,
     hasKeyContaining: compiled.hasKeyContaining,
     sent: compiled.sent,
-    ...(complete && { searched: () => searchedStates(search, disk === undefined) }),
-    covered: coveredPaths(search),
+    ...(complete && { initialStates: () => searchedStates(search, disk === undefined) }),
+    coveragePaths: coveragePaths(search),
     // This comes last, because shortening calls the model in further states.
-    ...collectFindings(
+    ...collectResults(
       search,
       configuration,
-      { complete, failure, lassos: results },
-      new ShortPaths(search, configuration, originalOptions, seconds()),
+      { complete, failure, lassos },
+      new TraceShortener(search, configuration, originalOptions, seconds()),
     ),
   }));
 }
@@ -113,14 +113,12 @@ interface SearchEnd {
   readonly lassos: ReadonlyMap<number, LivenessDecision>;
 }
 
-/**
- * The decision on each property (`nothing` if an exhaustive search found no violation or witness), and the exception that ended the search.
- */
-function collectFindings(
+/** The result for each property, and the exception that ended the search. */
+function collectResults(
   search: Search,
   { properties }: Configuration,
   { complete, failure, lassos }: SearchEnd,
-  paths: ShortPaths,
+  paths: TraceShortener,
 ): Pick<Exploration, 'decisions' | 'failure'> {
   const { compiled, states } = search;
   const isConstant = properties.map(
@@ -128,15 +126,19 @@ function collectFindings(
   );
   const failed = failure && { error: failure, trace: traceToFailure(search, failure) };
   const traces = new Map(
-    search.found.map((finding) => [finding.property, traceToDiscovery(search, finding)]),
+    search.discoveries.map((discovery) => [
+      discovery.property,
+      traceToDiscovery(search, discovery),
+    ]),
   );
   return {
-    ...(failed && { failure: { error: failed.error, path: paths.toFailure(failed.trace) } }),
+    ...(failed && { failure: { error: failed.error, path: paths.pathToFailure(failed.trace) } }),
     decisions: properties.map(({ kind }, property): EngineDecision => {
       const trace = traces.get(property);
-      if (trace !== undefined) return { kind: 'found', path: paths.toDecision(property, trace) };
+      if (trace !== undefined)
+        return { kind: 'found', path: paths.pathToProperty(property, trace) };
       const lasso = lassos.get(property);
-      if (lasso?.kind === 'found') return { kind: 'found', path: paths.ofLasso(lasso) };
+      if (lasso?.kind === 'found') return { kind: 'found', path: paths.shortenLasso(lasso) };
       if (isLiveness(kind)) return lasso ?? { kind: 'undecided' };
       if (!complete || failure) return { kind: 'undecided' };
       return { kind: 'nothing', ...(isConstant[property] && { readsConstants: true }) };
@@ -144,54 +146,54 @@ function collectFindings(
   };
 }
 
-/** Runs the chosen strategy, and calls the hook `onTurn` whenever it yields. */
+/** Runs the chosen strategy, and calls the hook `onSlice` whenever it yields. */
 function* runStrategy(
   search: Search,
   configuration: Configuration,
   options: SearchOptions,
-  results: Map<number, LivenessDecision>,
+  lassos: Map<number, LivenessDecision>,
   disk: DiskSearch | undefined,
 ): Generator<void, void, void> {
-  const { strategy, seed, episodes, onSlice: onTurn } = options;
+  const { strategy, seed, episodes, onSlice } = options;
   const stack = strategy === 'dfs' ? [] : undefined;
   const frontier = episodes ? new Episodes(search, episodes, seed) : stack;
-  const onWalk = walkChecker(configuration, options, search, results);
+  const onWalk = walkChecker(configuration, options, search, lassos);
   const slices =
     frontier !== undefined
       ? expandOneByOne(search, frontier)
       : strategy === 'random'
         ? randomWalk(search, seed, walkLimitsOf(options), onWalk)
         : breadthFirst(search, disk);
-  const reviewLayout = splitReviewer(configuration, options, search.compiled, disk?.savedStates);
+  const checkLayout = layoutChecker(configuration, options, search.compiled, disk?.savedStates);
   for (const _ of slices) {
-    reviewLayout(search.states);
-    onTurn?.();
+    checkLayout(search.states);
+    onSlice?.();
     yield;
   }
 }
 
-/** For each coverage target, the path on which the search first reached it. */
-function coveredPaths(search: Search): Exploration['covered'] {
-  const { coverageItems: covered } = search.compiled.labels;
-  if (covered === undefined) return undefined;
-  const names = new Map(Array.from(covered.numbers, ([name, number]) => [number, name]));
+/** For each coverage item, the path on which the search first reached it. */
+function coveragePaths(search: Search): Exploration['coveragePaths'] {
+  const { coverageItems } = search.compiled.labels;
+  if (coverageItems === undefined) return undefined;
+  const names = new Map(Array.from(coverageItems.numbers, ([name, number]) => [number, name]));
   return new Map(
-    search.found.flatMap((finding) => {
-      const name = names.get(finding.property);
+    search.discoveries.flatMap((discovery) => {
+      const name = names.get(discovery.property);
       return name === undefined
         ? []
-        : [[name, traceToPath(search.compiled, traceToDiscovery(search, finding))]];
+        : [[name, traceToPath(search.compiled, traceToDiscovery(search, discovery))]];
     }),
   );
 }
 
 /**
- * Counts the calls of model functions, and names the function (`busiest`) that ran in most states of a large search despite memoisation.
+ * Counts the calls of model functions, and names the function that ran in most states of a large search despite memoisation.
  */
 function modelCallStatistics({ compiled: { calls }, states }: Search) {
-  const { runs, mostCalled: busiest, sampled: sampledCalls } = calls;
-  const isHot = busiest !== undefined && states > 10_000 && busiest.calls > states / 2;
-  return { modelRuns: runs, sampledCalls, ...(isHot && { busiest: busiest.location }) };
+  const { runs, mostCalled, sampled: sampledCalls } = calls;
+  const isHot = mostCalled !== undefined && states > 10_000 && mostCalled.calls > states / 2;
+  return { modelRuns: runs, sampledCalls, ...(isHot && { hotFunction: mostCalled.location }) };
 }
 
 /** The trace to the state in which a model function threw. @throws the original error if the failure cannot be reproduced */
@@ -262,7 +264,7 @@ function symmetryEffect(
   isProven: boolean,
 ): false | SymmetryEffect {
   if (symmetry === undefined) return false;
-  const group = symmetry.permutations.members.permutations;
+  const group = symmetry.permutations.domain.groupSize;
   const { unreduced } = expander;
   if (isProven || symmetry.untested === 0) return { group, unreduced, isProven: true };
   const sampled = [...symmetry.sampled];

@@ -6,10 +6,10 @@
 
 import { checkDeadline } from '../../limits/deadline.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
-import type { StateBuilder } from './draft.ts';
 import { type GraphStep, type LocalGraph, NO_EFFECT, type StepEffect } from './local-graph.ts';
-import type { Seen } from './message-classes.ts';
+import type { Seen } from './message-equivalence.ts';
 import type { NodeSets } from './node-sets.ts';
+import type { StateBuilder } from './state-builder.ts';
 
 /** The nodes of a local graph that are reachable from a start node by silent steps, and the other steps from there. */
 export interface Closure {
@@ -46,7 +46,9 @@ export class Closures {
   #memos = new Map<number, Memo>();
   #size = 0;
 
-  /** @param maxSize silent paths may branch without end, as when duplicates fill a queue, so a closure with more nodes sets `maxDepth` to 0 */
+  /**
+   * @param maxSize silent paths may branch without end, as when duplicates fill a queue, so a closure with more nodes sets `maxDepth` to 0
+   */
   constructor(graph: LocalGraph, builder: StateBuilder, sets: NodeSets, maxSize: number) {
     this.#graph = graph;
     this.#builder = builder;

@@ -20,7 +20,9 @@ interface Component {
   depth: number;
 }
 
-/** Condenses the steps between some nodes of one process, with any of some messages. Yields after each node, since this runs the handlers. */
+/**
+ * Condenses the steps between some nodes of one process, with any of some messages. Yields after each node, since this runs the handlers.
+ */
 export function* condense(
   graph: LocalGraph,
   nodes: readonly number[],

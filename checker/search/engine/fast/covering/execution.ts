@@ -4,10 +4,10 @@
  */
 
 import type { ProtocolParts } from '../compiled-model.ts';
-import type { CoveringContents } from './draft.ts';
 import type { Histories } from './histories.ts';
 import type { GraphStep, LocalGraph } from './local-graph.ts';
-import { IRRELEVANT, type MessageEquivalence } from './message-classes.ts';
+import { IRRELEVANT, type MessageEquivalence } from './message-equivalence.ts';
+import type { CoveringContents } from './state-builder.ts';
 import type { CoveringState } from './store.ts';
 import type { SymmetryGroup } from './symmetry-group.ts';
 

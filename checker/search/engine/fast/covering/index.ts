@@ -16,10 +16,10 @@ import { stopConditionFor } from '../../limits/stop-condition.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { withoutChecks } from '../memo/call-context.ts';
-import { whyUnreduced } from '../reduction/applicability.ts';
+import { symmetryObstacle } from '../reduction/applicability.ts';
 import { endOf, traceToPath, type VectorTrace } from '../search/path.ts';
 import { LazyGraph } from '../shortening/lazy-graph.ts';
-import { ShortPaths } from '../shortening/short-paths.ts';
+import { TraceShortener } from '../shortening/trace-shortener.ts';
 import { coverageTest } from './coverage-test.ts';
 import type { ConcreteExecution } from './execution.ts';
 import { CoveringSearch } from './search.ts';
@@ -33,7 +33,8 @@ function skipReason({ kind, predicate }: Property<Subject>): string | undefined 
 }
 
 /**
- * Explores a configuration with `network: 'any'`. The properties that a covering search does not support are left out, and marked as skipped.
+ * Explores a configuration with `network: 'any'`. The properties that a covering search does not support are left out, and marked as
+ * skipped.
  * @param explore compiles a configuration, and passes it to `runCoveringSearch`
  */
 export async function exploreDecidable(
@@ -114,7 +115,7 @@ export function buildExploration(
       unreduced: states,
       isProven: protocol.symmetry?.untested === 0,
     },
-    whyUnreduced: whyUnreduced(configuration, options),
+    whyUnreduced: symmetryObstacle(configuration, options),
     ...countSteps(search, compiled, configuration),
     ...(isComplete && {
       unsentFields: compiled.unsentFields(),
@@ -181,13 +182,14 @@ function collectResults(
     stopped,
     found: Array.from(found.keys(), (property) => ({ property })),
   };
-  const paths = new ShortPaths(finished, configuration, options, elapsed, shouldShorten);
+  const paths = new TraceShortener(finished, configuration, options, elapsed, shouldShorten);
   return {
     samples: sample ? [traceToPath(compiled, sample)] : [],
-    ...(failure && { failure: { error: failure.error, path: paths.toFailure(failure.trace) } }),
+    ...(failure && { failure: { error: failure.error, path: paths.pathToFailure(failure.trace) } }),
     decisions: configuration.properties.map((_, property): EngineDecision => {
       const trace = traces.get(property);
-      if (trace !== undefined) return { kind: 'found', path: paths.toDecision(property, trace) };
+      if (trace !== undefined)
+        return { kind: 'found', path: paths.pathToProperty(property, trace) };
       const read = properties.unsupportedReads.get(property);
       if (read !== undefined) return skipped(`it reads ${read}`);
       if (!isComplete || found.has(property)) return { kind: 'undecided' };

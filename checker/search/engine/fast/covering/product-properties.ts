@@ -23,10 +23,10 @@ import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table
 import { memoisedPredicate, processTuplesOf, type StateDecoder } from '../properties/predicates.ts';
 import { StateBounds } from '../properties/state-bounds.ts';
 import { SymmetryCheck } from '../reduction/symmetry-check.ts';
-import type { CoveringContents } from './draft.ts';
 import type { Histories } from './histories.ts';
 import type { LocalGraph } from './local-graph.ts';
 import type { NodeSets } from './node-sets.ts';
+import type { CoveringContents } from './state-builder.ts';
 
 /** A combination of local states that violates or witnesses a property, or in which it throws. */
 interface Match {
@@ -38,7 +38,7 @@ interface Match {
 /** A property for one process, one pair of processes or the whole state, memoised over the components of the state. */
 interface PropertyInstance {
   readonly property: number;
-  readonly memo: { readonly tree: DecisionTree; ask(state: Int32Array): number };
+  readonly memo: { readonly tree: DecisionTree; evaluate(state: Int32Array): number };
   /** The number of components that the memo had read when `passed` was emptied, and those components. */
   readCount: number;
   reads: readonly number[];
@@ -193,7 +193,7 @@ export class ProductProperties {
     // The reads of a miss are a prefix of those of the entry, and recording a read twice is harmless.
     let result = lookUpVisiting(memo.tree, components, state, onRead);
     if (result === MISS) {
-      memo.ask(state);
+      memo.evaluate(state);
       result = lookUpVisiting(memo.tree, components, state, onRead);
     }
     return result === 1;
@@ -260,7 +260,7 @@ export class ProductProperties {
     );
     return {
       tree: memo.tree,
-      ask: (state) => {
+      evaluate: (state) => {
         currentState = state;
         return memo.evaluate(state);
       },

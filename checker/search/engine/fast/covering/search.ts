@@ -12,13 +12,13 @@ import type { Stoppable } from '../../limits/run-within.ts';
 import type { Stop } from '../../result.ts';
 import type { CompiledModel, ProtocolParts } from '../compiled-model.ts';
 import { type Closure, Closures } from './closures.ts';
-import { type CoveringContents, StateBuilder } from './draft.ts';
 import { type ConcreteExecution, type ExecutionGoal, executionTo } from './execution.ts';
 import { Histories } from './histories.ts';
 import { type GraphStep, LocalGraph } from './local-graph.ts';
-import { MessageEquivalence } from './message-classes.ts';
+import { MessageEquivalence } from './message-equivalence.ts';
 import { NodeSets } from './node-sets.ts';
 import { ProductProperties } from './product-properties.ts';
+import { type CoveringContents, StateBuilder } from './state-builder.ts';
 import { type CoveringState, CoveringStore } from './store.ts';
 import { SymmetryGroup } from './symmetry-group.ts';
 
@@ -40,7 +40,10 @@ export const tuning = {
 const MAX_WALKS = 2000;
 const WALK_LENGTH = 60;
 
-/** The maximum number of pairs of a node and a message that are analysed for one process, in all and for each state that the search may store. */
+/**
+ * The maximum number of pairs of a node and a message that are analysed for one process, in all and for each state that the search may
+ * store.
+ */
 const MAX_PAIRS = 2 ** 20;
 const PAIRS_PER_STATE = 10;
 
@@ -162,7 +165,9 @@ export class CoveringSearch implements Stoppable {
     }
   }
 
-  /** Searches breadth-first without closures and guesses. Both get lost among endlessly many local states, which buggy protocols often have. */
+  /**
+   * Searches breadth-first without closures and guesses. Both get lost among endlessly many local states, which buggy protocols often have.
+   */
   *#searchShallow(expansions: number): Generator<void, void, void> {
     this.#restart();
     const limit = Math.min(expansions, this.#stopCondition.maxStates);

@@ -5,8 +5,8 @@
 
 import { BucketQueue } from '../guided/bucket-queue.ts';
 import { internPair, pairInterner } from '../memo/pair-interner.ts';
-import type { CoveringContents, StateBuilder } from './draft.ts';
 import type { GraphStep } from './local-graph.ts';
+import type { CoveringContents, StateBuilder } from './state-builder.ts';
 import type { SymmetryGroup } from './symmetry-group.ts';
 
 /** How a state was reached: by a step from a stored state, or as the initial state with this index. */

@@ -132,7 +132,7 @@ export class SymmetryGroup {
     for (const { start, end } of permutations.domain.ranges)
       for (let last = start + 1; last < end && size * (last - start + 1) <= MAX_SIZE; last++) {
         size *= last - start + 1;
-        this.generators.push(permutations.exchange(last - 1, last));
+        this.generators.push(permutations.transposition(last - 1, last));
       }
     const keys = new Set([this.elements[0]!.mapping.join()]);
     for (const [parent, element] of this.elements.entries())

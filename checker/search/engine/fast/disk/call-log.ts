@@ -20,9 +20,9 @@ interface Call {
 
 /** The names of all methods of the logged objects that may call the model or intern values. */
 const LOGGED_METHODS = new Set([
-  ...['boundOn', 'test', 'of', 'withSent', 'record', 'idOf', 'ask', 'from'],
+  ...['boundOn', 'test', 'stepsOf', 'withSent', 'record', 'idOf', 'evaluate', 'stepsFrom'],
   ...['begin', 'canonicalize', 'representativeOf', 'exceededBound'],
-  ...['decidedByInitial', 'decidedByState', 'decidedByDeadlock', 'decidedByTransition', 'drop'],
+  ...['checkInitial', 'checkState', 'checkDeadlock', 'checkTransition', 'drop'],
 ]);
 
 /**

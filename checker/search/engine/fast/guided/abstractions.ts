@@ -1,24 +1,24 @@
 /**
- * Computes coarse hashes of each part of a state (a process, a shared field or the history variable). A guided search counts these to tell
- * whether a state is of a new kind or resembles many that it has expanded.
+ * Computes coarse hashes of each component of a state (a process, a shared field or the history variable). A guided search counts these to
+ * tell whether a state is of a new kind or resembles many that it has expanded.
  */
 
 import { getOrCreate } from '../../../../language/collections.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
+import type { StateComponent } from './decomposition.ts';
 import { hashOfString, mix } from './hash.ts';
-import type { GuidedPart } from './state-parts.ts';
 
-/** The value of one field of a part. */
+/** The value of one field of a component. */
 interface FieldValue {
-  /** The number of the column, which is this field in all parts of a role. */
-  readonly column: number;
+  /** Identifies the field. It is the same in all components of a role. */
+  readonly fieldId: number;
   readonly content: number;
   readonly json: Json;
 }
 
 /**
- * Hashes of a part's value that omit detail, so that similar values get equal hashes. They ignore the order within collections, and of a
- * process id they keep only whether it is the part's own.
+ * Hashes of a component's value that omit detail, so that similar values get equal hashes. They ignore the order within collections, and of
+ * a process id they keep only whether it is the component's own.
  */
 export interface Abstraction {
   readonly content: number;
@@ -32,44 +32,48 @@ export interface Abstraction {
 /** Computes the abstraction of each value once. */
 export class Abstractions {
   readonly all: Abstraction[] = [];
-  readonly #parts: readonly GuidedPart[];
-  readonly #columns = new Map<string, number>();
-  /** For each part, the index in `all` by the key of its value. */
+  readonly #components: readonly StateComponent[];
+  readonly #fieldIds = new Map<string, number>();
+  /** For each component, the index in `all` by the key of its value. */
   readonly #indices: readonly Map<number, number>[];
   /** By content. Most fields have few values, so sharing them saves memory. */
   readonly #fields = new Map<number, FieldValue>();
 
-  constructor(parts: readonly GuidedPart[]) {
-    this.#parts = parts;
-    this.#indices = parts.map(() => new Map());
+  constructor(components: readonly StateComponent[]) {
+    this.#components = components;
+    this.#indices = components.map(() => new Map());
   }
 
-  /** The index in `all` of the abstraction of one part of a state. */
+  /** The index in `all` of the abstraction of one component of a state. */
   indexOf(state: Int32Array, index: number): number {
-    const part = this.#parts[index]!;
-    const key = part.keyIn(state);
+    const component = this.#components[index]!;
+    const key = component.keyIn(state);
     const cached = this.#indices[index]!.get(key);
     if (cached !== undefined) return cached;
     this.#indices[index]!.set(key, this.all.length);
-    return this.all.push(this.#abstractionOf(part, state)) - 1;
+    return this.all.push(this.#abstractionOf(component, state)) - 1;
   }
 
-  #abstractionOf(part: GuidedPart, state: Int32Array): Abstraction {
+  #abstractionOf(component: StateComponent, state: Int32Array): Abstraction {
     let [content, coarseHash] = [0, 0];
-    const fields = part.fieldsIn(state).map(([name, json]) => {
-      const column = getOrCreate(this.#columns, `${part.role}.${name}`, () => this.#columns.size);
-      content += mix(hashOf(json, hashNumber, part.id), column);
-      coarseHash += mix(hashOf(json, isPositive, part.id), column);
-      return this.#fieldValue(column, json);
+    const fields = component.fieldsIn(state).map(([name, json]) => {
+      const fieldId = getOrCreate(
+        this.#fieldIds,
+        `${component.role}.${name}`,
+        () => this.#fieldIds.size,
+      );
+      content += mix(hashOf(json, hashNumber, component.id), fieldId);
+      coarseHash += mix(hashOf(json, isPositive, component.id), fieldId);
+      return this.#fieldValue(fieldId, json);
     });
     return { content: mix(content, 0), coarseHash: mix(coarseHash, 0), fields };
   }
 
-  #fieldValue(column: number, json: Json): FieldValue {
-    const content = mix(hashOf(json, hashNumber), column);
+  #fieldValue(fieldId: number, json: Json): FieldValue {
+    const content = mix(hashOf(json, hashNumber), fieldId);
     const cached = this.#fields.get(content);
-    if (cached?.column === column) return cached;
-    const value = { column, content, json };
+    if (cached?.fieldId === fieldId) return cached;
+    const value = { fieldId, content, json };
     this.#fields.set(content, value);
     return value;
   }

@@ -12,7 +12,7 @@ import { Rarity } from './rarity.ts';
 import type { StateRecords } from './state-records.ts';
 import type { StepCauses } from './step-causes.ts';
 
-/** How much the rank of a state rises when its rarest feature of one kind has been expanded twice as often. */
+/** How much the rank of a state grows when its rarest feature of one kind has been expanded twice as often. */
 const PER_DOUBLING = 4;
 
 /** The limit on the length of a prolonged dive. In a model whose values grow without bound, every state may be new. */
@@ -28,8 +28,9 @@ export interface EpisodeContext {
 }
 
 /**
- * A frontier that prefers cheap states with rare features. After choosing such a state it dives: it follows the best successor for some steps,
- * whatever its rank, because the path from one rare state to the next leads through common ones. Chance breaks ties, and no state is dropped.
+ * A frontier that prefers cheap states with rare features. After choosing such a state it dives: it follows the best successor for some
+ * steps, whatever its rank, because the path from one rare state to the next leads through common ones. Chance breaks ties, and no state is
+ * dropped.
  */
 export class RarestFirst implements Frontier {
   length = 0;
@@ -38,7 +39,7 @@ export class RarestFirst implements Frontier {
   readonly #rarity: Rarity;
   readonly #queue: BucketQueue;
   /**
-   * The latest logarithmic feature count from `Rarity.measure`, indexed by a hash of the state's features (its cell). Counts only rise, so
+   * The latest logarithmic feature count from `Rarity.measure`, indexed by a hash of the state's features. Counts only rise, so
    * it is a lower bound.
    */
   readonly #logCounts = new Uint8Array(TABLE_MASK + 1);
@@ -82,7 +83,7 @@ export class RarestFirst implements Frontier {
     else this.#beginDive();
     const state = isDiving ? this.#bestCandidate() : this.#bestOfAll();
     // A later dive would probably isolate another process, so this one continues while it finds new features of every kind.
-    if (this.#isolatedId !== undefined && this.#logCounts[records.cellOf(state)] === 0)
+    if (this.#isolatedId !== undefined && this.#logCounts[records.featureIndexOf(state)] === 0)
       this.#diveEnd = Math.min(MAX_DIVE, this.#diveLength + this.#heuristic.dive);
     this.#rarity.countMeasured();
     records.close(state);
@@ -95,10 +96,10 @@ export class RarestFirst implements Frontier {
 
   #beginDive(): void {
     const { search, random } = this.#context;
-    const { parts } = search.compiled.stateParts;
+    const { components } = search.compiled.decomposition;
     this.#diveLength = 0;
     this.#diveEnd = this.#heuristic.dive;
-    if (this.#heuristic.isolates) this.#isolatedId = parts[random(parts.length)]?.id;
+    if (this.#heuristic.isolates) this.#isolatedId = components[random(components.length)]?.id;
   }
 
   /** Like `#bestOfAll`, this measures the chosen state last. */
@@ -132,14 +133,14 @@ export class RarestFirst implements Frontier {
 
   #minRankOf(state: number): number {
     const { records } = this.#context;
-    const logCount = this.#logCounts[records.cellOf(state)]!;
+    const logCount = this.#logCounts[records.featureIndexOf(state)]!;
     return PER_DOUBLING * logCount + records.costOf(state, this.#heuristic);
   }
 
   #rankOf(state: number): number {
     const { records } = this.#context;
     const logCount = this.#rarity.measure(records.contextOf(state), records.abstractionsOf(state));
-    this.#logCounts[records.cellOf(state)] = logCount;
+    this.#logCounts[records.featureIndexOf(state)] = logCount;
     return this.#minRankOf(state);
   }
 }

@@ -21,11 +21,11 @@ export class Rarity {
   }
 
   /** How common a state is: the sum, over the kinds, of the binary logarithm of the count of its rarest feature. */
-  measure(context: number, parts: readonly Abstraction[]): number {
+  measure(context: number, components: readonly Abstraction[]): number {
     let logCount = 0;
     this.#length = 0;
     for (let kind = 0; kind < this.#extractors.length; kind++) {
-      const count = this.#extractors[kind]!(parts, this.#buffer);
+      const count = this.#extractors[kind]!(components, this.#buffer);
       let minCount = MAX_COUNT;
       for (let index = 0; index < count; index++) {
         const feature = mix(this.#buffer[index]!, context + kind) & TABLE_MASK;

@@ -1,6 +1,6 @@
 /**
  * Stores the data by which a guided search ranks each state that it has found: the cost of its path, its messages in flight, and coarse
- * hashes (abstractions) of its processes.
+ * hashes of its processes.
  */
 
 import type { Heuristic } from '../../strategies.ts';
@@ -19,16 +19,16 @@ const HAS_CRASHED = 2;
 const IS_OPEN = 3;
 /** A hash of the abstractions. */
 const FEATURE_HASH = 4;
-/** The index of the history's abstraction. Those of the parts follow. */
+/** The index of the history's abstraction. Those of the components follow. */
 const HISTORY = 5;
 
 /**
- * An input is a spontaneous step, such as a timeout. Its consequences, such as deliveries, are free, so that the search can follow long
+ * A spontaneous step, such as a timeout, has a cost. Its consequences, such as deliveries, are free, so that the search can follow long
  * chains of messages.
  */
 function costOfStep(cause: Cause, { perInput, perFault, favoursCrashes }: Heuristic): number {
   switch (cause) {
-    case 'input':
+    case 'spontaneous':
       return perInput;
     case 'consequence':
       return 0;
@@ -47,13 +47,13 @@ export class StateRecords {
   readonly #abstractions: Abstractions;
   readonly #ints = growingInts(1 << 12);
   readonly #width: number;
-  readonly #parts: Abstraction[] = [];
+  readonly #components: Abstraction[] = [];
 
   constructor(compiled: CompiledModel) {
-    const { history, parts } = compiled.stateParts;
+    const { history, components } = compiled.decomposition;
     this.#compiled = compiled;
-    this.#abstractions = new Abstractions([history, ...parts]);
-    this.#width = HISTORY + 1 + parts.length;
+    this.#abstractions = new Abstractions([history, ...components]);
+    this.#width = HISTORY + 1 + components.length;
   }
 
   add(number: number, state: Int32Array): void {
@@ -62,23 +62,26 @@ export class StateRecords {
     const { data } = this.#ints;
     const { all } = this.#abstractions;
     let hash = 0;
-    for (let part = 0; HISTORY + part < this.#width; part++) {
-      const index = this.#abstractions.indexOf(state, part);
-      data[offset + HISTORY + part] = index;
-      hash = (hash + (part === 0 ? mix(all[index]!.coarseHash, 0) : all[index]!.content)) | 0;
+    for (let component = 0; HISTORY + component < this.#width; component++) {
+      const index = this.#abstractions.indexOf(state, component);
+      data[offset + HISTORY + component] = index;
+      hash = (hash + (component === 0 ? mix(all[index]!.coarseHash, 0) : all[index]!.content)) | 0;
     }
     data[offset + IS_OPEN] = 1;
     data[offset + FEATURE_HASH] = hash;
-    data[offset + IN_FLIGHT] = this.#compiled.stateParts.inFlightIn(state);
+    data[offset + IN_FLIGHT] = this.#compiled.decomposition.inFlightIn(state);
   }
 
-  /** Records the step by which a state was found. An input that only sends a message is free, because the message has its own cost. */
+  /**
+   * Records the step by which a state was found. A spontaneous step that only sends a message is free, because the message has its own
+   * cost.
+   */
   link(number: number, parent: number, cause: Cause, heuristic: Heuristic): void {
     const { data } = this.#ints;
     const index = number * this.#width;
     const parentIndex = parent * this.#width;
     const onlySends =
-      cause === 'input' && data[index + FEATURE_HASH] === data[parentIndex + FEATURE_HASH];
+      cause === 'spontaneous' && data[index + FEATURE_HASH] === data[parentIndex + FEATURE_HASH];
     data[index + PATH_COST] =
       data[parentIndex + PATH_COST]! + (onlySends ? 0 : costOfStep(cause, heuristic));
     const isFavoured = cause === 'crash' && heuristic.favoursCrashes;
@@ -100,7 +103,7 @@ export class StateRecords {
   }
 
   /** A table index that is equal for states with the same features in the same context. */
-  cellOf(number: number): number {
+  featureIndexOf(number: number): number {
     const { data } = this.#ints;
     const index = number * this.#width;
     return (data[index + FEATURE_HASH]! + data[index + HAS_CRASHED]!) & TABLE_MASK;
@@ -121,8 +124,8 @@ export class StateRecords {
   abstractionsOf(number: number): readonly Abstraction[] {
     const { data } = this.#ints;
     const first = number * this.#width + HISTORY + 1;
-    for (let part = 0; HISTORY + 1 + part < this.#width; part++)
-      this.#parts[part] = this.#abstractions.all[data[first + part]!]!;
-    return this.#parts;
+    for (let component = 0; HISTORY + 1 + component < this.#width; component++)
+      this.#components[component] = this.#abstractions.all[data[first + component]!]!;
+    return this.#components;
   }
 }

@@ -1,22 +1,21 @@
 /**
- * Classifies steps by their cause. A guided search charges for inputs and faults but not for their consequences, so it prefers executions
- * with few of them.
+ * Classifies steps by their cause. A guided search charges for spontaneous steps and faults but not for their consequences, so it prefers
+ * executions with few of them.
  */
 
 import type { Transition } from '../../../semantics/transition.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
 
 /**
- * An input is a timeout, a request, a Byzantine process's arbitrary message (`lie`) or another step that a process takes of its own accord.
- * A consequence, such as a delivery, follows from earlier steps. The actions of a state-machine model do not say which they are. `jump` and
- * `drift` are clock faults, and `late` delays messages beyond their time bound.
+ * A process takes a spontaneous step of its own accord, as in a timeout, a request or a Byzantine process's forged message. A consequence,
+ * such as a delivery, follows from earlier steps. The actions of a state-machine model do not say which they are.
  */
-export type Cause = 'input' | 'consequence' | 'action' | 'crash' | 'fault';
+export type Cause = 'spontaneous' | 'consequence' | 'action' | 'crash' | 'fault';
 
 const CAUSES: Readonly<Record<Transition['kind'], Cause>> = {
-  act: 'input',
-  timer: 'input',
-  lie: 'input',
+  act: 'spontaneous',
+  timer: 'spontaneous',
+  lie: 'spontaneous',
   action: 'action',
   crash: 'crash',
   loss: 'fault',

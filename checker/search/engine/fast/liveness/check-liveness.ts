@@ -50,17 +50,17 @@ export async function checkLiveness(
   // The model's results for these states are memoised, so it need not run again.
   const expandedCount = search.isAborted ? search.states - search.frontier : search.states;
   if (!search.isAborted) {
-    const slices = until(decideLiveness(configuration, search, results), () => search.isAborted);
-    await runWithin(reserveForLiveness(configuration, options), search, slices, seconds);
+    const work = until(decideLiveness(configuration, search, results), () => search.isAborted);
+    await runWithin(reserveForLiveness(configuration, options), search, work, seconds);
   }
   if (search.isAborted && expandedCount > 0 && options.signal?.reason !== RESULT_NOT_NEEDED)
     await checkAfterAbort(configuration, options, search, expandedCount, results);
 }
 
-function* until(slices: Generator<void, void, void>, isOver: () => boolean) {
-  for (const _ of slices) {
+function* until(work: Generator<void, void, void>, isStopped: () => boolean) {
+  for (const _ of work) {
     yield;
-    if (isOver()) return;
+    if (isStopped()) return;
   }
 }
 
@@ -74,7 +74,7 @@ async function checkAfterAbort(
 ): Promise<void> {
   const isInterrupted = search.stopped === 'interrupted';
   const finalChecks = isInterrupted ? beginFinalWork() : undefined;
-  let isOver = false;
+  let isStopped = false;
   const check: Stoppable = {
     isCheckingLiveness: true,
     states,
@@ -82,12 +82,12 @@ async function checkAfterAbort(
     depth: search.depth,
     frontier: search.frontier,
     stop: () => {
-      isOver = true;
+      isStopped = true;
     },
   };
-  const slices = until(
+  const work = until(
     checkPrefixes(configuration, search, states, results),
-    () => isOver || finalChecks?.isEnded() === true,
+    () => isStopped || finalChecks?.isEnded() === true,
   );
   const options = {
     limits: limitsOfLivenessCheck(limits, search.stopped),
@@ -95,7 +95,7 @@ async function checkAfterAbort(
     ...(onProgress && { onProgress }),
   };
   try {
-    await runWithin(options, check, slices);
+    await runWithin(options, check, work);
   } finally {
     finalChecks?.done();
   }

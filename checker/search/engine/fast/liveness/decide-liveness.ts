@@ -1,7 +1,6 @@
 /**
  * Decides the liveness properties after a search by the fast engine. It evaluates their predicates in each state, builds the state graph,
- * and passes both to the algorithms that look for a fair cycle. An obligation is a trigger and a goal that must eventually be met. The
- * decision `nothing` means that no violation exists.
+ * and passes both to the algorithms that look for a fair cycle.
  */
 
 import { isLiveness } from '../../../../language/property/property.ts';
@@ -17,7 +16,7 @@ import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
 import { type LassoPath, lassoPathOf } from '../search/path.ts';
 import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 import { fairClasses } from './fair-classes.ts';
-import { evaluateLetters } from './formula-letters.ts';
+import { evaluatePredicates } from './formula-valuation.ts';
 import { buildStateGraph } from './state-graph.ts';
 
 export type LivenessDecision =
@@ -30,8 +29,8 @@ export const isDecided = (
 ): boolean => (results.get(property) ?? { kind: 'undecided' }).kind !== 'undecided';
 
 /**
- * Decides the liveness properties on the first `states` states of a search. The caller may abandon the generator at any yield, in which case
- * the properties that are not yet in `results` are undecided.
+ * Decides the liveness properties on the first `states` states of a search. The caller may abandon the generator at any yield, in which
+ * case the properties that are not yet in `results` are undecided.
  * @param results receives the decision on each property, by number. Earlier decisions are kept
  */
 export function* decideLiveness(
@@ -59,7 +58,7 @@ export function* decideLiveness(
             constraints,
             name,
             formula.formula,
-            yield* evaluateLetters(search, graph, formula),
+            yield* evaluatePredicates(search, graph, formula),
           );
     results.set(property, decisionOf(configuration, search, graph, decision));
   }
@@ -122,7 +121,7 @@ class EvaluatedObligation implements Obligation {
   evaluate(state: number, vector: Int32Array): void {
     const isMet = this.#predicate.isMet(vector);
     if (isMet) this.#goalStates.add(state);
-    // An obligation that is met in the state that triggers (raises) it is discharged at once, so only `isEverTriggered` matters.
+    // An obligation that is met in the state that triggers it is discharged at once, so only `isEverTriggered` matters.
     if ((isMet && this.isEverTriggered) || !this.#predicate.isTriggered(vector)) return;
     this.isEverTriggered = true;
     if (!isMet) this.#triggerStates.add(state);

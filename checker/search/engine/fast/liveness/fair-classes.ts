@@ -5,9 +5,8 @@ import type { FairTerms } from '../../../semantics/fairness-class.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 
 /**
- * Translates the fairness assumptions of a liveness property for the cycle search. A fairness class is a set of transitions that an
- * execution must not postpone forever, such as the steps of one process. This assigns transition labels (by default all of them) to their
- * classes. Each assumption lists terms that select transitions.
+ * Translates the fairness assumptions of a liveness property for the cycle search. It groups the labels of transitions (by default all of
+ * them) into the sets that an execution must not postpone forever, such as the steps of one process.
  */
 export function fairClasses(
   compiled: CompiledModel,

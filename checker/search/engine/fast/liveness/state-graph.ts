@@ -23,7 +23,7 @@ export function* buildStateGraph(
   );
   const edges = new Edges(search, index);
   const starts = new Int32Array(size + 1);
-  orbits?.recordRises();
+  orbits?.recordRaisedFamilies();
   let batch: number[] = [];
   for (let state = 0; state < size; state++) {
     if (needsEdges(state)) batch.push(state);
@@ -47,7 +47,7 @@ class Edges {
   #count = 0;
   readonly #targets = growingInts(1 << 12);
   readonly #labels = growingInts(1 << 12);
-  readonly #rises = growingInts(1 << 12);
+  readonly #raised = growingInts(1 << 12);
   readonly #search: Search;
   readonly #index: StateIndex;
 
@@ -56,9 +56,9 @@ class Edges {
     this.#index = index;
   }
 
-  get ints() {
-    const [targets, labels, rises] = [this.#targets.data, this.#labels.data, this.#rises.data];
-    return { targets, labels, ...(this.#search.compiled.orbits && { rises }) };
+  get ints(): Pick<Graph, 'targets' | 'labels' | 'raisedFamilies'> {
+    const ints = { targets: this.#targets.data, labels: this.#labels.data };
+    return this.#search.compiled.orbits ? { ...ints, raisedFamilies: this.#raised.data } : ints;
   }
 
   /** Adds the edges from some states, and writes the end of each state's range to `ends[state + 1]`. */
@@ -88,20 +88,20 @@ class Edges {
     let successor = next;
     for (; infos[INFO * successor + PARENT] === index; successor++) {
       const target = this.#index.numberOf(fingerprints, successor);
-      const rises = expander.increasesAt(successor);
+      const raised = expander.increasesAt(successor);
       // Stuttering does not matter for liveness.
-      if (target !== state || rises > 0)
-        this.#push(target < 0 ? PRUNED : target, expander.labelOf(successor), rises);
+      if (target !== state || raised > 0)
+        this.#push(target < 0 ? PRUNED : target, expander.labelOf(successor), raised);
     }
     return successor;
   }
 
-  #push(target: number, label: number, rises: number): void {
+  #push(target: number, label: number, raised: number): void {
     const index = this.#count++;
-    for (const ints of [this.#targets, this.#labels, this.#rises]) ensureLength(ints, index + 1);
+    for (const ints of [this.#targets, this.#labels, this.#raised]) ensureLength(ints, index + 1);
     this.#targets.data[index] = target;
     this.#labels.data[index] = label;
-    this.#rises.data[index] = rises;
+    this.#raised.data[index] = raised;
   }
 }
 

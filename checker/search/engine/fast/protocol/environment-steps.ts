@@ -17,8 +17,8 @@ import type { Tick } from './ticks.ts';
 export class EnvironmentSteps {
   /** Whether the environment has any such steps. */
   readonly hasSteps: boolean;
-  /** Whether the last state passed to `from` had a step that is not a fault, and so is no deadlock. */
-  isAlive = false;
+  /** Whether the last state passed to `stepsFrom` had a step that is not a fault, and so is no deadlock. */
+  canProgress = false;
   readonly #tables: ProtocolTables;
   readonly #environment: Environment;
   readonly #isTimed: boolean;
@@ -27,7 +27,7 @@ export class EnvironmentSteps {
   readonly #late: number;
   /** The label of each process's clock tick; empty unless clocks tick independently. */
   readonly #clocks: readonly number[];
-  /** The partition steps that are enabled in each fault state. A partition isolates the processes in `away`. */
+  /** The steps that start or heal a partition, for each fault state. */
   readonly #partitions: readonly (readonly { readonly to: number; readonly label: number }[])[];
   readonly #heal: number;
   /** The labels of the steps that are not faults. */
@@ -79,21 +79,21 @@ export class EnvironmentSteps {
   }
 
   /** The steps from a state, in the order given in docs/semantics.md. This is hot, since it runs in every state. */
-  from(state: Int32Array): readonly VectorSuccessor[] {
+  stepsFrom(state: Int32Array): readonly VectorSuccessor[] {
     const steps: VectorSuccessor[] = [];
     const tick = this.#isTimed ? this.#passTime(state) : undefined;
     if (tick !== undefined) steps.push(tick);
     if (this.#clocks.length > 0) steps.push(...this.#tickClocks(state));
     for (const { to, label } of this.#partitions[state[this.#processes]!]!)
       steps.push({ label, state: state.with(this.#processes, to) });
-    this.isAlive = steps.some(({ label }) => this.#nonFaults.has(label));
+    this.canProgress = steps.some(({ label }) => this.#nonFaults.has(label));
     return steps;
   }
 
   /** Each independent clock can tick unless it is too far ahead of the slowest. */
   #tickClocks(state: Int32Array): readonly VectorSuccessor[] {
     const clocks = this.#clocks.map(
-      (_, process) => this.#tables.ticks.of(process, state[process]!).clock,
+      (_, process) => this.#tables.ticks.effectOn(process, state[process]!).clock,
     );
     const slowest = Math.min(...clocks.flatMap((clock) => clock?.reading ?? []));
     return clocks.flatMap((clock, process) =>
@@ -111,7 +111,7 @@ export class EnvironmentSteps {
     const processTicks: Tick[] = [];
     let hasEffect = false;
     for (let process = 0; process < this.#processes; process++) {
-      const tick = ticks.of(process, state[process]!);
+      const tick = ticks.effectOn(process, state[process]!);
       if (synchronous && tick.isUrgent) return undefined;
       hasEffect ||= tick.hasEffect;
       processTicks.push(tick);

@@ -1,7 +1,7 @@
 /**
  * Calls the functions of a protocol's roles (handlers, actions, timers and recovery) for the fast engine. The engine works with integer
- * ids, so this file resolves ids to values, validates what a function returns, and interns the result. `local` is the id of a local state
- * with its runtime state (status, timers and clock), and an envelope is a message with its sender.
+ * ids, so this file resolves ids to values, validates what a function returns, and interns the result. The id of a local state includes the
+ * status, timers and clock of its process.
  */
 
 import { filterEntries, getOrCreate, ownValue } from '../../../../language/collections.ts';
@@ -62,7 +62,7 @@ const MAX_TICKS = 1000;
 export class HandlerRunner implements Handlers {
   readonly #values: ProtocolValues;
   readonly #calls: ModelCalls;
-  readonly #starts = new Map<number, readonly Step<unknown>[]>();
+  readonly #initialSteps = new Map<number, readonly Step<unknown>[]>();
   readonly #formatResults = (results: readonly HandlerResult[]): string =>
     results
       .map((result) => this.#formatResult(result))
@@ -83,7 +83,7 @@ export class HandlerRunner implements Handlers {
     this.#validateTimerChanges(this.#locationOf(process, 'initialTimers'), process, changes);
     const timers = afterTimerChanges(UP.timers, changes);
     const runtime = { ...UP, timers, clock: clock?.first };
-    return this.#startsOf(process).map((start) =>
+    return this.#initialStepsOf(process).map((start) =>
       this.#resultOf(this.#locationOf(process, 'initial'), process, runtime, start),
     );
   }
@@ -136,14 +136,17 @@ export class HandlerRunner implements Handlers {
     const { timers: running, ...others } = this.#values.runtimeOf(local);
     const timers = filterEntries(running, ([timer]) => durableTimers.includes(timer));
     const down: RuntimeState = { ...others, status: 'down', timers };
-    return this.#startsOf(process).map(({ next }) => ({
+    return this.#initialStepsOf(process).map(({ next }) => ({
       local: this.#values.localId(afterCrash(value, next, durable), down),
       batches: [],
     }));
   }
 
   byzantineState(process: number): number {
-    return this.#values.localId(this.#startsOf(process)[0]?.next, { ...UP, status: 'byzantine' });
+    return this.#values.localId(this.#initialStepsOf(process)[0]?.next, {
+      ...UP,
+      status: 'byzantine',
+    });
   }
 
   alphabet(process: number): readonly number[] {
@@ -172,10 +175,10 @@ export class HandlerRunner implements Handlers {
     return orUnchanged(results, restored);
   }
 
-  #startsOf(process: number): readonly Step<unknown>[] {
-    return getOrCreate(this.#starts, process, () =>
+  #initialStepsOf(process: number): readonly Step<unknown>[] {
+    return getOrCreate(this.#initialSteps, process, () =>
       this.#calls.call(
-        { location: this.#locationOf(process, 'initial'), keyOf: keyOfStarts },
+        { location: this.#locationOf(process, 'initial'), keyOf: keyOfSteps },
         () => initialStepsOf(this.#role(process), this.#values.context(process, UP)),
         () => String(this.#values.process(process).id),
       ),
@@ -281,8 +284,8 @@ const NO_MESSAGE = (): string => '';
 const orUnchanged = (results: readonly HandlerResult[], local: number): readonly HandlerResult[] =>
   results.length === 0 ? [{ local, batches: [] }] : results;
 
-const keyOfStarts = (starts: readonly Step<unknown>[]): string =>
-  canonicalKey(starts.map(({ next, sends, timers }) => [next, ...sends, ...timers]));
+const keyOfSteps = (initialSteps: readonly Step<unknown>[]): string =>
+  canonicalKey(initialSteps.map(({ next, sends, timers }) => [next, ...sends, ...timers]));
 
 const keyOfResults = (results: readonly HandlerResult[]): string =>
   results.map(keyOfResult).sort().join(';');

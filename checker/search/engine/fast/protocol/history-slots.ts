@@ -1,7 +1,4 @@
-/**
- * Stores a protocol's history (ghost) variable in the fast engine's state vector, whose entries (slots) are the ids of interned values, and
- * memoises how each event updates it. A component is an input whose reads are tracked.
- */
+/** Stores a protocol's history (ghost) variable in slots of the fast engine's state vector, and memoises how each event updates it. */
 
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
@@ -127,8 +124,8 @@ export class HistorySlots {
     return this.#slots?.fields ?? [];
   }
 
-  hasKeyContaining(parts: readonly string[]): boolean {
-    return this.#slots?.hasKeyContaining(parts) ?? false;
+  hasKeyContaining(substrings: readonly string[]): boolean {
+    return this.#slots?.hasKeyContaining(substrings) ?? false;
   }
 
   /** A copy of a state with the event recorded in its history. */

@@ -1,6 +1,6 @@
 /**
  * The network of a protocol in the fast engine. The messages in flight to a process, its inbox, are interned as one integer, and each
- * operation (send, deliver, lose, duplicate) maps one inbox id to another. An envelope is a message with its sender.
+ * operation (send, deliver, lose, duplicate) maps one inbox id to another.
  */
 
 import type { Environment } from '../../../../language/spec/faults.ts';

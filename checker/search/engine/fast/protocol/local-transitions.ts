@@ -1,7 +1,6 @@
 /**
  * Computes and memoises the transitions of a single process of a protocol. A model function thus runs once per local state, or once per
- * local state and message, however many global states contain them. All values are integer ids. A label identifies a transition, an
- * envelope is a message with its sender, and a step *decides* the properties that it violates or witnesses.
+ * local state and message, however many global states contain them. All values, and the labels of transitions, are integer ids.
  */
 
 import { getOrCreate } from '../../../../language/collections.ts';
@@ -24,7 +23,7 @@ import type { ProtocolTables } from './protocol-tables.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 import { type EvaluatesSteps, StepEvaluator } from './step-evaluator.ts';
 
-/** The part of a transition that depends only on the acting process's local state and on one message, and not on the rest of the inbox. */
+/** A transition of one process, as far as it depends only on its local state and on one message, and not on the rest of the inbox. */
 export interface LocalTransition {
   readonly label: number;
   /** The next local state. */
@@ -89,11 +88,11 @@ export class LocalTransitions {
   initial(): readonly (readonly { readonly local: number; readonly inbox: number }[])[] {
     const { inboxes, batches, processes } = this.#values;
     const all = processes.map((_, process) => this.#handlers.initial(process));
-    return combinationsOf(all).map((starts) => {
-      const sent = starts.flatMap((start) => start.batches);
+    return combinationsOf(all).map((results) => {
+      const sent = results.flatMap((start) => start.batches);
       const sentTo = (process: number) =>
         sent.flatMap(({ to, envelopes }) => (to === process ? batches.tupleOf(envelopes) : []));
-      return starts.map(({ local }, process) => ({
+      return results.map(({ local }, process) => ({
         local,
         inbox: inboxes.withSent(inboxes.empty, sentTo(process)),
       }));
@@ -165,7 +164,7 @@ export class LocalTransitions {
           kind: 'crash',
           process: this.#name(process),
         })),
-        others: this.#values.endOfConnections(process),
+        others: this.#values.disconnections(process),
       })),
     );
   }
@@ -202,7 +201,7 @@ export class LocalTransitions {
   }
 
   /** A clock jumps forward by some ticks, or drifts by one tick in either direction. */
-  moveClock(kind: 'jump' | 'drift', process: number, local: number, by: number): LocalTransition {
+  shiftClock(kind: 'jump' | 'drift', process: number, local: number, by: number): LocalTransition {
     const after = () => {
       const { timers, skew, ...rest } = this.#values.runtimeOf(local);
       return this.#values.withRuntime(local, {
@@ -275,15 +274,15 @@ export class LocalTransitions {
     describe: () => Transition,
     message = -1,
   ): LocalTransition {
-    const { decides, event, prunedBy, failure } = thrown
-      ? { decides: [], event: -1, prunedBy: this.#configuration.bounds.length, failure: thrown }
-      : this.#evaluator.of(process, before, local, kind);
+    const { matches, event, prunedBy, failure } = thrown
+      ? { matches: [], event: -1, prunedBy: this.#configuration.bounds.length, failure: thrown }
+      : this.#evaluator.evaluate(process, before, local, kind);
     const others = batches.filter(({ to }) => to !== process);
     let sent = 0;
     for (const { envelopes } of batches) sent += this.#values.batches.tupleOf(envelopes).length;
     return {
       label: this.#labels.add(action, describe, {
-        decides,
+        decides: matches,
         message,
         failure,
         ...(this.#labels.coverageItems && {

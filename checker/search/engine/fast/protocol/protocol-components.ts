@@ -1,7 +1,6 @@
 /**
- * Builds the arguments that properties and bounds receive for a protocol's state. They are lazy proxies that record which components (local
- * states, inboxes and so on) are read, so that the result can be memoised by those. The fault state holds the fault counts and the
- * partition, and slots are the entries of the state vector.
+ * Builds the arguments that properties and bounds receive for a protocol's state. They are lazy proxies that record which components of the
+ * state (local states, inboxes and so on) are read, so that the result can be memoised by those.
  */
 
 import { List, Map } from 'immutable';
@@ -88,8 +87,8 @@ export class ProtocolComponents implements Components {
     });
   }
 
-  view(reader: Reader): object {
-    return new Proxy({}, new TrackedView(this, reader));
+  localStates(reader: Reader): object {
+    return new Proxy({}, new TrackedRoles(this, reader));
   }
 
   world(reader: Reader): World<unknown> {
@@ -169,7 +168,7 @@ export class ProtocolComponents implements Components {
   }
 }
 
-class TrackedView extends TrackedObject {
+class TrackedRoles extends TrackedObject {
   readonly #components: ProtocolComponents;
   readonly #reader: Reader;
 

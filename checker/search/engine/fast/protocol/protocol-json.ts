@@ -9,7 +9,7 @@ import type { HistorySlots } from './history-slots.ts';
 import type { ProtocolComponents } from './protocol-components.ts';
 import type { ProtocolValues } from './protocol-values.ts';
 
-/** The parts of a compiled protocol that are needed to decode a state vector. */
+/** The tables that are needed to decode a state vector. */
 interface Decoders {
   readonly instance: ProtocolInstance;
   readonly environment: Environment;
@@ -20,11 +20,11 @@ interface Decoders {
 }
 
 /** Decodes a state vector into canonical plain data, for error messages and traces. */
-export function decodeProtocolState(parts: Decoders, state: Int32Array): StateJson {
-  const { values, components, faultStates, instance, environment } = parts;
+export function decodeProtocolState(decoders: Decoders, state: Int32Array): StateJson {
+  const { values, components, faultStates, instance, environment } = decoders;
   const processes = instance.processes.length;
   const id = (component: number) => components.idOf(state, 0, component);
-  const history = parts.history.jsonOf((slot) => id(processes + 1 + slot));
+  const history = decoders.history.jsonOf((slot) => id(processes + 1 + slot));
   const json = jsonOfProtocolState({ ...instance, history: undefined }, environment, {
     processes: instance.processes.map(({ id: to }, process) => {
       const { status, timers, skew, clock } = values.runtimeOf(id(process));

@@ -1,7 +1,6 @@
 /**
  * Supplies the transitions of a protocol to the WebAssembly kernel, which generates successors from memo tables and calls this file when an
- * entry is missing. The kernel stores a state as a row of slots, each holding the id of an interned value. It expands states in blocks. A
- * guard is what a step requires of the fault budgets and the network's capacity.
+ * entry is missing. The kernel expands states in blocks, and stores each as a row of slots that hold the ids of interned values.
  */
 
 import { getOrCreate } from '../../../../language/collections.ts';
@@ -36,10 +35,7 @@ export class ProtocolSteps implements Steps {
   readonly #width: number;
   /** For each memo table, the function that computes its result on a miss. */
   readonly #missHandlers: ((table: number, row: number) => number)[] = [];
-  /**
-   * The effect tables, which memoise a step's writes outside its process: one for each recipient and batch of messages, and one for each
-   * event.
-   */
+  /** The tables that memoise a step's writes outside its process: one for each recipient and batch of messages, and one for each event. */
   readonly #sendTables = new Map<string, number>();
   readonly #eventTables = new Map<number, number>();
   /** The history slots that events read or write. */
@@ -141,8 +137,11 @@ export class ProtocolSteps implements Steps {
     const { transitionLists, values } = this.#shared;
     const index = memory.firstSlot(row) + 1 + process;
     const inbox = memory.slots[index + this.#processes]!;
-    const groups = transitionLists.of(process, memory.slots[index]!, inbox, (transition, after) =>
-      this.#encodeStep(process, transition, after),
+    const groups = transitionLists.stepsOf(
+      process,
+      memory.slots[index]!,
+      inbox,
+      (transition, after) => this.#encodeStep(process, transition, after),
     );
     this.#invalidateGuards();
     return this.results.steps(table, row, groups, values.inboxes.envelopesOf(inbox).length);

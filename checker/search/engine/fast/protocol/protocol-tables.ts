@@ -1,4 +1,6 @@
-/** Creates the interners and memo tables that map the values of a protocol to integer ids. All classes of a compiled protocol share them. */
+/**
+ * Creates the interners and memo tables that map the values of a protocol to integer ids. All classes of a compiled protocol share them.
+ */
 
 import { type ProtocolInstance, symmetricClasses } from '../../../../language/model/instance.ts';
 import { constantsOf } from '../../../diagnostics/hidden-state/constants-in-scope.ts';

@@ -1,8 +1,4 @@
-/**
- * Maps the values of a protocol to the integer ids with which the fast engine works, and back. A runtime state is the status, timers and
- * clock of a process, and an envelope is a message with its sender. An `…Input` is a value as the model's functions receive it: a clone
- * during a purity test.
- */
+/** Maps the values of a protocol to the integer ids with which the fast engine works, and back. */
 
 import { addTo } from '../../../../language/collections.ts';
 import { ModelError } from '../../../../language/errors.ts';
@@ -52,7 +48,7 @@ export class ProtocolValues {
   readonly locals = new Interner();
   readonly runtimes = new RuntimeStates();
   readonly messages = new Interner();
-  /** An envelope is the pair of a sender's index and a message id. */
+  /** The pairs of a sender's index and a message id. */
   readonly envelopes = pairInterner();
   readonly inboxes: Inboxes;
   /** The tuples of envelopes in message batches. */
@@ -140,7 +136,7 @@ export class ProtocolValues {
   }
 
   runtimeOf(local: number): RuntimeState {
-    return this.runtimes.of(this.#runtimeId(local));
+    return this.runtimes.valueOf(this.#runtimeId(local));
   }
 
   #runtimeId(local: number): number {
@@ -151,6 +147,7 @@ export class ProtocolValues {
     return this.locals.valueOf(this.stateOf(local));
   }
 
+  /** The local state as the model's functions receive it, which during a purity test is a clone. */
   localInput(local: number): unknown {
     return this.locals.inputOf(this.stateOf(local));
   }
@@ -162,11 +159,11 @@ export class ProtocolValues {
   /** The message and its sender, as passed to a handler. All handlers share one frozen object. */
   delivered(envelope: number): Delivered<Message> {
     const cached = this.#delivered[envelope];
-    const copier = currentCloner();
-    if (cached !== undefined && copier === undefined) return cached;
+    const cloner = currentCloner();
+    if (cached !== undefined && cloner === undefined) return cached;
     const from = this.process(this.senderOf(envelope)).id;
     const delivered = Object.freeze({ ...this.messageInput(envelope), from });
-    if (copier === undefined) this.#delivered[envelope] = delivered;
+    if (cloner === undefined) this.#delivered[envelope] = delivered;
     return delivered;
   }
 
@@ -180,13 +177,13 @@ export class ProtocolValues {
   }
 
   /** Whether the canonical key of any local state, message or event contains all these substrings. */
-  hasKeyContaining(parts: readonly string[]): boolean {
+  hasKeyContaining(substrings: readonly string[]): boolean {
     return [this.locals, this.messages, this.events].some((interner) =>
-      interner.hasKeyContaining(parts),
+      interner.hasKeyContaining(substrings),
     );
   }
 
-  /** Warnings about unsent fields: those that a handler reads from a message, but that no sender sets. */
+  /** Warnings about the fields that a handler reads from a message, but that no sender sets. */
   unsentFieldFindings(): readonly Finding[] {
     const { messages } = this;
     // Only `envelopeOf` interns values here, and it accepts only messages.
@@ -239,7 +236,7 @@ export class ProtocolValues {
   }
 
   /** The batches that close the connections of a crashed process. */
-  endOfConnections(from: number): readonly MessageBatch[] {
+  disconnections(from: number): readonly MessageBatch[] {
     if (!this.#hasConnections) return NO_BATCHES;
     const envelopes = this.batches.idOf([-1 - from]);
     return [...this.processes.keys()].flatMap((to) => (to === from ? [] : { to, envelopes }));

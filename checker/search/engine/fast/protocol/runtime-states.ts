@@ -30,7 +30,7 @@ export class RuntimeStates {
     return this.#idsByIdentity.get(runtime) ?? this.#idByKey(runtime);
   }
 
-  of(id: number): RuntimeState {
+  valueOf(id: number): RuntimeState {
     return this.#states[id]!;
   }
 

@@ -1,6 +1,6 @@
 /**
  * Checks the properties that a spec states about every step of a role's processes, such as "a term never decreases". Each predicate is
- * memoised by the fields of the local states that it reads. A step *decides* a property by violating or witnessing it.
+ * memoised by the fields of the local states that it reads.
  */
 
 import type { Subject } from '../../../../language/model/subject.ts';
@@ -28,7 +28,7 @@ export class StepPredicate {
   readonly #properties: readonly {
     readonly property: number;
     readonly role: string;
-    readonly decides: Memo;
+    readonly memo: Memo;
   }[];
   readonly #step = new Int32Array(4);
 
@@ -41,7 +41,7 @@ export class StepPredicate {
     this.#properties = properties.flatMap(({ name, kind, predicate }, property) => {
       if (predicate.type !== 'step') return [];
       const location = `${spec}: property "${name}"`;
-      const decides = new Memo(stepComponents(components), (reader) => {
+      const memo = new Memo(stepComponents(components), (reader) => {
         const result = calls.call(
           { location, keyOf: String },
           () => holds(predicate, values, components, reader),
@@ -52,12 +52,12 @@ export class StepPredicate {
         );
         return result === isWitness(kind) ? 1 : 0;
       });
-      return [{ property, role: predicate.role, decides }];
+      return [{ property, role: predicate.role, memo }];
     });
   }
 
   /** The indices of the properties that a step violates or witnesses. */
-  decidedBy(
+  matchingProperties(
     role: string,
     process: number,
     before: number,
@@ -66,7 +66,7 @@ export class StepPredicate {
   ): readonly number[] {
     this.#step.set([before, after, process, KINDS.indexOf(kind)]);
     return this.#properties
-      .filter((entry) => entry.role === role && entry.decides.ask(this.#step) === 1)
+      .filter((entry) => entry.role === role && entry.memo.evaluate(this.#step) === 1)
       .map(({ property }) => property);
   }
 }

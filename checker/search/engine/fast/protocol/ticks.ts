@@ -47,7 +47,7 @@ export class Ticks {
     this.#cache = processStates.map(() => []);
   }
 
-  of(process: number, stateId: number): Tick {
+  effectOn(process: number, stateId: number): Tick {
     const cache = this.#cache[process]!;
     cache[stateId] ??= this.#compute(this.#processStates[process]!, stateId);
     return cache[stateId];

@@ -13,7 +13,7 @@ import type { SearchOptions } from '../../result.ts';
  * Explains why the declared symmetry is not used, or returns undefined if it is. Permutations are not applied to timer names, infinite
  * executions or abstract states.
  */
-export function whyUnreduced(
+export function symmetryObstacle(
   { model, properties }: Configuration,
   { symmetry = false, strategy, prefix, isPartial }: SearchOptions,
 ): string | undefined {
@@ -51,7 +51,7 @@ function hasNamedTimers(model: ModelInstance): boolean {
  * Whether a search normalises rising numbers. Random walks never do.
  * @throws ModelError if the configuration requests normalisation where it would be unsound
  */
-export function shiftsFor(
+export function shouldNormalise(
   { spec, rising, environment, properties }: Configuration,
   { strategy }: SearchOptions,
 ): boolean {

@@ -5,27 +5,28 @@ import { SymmetryCheck, type TransformedStates } from './symmetry-check.ts';
 
 /**
  * Checks that an action of a state-machine model is equivariant: permuting process ids, or shifting rising numbers, in a state must
- * transform the action's writes in the same way. Otherwise merging such states would be unsound. A slot is an entry of the state vector.
- * @param partsAfter returns the separately memoised parts of the action to which a transformation maps this one
+ * transform the action's writes in the same way. Otherwise merging such states would be unsound.
+ * @param subactionsOf returns the separately memoised subactions of the action to which a transformation maps this one
  * @param mapBack maps a write of the transformed action back to the original slot and value
- * @param counted the name under which its calls are counted, if that differs from `location`
+ * @param counterName the name under which its calls are counted, if that differs from `location`
  */
 export const checkedAction = (
   location: string,
   states: TransformedStates,
-  partsAfter: (transform: number) => readonly MemoisedAction[],
+  subactionsOf: (transform: number) => readonly MemoisedAction[],
   mapBack: (transform: number, slot: number, id: number) => readonly [number, number | string],
-  counted?: string,
+  counterName?: string,
 ): SymmetryCheck =>
   new SymmetryCheck(states, {
     location,
-    counted,
-    isNonEmpty: (state) => partsAfter(0).some((part) => part.ask(state).length > 0),
+    counterName,
+    isNonEmpty: (state) =>
+      subactionsOf(0).some((subaction) => subaction.evaluate(state).length > 0),
     result: (image, transform, onRead) => {
       const outcomes: string[] = [];
-      // A `forEach` over a Set with one slot per item has hundreds of parts, so this avoids `flatMap`, which is slow.
-      for (const part of partsAfter(transform))
-        for (const writes of part.evaluateWithReads(image, onRead))
+      // A `forEach` over a Set with one slot per item has hundreds of subactions, so this avoids `flatMap`, which is slow.
+      for (const subaction of subactionsOf(transform))
+        for (const writes of subaction.evaluateWithReads(image, onRead))
           outcomes.push(
             formatChanges(
               changesOf(writes, image, onRead).map(([slot, id]) => mapBack(transform, slot, id)),

@@ -1,7 +1,6 @@
 /**
  * Makes sure that merging states by symmetry or by shifting rising numbers is sound for a protocol. Each handler is also called on
- * transformed inputs, and must return the correspondingly transformed result (equivariance). `local` is the id of a local state, an
- * envelope is a message with its sender, and a Byzantine process forges the messages of its `alphabet`.
+ * transformed inputs, and must return the correspondingly transformed result (equivariance). All values are passed as integer ids.
  */
 
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';

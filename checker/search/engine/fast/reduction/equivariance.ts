@@ -1,7 +1,6 @@
 /**
  * Tests at run time that a model function respects a declared reduction: permuting process ids, or shifting rising numbers, in its input
- * must transform its result in the same way. A failure becomes an error that shows both calls. A transformed input is an image. The test is
- * skipped while the engine's self-checks (guards) are off.
+ * must transform its result in the same way. A failure becomes an error that shows both calls.
  */
 
 import { areChecksOn, runOnImage } from '../memo/call-context.ts';
@@ -36,13 +35,13 @@ export function checkEquivariance<Input, Result>(
   if (transform === undefined) return result;
   const image = fn.transformInput(input, transform);
   const imageResult = runOnImage(() => fn.evaluate(image));
-  const { fault, how, remedy, ErrorClass } = transforms.violationOf(transform, (candidate) =>
+  const { defect, change, remedy, ErrorClass } = transforms.violationOf(transform, (candidate) =>
     differs(fn, input, result, candidate),
   );
   throw new ErrorClass(
-    `${fn.locationOf(input, result, imageResult)} ${fault}.\n` +
+    `${fn.locationOf(input, result, imageResult)} ${defect}.\n` +
       `  input: ${fn.formatInput(input)}\n  result: ${fn.formatResult(result, input)}\n` +
-      `  ${how}: ${fn.formatInput(image)}\n  result: ${fn.formatResult(imageResult, image)}\n${remedy}`,
+      `  ${change}: ${fn.formatInput(image)}\n  result: ${fn.formatResult(imageResult, image)}\n${remedy}`,
   );
 }
 

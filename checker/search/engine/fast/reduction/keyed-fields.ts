@@ -6,7 +6,7 @@
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import type { Interner } from '../memo/interner.ts';
 import { type Field, toSingleSlot, widthOf } from '../slots/slots.ts';
-import type { SymmetricMembers } from './symmetry/symmetric-members.ts';
+import type { SymmetricIds } from './symmetry/symmetric-ids.ts';
 
 /** For each slot, the table that maps a value to its transformed value. The slots of a field share one table. */
 export const imagesBySlot = <Images>(
@@ -26,7 +26,7 @@ export const slotsOf = (id: ProcessId, fields: readonly Field[]): readonly numbe
 export function requireWholeScalarsets(
   model: string,
   fields: readonly Field[],
-  domain: SymmetricMembers,
+  domain: SymmetricIds,
 ): void {
   for (const { name, keys = [] } of fields)
     for (const { start, end } of domain.ranges) {

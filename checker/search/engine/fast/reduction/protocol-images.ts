@@ -1,7 +1,6 @@
 /**
- * Applies a transformation (a permutation of process ids, or a shift of rising numbers) to the interned values of a protocol. The result is
- * the value's image. Both reductions extend this base class to find representatives and to test the model. An envelope is a message with
- * its sender.
+ * Computes the images of a protocol's interned values under a transformation: a permutation of process ids, or a shift of rising numbers.
+ * Both reductions extend this base class to find representatives and to test the model.
  */
 
 import type { NetworkOrder } from '../../../../language/spec/faults.ts';
@@ -23,7 +22,11 @@ export abstract class ProtocolImages<Values extends Images = Images> {
   protected readonly values: ProtocolValues;
   protected readonly order: NetworkOrder;
 
-  constructor(values: ProtocolValues, order: NetworkOrder, imagesOf: (of: Interner) => Values) {
+  constructor(
+    values: ProtocolValues,
+    order: NetworkOrder,
+    imagesOf: (interner: Interner) => Values,
+  ) {
     this.values = values;
     this.order = order;
     this.locals = imagesOf(values.locals);

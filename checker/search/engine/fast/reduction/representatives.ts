@@ -1,30 +1,30 @@
 /**
  * Applies the state-space reductions during a search: each successor is replaced by the representative of all states that differ from it
- * only by a permutation of symmetric processes or by a shift of rising numbers. A window limits how far apart they may be.
+ * only by a permutation of symmetric processes or by a shift of rising numbers. It also enforces the bounds on the range of those numbers.
  */
 
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { Normalisation } from './rising/normalisation.ts';
+import { type RangeBound, rangeBoundsOf } from './rising/range-bounds.ts';
 import { ABSENT } from './rising/shifted-values.ts';
-import { type Window, windowsOf } from './rising/windows.ts';
 import type { Symmetry } from './symmetry/symmetry.ts';
 
 /** The reductions of a model: normalisation, then symmetry. The two commute. */
 interface Reductions {
   readonly symmetry: Symmetry | undefined;
   readonly normalisation: Normalisation | undefined;
-  /** Whether states are normalised. If not, `normalisation` is used only to check the windows. */
+  /** Whether states are normalised. If not, `normalisation` is used only to check the range bounds. */
   readonly isShifting: boolean;
-  readonly windows: readonly Window[];
+  readonly rangeBounds: readonly RangeBound[];
   /** Whether unreduced successors are kept too, for step properties. */
   readonly keepsSteps: boolean;
 }
 
 /** Replaces states by their representatives under symmetry and normalisation. */
 export class Representatives {
-  /** For each successor of the current state, a bit mask of the families whose minimum has risen. Requires `recordRises`. */
-  readonly rises: number[] = [];
-  #recordsRises = false;
+  /** For each successor of the current state, a bit mask of the families whose minimum has risen. Requires `recordRaisedFamilies`. */
+  readonly raisedFamilies: number[] = [];
+  #recordsRaised = false;
   readonly #symmetry: Symmetry | undefined;
   readonly #normalisation: Normalisation | undefined;
   readonly #reductions: Reductions;
@@ -37,29 +37,29 @@ export class Representatives {
   }
 
   /** Whether `exceededBound` must be called. */
-  get hasWindows(): boolean {
-    return this.#reductions.windows.length > 0;
+  get hasRangeBounds(): boolean {
+    return this.#reductions.rangeBounds.length > 0;
   }
 
-  /** Enables the recording of `rises`. */
-  recordRises(): void {
-    this.#recordsRises = true;
+  /** Enables the recording of `raisedFamilies`. */
+  recordRaisedFamilies(): void {
+    this.#recordsRaised = true;
   }
 
   /** Starts the expansion of another state. */
   begin(): void {
     if (this.#successors.length > 0) this.#successors = [];
-    if (this.#recordsRises) this.rises.length = 0;
+    if (this.#recordsRaised) this.raisedFamilies.length = 0;
   }
 
-  /** The index of the first window bound that a state exceeds, or -1. */
+  /** The index of the first range bound that a state exceeds, or -1. */
   exceededBound(state: Int32Array): number {
-    const { normalisation, windows } = this.#reductions;
+    const { normalisation, rangeBounds } = this.#reductions;
     if (normalisation === undefined) return -1;
     const { states } = normalisation;
-    for (const { bound, family, limit, fromFirst } of windows) {
+    for (const { bound, family, limit, isFromZero } of rangeBounds) {
       const max = states.maxIn(state, family);
-      if (max > limit && (fromFirst || max - states.minIn(state, family) > limit)) return bound;
+      if (max > limit && (isFromZero || max - states.minIn(state, family) > limit)) return bound;
     }
     return -1;
   }
@@ -68,7 +68,7 @@ export class Representatives {
   canonicalize(state: Int32Array): void {
     const after = this.#reductions.keepsSteps ? state.slice() : undefined;
     const familyMask = this.#reduce(state);
-    if (this.#recordsRises) this.rises.push(familyMask);
+    if (this.#recordsRaised) this.raisedFamilies.push(familyMask);
     if (after !== undefined) this.#successors.push({ after, representative: state.slice() });
   }
 
@@ -87,15 +87,15 @@ export class Representatives {
     return copy;
   }
 
-  /** A bit mask of the families whose minimum rises in a step. */
-  risenBetween(before: Int32Array, after: Int32Array): number {
+  /** A bit mask of the families whose minimum increases in a step. */
+  familiesRaisedBetween(before: Int32Array, after: Int32Array): number {
     const normalisation = this.#normalisation;
     if (normalisation === undefined) return 0;
     return normalisation.families.reduce((bits, _, family) => {
       const min = normalisation.states.minIn(after, family);
       const minBefore = normalisation.states.minIn(before, family);
-      const isRisen = min !== ABSENT && min > (minBefore === ABSENT ? 0 : minBefore);
-      return isRisen ? bits | (1 << family) : bits;
+      const isRaised = min !== ABSENT && min > (minBefore === ABSENT ? 0 : minBefore);
+      return isRaised ? bits | (1 << family) : bits;
     }, 0);
   }
 
@@ -106,7 +106,7 @@ export class Representatives {
   }
 }
 
-/** Sets up symmetry reduction and normalisation. Without `isShifting`, `shift` is undefined and `orbits` only enforces the windows. */
+/** Sets up symmetry reduction and normalisation. Without `isShifting`, `shift` is undefined and `orbits` only enforces the range bounds. */
 export const createReductions = <Shift extends Normalisation>(
   configuration: Configuration,
   symmetry: Symmetry | undefined,
@@ -121,7 +121,7 @@ export const createReductions = <Shift extends Normalisation>(
           symmetry,
           normalisation,
           isShifting,
-          windows: windowsOf(configuration),
+          rangeBounds: rangeBoundsOf(configuration),
           keepsSteps: configuration.properties.some(
             ({ predicate }) => predicate.type === 'transition',
           ),

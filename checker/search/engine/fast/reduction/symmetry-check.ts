@@ -1,7 +1,6 @@
 /**
  * Tests that a function of the whole state, such as an invariant or a bound, gives the same result when process ids are permuted or rising
- * numbers are shifted. The search merges such states, so a function that distinguishes them would make the verdict wrong. A transformed
- * state is an image, and components are the interned parts of a state.
+ * numbers are shifted. The search merges such states, so a function that distinguishes them would make the verdict wrong.
  */
 
 import type { Components, Reader } from '../memo/components.ts';
@@ -68,12 +67,12 @@ export interface StateFunction {
   /** Names the function, such as `raft: property "terms never fall"`. */
   readonly location: string;
   /** The name under which its calls are counted, if that differs from `location`. */
-  readonly counted?: string | undefined;
+  readonly counterName?: string | undefined;
   /** Whether its result in a state is non-empty. */
   readonly isNonEmpty?: (state: Int32Array) => boolean;
   /** The result for a transformed state, mapped back to the original state. Equal strings mean equal results. */
   result(image: Int32Array, transform: number, onRead: ReadListener): string;
-  /** The number for `ask` to return, which saves the caller a separate lookup. Defaults to 0. */
+  /** The number for `evaluate` to return, which saves the caller a separate lookup. Defaults to 0. */
   readonly resultOf?: (state: Int32Array, isStored: boolean) => number;
 }
 
@@ -87,10 +86,10 @@ export class SymmetryCheck {
 
   constructor(
     states: TransformedStates,
-    { location, counted, isNonEmpty, result, resultOf = () => 0 }: StateFunction,
+    { location, counterName, isNonEmpty, result, resultOf = () => 0 }: StateFunction,
   ) {
     this.#resultOf = resultOf;
-    this.#sample = states.sampleOf?.(counted ?? location);
+    this.#sample = states.sampleOf?.(counterName ?? location);
     this.#isNonEmpty = isNonEmpty;
     const { transforms } = states;
     const image = new Int32Array(states.width);
@@ -122,7 +121,7 @@ export class SymmetryCheck {
     this.#passed = new Memo(states.components, (tracker) => {
       reader = tracker;
       tests++;
-      checkEquivariance(transforms, fn, 0, this.#sample?.take());
+      checkEquivariance(transforms, fn, 0, this.#sample?.nextPermutations());
       return resultOf(this.#state, true);
     });
   }
@@ -131,10 +130,10 @@ export class SymmetryCheck {
    * Tests a state, and returns the number from `resultOf`.
    * @throws ModelError if a transformation changes the result
    */
-  ask(state: Int32Array, isStored = true): number {
+  evaluate(state: Int32Array, isStored = true): number {
     const sample = this.#sample;
-    if (sample?.has(state, this.#isNonEmpty) === false) {
-      if (!sample.hasGaps && !this.#passed.has(state)) sample.noteGap();
+    if (sample?.shouldTest(state, this.#isNonEmpty) === false) {
+      if (!sample.hasSkipped && !this.#passed.has(state)) sample.recordSkip();
       return this.#resultOf(state, isStored);
     }
     this.#state = state;

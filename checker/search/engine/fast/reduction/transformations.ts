@@ -30,9 +30,9 @@ export interface Transformations {
 /** The parts of an error message that depend on the kind of transformation. */
 export interface Violation {
   /** The function's defect, such as `treats a and b differently`. */
-  readonly fault: string;
+  readonly defect: string;
   /** The change to the input, such as `transformed (a is now b, b is now a)`. */
-  readonly how: string;
+  readonly change: string;
   readonly remedy: string;
   readonly ErrorClass: typeof ModelError;
 }

@@ -29,7 +29,7 @@ export interface LassoPath {
   readonly leadIn: VectorTrace;
 }
 
-/** The trace on which a property was decided. */
+/** The trace to a violation or witness. */
 export function traceToDiscovery(
   search: Search,
   { property, indexPath, step }: Discovery,
@@ -76,7 +76,7 @@ export function lassoPathOf(
     const isOfEdge = ({ label, state }: VectorSuccessor): boolean =>
       orbits === undefined
         ? label === edgeLabel
-        : orbits.risenBetween(previous, state) === familiesRaisedBy(graph, edge) &&
+        : orbits.familiesRaisedBetween(previous, state) === familiesRaisedBy(graph, edge) &&
           signatureOf(labels.transitionOf(label)) === signature;
     const isWanted = (step: IndexedStep) =>
       areEqual(representative(compiled, step.state), target) && isOfEdge(step);

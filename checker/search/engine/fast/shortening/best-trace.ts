@@ -1,9 +1,9 @@
 import type { VectorTrace } from '../search/path.ts';
 import { isReachedBy, type ShorteningGoal } from './goals.ts';
 import type { LazyGraph } from './lazy-graph.ts';
-import { MoveMatcher, moveOf, type ReplayableStep } from './moves.ts';
+import { type ReplayableStep, StepMatcher, withSource } from './step-matcher.ts';
 
-/** A move is a step to be replayed in another state. This is the number of disabled moves that are tried again after each later step. */
+/** The number of disabled steps that are tried again after each later step. */
 const MAX_POSTPONED = 8;
 
 /**
@@ -15,47 +15,47 @@ export class BestTrace implements VectorTrace {
   readonly goal: ShorteningGoal;
   start: Int32Array;
   steps: readonly ReplayableStep[];
-  readonly #matcher: MoveMatcher;
-  #maxEffort = 0;
+  readonly #matcher: StepMatcher;
+  #maxWork = 0;
 
   constructor(graph: LazyGraph, goal: ShorteningGoal, { start, steps }: VectorTrace) {
     this.graph = graph;
     this.goal = goal;
     this.start = start;
-    this.steps = steps.map((step, index) => moveOf(steps[index - 1]?.state ?? start, step));
-    this.#matcher = new MoveMatcher(graph);
+    this.steps = steps.map((step, index) => withSource(steps[index - 1]?.state ?? start, step));
+    this.#matcher = new StepMatcher(graph);
   }
 
-  /** Sets the effort (a deterministic count of work) that may be spent from now on. */
-  setBudget(effort: number): void {
-    this.#maxEffort = this.graph.effort + effort;
+  /** Sets the work, as `LazyGraph` counts it, that may be done from now on. */
+  setBudget(work: number): void {
+    this.#maxWork = this.graph.work + work;
   }
 
-  get effortLeft(): number {
-    return Math.max(0, this.#maxEffort - this.graph.effort);
+  get workLeft(): number {
+    return Math.max(0, this.#maxWork - this.graph.work);
   }
 
   /**
    * Tries the trace without some consecutive steps, and without all steps that are no longer enabled then. Returns whether it succeeded.
    */
   tryWithout(first: number, count: number): boolean {
-    return first < this.steps.length && this.tryPlan(first, this.steps.slice(first + count), 0);
+    return first < this.steps.length && this.trySuffix(first, this.steps.slice(first + count), 0);
   }
 
   /**
-   * Keeps the first steps, and continues with those moves of a plan that are enabled. The result replaces the trace if it reaches the goal
-   * and is not longer. Returns whether it did.
-   * @param maxPostponed the number of disabled moves that may still be taken later
+   * Keeps the first steps, and continues with those steps of a suffix that are enabled. The result replaces the trace if it reaches the
+   * goal and is not longer. Returns whether it did.
+   * @param maxPostponed the number of disabled steps that may still be taken later
    */
-  tryPlan(
+  trySuffix(
     prefixLength: number,
-    plan: readonly ReplayableStep[],
+    suffix: readonly ReplayableStep[],
     maxPostponed = MAX_POSTPONED,
   ): boolean {
     const newSteps: ReplayableStep[] = [];
-    for (const move of this.#replay(this.steps[prefixLength]!.before, plan, maxPostponed)) {
-      newSteps.push(move);
-      if (isReachedBy(this.goal, move.before, move)) {
+    for (const step of this.#replay(this.steps[prefixLength]!.before, suffix, maxPostponed)) {
+      newSteps.push(step);
+      if (isReachedBy(this.goal, step.before, step)) {
         this.steps = this.steps.slice(0, prefixLength).concat(newSteps);
         return true;
       }
@@ -66,21 +66,21 @@ export class BestTrace implements VectorTrace {
 
   *#replay(
     start: Int32Array,
-    plan: readonly ReplayableStep[],
+    suffix: readonly ReplayableStep[],
     maxPostponed: number,
   ): Generator<ReplayableStep> {
     const queue: ReplayableStep[] = [];
     let state = start;
     let { steps } = this.graph.expand(state);
-    for (const move of plan) {
-      this.graph.effort++;
-      queue.push(move);
-      // The earlier moves are known to be disabled until a step has been taken.
+    for (const original of suffix) {
+      this.graph.work++;
+      queue.push(original);
+      // The earlier steps are known to be disabled until a step has been taken.
       for (let index = queue.length - 1; index < queue.length; index++) {
-        if (this.effortLeft === 0) return;
+        if (this.workLeft === 0) return;
         const step = this.#matcher.match(queue[index]!, state, steps);
         if (step === undefined) continue;
-        yield moveOf(state, step);
+        yield withSource(state, step);
         state = step.state;
         steps = this.graph.expand(state).steps;
         queue.splice(index, 1);

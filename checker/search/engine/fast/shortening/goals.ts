@@ -1,6 +1,6 @@
 /**
- * The conditions that a trace must still meet after it has been shortened: it violates or witnesses (decides) the same property, reaches
- * the same state, or throws the same error.
+ * The conditions that a trace must still meet after it has been shortened: it violates or witnesses the same property, reaches the same
+ * state, or throws the same error.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -23,10 +23,10 @@ export const isReachedBy = (
 /** The goal of violating or witnessing a property. It is not reached where the property throws. */
 export function propertyGoal(graph: LazyGraph, property: number): ShorteningGoal {
   const { byState, byDeadlock, byStep } = graph.compiled.propertyChecker.testsOf(property);
-  const decides = (state: Int32Array) =>
+  const matches = (state: Int32Array) =>
     byDeadlock ? graph.expand(state).isDeadlock && byDeadlock(state) : byState(state);
   return {
-    isState: (state) => catchFailure(() => decides(state)) === true,
+    isState: (state) => catchFailure(() => matches(state)) === true,
     isStep: (before, step) => catchFailure(() => byStep(before, step)) === true,
   };
 }

@@ -1,6 +1,6 @@
 /**
  * The state graph in which counterexamples are shortened. It has no symmetry reduction, is expanded on demand and cached, and counts the
- * work done (the effort), so that shortening has a deterministic budget.
+ * work done, so that shortening has a deterministic budget.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -21,12 +21,12 @@ interface Expansion {
 const MAX_SLOTS = 2 ** 23;
 const STATE_OVERHEAD = 48;
 
-/** The effort of expanding a new state, apart from one unit for each successor. A cached expansion costs one unit. */
-const EXPANSION_EFFORT = 16;
+/** The work of expanding a new state, apart from one unit for each successor. A cached expansion costs one unit. */
+const EXPANSION_WORK = 16;
 
 export class LazyGraph {
   /** A measure of the work so far that depends only on counts. */
-  effort = 0;
+  work = 0;
   readonly compiled: CompiledModel;
   readonly #expander: Expander;
   readonly #cache = new Map<string, Expansion>();
@@ -39,12 +39,12 @@ export class LazyGraph {
 
   expand(state: Int32Array): Expansion {
     checkDeadline();
-    this.effort++;
+    this.work++;
     const key = state.join();
     const cached = this.#cache.get(key);
     if (cached !== undefined) return cached;
     const expansion = this.#compute(state);
-    this.effort += EXPANSION_EFFORT + expansion.steps.length;
+    this.work += EXPANSION_WORK + expansion.steps.length;
     this.#slots += (1 + expansion.steps.length) * (state.length + STATE_OVERHEAD);
     if (this.#slots > MAX_SLOTS) {
       this.#cache.clear();
@@ -68,7 +68,7 @@ export class LazyGraph {
       return { steps: [], isDeadlock: false, failure };
     } catch (error) {
       if (error instanceof FunctionFailed) return { steps: [], isDeadlock: false, failure: error };
-      // Another encoding of states (layout) would invalidate the ids in all states, so this state is avoided instead.
+      // Another layout of the state vector would invalidate the ids in all states, so this state is avoided instead.
       if (error instanceof LayoutChange) return { steps: [], isDeadlock: false };
       throw error;
     }

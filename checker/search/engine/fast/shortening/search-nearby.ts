@@ -1,18 +1,15 @@
-/**
- * One stage of shortening a counterexample: a search for shortcuts among the states near the current trace. A move is a step with its
- * source state.
- */
+/** One stage of shortening a counterexample: a search for shortcuts among the states near the current trace. */
 
 import type { BestTrace } from './best-trace.ts';
 import { isReachedBy } from './goals.ts';
-import { moveOf, type ReplayableStep } from './moves.ts';
+import { type ReplayableStep, withSource } from './step-matcher.ts';
 
 interface Node {
   readonly state: Int32Array;
   readonly depth: number;
   /** The number of steps since the last state that is on the trace. */
-  readonly detour: number;
-  readonly from: { readonly node: Node; readonly move: ReplayableStep } | undefined;
+  readonly distance: number;
+  readonly from: { readonly node: Node; readonly step: ReplayableStep } | undefined;
 }
 
 /**
@@ -21,17 +18,17 @@ interface Node {
  * @returns whether the last search excluded no state by its distance, so that the trace is a shortest one
  */
 export function searchNearby(trace: BestTrace): boolean {
-  for (let radius = 1; trace.effortLeft > 0; radius += Math.ceil(radius / 2))
+  for (let radius = 1; trace.workLeft > 0; radius += Math.ceil(radius / 2))
     if (searchWithin(trace, radius)) return true;
   return false;
 }
 
-/** Once the effort (the budget of work) is spent, only the states of the trace are expanded, which keeps the shortcuts found so far. */
+/** Once the budget is spent, only the states of the trace are expanded, which keeps the shortcuts found so far. */
 function searchWithin(trace: BestTrace, radius: number): boolean {
   const queue = new Queue(trace);
   let isExhaustive = true;
   for (const node of queue.nodes) {
-    if (node.detour > (trace.effortLeft > 0 ? radius : 0)) {
+    if (node.distance > (trace.workLeft > 0 ? radius : 0)) {
       isExhaustive = false;
       continue;
     }
@@ -48,20 +45,20 @@ function visit({ graph, goal, steps }: BestTrace, node: Node, queue: Queue): Nod
   if (node.depth === 0 && goal.isState(node.state)) return node;
   if (node.depth + 1 >= steps.length) return undefined;
   for (const step of graph.expand(node.state).steps) {
-    const from = { node, move: moveOf(node.state, step) };
+    const from = { node, step: withSource(node.state, step) };
     if (isReachedBy(goal, node.state, step)) return { ...node, state: step.state, from };
-    graph.effort++;
+    graph.work++;
     queue.add(step.state, from);
   }
   return undefined;
 }
 
 function adopt(trace: BestTrace, end: Node): void {
-  const moves: ReplayableStep[] = [];
+  const steps: ReplayableStep[] = [];
   let node = end;
-  for (; node.from !== undefined; node = node.from.node) moves.push(node.from.move);
+  for (; node.from !== undefined; node = node.from.node) steps.push(node.from.step);
   trace.start = node.state;
-  trace.steps = moves.reverse();
+  trace.steps = steps.reverse();
 }
 
 /** The states that a search has seen, in breadth-first order from the initial states. */
@@ -73,14 +70,14 @@ class Queue {
   constructor({ graph, start, steps }: BestTrace) {
     this.#onTrace = new Set([start.join(), ...steps.map(({ state }) => state.join())]);
     for (const state of [start, ...graph.compiled.initial]) this.add(state);
-    graph.effort += this.nodes.length;
+    graph.work += this.nodes.length;
   }
 
   add(state: Int32Array, from?: Node['from']): void {
     const key = state.join();
     if (this.#visited.has(key)) return;
     this.#visited.add(key);
-    const detour = this.#onTrace.has(key) ? 0 : 1 + (from?.node.detour ?? 0);
-    this.nodes.push({ state, depth: from ? from.node.depth + 1 : 0, detour, from });
+    const distance = this.#onTrace.has(key) ? 0 : 1 + (from?.node.distance ?? 0);
+    this.nodes.push({ state, depth: from ? from.node.depth + 1 : 0, distance, from });
   }
 }

@@ -7,8 +7,8 @@ import { Set as ImmutableSet } from 'immutable';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
-import { whyUnreduced } from '../reduction/applicability.ts';
-import { familiesOf } from '../reduction/rising/windows.ts';
+import { symmetryObstacle } from '../reduction/applicability.ts';
+import { familiesOf } from '../reduction/rising/range-bounds.ts';
 import { groupSizeOf } from '../reduction/symmetry/symmetry.ts';
 import { sizeLimits } from '../size-limits.ts';
 import { entriesOf, kindOf } from './key-slots.ts';
@@ -25,7 +25,7 @@ const MAX_GROUP = 720;
 const canSplit = (configuration: Configuration, options: SearchOptions): boolean =>
   configuration.model.kind === 'system' &&
   familiesOf(configuration).length === 0 &&
-  (whyUnreduced(configuration, options) !== undefined ||
+  (symmetryObstacle(configuration, options) !== undefined ||
     groupSizeOf(configuration.model) <= MAX_GROUP);
 
 /** The layout with which a search starts. `--engine plain` at once splits every collection that has no slot per process. */
@@ -40,11 +40,11 @@ export function initialLayout(configuration: Configuration, options: SearchOptio
 }
 
 /**
- * Returns a function that a search calls with its number of states, and that reviews the layout at certain counts. That function throws
+ * Returns a function that a search calls with its number of states, and that reconsiders the layout at certain counts. That function throws
  * `LayoutChange` if memoisation hardly helps because a collection has a new value in many states.
- * @param restoredStates the number of states that an earlier run has reviewed
+ * @param restoredStates the number of states that an earlier run has considered
  */
-export function splitReviewer(
+export function layoutChecker(
   configuration: Configuration,
   options: SearchOptions,
   { calls, slotLayout, symmetry }: CompiledModel,

@@ -4,7 +4,7 @@ import { StepLabels } from '../../../../../checker/search/engine/fast/steps/step
 import type { Transition } from '../../../../../checker/search/semantics/transition.ts';
 
 test.each<[Transition, string, readonly string[]]>([
-  [{ kind: 'timer', process: 'a', timer: 'election' }, 'input', ['a']],
+  [{ kind: 'timer', process: 'a', timer: 'election' }, 'spontaneous', ['a']],
   [
     { kind: 'deliver', process: 'a', from: 'b', message: { kind: 'vote' } },
     'consequence',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Spec } from '../../../../../checker/index.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
-import { whyUnreduced } from '../../../../../checker/search/engine/fast/reduction/applicability.ts';
+import { symmetryObstacle } from '../../../../../checker/search/engine/fast/reduction/applicability.ts';
 import { byzantineGeneralsSpec } from '../../../../../specs/byzantine-generals.ts';
 import { circuitBreakerSpec } from '../../../../../specs/circuit-breaker.ts';
 import { fencingSpec } from '../../../../../specs/fencing.ts';
@@ -9,7 +9,7 @@ import { paxosProgressSpec } from '../../../../../specs/paxos-progress.ts';
 import { paxosRefinesConsensusSpec } from '../../../../../specs/paxos-refines-consensus.ts';
 
 const why = (spec: Spec): string | undefined =>
-  whyUnreduced(configure(spec), {
+  symmetryObstacle(configure(spec), {
     symmetry: true,
     strategy: 'bfs',
     seed: 0,

@@ -41,7 +41,9 @@ export class Normalisation implements Transformations {
   get samples(): readonly number[] {
     const { length } = this.families;
     const offsets = [...this.#offsets, ...offsetsToConstants()];
-    return this.families.flatMap((_, family) => offsets.map((by) => shiftOf(family, by, length)));
+    return this.families.flatMap((_, family) =>
+      offsets.map((offset) => shiftOf(family, offset, length)),
+    );
   }
 
   get untested(): number {
@@ -55,17 +57,17 @@ export class Normalisation implements Transformations {
   violationOf(shift: number): Violation {
     const { length } = this.families;
     const family = this.families[familyOf(shift, length)];
-    const how = `with every ${family} ${offsetOf(shift, length)} higher`;
+    const change = `with every ${family} ${offsetOf(shift, length)} higher`;
     return {
-      fault: `depends on the absolute values of the rising numbers of ${family}, but may use only their differences`,
-      how,
-      remedy: `The second result must equal the first ${how}. Look for code that compares a rising number with a constant, or uses the first number in the middle of an execution (use \`none\` to mean "no number yet"). To turn this reduction off, add --set rising=false.`,
+      defect: `depends on the absolute values of the rising numbers of ${family}, but may use only their differences`,
+      change,
+      remedy: `The second result must equal the first ${change}. Look for code that compares a rising number with a constant, or uses the first number in the middle of an execution (use \`none\` to mean "no number yet"). To turn this reduction off, add --set rising=false.`,
       ErrorClass: ModelError,
     };
   }
 }
 
-/** Memoises, for each value of an interner, its shifted copies (images) and the minimum and maximum of each family (spans). */
+/** Memoises, for each value of an interner, its shifted copies and the minimum and maximum of each family. */
 export const shiftedInterner = (families: readonly string[], interner: Interner): ShiftedValues => {
   const spans: ReturnType<typeof risingSpans>[] = [];
   return new ShiftedValues(families.length, {
@@ -73,8 +75,8 @@ export const shiftedInterner = (families: readonly string[], interner: Interner)
       spans[id] ??= risingSpans(interner.valueOf(id));
       return spans[id].get(families[family]!);
     },
-    shifted: (id, family, by) =>
-      interner.idOf(shiftRising(interner.valueOf(id), new Map([[families[family]!, by]]))),
+    shifted: (id, family, offset) =>
+      interner.idOf(shiftRising(interner.valueOf(id), new Map([[families[family]!, offset]]))),
   });
 };
 

@@ -38,7 +38,7 @@ export class Normaliser {
   minIn(state: Int32Array, family: number): number {
     let min = ABSENT;
     for (let slot = 0; slot < this.#values.length; slot++) {
-      const value = this.#values[slot]!.least(state[slot]!, family);
+      const value = this.#values[slot]!.minOf(state[slot]!, family);
       if (value < min) min = value;
     }
     return min;
@@ -48,7 +48,7 @@ export class Normaliser {
   maxIn(state: Int32Array, family: number): number {
     let max = -1;
     for (let slot = 0; slot < this.#values.length; slot++) {
-      const value = this.#values[slot]!.greatest(state[slot]!, family);
+      const value = this.#values[slot]!.maxOf(state[slot]!, family);
       if (value > max) max = value;
     }
     return max;

@@ -1,6 +1,6 @@
 /**
  * Applies the reduction by rising numbers (monotonic counters) to a state-machine model, and builds the run-time checks that its actions
- * depend only on the differences between those numbers. A slot is an entry of the state vector, and an image is a shifted value.
+ * depend only on the differences between those numbers.
  */
 
 import type { SystemInstance } from '../../../../../language/model/instance.ts';
@@ -21,7 +21,7 @@ export function systemNormalisation(families: readonly string[], { fields }: Slo
 /** Builds, for each action, the check that it is equivariant under shifts. */
 export const shiftChecks = (
   { name, actions }: SystemInstance,
-  parts: readonly (readonly MemoisedAction[])[],
+  subactions: readonly (readonly MemoisedAction[])[],
   transformed: TransformedStates,
   { states, families: { length } }: Normalisation,
 ): readonly SymmetryCheck[] =>
@@ -29,13 +29,16 @@ export const shiftChecks = (
     checkedAction(
       `${name}: action "${action.name}"`,
       transformed,
-      () => parts[number]!,
+      () => subactions[number]!,
       (shift, slot, id) => {
-        const [family, by] = [familyOf(shift, length), offsetOf(shift, length)];
+        const [family, offset] = [familyOf(shift, length), offsetOf(shift, length)];
         const values = states.valuesOf(slot);
         // A number below the offset cannot have been shifted along with the others.
-        const wasShifted = values.least(id, family) >= by;
-        return [slot, wasShifted ? values.image(id, shiftOf(family, -by, length)) : 'not raised'];
+        const wasShifted = values.minOf(id, family) >= offset;
+        return [
+          slot,
+          wasShifted ? values.image(id, shiftOf(family, -offset, length)) : 'not raised',
+        ];
       },
     ),
   );

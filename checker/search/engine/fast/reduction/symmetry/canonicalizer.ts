@@ -3,7 +3,7 @@
 import { enlarged } from '../../memo/growing-ints.ts';
 import type { Permutations } from './permutations.ts';
 import type { PermutedSlots } from './permuted-values.ts';
-import { Ties } from './ties.ts';
+import { TieBreaker } from './tie-breaker.ts';
 
 /**
  * Replaces a state with the representative of its orbit under the symmetry group.
@@ -35,7 +35,7 @@ export class Canonicalizer {
   readonly #rank: Int32Array;
   /** Undefined if no collection is split into one slot per key. */
   readonly #isSplit: readonly boolean[] | undefined;
-  readonly #ties: Ties;
+  readonly #ties: TieBreaker;
 
   constructor(layout: PermutedSlots, permutations: Permutations) {
     const { width, ownedSlots, split } = layout;
@@ -57,7 +57,7 @@ export class Canonicalizer {
       (slot) => this.#owner[slot]! < 0 && !split?.has(slot),
     );
     this.#comparedSlots = ownedSlots.map((slots) => Int32Array.from([...slots, ...common]));
-    this.#ties = new Ties(this);
+    this.#ties = new TieBreaker(this);
   }
 
   /** Replaces a state with its representative, in place. */

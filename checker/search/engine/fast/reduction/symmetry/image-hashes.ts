@@ -30,7 +30,7 @@ export class ImageHashes {
   }
 
   /** The hashes of the images of a sequence of values, indexed by word and then by permutation. */
-  of(...values: readonly unknown[]): Int32Array {
+  hashesOf(...values: readonly unknown[]): Int32Array {
     return this.#ofJson(values.map((value): Json => JSON.parse(canonicalKey(value))));
   }
 

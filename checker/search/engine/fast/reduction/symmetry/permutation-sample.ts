@@ -10,15 +10,15 @@ import type { Symmetry } from './symmetry.ts';
  */
 export class PermutationSample {
   /** Whether any state or permutation was skipped. */
-  hasGaps = false;
+  hasSkipped = false;
   readonly #location: string;
   readonly #symmetry: Symmetry;
   readonly #budget: CheckBudget;
   readonly #counts: CallCounts;
-  /** States in which an action is enabled have a separate share of the budget (account), so that a rare action is still tested. */
+  /** States in which an action is enabled have a separate share of the budget, so that a rare action is still tested. */
   readonly #steps = new QuotaUsage();
   readonly #others = new QuotaUsage();
-  /** The account of the state last passed to `has`. */
+  /** The account of the state last passed to `shouldTest`. */
   #account = this.#others;
 
   constructor(location: string, symmetry: Symmetry, calls: ModelCalls) {
@@ -29,7 +29,7 @@ export class PermutationSample {
   }
 
   /** Whether to test a state. `isNonEmpty` tells whether the action is enabled in it. */
-  has(state: Int32Array, isNonEmpty?: (state: Int32Array) => boolean): boolean {
+  shouldTest(state: Int32Array, isNonEmpty?: (state: Int32Array) => boolean): boolean {
     const budget = this.#budget;
     const { results, calls } = this.#counts;
     const isRare = results[0] > 0 && isNonEmpty !== undefined && budget.isFull(this.#steps);
@@ -37,22 +37,22 @@ export class PermutationSample {
     return budget.isDue(this.#account, calls);
   }
 
-  /** The permutations with which to test the state that `has` last accepted. */
-  take(): readonly number[] {
+  /** The permutations with which to test the state that `shouldTest` last accepted. */
+  nextPermutations(): readonly number[] {
     const { samples } = this.#symmetry;
     const account = this.#account;
     const isFull = this.#budget.isFull(account);
     const permutations = isFull ? samples : [samples[account.tests % samples.length]!];
-    if (permutations.length < samples.length) this.noteGap();
+    if (permutations.length < samples.length) this.recordSkip();
     this.#budget.charge(account, this.#counts.calls, permutations.length);
     return permutations;
   }
 
-  noteGap(): void {
-    if (this.hasGaps) return;
-    this.hasGaps = true;
+  recordSkip(): void {
+    if (this.hasSkipped) return;
+    this.hasSkipped = true;
     this.#symmetry.sampled.add(this.#location);
-    // This makes a disk search log the call, so that the gap is still known after a resume.
+    // This makes a disk search log the call, so that the skip is still known after a resume.
     internCounter.count++;
   }
 }

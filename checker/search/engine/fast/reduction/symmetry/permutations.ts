@@ -4,7 +4,7 @@ import { range } from '../../../../../language/collections.ts';
 import { combinationsOf, permutationsOf } from '../../../../../language/values/combinations.ts';
 import type { ProcessId } from '../../../../../language/values/process-id.ts';
 import { enlarged } from '../../memo/growing-ints.ts';
-import type { SymmetricMembers } from './symmetric-members.ts';
+import type { SymmetricIds } from './symmetric-ids.ts';
 
 /** In a larger group, only a sample of the permutations is tested. */
 const MAX_TESTED_GROUP = 120;
@@ -14,7 +14,7 @@ const MAX_TESTED_GROUP = 120;
  * index 0, to index 1, and so on. `numberOf` is hot, so it uses a trie in a single typed array.
  */
 export class Permutations {
-  readonly domain: SymmetricMembers;
+  readonly domain: SymmetricIds;
   size = 0;
   readonly #count: number;
   /** For each node and id, the next node or 0. At the last level, it holds the permutation's number plus 1. */
@@ -27,7 +27,7 @@ export class Permutations {
   readonly #transpositions: Int32Array;
   readonly #inverses: number[] = [];
 
-  constructor(domain: SymmetricMembers) {
+  constructor(domain: SymmetricIds) {
     this.domain = domain;
     this.#count = domain.count;
     this.#transpositions = new Int32Array(domain.count ** 2);
@@ -52,13 +52,13 @@ export class Permutations {
   }
 
   /** The image of a process id. Ids that are not symmetric are fixed. */
-  newName(permutation: number, id: ProcessId): ProcessId {
+  renameId(permutation: number, id: ProcessId): ProcessId {
     const idIndex = this.domain.numberOf(String(id));
     return idIndex === undefined ? id : this.domain.idOf(this.to(permutation, idIndex));
   }
 
   /** The transposition of two ids. */
-  exchange(a: number, b: number): number {
+  transposition(a: number, b: number): number {
     const cached = this.#transpositions[a * this.#count + b]!;
     if (cached > 0) return cached;
     const order = Int32Array.from(this.domain.ids.keys());
@@ -78,13 +78,13 @@ export class Permutations {
   /** The adjacent transpositions within each scalarset, which generate the group. */
   get #generators(): readonly number[] {
     return this.domain.ranges.flatMap(({ start, end }) =>
-      range(start + 1, end).map((idIndex) => this.exchange(idIndex - 1, idIndex)),
+      range(start + 1, end).map((idIndex) => this.transposition(idIndex - 1, idIndex)),
     );
   }
 
   /** The permutations to test: all but the identity in a small group, and otherwise the generators and one rotation. */
   get samples(): readonly number[] {
-    if (this.domain.permutations <= MAX_TESTED_GROUP) return this.internAll().slice(1);
+    if (this.domain.groupSize <= MAX_TESTED_GROUP) return this.internAll().slice(1);
     const rotation = Int32Array.from(this.domain.ids.keys());
     for (const { start, end } of this.domain.ranges)
       for (let position = start; position < end; position++)

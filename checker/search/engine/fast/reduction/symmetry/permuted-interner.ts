@@ -29,7 +29,7 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
     (id) => interner.valueOf(id),
     (id, permutation) =>
       interner.idOf(
-        rename(interner.valueOf(id), (processId) => permutations.newName(permutation, processId)),
+        rename(interner.valueOf(id), (processId) => permutations.renameId(permutation, processId)),
       ),
   );
   return new PermutedValues(permutations, {

@@ -13,7 +13,7 @@ export function permutedKeys(
   permutations: Permutations,
 ): SplitSlots | undefined {
   const imageOf = (key: unknown, permutation: number) =>
-    rename(key, (id) => permutations.newName(permutation, id));
+    rename(key, (id) => permutations.renameId(permutation, id));
   const owners = fields.flatMap(({ slot, split }) => {
     if (split === undefined) return [];
     split.orbitOf = (key) => permutations.samples.map((permutation) => imageOf(key, permutation));

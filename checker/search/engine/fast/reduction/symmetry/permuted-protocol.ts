@@ -28,7 +28,7 @@ export class PermutedProtocol extends ProtocolImages<PermutedValues> {
   }
 
   process(process: number, permutation: number): number {
-    const name = this.permutations.newName(permutation, this.values.process(process).id);
+    const name = this.permutations.renameId(permutation, this.values.process(process).id);
     // A scalarset is a whole role, so all its ids are processes.
     return this.#processes.get(String(name))!;
   }

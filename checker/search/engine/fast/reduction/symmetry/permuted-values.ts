@@ -41,7 +41,7 @@ export class PermutedValues {
   constructor(permutations: Permutations, values: Permutable) {
     this.#idCount = permutations.domain.count;
     this.#values = values;
-    this.#dense = permutations.domain.permutations <= DENSE ? permutations.domain.permutations : 0;
+    this.#dense = permutations.domain.groupSize <= DENSE ? permutations.domain.groupSize : 0;
   }
 
   image(id: number, permutation: number): number {

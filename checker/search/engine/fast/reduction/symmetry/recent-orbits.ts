@@ -150,7 +150,7 @@ export class RecentOrbits {
     if (id < 0 || (id === 0 && split !== undefined)) return this.#zeros;
     const cached = this.#summands[slot]![id];
     if (cached !== undefined) return cached;
-    const summands = this.#hashes.of(
+    const summands = this.#hashes.hashesOf(
       first,
       (split?.keys ?? keys)?.[slot - first],
       values.valueOf(id),

@@ -12,8 +12,8 @@ interface Origin {
 }
 
 /**
- * Avoids building the same image twice. An image depends only on the images of the symmetric ids that occur in the value, and all values of an
- * orbit have the same images, so 120 permutations of a value with one such id take 5 renamings for the whole orbit instead of 600.
+ * Avoids building the same image twice. An image depends only on the images of the symmetric ids that occur in the value, and all values of
+ * an orbit have the same images, so 120 permutations of a value with one such id take 5 renamings for the whole orbit instead of 600.
  */
 export class SharedImages {
   readonly #permutations: Permutations;

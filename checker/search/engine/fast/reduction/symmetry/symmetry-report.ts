@@ -22,7 +22,7 @@ export function describeAsymmetry(
       `${domain.idOf(idIndex)} is now ${domain.idOf(permutations.to(permutation, idIndex))}`,
   );
   const pairs = domain.ranges.flatMap(({ start, end }) =>
-    pairsOf(start, end).filter((pair) => isExposedBy(permutations.exchange(...pair))),
+    pairsOf(start, end).filter((pair) => isExposedBy(permutations.transposition(...pair))),
   );
   const suspects = pairs.length === 0 ? moved : [...new Set(pairs.flat())];
   const common = suspects.filter((idIndex) => pairs.every((pair) => pair.includes(idIndex)));
@@ -32,8 +32,8 @@ export function describeAsymmetry(
       ? `${domain.idOf(common[0]!)} specially`
       : `${names.slice(0, -1).join(', ')} and ${names.at(-1)} differently`;
   return {
-    fault: `treats ${subject}, which breaks the declared symmetry`,
-    how: `renamed (${renaming.join(', ')})`,
+    defect: `treats ${subject}, which breaks the declared symmetry`,
+    change: `renamed (${renaming.join(', ')})`,
     remedy:
       'The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration.',
     ErrorClass: Asymmetry,

@@ -3,7 +3,7 @@ import type { Transformations, Violation } from '../transformations.ts';
 import { Canonicalizer } from './canonicalizer.ts';
 import { Permutations } from './permutations.ts';
 import type { PermutedSlots } from './permuted-values.ts';
-import { SymmetricMembers } from './symmetric-members.ts';
+import { SymmetricIds } from './symmetric-ids.ts';
 import { describeAsymmetry } from './symmetry-report.ts';
 
 /**
@@ -26,12 +26,12 @@ export class Symmetry implements Transformations {
   }
 
   get isExhaustive(): boolean {
-    return this.samples.length + 1 === this.permutations.domain.permutations;
+    return this.samples.length + 1 === this.permutations.domain.groupSize;
   }
 
   get untested(): number {
     const tested = this.sampled.size === 0 ? this.samples.length : 0;
-    return this.permutations.domain.permutations - tested - 1;
+    return this.permutations.domain.groupSize - tested - 1;
   }
 
   testAll(): void {
@@ -44,17 +44,17 @@ export class Symmetry implements Transformations {
 
   /** The size of the orbit of the last canonicalized state. */
   get orbit(): number {
-    return this.permutations.domain.permutations / this.states.stabilizer;
+    return this.permutations.domain.groupSize / this.states.stabilizer;
   }
 }
 
 /** Returns undefined if no scalarset has at least two ids. */
 export function permutationsOf(
-  scalarsets: ConstructorParameters<typeof SymmetricMembers>[0],
+  scalarsets: ConstructorParameters<typeof SymmetricIds>[0],
 ): Permutations | undefined {
-  const domain = new SymmetricMembers(scalarsets);
+  const domain = new SymmetricIds(scalarsets);
   return domain.count === 0 ? undefined : new Permutations(domain);
 }
 
 export const groupSizeOf = (model: ModelInstance): number =>
-  new SymmetricMembers(symmetricClasses(model)).permutations;
+  new SymmetricIds(symmetricClasses(model)).groupSize;

@@ -72,11 +72,11 @@ export function permutationChecks(
 ): readonly SymmetryCheck[] {
   const numbers = new Map(actions.map((action, number) => [keyOf(action), number]));
   const imageOf = (action: SystemAction, permutation: number): number => {
-    const member = rename(action.member, (id) => permutations.newName(permutation, id));
-    const number = numbers.get(keyOf({ name: action.name, member }));
+    const argument = rename(action.argument, (id) => permutations.renameId(permutation, id));
+    const number = numbers.get(keyOf({ name: action.name, argument }));
     if (number !== undefined) return number;
     throw new ModelError(
-      `${name}: action "${action.name}" is defined for ${formatModelValue(action.member)}, but not for ${formatModelValue(member)}, which breaks the declared symmetry. Define the action for all of them, or remove the symmetry declaration.`,
+      `${name}: action "${action.name}" is defined for ${formatModelValue(action.argument)}, but not for ${formatModelValue(argument)}, which breaks the declared symmetry. Define the action for all of them, or remove the symmetry declaration.`,
     );
   };
   return actions.map((action) => {
@@ -96,5 +96,5 @@ export function permutationChecks(
   });
 }
 
-const keyOf = ({ name, member }: { readonly name: string; readonly member: unknown }): string =>
-  `${name} ${canonicalKey(member)}`;
+const keyOf = ({ name, argument }: Pick<SystemAction, 'name' | 'argument'>): string =>
+  `${name} ${canonicalKey(argument)}`;

@@ -7,7 +7,7 @@ import { sumOf } from '../../../../../language/collections.ts';
 import { ModelError } from '../../../../../language/errors.ts';
 import type { Permutations } from './permutations.ts';
 import type { PermutedSlots } from './permuted-values.ts';
-import { factorial } from './symmetric-members.ts';
+import { factorial } from './symmetric-ids.ts';
 
 /** The maximum number of orderings that are tried for one state. */
 const MAX_ORDERINGS = 50_000;
@@ -33,7 +33,7 @@ interface Tie {
  * Breaks ties between ids with equal signatures. It tries every ordering, except for swaps that fix the state, and takes the
  * lexicographically smallest image as the representative. The reduction is therefore exact, however weak the signatures are.
  */
-export class Ties {
+export class TieBreaker {
   readonly #states: TiedStates;
   readonly #best: Int32Array;
   readonly #image: Int32Array;
@@ -81,7 +81,7 @@ export class Ties {
     for (const idIndex of tied) {
       // Such swaps compose, so it is enough to compare with one id of each group.
       const matching = groups.find((group) =>
-        this.#states.fixes(state, permutations.exchange(group[0]!, idIndex)),
+        this.#states.fixes(state, permutations.transposition(group[0]!, idIndex)),
       );
       if (matching === undefined) groups.push([idIndex]);
       else matching.push(idIndex);

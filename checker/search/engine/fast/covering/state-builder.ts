@@ -7,7 +7,7 @@ import { ModelError } from '../../../../language/errors.ts';
 import { ensureLength, growingInts } from '../memo/growing-ints.ts';
 import type { Histories } from './histories.ts';
 import type { GraphStep, LocalGraph, StepEffect } from './local-graph.ts';
-import { IRRELEVANT, MessageEquivalence } from './message-classes.ts';
+import { IRRELEVANT, MessageEquivalence } from './message-equivalence.ts';
 
 /** More messages than this in one state mean that processes reply to each other forever without changing their states. */
 const MAX_MESSAGES = 20_000;

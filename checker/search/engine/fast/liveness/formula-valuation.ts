@@ -6,9 +6,9 @@ import { PREDICATE_SLICE, type Search } from '../search/search.ts';
 
 /**
  * Evaluates the predicates of a temporal formula once for each state and each transition of the graph, yielding regularly. The truth values
- * are the letters that the formula's automaton reads.
+ * are the input of the formula's Büchi automaton.
  */
-export function* evaluateLetters(
+export function* evaluatePredicates(
   search: Search,
   graph: Graph,
   { predicates }: FormulaPredicates,

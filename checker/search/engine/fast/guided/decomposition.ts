@@ -1,6 +1,6 @@
 /**
- * Divides a state into the parts whose novelty a guided search measures: its processes, its shared fields and its history variable. A state
- * is a vector of value ids (slots).
+ * Divides a state vector into the components whose novelty a guided search measures: its processes, its shared fields and its history
+ * variable.
  */
 
 import { canonicalJson, type Json } from '../../../../language/values/canonical.ts';
@@ -14,8 +14,8 @@ import { mix } from './hash.ts';
 type NamedJson = readonly [name: string, form: Json];
 
 /** A process, the history, or a field of a state-machine model that belongs to no process. */
-export interface GuidedPart {
-  /** The parts of one role have the same fields. */
+export interface StateComponent {
+  /** The components of one role have the same fields. */
   readonly role: string;
   /** The id of a process. */
   readonly id?: string;
@@ -24,10 +24,10 @@ export interface GuidedPart {
   fieldsIn(state: Int32Array): readonly NamedJson[];
 }
 
-/** The view that a guided search has of a state. It omits the messages of a protocol, which would make nearly every state look new. */
-export interface StateParts {
-  readonly history: GuidedPart;
-  readonly parts: readonly GuidedPart[];
+/** The components of a state. They omit the messages of a protocol, which would make nearly every state look new. */
+export interface StateDecomposition {
+  readonly history: StateComponent;
+  readonly components: readonly StateComponent[];
   /** The number of messages in flight. */
   inFlightIn(state: Int32Array): number;
 }
@@ -38,9 +38,13 @@ interface Protocol {
   readonly history: HistorySlots;
 }
 
-export function protocolStateParts({ values, processStates, history }: Protocol): StateParts {
+export function decomposeProtocol({
+  values,
+  processStates,
+  history,
+}: Protocol): StateDecomposition {
   const first = processStates.length + 1;
-  const processes = values.processes.map(({ roleName: role, id }, index): GuidedPart => {
+  const processes = values.processes.map(({ roleName: role, id }, index): StateComponent => {
     const keyIn = (state: Int32Array) => processStates[index]!.localOf(state[index]!);
     const fieldsIn = (state: Int32Array) => {
       const { status, timers } = values.runtimeOf(keyIn(state));
@@ -61,26 +65,26 @@ export function protocolStateParts({ values, processStates, history }: Protocol)
       keyIn: (state) => hashOfSlots(state, first, state.length),
       fieldsIn: (state) => fieldsOf(history.jsonOf((slot) => state[first + slot]!) ?? null),
     },
-    parts: processes,
+    components: processes,
     inFlightIn,
   };
 }
 
 /** A process of a state-machine model consists of its entries in the Maps that are keyed by process ids. */
-export function systemStateParts(slots: Slots): StateParts {
+export function decomposeSystem(slots: Slots): StateDecomposition {
   const ids = new Set(slots.fields.flatMap(({ keys = [] }) => keys));
   const sharedFields = slots.fields.filter(({ keys }) => keys === undefined);
   return {
     history: { role: '', keyIn: () => 0, fieldsIn: () => [] },
-    parts: [
+    components: [
       ...Array.from(ids, (id) => processOf(id, slots.fields)),
-      ...sharedFields.map((field) => sharedPart(field, slots)),
+      ...sharedFields.map((field) => sharedComponent(field, slots)),
     ],
     inFlightIn: () => 0,
   };
 }
 
-function processOf(id: ProcessId, fields: readonly Field[]): GuidedPart {
+function processOf(id: ProcessId, fields: readonly Field[]): StateComponent {
   const entries = fields.flatMap((field) => {
     const index = field.keys?.indexOf(id) ?? -1;
     return index < 0 ? [] : { field, slot: field.slot + index };
@@ -94,7 +98,7 @@ function processOf(id: ProcessId, fields: readonly Field[]): GuidedPart {
   };
 }
 
-const sharedPart = (field: Field, slots: Slots): GuidedPart => ({
+const sharedComponent = (field: Field, slots: Slots): StateComponent => ({
   role: field.name,
   keyIn: (state) => hashOfSlots(state, field.slot, field.slot + widthOf(field)),
   fieldsIn: (state) => fieldsOf(slots.jsonOf(field, (slot) => state[slot]!)),

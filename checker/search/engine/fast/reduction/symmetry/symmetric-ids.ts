@@ -5,13 +5,13 @@ import type { ProcessId } from '../../../../../language/values/process-id.ts';
  * Numbers the ids that a model declares interchangeable from 0, so that symmetry reduction can store permutations as integer arrays. Ids
  * are permuted only within their scalarset (as in Murphi), such as the processes of one role.
  */
-export class SymmetricMembers {
+export class SymmetricIds {
   readonly ids: readonly ProcessId[];
   readonly count: number;
   /** The half-open range of indices in each scalarset. */
   readonly ranges: readonly { readonly start: number; readonly end: number }[];
   /** The number of permutations: the product of the factorials of the scalarset sizes. */
-  readonly permutations: number;
+  readonly groupSize: number;
   readonly #numbers: ReadonlyMap<string, number>;
   readonly #scalarsets: readonly number[];
 
@@ -26,7 +26,7 @@ export class SymmetricMembers {
       start += length;
       return { start: start - length, end: start };
     });
-    this.permutations = nontrivial.reduce((product, { length }) => product * factorial(length), 1);
+    this.groupSize = nontrivial.reduce((product, { length }) => product * factorial(length), 1);
   }
 
   /** Returns undefined for an id that is not symmetric. */

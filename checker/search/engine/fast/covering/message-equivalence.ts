@@ -30,8 +30,8 @@ type Partition = Int32Array;
 type Representatives = Int32Array;
 
 /**
- * Irrelevant and equivalent messages. Two messages are equivalent at a node if they have the same steps there and at every node that can follow.
- * This is a guess from the nodes and messages seen so far, which a later analysis must confirm.
+ * Irrelevant and equivalent messages. Two messages are equivalent at a node if they have the same steps there and at every node that can
+ * follow. This is a guess from the nodes and messages seen so far, which a later analysis must confirm.
  */
 export class MessageEquivalence {
   /** Both are indexed by node. */
@@ -146,7 +146,9 @@ function* analysedProcesses(graph: LocalGraph, group: SymmetryGroup, seen: Seen,
   return analysed;
 }
 
-/** For each component of each process graph, the partition by the steps from there on. Sent messages are compared by their representatives. */
+/**
+ * For each component of each process graph, the partition by the steps from there on. Sent messages are compared by their representatives.
+ */
 function partitionsOf(
   graph: LocalGraph,
   analysed: readonly AnalysedProcess[],

@@ -9,22 +9,25 @@ import { areEqual, signatureOf } from '../search/path.ts';
 import type { VectorSuccessor } from '../steps/steps.ts';
 import type { LazyGraph } from './lazy-graph.ts';
 
-/** A move: a step with its source. In another state, it stands for the most similar step that is enabled there. */
+/** A step with its source state. In another state, it stands for the most similar step that is enabled there. */
 export interface ReplayableStep extends VectorSuccessor {
   readonly before: Int32Array;
 }
 
-export const moveOf = (before: Int32Array, { label, state }: VectorSuccessor): ReplayableStep => ({
+export const withSource = (
+  before: Int32Array,
+  { label, state }: VectorSuccessor,
+): ReplayableStep => ({
   before,
   label,
   state,
 });
 
 /**
- * Repeats moves in other states. Once a step has been removed from a trace, later messages may have other contents, such as a lower term,
+ * Repeats steps in other states. Once a step has been removed from a trace, later messages may have other contents, such as a lower term,
  * so only the signature of a transition must match: its kind, its processes, and its action or kind of message.
  */
-export class MoveMatcher {
+export class StepMatcher {
   readonly #graph: LazyGraph;
   /** Both are indexed by label. */
   readonly #signatures = new Map<number, string>();
@@ -34,20 +37,22 @@ export class MoveMatcher {
     this.#graph = graph;
   }
 
-  /** The step that is most similar to a move, among all `steps` from a state; undefined if none has its signature. */
+  /** The step that is most similar to a recorded one, among all `steps` from a state; undefined if none has its signature. */
   match(
-    move: ReplayableStep,
+    recorded: ReplayableStep,
     state: Int32Array,
     steps: readonly VectorSuccessor[],
   ): VectorSuccessor | undefined {
-    const candidates = this.#withSignatureOf(move, steps);
+    const candidates = this.#withSignatureOf(recorded, steps);
     if (candidates.length <= 1) return candidates[0];
     // The alternatives of an action may differ in nothing but their order.
-    const rank = this.#withSignatureOf(move, this.#graph.expand(move.before).steps).findIndex(
-      (step) => step.label === move.label && areEqual(step.state, move.state),
-    );
+    const rank = this.#withSignatureOf(
+      recorded,
+      this.#graph.expand(recorded.before).steps,
+    ).findIndex((step) => step.label === recorded.label && areEqual(step.state, recorded.state));
     const scores = candidates.map(
-      (step, index) => this.#similarity(move, moveOf(state, step)) + (index === rank ? 0.5 : 0),
+      (step, index) =>
+        this.#similarity(recorded, withSource(state, step)) + (index === rank ? 0.5 : 0),
     );
     return candidates[scores.indexOf(scores.reduce((a, b) => Math.max(a, b)))];
   }
@@ -60,10 +65,7 @@ export class MoveMatcher {
     return steps.filter((step) => this.#signatureOf(step.label) === signature);
   }
 
-  /**
-   * Counts the equal fields of two messages and the equal writes to slots (entries of the state vector), less the slots that only one of
-   * the moves changes.
-   */
+  /** Counts the equal fields of two messages and the equal writes to the state vector, less the slots that only one step changes. */
   #similarity(first: ReplayableStep, second: ReplayableStep): number {
     const fields = this.#contentOf(second.label);
     let score = 4 * this.#contentOf(first.label).filter((field) => fields.includes(field)).length;

@@ -1,6 +1,6 @@
 /**
- * Turns the findings of a search into the traces that are reported. Depth-first, guided and random searches find long traces, so these are
- * shortened first, within a budget of work (the effort).
+ * Turns the violations, witnesses and exceptions that a search has found into the traces that are reported. Depth-first, guided and random
+ * searches find long traces, so these are shortened first, within a budget of work.
  */
 
 import { ModelError } from '../../../../language/errors.ts';
@@ -18,21 +18,21 @@ import { failureGoal, propertyGoal, type ShorteningGoal, stateGoal } from './goa
 import { LazyGraph } from './lazy-graph.ts';
 import { shorten } from './shorten.ts';
 
-/** The effort for a trace that the report draws. It takes a second or two for a protocol such as Raft. */
-const EFFORT = 250_000;
+/** The work for a trace that the report draws. It takes a second or two for a protocol such as Raft. */
+const WORK = 250_000;
 
-/** The effort that all other traces of a search share. Most are witnesses, which a guided search finds again in every round. */
-const SHARED_EFFORT = 20_000;
+/** The work that all other traces of a search share. Most are witnesses, which a guided search finds again in every round. */
+const SHARED_WORK = 20_000;
 
 type FinishedSearch = Pick<Search, 'compiled' | 'stopped'> & {
   readonly found: readonly { readonly property: number }[];
 };
 
 /** Shortening calls the model in further states, so the statistics of the search must have been read before. */
-export class ShortPaths {
+export class TraceShortener {
   readonly #search: FinishedSearch;
   readonly #deadline: Deadline;
-  /** The properties whose traces get only a share of `SHARED_EFFORT`. */
+  /** The properties whose traces get only a share of `SHARED_WORK`. */
   readonly #lowPriority: readonly number[];
   #isEnabled: boolean;
   #graph: LazyGraph | undefined;
@@ -59,21 +59,21 @@ export class ShortPaths {
   }
 
   /** The path to a violation or a witness. */
-  toDecision(property: number, trace: VectorTrace): SearchPath {
-    const effort = this.#lowPriority.includes(property)
-      ? SHARED_EFFORT / this.#lowPriority.length
-      : EFFORT;
-    return this.#shorten(trace, (graph) => propertyGoal(graph, property), effort);
+  pathToProperty(property: number, trace: VectorTrace): SearchPath {
+    const work = this.#lowPriority.includes(property)
+      ? SHARED_WORK / this.#lowPriority.length
+      : WORK;
+    return this.#shorten(trace, (graph) => propertyGoal(graph, property), work);
   }
 
   /** A path to the exception that is thrown at the end of a trace. */
-  toFailure(trace: VectorTrace): SearchPath {
-    return this.#shorten(trace, (graph) => failureGoal(graph, endOf(trace)), EFFORT);
+  pathToFailure(trace: VectorTrace): SearchPath {
+    return this.#shorten(trace, (graph) => failureGoal(graph, endOf(trace)), WORK);
   }
 
-  /** The same lasso with a short approach, which is the path from an initial state to the lasso's start. */
-  ofLasso({ path, leadIn: approach }: LassoPath): SearchPath {
-    const shortTrace = this.#shorten(approach, () => stateGoal(endOf(approach)), EFFORT);
+  /** The same lasso with a short path from an initial state to its start. */
+  shortenLasso({ path, leadIn: approach }: LassoPath): SearchPath {
+    const shortTrace = this.#shorten(approach, () => stateGoal(endOf(approach)), WORK);
     const steps = shortTrace.steps.concat(path.steps.slice(approach.steps.length));
     return { ...shortTrace, steps, loop: path.loop - (shortTrace.removed ?? 0) };
   }
@@ -81,7 +81,7 @@ export class ShortPaths {
   #shorten(
     trace: VectorTrace,
     goalIn: (graph: LazyGraph) => ShorteningGoal,
-    effort: number,
+    work: number,
   ): SearchPath {
     const { compiled } = this.#search;
     let shortTrace = trace;
@@ -90,7 +90,7 @@ export class ShortPaths {
         this.#graph ??= new LazyGraph(compiled);
         const best = new BestTrace(this.#graph, goalIn(this.#graph), trace);
         shortTrace = best;
-        shorten(best, effort, effort === EFFORT);
+        shorten(best, work, work === WORK);
       });
     const removed = trace.steps.length - shortTrace.steps.length;
     return removed > 0
@@ -99,9 +99,9 @@ export class ShortPaths {
   }
 
   /** Whatever goes wrong in a state that the search has not visited, it must not cost a counterexample. */
-  #attempt(work: () => void): void {
+  #attempt(run: () => void): void {
     try {
-      this.#deadline.attempt(() => withoutChecks(work));
+      this.#deadline.attempt(() => withoutChecks(run));
     } catch (error) {
       if (!(error instanceof ModelError || isOutOfMemory(error))) throw error;
       this.#isEnabled = false;
