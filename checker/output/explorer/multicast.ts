@@ -1,6 +1,6 @@
 /** Groups the messages of a step by content, so that the explorer describes a broadcast in one line. */
 
-import { getOrCreate } from '../../language/collections.ts';
+import { groupBy } from '../../language/collections.ts';
 import { stringifyJson } from '../../language/values/canonical.ts';
 import type { MessageJson } from '../../search/semantics/transition.ts';
 import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
@@ -11,14 +11,7 @@ interface Multicast {
   readonly to: readonly string[];
 }
 
-export function groupMessages(
-  sends: readonly Pick<MessageLifetime, 'message' | 'to'>[],
-): readonly Multicast[] {
-  const byJson = new Map<string, { readonly message: MessageJson; readonly to: string[] }>();
-  for (const { message, to } of sends) {
-    const key = stringifyJson(message);
-    const multicast = getOrCreate(byJson, key, () => ({ message, to: [] }));
-    multicast.to.push(to);
-  }
-  return [...byJson.values()];
+export function groupMessages(sends: readonly MessageLifetime[]): readonly Multicast[] {
+  const groups = [...groupBy(sends, ({ message }) => stringifyJson(message)).values()];
+  return groups.map((group) => ({ message: group[0]!.message, to: group.map(({ to }) => to) }));
 }

@@ -72,9 +72,8 @@ export function pathFromText(text: string): ExplorerPath {
   const parameter = (name: string) => query.get(name) ?? undefined;
   const number = (name: string) =>
     /^\d+$/.test(parameter(name) ?? '') ? Number(parameter(name)) : undefined;
-  const choices = /^\d+(\.\d+)*$/.test(parameter('walk') ?? '')
-    ? (parameter('walk') ?? '').split('.').map(Number)
-    : [];
+  const indices = parameter('walk') ?? '';
+  const choices = /^\d+(\.\d+)*$/.test(indices) ? indices.split('.').map(Number) : [];
   const set = query.getAll('set').flatMap((setting) => {
     const [, name, value] = SETTING.exec(setting) ?? [];
     return name === undefined || value === undefined ? [] : [[name, value] as const];

@@ -20,10 +20,8 @@ export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerS
     );
     for (const [name, handler] of [{}, ...alternatives].flatMap((set) => handlersOf(spec, set))) {
       const key = `${spec.name} ${name}`;
-      const [location = null, previous = location] = [
-        handler && functionLocation(handler),
-        handlers[key],
-      ];
+      const location = (handler && functionLocation(handler)) ?? null;
+      const { [key]: previous = location } = handlers;
       handlers[key] =
         previous?.file === location?.file && previous?.line === location?.line ? location : null;
     }

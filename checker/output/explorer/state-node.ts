@@ -79,11 +79,8 @@ export class StateNode {
     if (cached !== undefined || typeof this.choices === 'string') return cached;
     const nextStep = this.choices[choice];
     if (nextStep === undefined || nextStep.prunedBy !== undefined) return undefined;
-    const next = new StateNode(
-      this.configuration,
-      withStep(this.execution, nextStep.successor),
-      this,
-    );
+    const execution = withStep(this.execution, nextStep.successor);
+    const next = new StateNode(this.configuration, execution, this);
     this.#next.set(choice, next);
     return next;
   }
@@ -102,12 +99,9 @@ export class StateNode {
     const reason = taskFailureAt(this.configuration, this.execution);
     if (reason !== undefined)
       statuses.push({ name: NO_TASK_FAILURE, kind: 'invariant', result: 'violated', reason });
-    return typeof choices === 'string'
-      ? [
-          ...statuses,
-          { name: NO_EXCEPTION, kind: 'invariant', result: 'violated', reason: choices },
-        ]
-      : statuses;
+    if (typeof choices === 'string')
+      statuses.push({ name: NO_EXCEPTION, kind: 'invariant', result: 'violated', reason: choices });
+    return statuses;
   }
 
   #evaluate(property: Property<Subject>): PropertyStatus {

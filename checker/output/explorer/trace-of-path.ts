@@ -20,11 +20,8 @@ export function traceOfPath(
   { shows, loop }: Pick<ExplorerPath, 'shows' | 'loop'>,
 ): Trace {
   const { configuration, execution } = end;
-  return traceOfExecution(
-    configuration,
-    execution,
-    livenessConclusion(end, shows, loop) ?? conclusionAt(end, shows),
-  );
+  const conclusion = livenessConclusion(end, shows, loop) ?? conclusionAt(end, shows);
+  return traceOfExecution(configuration, execution, conclusion);
 }
 
 /** The trace of the steps taken, for a file. It names a property only if it violates or witnesses one. */

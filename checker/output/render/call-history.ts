@@ -21,7 +21,7 @@ import { type Box, boxAt, type Diagram, INSET, PADDING, type Polyline } from './
 import { heightOf, type Paragraph, paragraph, widthOf, widthOfAll } from './text.ts';
 
 /** The coordinates of the sequence diagram, with which the calls are aligned. */
-export interface Timeline {
+interface Timeline {
   /** The upper edge and the height of the lane headers. */
   readonly top: number;
   readonly header: number;
@@ -167,11 +167,8 @@ function drawRank(
  * The y coordinate of each linearization point, by position: after all earlier calls, and within the call's bar unless it was interrupted.
  * A sequentially consistent order has no such points, so the middle of each bar is used.
  */
-function linearizationPoints(
-  { calls: history }: Trace,
-  timeline: Timeline,
-): ReadonlyMap<number, number> {
-  const { keeps: ordering, calls = [] } = history ?? {};
+function linearizationPoints(trace: Trace, timeline: Timeline): ReadonlyMap<number, number> {
+  const { keeps: ordering, calls = [] } = trace.calls ?? {};
   const order = calls
     .flatMap((call) => (call.place === undefined ? [] : [{ call, place: call.place }]))
     .toSorted((a, b) => a.place - b.place);

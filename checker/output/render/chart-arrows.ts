@@ -3,7 +3,7 @@
 import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
 import type { IncomingArrow } from './chart-rows.ts';
 import { CROSS, TITLE } from './chart-style.ts';
-import { type Box, boxAt, PADDING, type Point, type Polyline } from './diagram.ts';
+import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
 import { type Arrow, isToSelf } from './message-arrows.ts';
 import { heightOf, paragraph } from './text.ts';
 
@@ -19,12 +19,9 @@ const MARKER_OFFSET = 15;
 /** The range of heights above the first row where initial messages start; each lane has its own height. */
 const INITIAL_OFFSETS = [8, 1] as const;
 
-export function drawArrows(
-  layout: ChartLayout,
-  colourOf: (kind: string) => string,
-): { readonly lines: readonly Polyline[]; readonly boxes: readonly Box[] } {
+export function drawArrows(layout: ChartLayout, colourOf: (kind: string) => string): Diagram {
   const { rows } = layout;
-  const allIncoming = rows.flatMap(({ incoming }) => (incoming === undefined ? [] : [incoming]));
+  const allIncoming = rows.flatMap(({ incoming }) => incoming ?? []);
   const nextIteration = rows.flatMap(({ outgoing }) =>
     outgoing.flatMap(({ arrow }) => (arrow.endsAt === 'next iteration' ? [arrow] : [])),
   );
@@ -101,10 +98,7 @@ function endOf(arrow: Arrow, { rows, lanes, tops }: ChartLayout): Point {
 }
 
 /** The x coordinates between which an arrow slants, in the gutter before the receiver's lane. */
-function slantOf(
-  arrow: Arrow,
-  { gutters, lanes }: ChartLayout,
-): { readonly from: number; readonly to: number } {
+function slantOf(arrow: Arrow, { gutters, lanes }: ChartLayout): Record<'from' | 'to', number> {
   const { fromLane, toLane } = arrow;
   if (isToSelf(arrow)) {
     const loopX = lanes[toLane]!.right + SELF_LOOP_WIDTH;

@@ -22,7 +22,7 @@ export interface ChartRow {
 }
 
 /** A box in one lane: the step itself, its accesses to shared fields, or the matching step of a refinement's abstract system. */
-export interface Cell {
+interface Cell {
   readonly name: 'step' | 'shared' | 'abstract';
   readonly lane: number;
   readonly text: readonly Paragraph[];

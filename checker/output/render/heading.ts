@@ -47,12 +47,8 @@ const isBudget = (name: string, value: ParameterValue): boolean =>
 /**
  * Describes a variant's bug: the settings that it changes (`This variant sets r to 1 instead of 2.`), and where it first breaks each rule.
  */
-export function variantChanges({
-  format,
-  parameters,
-  instead: originals = {},
-  steps,
-}: Trace): readonly string[] {
+export function variantChanges(trace: Trace): readonly string[] {
+  const { format, parameters, instead: originals = {}, steps } = trace;
   const overrides = Object.entries(originals).map(
     ([name, original]) =>
       `${currentName(name, parameters, format === 'holds-trace/2')} to ${parameters[name]} instead of ${original}`,

@@ -160,12 +160,8 @@ const drawStep = (
     const height = name === 'step' ? row.height : outerHeight(text);
     const rect = { left, top: layout.tops[index]!, width: right - left, height };
     const isLast = name === 'step' && index === trace.steps.length - 1;
-    return boxAt(
-      `${name}_${row.step.number}`,
-      rect,
-      text,
-      isLast ? lastStepStyle(trace, style) : style,
-    );
+    const boxStyle = isLast ? lastStepStyle(trace, style) : style;
+    return boxAt(`${name}_${row.step.number}`, rect, text, boxStyle);
   });
 
 /** The arrow from a step to the shared fields that it writes; dashed if it only reads them. */
@@ -202,12 +198,10 @@ function drawLifelines(
       return [{ y: layout.tops[index]! + row.height / 2, style }];
     });
     const starts = [{ y: top, style: LIFELINE }, ...changes];
+    const x = (left + right) / 2;
     return starts.map(({ y, style }, index) => ({
       name: `life_${lane + 1}_${index + 1}`,
-      points: [y, starts[index + 1]?.y ?? layout.bottom].map((end) => ({
-        x: (left + right) / 2,
-        y: end,
-      })),
+      points: [y, starts[index + 1]?.y ?? layout.bottom].map((end) => ({ x, y: end })),
       ...style,
       arrow: false,
     }));

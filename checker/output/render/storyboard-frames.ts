@@ -36,7 +36,6 @@ const ITEM_GAP = 9;
 
 const ROW_HEIGHT = 22;
 
-/** The minimum width of a frame. */
 const MIN_FRAME_WIDTH = 220;
 
 const MAX_COLUMNS = 4;
@@ -57,11 +56,8 @@ export function drawStoryboard(
   const minWidth = Math.max(MIN_FRAME_WIDTH, names + items + 2 * PADDING);
   const columnsAt = (size: number) => Math.floor((width + GAP) / (size * minWidth + GAP));
   // Two columns of smaller frames are better than one.
-  const columns = Math.max(
-    1,
-    Math.min(2, columnsAt(1)),
-    Math.min(MAX_COLUMNS, columnsAt(maxScale)),
-  );
+  const minColumns = Math.max(1, Math.min(2, columnsAt(1)));
+  const columns = Math.max(minColumns, Math.min(MAX_COLUMNS, columnsAt(maxScale)));
   const frameWidth = Math.max(minWidth, (width + GAP) / columns - GAP);
   const scale = Math.min(maxScale, frameWidth / minWidth);
   const steps = displayStepsOf(trace);

@@ -66,16 +66,11 @@ export function drawStoryboardTable(
 ): Drawing {
   const steps = displayStepsOf(trace);
   const all = fieldHistories(trace);
-  const keySteps = stepsByImportance(trace, steps, all).slice(
-    0,
-    Math.max(MIN_STEPS, height / rowHeight([])),
-  );
+  const maxSteps = Math.max(MIN_STEPS, height / rowHeight([]));
+  const keySteps = stepsByImportance(trace, steps, all).slice(0, maxSteps);
   const names = widthOfAll([START_LABEL, ...keySteps.map(stepName)]) + PADDING;
-  const widths = fitColumns(
-    all,
-    [0, ...keySteps.map(({ number }) => number)],
-    width - names - EVENT_WIDTH,
-  );
+  const stepNumbers = [0, ...keySteps.map(({ number }) => number)];
+  const widths = fitColumns(all, stepNumbers, width - names - EVENT_WIDTH);
   const columns = [...widths.keys()];
   const omitted = all.filter((column) => !widths.has(column));
   const space = width - names - sum([...widths.values()]) - 2 * PADDING;
@@ -99,13 +94,9 @@ export function drawStoryboardTable(
       const { number: step, transition } = entry;
       const event = describeStep(trace, entry, omitted, space);
       const cells = [[stepName(entry)], event, ...columns.map((column) => cellOf(column, step))];
-      const style = isFault(transition) ? FAULT_ROW : ROW;
-      return {
-        name: `frame_${step}`,
-        step,
-        cells,
-        style: step === steps.length ? lastStepStyle(trace, style) : style,
-      };
+      const rowStyle = isFault(transition) ? FAULT_ROW : ROW;
+      const style = step === steps.length ? lastStepStyle(trace, rowStyle) : rowStyle;
+      return { name: `frame_${step}`, step, cells, style };
     })
     .filter(({ cells }, index) => {
       remaining -= rowHeight(cells);
@@ -224,16 +215,11 @@ function drawRows(
         ? []
         : boxAt(`${name}_${index + 1}`, rect, text, isChanged ? CHANGED_ROW : undefined);
     });
-    const borders = columns.flatMap(({ owner }, index) =>
-      owner === columns[index - 1]?.owner || cells.length === 1
-        ? []
-        : boxAt(
-            `${name}_owner_${index + 1}`,
-            { ...row, left: sum(widths.slice(0, index + 2)), width: 0.2 },
-            [],
-            FRAME,
-          ),
-    );
+    const borders = columns.flatMap(({ owner }, index) => {
+      if (owner === columns[index - 1]?.owner || cells.length === 1) return [];
+      const rect = { ...row, left: sum(widths.slice(0, index + 2)), width: 0.2 };
+      return boxAt(`${name}_owner_${index + 1}`, rect, [], FRAME);
+    });
     return [boxAt(name, { ...row, left: 0, width: right }, [], style), ...labels, ...borders];
   });
   return { boxes, lines: [], right, bottom: bottom + 8 };

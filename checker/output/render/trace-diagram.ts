@@ -31,7 +31,14 @@ import { drawSequenceDiagram } from './sequence-diagram.ts';
 import { drawStatements } from './statements/chart.ts';
 import { drawStoryboard } from './storyboard-frames.ts';
 import { drawStoryboardTable } from './storyboard-table.ts';
-import { heightOf, type Paragraph, paragraph, scaleFont, widthOfAll } from './text.ts';
+import {
+  heightOf,
+  type Paragraph,
+  paragraph,
+  scaleFont,
+  type TextStyle,
+  widthOfAll,
+} from './text.ts';
 
 const MIN_WIDTH = 460;
 
@@ -58,11 +65,8 @@ export function traceToDiagram(trace: Trace): Diagram {
   const height = heightOf(verdict) + 2 * INSET;
   const verdictAt = (top: number, right = width) =>
     boxAt('verdict', { left: 0, top, width: right, height }, verdict, verdictStyle(trace));
-  const heading = boxAt(
-    'title',
-    { left: 0, top: 0, width: widthOfAll(title), height: heightOf(title) },
-    title,
-  );
+  const titleRect = { left: 0, top: 0, width: widthOfAll(title), height: heightOf(title) };
+  const heading = boxAt('title', titleRect, title);
   const start = heightOf(title) + 12;
   if (trace.primaryKeys) {
     const { boxes } = drawStatements(trace, start + height + 6);
@@ -104,30 +108,27 @@ const MAX_SCALE = 1.7;
 
 function titleText(trace: Trace, width: number, scale: number): readonly Paragraph[] {
   const omissionNote = omittedText(displayStepsOf(trace));
+  const scaled = (text: string, style: TextStyle) =>
+    paragraph(text, scaleFont(style, scale), width);
   return [
-    paragraph(diagramTitle(trace), scaleFont(HEADING, scale), width),
-    paragraph(headline(trace), scaleFont(SUBHEADING, scale), width),
-    ...variantChanges(trace).map((text) => paragraph(text, scaleFont(FRAME_WRONG, scale), width)),
-    ...correctRules(trace).map((text) => paragraph(text, scaleFont(FRAME_TEXT, scale), width)),
-    paragraph(describeSettings(trace).join(',  '), scaleFont(SMALL, scale), width),
-    ...(omissionNote === undefined
-      ? []
-      : [paragraph(omissionNote, scaleFont(SMALL, scale), width)]),
+    scaled(diagramTitle(trace), HEADING),
+    scaled(headline(trace), SUBHEADING),
+    ...variantChanges(trace).map((text) => scaled(text, FRAME_WRONG)),
+    ...correctRules(trace).map((text) => scaled(text, FRAME_TEXT)),
+    scaled(describeSettings(trace).join(',  '), SMALL),
+    ...(omissionNote === undefined ? [] : [scaled(omissionNote, SMALL)]),
   ];
 }
 
 function verdictText(trace: Trace, width: number, scale: number): readonly Paragraph[] {
   const inner = width - 2 * PADDING;
+  const reason = reasonSummary(trace.property.reason).replaceAll('\n', ' ');
   const fairness = describeFairness(trace);
   const style = { ...HEADING, size: 14, colour: verdictColour(trace) };
   const noteStyle = scaleFont(FAIRNESS, scale);
   return [
     paragraph(verdictLine(trace), scaleFont(style, scale), inner),
-    paragraph(
-      reasonSummary(trace.property.reason).replaceAll('\n', ' '),
-      scaleFont(REASON, scale),
-      inner,
-    ),
+    paragraph(reason, scaleFont(REASON, scale), inner),
     ...(trace.calls === undefined ? [] : [paragraph(LINEARIZATION_LEGEND, noteStyle, inner)]),
     ...(fairness === undefined ? [] : [paragraph(fairness, noteStyle, inner)]),
   ];

@@ -84,6 +84,8 @@ const settings = recordOf(either('a number, a string or a boolean', aNumber, aSt
 const oneOf = (...allowed: readonly unknown[]): Validator =>
   a(allowed.join(' or '), (value) => allowed.includes(value));
 
+type Fields = Readonly<Record<string, Validator>>;
+
 const aMessage = havingFields({ kind: aString });
 const ofProcess = { process: aString };
 const ofMessage = { ...ofProcess, from: aString, message: aMessage };
@@ -93,7 +95,7 @@ const ofClock = { ...ofProcess, by: aWholeNumber };
  * The members that each kind of transition must have. `lie` is a Byzantine process's arbitrary message, `late` a message delay, and `away`
  * the isolated side of a partition.
  */
-const TRANSITIONS: Readonly<Record<Transition['kind'], Readonly<Record<string, Validator>>>> = {
+const TRANSITIONS: Readonly<Record<Transition['kind'], Fields>> = {
   act: { ...ofProcess, action: aString },
   action: { action: aString },
   deliver: ofMessage,
@@ -117,9 +119,7 @@ const TRANSITIONS: Readonly<Record<Transition['kind'], Readonly<Record<string, V
 };
 
 const aTransition: Validator = (value, path) => {
-  const kinds: ReadonlyMap<unknown, Readonly<Record<string, Validator>>> = new Map(
-    Object.entries(TRANSITIONS),
-  );
+  const kinds: ReadonlyMap<unknown, Fields> = new Map(Object.entries(TRANSITIONS));
   const kind: unknown = Reflect.get(Object(value), 'kind');
   return (
     oneOf(...kinds.keys())(kind, `${path}.kind`) ?? havingFields(kinds.get(kind) ?? {})(value, path)

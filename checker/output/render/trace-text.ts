@@ -132,8 +132,8 @@ const stepLine = (step: DisplayStep, laneColumn: number): string =>
   `${String(step.number).padStart(4)}  ${(step.lane ?? '').padEnd(laneColumn)}${transitionText(step)}`;
 
 /** The rule results in which a variant differs from the original model. */
-const formatWrongResults = ({ wrongResults: overruled }: DisplayStep): readonly string[] =>
-  overruled.map((line) => `✗ ${line}`);
+const formatWrongResults = ({ wrongResults }: DisplayStep): readonly string[] =>
+  wrongResults.map((line) => `✗ ${line}`);
 
 /** A step and its effects, on as few lines as possible. */
 function joinEffects(head: string, effects: readonly string[], indent: string): readonly string[] {

@@ -101,24 +101,16 @@ const lassoText = (steps: number, loop: number): string =>
     : `${pluralise(loop, 'step')}, then a cycle of ${count(steps - loop)}`;
 
 /** A line that says how many of the model's rules returned more than one value. */
-export function ruleLines(result: CheckResult): readonly string[] {
-  const all = ruleResultCounts(result);
-  const varyingRules = all.filter(({ results }) => results > 1);
-  return all.length === 0 || !result.complete
-    ? []
-    : [
-        `  ${count(varyingRules.length)} of ${pluralise(all.length, 'rule')} returned more than one value`,
-      ];
+export function ruleLines({ rules = {}, complete }: CheckResult): readonly string[] {
+  const all = Object.values(rules);
+  if (all.length === 0 || !complete) return [];
+  const varying = all.filter(
+    (callers) => uniqueJson(Object.values(callers).flatMap(({ results }) => results)).length > 1,
+  );
+  return [
+    `  ${count(varying.length)} of ${pluralise(all.length, 'rule')} returned more than one value`,
+  ];
 }
-
-/** The number of different values that each rule of the model returned. */
-const ruleResultCounts = ({
-  rules = {},
-}: CheckResult): readonly { readonly name: string; readonly results: number }[] =>
-  Object.entries(rules).map(([name, callers]) => ({
-    name,
-    results: uniqueJson(Object.values(callers).flatMap(({ results }) => results)).length,
-  }));
 
 /** How often each action and fault occurred (its `taken` count). */
 export function transitionLines(result: CheckResult): readonly string[] {

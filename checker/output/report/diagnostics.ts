@@ -60,9 +60,8 @@ function formatNotes(notes: readonly Diagnostic[], isDetailed: boolean): readonl
 }
 
 /** The location, and the key with which a spec accepts the finding. */
-function headingOf({ file, line, ...finding }: Diagnostic): string {
-  return `${file === undefined ? '' : `${file}:${line}  `}[${acceptKey(finding)}]`;
-}
+const headingOf = ({ file, line, ...finding }: Diagnostic): string =>
+  `${file === undefined ? '' : `${file}:${line}  `}[${acceptKey(finding)}]`;
 
 /** A diagnostic in one paragraph. */
 export const diagnosticText = (diagnostic: Diagnostic): string =>

@@ -76,28 +76,16 @@ export function jsonReport(report: CheckReport): object {
 }
 
 /** The summary of one scope, in a check of several. */
-const jsonScope = ({
-  scope,
-  parameters,
-  outcome,
-  complete,
-  states,
-  transitions,
-  depth,
-  seconds,
-  limits,
-  audit,
-  isCovering,
-}: CheckResult): object => ({
-  name: scope,
-  parameters,
-  outcome,
-  complete,
-  states,
-  transitions,
-  depth,
-  seconds: rounded(seconds, 1000),
-  limits,
-  audit,
-  covering: isCovering,
+const jsonScope = (result: CheckResult): object => ({
+  name: result.scope,
+  parameters: result.parameters,
+  outcome: result.outcome,
+  complete: result.complete,
+  states: result.states,
+  transitions: result.transitions,
+  depth: result.depth,
+  seconds: rounded(result.seconds, 1000),
+  limits: result.limits,
+  audit: result.audit,
+  covering: result.isCovering,
 });

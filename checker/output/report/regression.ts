@@ -183,33 +183,26 @@ export const jsonRegression = (
   planned,
   files: sharedFiles,
   obsolete,
-  checks: rows.map((row) =>
-    isCheckError(row)
-      ? {
-          ...jsonError(row),
-          state: rowStatus(row),
-          files: [],
-          problems: [row.message],
-          diagnostics: [],
-        }
-      : jsonCheck(row),
-  ),
+  checks: rows.map(jsonRow),
 });
 
-function jsonCheck(regression: Regression): object {
-  const { result, violates } = regression.report;
+function jsonRow(row: RegressionRow): object {
+  const state = rowStatus(row);
+  if (isCheckError(row))
+    return { ...jsonError(row), state, files: [], problems: [row.message], diagnostics: [] };
+  const { result, violates } = row.report;
   return {
     spec: result.spec,
     variant: result.variant ?? null,
-    state: rowStatus(regression),
+    state,
     outcome: result.outcome,
     violates: violates ?? null,
     complete: result.complete,
     states: result.states,
     transitions: result.transitions,
     seconds: rounded(result.seconds, 1000),
-    files: regression.files,
-    problems: problemsOf(regression),
+    files: row.files,
+    problems: problemsOf(row),
     diagnostics: result.diagnostics ?? [],
   };
 }

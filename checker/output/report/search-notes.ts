@@ -5,7 +5,7 @@ import { duration, pluralise } from './numbers.ts';
 
 /**
  * The notes of a text report on the search itself: actions that have not occurred (`taken` is 0), the chance of a fingerprint collision,
- * states restored from disk, and the most frequently called function (`busiest`) if it made the search slow.
+ * states restored from disk, and the most frequently called function if it made the search slow.
  */
 export const searchNotes = (result: CheckResult): readonly string[] =>
   [
@@ -23,19 +23,11 @@ export const searchNotes = (result: CheckResult): readonly string[] =>
         ]),
   ].flatMap((note) => wrapAfter('  ', note));
 
-function unusedActionsNote({
-  actions,
-  complete,
-  outcome,
-  stopped,
-}: CheckResult): readonly string[] {
+function unusedActionsNote(result: CheckResult): readonly string[] {
+  const { actions, complete, outcome, stopped } = result;
+  if (complete || stopped === 'continuations exhausted' || outcome === 'violated') return [];
   const unusedActions = actions.filter(({ taken }) => taken === 0).map(({ name }) => name);
-  return complete ||
-    stopped === 'continuations exhausted' ||
-    outcome === 'violated' ||
-    unusedActions.length === 0
-    ? []
-    : [`Not taken so far: ${unusedActions.join(', ')}.`];
+  return unusedActions.length === 0 ? [] : [`Not taken so far: ${unusedActions.join(', ')}.`];
 }
 
 /** A note on the states that a `--disk` search restored from its folder. */

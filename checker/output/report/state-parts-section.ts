@@ -56,11 +56,8 @@ export function frontierLines(result: CheckResult): readonly string[] {
  * Lists the fields of the states of an unfinished search: first those that are still growing, then those with the most values. The last lines
  * suggest a sweep that shows how much each fault multiplies the states.
  */
-export function stateFieldLines({
-  parts: fields = [],
-  parameters,
-}: CheckResult): readonly string[] {
-  const rows = fields
+export function stateFieldLines({ parts = [], parameters }: CheckResult): readonly string[] {
+  const rows = parts
     .filter(({ values }) => values > 1)
     .sort(byGrowth)
     .slice(0, MAX_ROWS);

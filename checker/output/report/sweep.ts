@@ -52,11 +52,8 @@ const resultCells = (report: CheckReport | CheckError): readonly [string, string
       ];
 
 /** The property that failed, or why there is no result; empty if everything holds. */
-const noteText = (report: CheckReport | CheckError): string =>
-  isCheckError(report) ? report.message.replaceAll(/\s+/g, ' ') : failureText(report);
-
-/** The property that failed; empty if none did. */
-function failureText(report: CheckReport): string {
+function noteText(report: CheckReport | CheckError): string {
+  if (isCheckError(report)) return report.message.replaceAll(/\s+/g, ' ');
   const property = failureToShow(report);
   if (property === undefined) return '';
   return `"${property.name}"${property.status === 'unreachable' ? ' is unreachable' : ''}`;

@@ -52,16 +52,13 @@ export function terminalReport(
   { traces = [], cause, isDetailed = false }: ReportOptions = {},
 ): string {
   const { result } = report;
+  const scopes = isDetailed || !result.complete ? scopeLines(result, isDetailed) : [];
   return [
     '',
     ...titleLines(report, ansi),
     '',
     ...searchSummary(report, isDetailed),
-    ...section(
-      'Scopes',
-      isDetailed || !result.complete ? scopeLines(result, isDetailed) : [],
-      ansi,
-    ),
+    ...section('Scopes', scopes, ansi),
     ...(isDetailed ? detailSections(report, ansi) : afterBlankLine(checklistLines(report, ansi))),
     ...section('Where the search stopped', frontierLines(result), ansi),
     ...section('Largest parts of the state', stateFieldLines(result), ansi),
@@ -101,10 +98,9 @@ function headline(report: CheckReport, ansi: Colours): string {
   const verdict = verdictOf(report);
   const name = variant === undefined ? spec : `${spec}, variant ${variant}`;
   const notes = headlineRemarks(report).join(', ');
-  const notesText =
-    notes === ''
-      ? ''
-      : `  ${expectationOf(report) === 'as expected' ? ansi.green(notes) : ansi.bold(ansi.red(notes))}`;
+  const coloured =
+    expectationOf(report) === 'as expected' ? ansi.green(notes) : ansi.bold(ansi.red(notes));
+  const notesText = notes === '' ? '' : `  ${coloured}`;
   const title = [
     ansi.bold(escapeInvisible(name)),
     ...warningCountText(report).map((text) => ansi.bold(ansi.yellow(text))),

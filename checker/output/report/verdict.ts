@@ -74,7 +74,7 @@ export function explainVerdict(report: CheckReport, isTraceShown = false): reado
     case 'violated':
       return [
         ...explainFailures(report, isTraceShown),
-        ...unusedChangeRemark(report),
+        ...(report.isChangeUnused ? [UNUSED_CHANGE] : []),
         ...unexpectedResult(report),
         ...unfinishedRemark(report),
         ...growthRemarks(report),
@@ -333,13 +333,9 @@ function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   ];
 }
 
-/** A remark on the counterexample of a variant whose change plays no part in it . */
-const unusedChangeRemark = ({ isChangeUnused }: CheckReport): readonly string[] =>
-  isChangeUnused
-    ? [
-        'In every step of this trace, the replaced rules returned the same values as the original ones.',
-      ]
-    : [];
+/** A remark on the counterexample of a variant whose change plays no part in it. */
+const UNUSED_CHANGE =
+  'In every step of this trace, the replaced rules returned the same values as the original ones.';
 
 function unexpectedResult(report: CheckReport): readonly string[] {
   const expected = `The variant ${report.result.variant} must violate "${report.violates}"`;
@@ -374,12 +370,12 @@ function unfinishedRemark(report: CheckReport): readonly string[] {
       ];
 }
 
-/** Says which `--disk` search ran out of memory, how much it needs (its `lacking` field), and how to resume it. */
+/** Says which `--disk` search ran out of memory, how much it needs, and how to resume it. */
 function outOfMemoryText(
   { scope, scopes = [] }: CheckResult,
   { states, megabytes }: NonNullable<CheckResult['memoryNeeded']>,
 ): string {
-  const stopped = scope ?? scopes.find(({ memoryNeeded: lacking }) => lacking !== undefined)?.scope;
+  const stopped = scope ?? scopes.find(({ memoryNeeded }) => memoryNeeded !== undefined)?.scope;
   const where = stopped === undefined ? '' : ` of scope '${stopped}'`;
   return `The search${where} ran out of memory, because the model's values stay in memory even with --disk. It needs about ${count(megabytes)} MB. Repeat the command with --memory ${megabytes} to resume from the ${pluralise(states, 'state')} on disk.`;
 }

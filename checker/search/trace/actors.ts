@@ -27,9 +27,11 @@ export interface Actors {
   readonly fields: ReadonlySet<string>;
 }
 
+const NO_ACTORS: Actors = { names: [], fields: new Set() };
+
 /** The actors of a state-machine model; none for a protocol. */
 export function actorsOf({ processes, initial, steps }: Trace): Actors {
-  if (processes.length > 0) return { names: [], fields: new Set() };
+  if (processes.length > 0) return NO_ACTORS;
   const keys = Object.keys(initial).map((field) => {
     const states = [initial, ...steps.map(({ changed }) => changed)];
     return { field, owners: keysOf(states.map((state) => state[field] ?? null)) };
@@ -44,12 +46,9 @@ export function actorsOf({ processes, initial, steps }: Trace): Actors {
   });
   const perActor = keys.filter(({ owners }) => activeNames.some((name) => owners.has(name)));
   const names = new Set([...activeNames, ...perActor.flatMap(({ owners }) => [...owners])]);
-  return names.size > MAX_LANES
-    ? { names: [], fields: new Set() }
-    : {
-        names: [...names].sort(compareNaturally),
-        fields: new Set(perActor.map(({ field }) => field)),
-      };
+  if (names.size > MAX_LANES) return NO_ACTORS;
+  const fields = new Set(perActor.map(({ field }) => field));
+  return { names: [...names].sort(compareNaturally), fields };
 }
 
 /**

@@ -89,12 +89,8 @@ function reorder(
   const isSame = (execution: ModelExecution, index: number) =>
     index < steps.length - 2 ||
     execution.system.key(lastStateOf(execution)) === execution.system.key(steps[index]!.target);
-  const executions = followTransitions(
-    configuration,
-    [{ ...start, steps: [] }],
-    transitions,
-    isSame,
-  );
+  const starts = [{ ...start, steps: [] }];
+  const executions = followTransitions(configuration, starts, transitions, isSame);
   return 'obstacle' in executions ? undefined : executions[0];
 }
 
@@ -139,7 +135,6 @@ export function replayPath(
   return executions;
 }
 
-/** The trace of an execution. */
 export function traceOfExecution(
   configuration: Configuration,
   execution: ModelExecution,
@@ -222,11 +217,8 @@ function callsOf(
 /** The refinement of a property by its name, or of the temporal formula about its fairness; undefined for other properties. */
 export function refinementOf(configuration: Configuration, name: string): Refinement | undefined {
   const predicate = predicateOf(configuration, name);
-  return predicate?.type === 'formula'
-    ? predicate.refinement
-    : predicate?.type === 'refinement'
-      ? predicate
-      : undefined;
+  if (predicate?.type === 'formula') return predicate.refinement;
+  return predicate?.type === 'refinement' ? predicate : undefined;
 }
 
 /** The step of a trace for the step of an execution with that index, from 0. */
@@ -237,19 +229,11 @@ export function traceStep(
 ): TraceStep {
   checkDeadline();
   const { system, start, steps } = execution;
-  const {
-    transition,
-    target,
-    sent = [],
-    envelope: consumed,
-    choice,
-    writes: written,
-    reads,
-    overriddenCalls: overruled,
-  } = steps[index]!;
+  const { transition, target, choice, writes, reads, overriddenCalls } = steps[index]!;
+  const { sent = [], envelope: consumed } = steps[index]!;
   const before = steps[index - 1]?.target ?? start;
   const endsConnections = transition.kind === 'crash' || transition.kind === 'restart';
-  const rewritten = written === undefined ? [] : rewrittenFields(written, system.jsonOf(before));
+  const rewritten = writes === undefined ? [] : rewrittenFields(writes, system.jsonOf(before));
   const { network: _, ...changed } = changedSlots(system.jsonOf(before), system.jsonOf(target));
   const lost = endsConnections ? removedMessages(system.view(before), system.view(target)) : [];
   return {
@@ -268,7 +252,7 @@ export function traceStep(
         sentAt: findSendingStep(envelope, execution, index),
       })),
     }),
-    ...(overruled && { overruled: overrideJsons(overruled) }),
+    ...(overriddenCalls && { overruled: overrideJsons(overriddenCalls) }),
     ...(refinement && {
       abstract: findAbstractStep(refinement, system.view(before), system.view(target)),
     }),
@@ -279,8 +263,8 @@ export function traceStep(
  * The scalar fields that an action overwrites with the same value. An action that returns the whole state with one change is not
  * considered to write the rest.
  */
-function rewrittenFields(written: object, before: StateJson): readonly string[] {
-  const fields = Object.entries(written);
+function rewrittenFields(writes: object, before: StateJson): readonly string[] {
+  const fields = Object.entries(writes);
   const same = fields.flatMap(([name, value]) => {
     const old = before[name] ?? null;
     const isSame = decodeJson(old).kind === 'scalar' && areEqualJson(canonicalJson(value), old);

@@ -12,7 +12,7 @@ import { risingSpans } from '../../language/values/rising-spans.ts';
 import { FairTerms } from '../semantics/fairness-class.ts';
 import type { Transition } from '../semantics/transition.ts';
 import type { ModelState, Successor } from '../semantics/transition-system.ts';
-import { lastStateOf, type ModelExecution, statesOf } from './execution.ts';
+import { type ModelExecution, statesOf } from './execution.ts';
 
 /** Whether an infinite execution satisfies one term of a fairness assumption, such as an action or a role. */
 interface FairnessCheck {
@@ -48,12 +48,9 @@ export function checkFairness(
 ): readonly FairnessCheck[] {
   const fairTerms = new FairTerms(configuration.model);
   const { system } = execution;
-  const states =
-    loop === execution.steps.length
-      ? [lastStateOf(execution)]
-      : statesOf(execution).slice(loop, -1);
-  const enabledSteps = states.map((state) => changingSuccessors(execution, state));
   const allStates = statesOf(execution);
+  const states = loop === execution.steps.length ? allStates.slice(-1) : allStates.slice(loop, -1);
+  const enabledSteps = states.map((state) => changingSuccessors(execution, state));
   const takenSteps = execution.steps.flatMap(({ transition, target }, step) =>
     step >= loop && system.key(target) !== system.key(allStates[step]!) ? [transition] : [],
   );
@@ -114,18 +111,8 @@ function checkTerm(
 ): FairnessCheck {
   const isUnfair = ({ isTaken, isTemporary, enabledCount }: ClassInCycle) =>
     !isTaken && !isTemporary && (strength === 'strong' || enabledCount === states);
-  const namesOf = (group: readonly ClassInCycle[]) =>
-    joinNames(group.map(({ label }) => label).filter((label) => label !== ''));
   const unfair = classes.filter(isUnfair);
-  if (unfair.length === 0)
-    return {
-      text: describeRepeated(
-        term,
-        classes.filter(({ isTaken }) => isTaken),
-        namesOf,
-      ),
-      isSatisfied: true,
-    };
+  if (unfair.length === 0) return { text: describeRepeated(term, classes), isSatisfied: true };
   const label = namesOf(unfair);
   return {
     text: `${strength} fairness of ${termName(term)}: enabled and NEVER TAKEN${label === '' ? '' : ` (${label})`}`,
@@ -133,20 +120,20 @@ function checkTerm(
   };
 }
 
+const namesOf = (classes: readonly ClassInCycle[]): string =>
+  joinNames(classes.map(({ label }) => label).filter((label) => label !== ''));
+
 /** Describes the repeated transitions: `every message is delivered`, `proposer-1 and proposer-2 repeat prepare`. */
-function describeRepeated(
-  term: Term,
-  takenSteps: readonly ClassInCycle[],
-  namesOf: (group: readonly ClassInCycle[]) => string,
-): string {
-  if (takenSteps.length === 0) return '';
+function describeRepeated(term: Term, classes: readonly ClassInCycle[]): string {
+  const repeated = classes.filter(({ isTaken }) => isTaken);
+  if (repeated.length === 0) return '';
   const phrase = 'environment' in term ? describeRepeatedEnvironment(term.environment) : undefined;
   if (phrase !== undefined) return phrase;
-  const label = namesOf(takenSteps);
+  const label = namesOf(repeated);
   const name = 'action' in term ? term.action : termName(term);
   if (label === '') return `${name} repeats`;
   const verb = 'role' in term ? 'continue' : 'repeat';
-  return `${label} ${verb}${takenSteps.length === 1 ? 's' : ''}${'role' in term ? '' : ` ${name}`}`;
+  return `${label} ${verb}${repeated.length === 1 ? 's' : ''}${'role' in term ? '' : ` ${name}`}`;
 }
 
 function describeRepeatedEnvironment(name: string): string | undefined {

@@ -36,17 +36,10 @@ export function fieldHistories(trace: Trace): readonly FieldHistory[] {
     const records = states.map(fieldsIn);
     return [...new Set(records.flatMap(Object.keys))].map((field) => {
       const values = records.map((fields) => fields[field]);
-      const changes = values.flatMap((now, index) =>
+      const steps = values.flatMap((now, index) =>
         index === 0 || isSame(values[index - 1], now) ? [] : index,
       );
-      return {
-        owner,
-        field,
-        ownerIndex,
-        isRead: isRead(field),
-        values,
-        changes: new Set(changes),
-      };
+      return { owner, field, ownerIndex, isRead: isRead(field), values, changes: new Set(steps) };
     });
   });
   return [

@@ -57,12 +57,8 @@ export interface AbstractDisplayStep {
 }
 
 /** All changes of a step, and the decisions in which the variant differs from the model. */
-export const effectsOf = ({
-  changes,
-  shared,
-  historyChanges,
-  wrongResults,
-}: DisplayStep): readonly string[] => [...changes, ...shared, ...historyChanges, ...wrongResults];
+export const effectsOf = (step: DisplayStep): readonly string[] =>
+  [step.changes, step.shared, step.historyChanges, step.wrongResults].flat();
 
 /** The lanes of a trace: its processes, or the actors of a state-machine model. */
 export const lanesOf = (trace: Trace): readonly string[] =>
@@ -82,7 +78,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   );
   let state: StateJson = trace.initial;
   const displaySteps = trace.steps.map((step, index) => {
-    const { transition, changed, overruled = [] } = step;
+    const { transition, changed, overruled: overrides = [] } = step;
     const number = index + 1;
     const before = { ...state, ...step.meanwhile };
     state = { ...before, ...changed };
@@ -107,17 +103,14 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
         trace.calls === undefined && transition.kind !== 'action' && effects.changes.length === 0
           ? describeHistoryChanges(before, changed)
           : [],
-      wrongResults: overruled.map((decision) => describeOverride(decision, transition)),
+      wrongResults: overrides.map((override) => describeOverride(override, transition)),
       sends,
       received,
       abstract: abstractSteps[index],
     };
   });
   const noOps = noOpSteps(displaySteps, trace);
-  return displaySteps.map((displayStep) => ({
-    ...displayStep,
-    isNoOp: noOps.has(displayStep.number),
-  }));
+  return displaySteps.map((step) => ({ ...step, isNoOp: noOps.has(step.number) }));
 }
 
 /** Appends the choice of a process's action to its name: `add b`. */
@@ -130,6 +123,9 @@ const withChoice = ({ transition, choice }: TraceStep): Transition =>
 const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
   transition.kind === 'act' || choice === undefined ? [] : [`chooses ${formatJson(choice)}`];
 
+const hasChanges = (step: Omit<DisplayStep, 'isNoOp'>): boolean =>
+  [step.changes, step.historyChanges, step.wrongResults].some(({ length }) => length > 0);
+
 /** The numbers of the steps that have no effect. In a cycle, and at the end, every step counts. */
 function noOpSteps(
   displaySteps: readonly Omit<DisplayStep, 'isNoOp'>[],
@@ -138,17 +134,9 @@ function noOpSteps(
   const noOps = new Set<number>();
   if (loop !== undefined) return noOps;
   const callSteps = new Set(calls?.calls.flatMap(({ from, to }) => [from, to]));
-  for (const {
-    number,
-    transition,
-    changes,
-    historyChanges,
-    wrongResults,
-    sends,
-    abstract,
-  } of displaySteps.slice(0, -1).toReversed()) {
-    const changesNothing =
-      [...changes, ...historyChanges, ...wrongResults].length === 0 && !callSteps.has(number);
+  for (const step of displaySteps.slice(0, -1).toReversed()) {
+    const { number, transition, sends, abstract } = step;
+    const changesNothing = !hasChanges(step) && !callSteps.has(number);
     const sendsNothingEffective = sends.every(
       ({ end }) => end === undefined || noOps.has(end.step),
     );
@@ -160,28 +148,19 @@ function noOpSteps(
 }
 
 /** Whether a step receives a message without any effect. This may explain an infinite execution. */
-export const isIgnored = ({
-  transition,
-  changes,
-  historyChanges,
-  wrongResults,
-  sends,
-}: DisplayStep): boolean =>
-  transition.kind === 'deliver' &&
-  [changes, historyChanges, wrongResults, sends].every(({ length }) => length === 0);
+export const isIgnored = (step: DisplayStep): boolean =>
+  step.transition.kind === 'deliver' && !hasChanges(step) && step.sends.length === 0;
 
 /** Describes each kind of message that a step sends and that never arrives: `ack → coordinator: still in flight`. */
 export function describeUndelivered({ sends }: DisplayStep): readonly string[] {
   return [...groupBy(sends, ({ message }) => message.kind)].flatMap(([kind, messages]) =>
     messages.every(({ end, isCopy }) => end === undefined && !isCopy)
-      ? [
-          `${kind} → ${messages.map(({ to }) => to).join(', ')}: ${describeUndeliveredStatus(messages)}`,
-        ]
+      ? [`${kind} → ${messages.map(({ to }) => to).join(', ')}: ${deliveryStatus(messages)}`]
       : [],
   );
 }
 
-function describeUndeliveredStatus(messages: readonly MessageLifetime[]): string {
+function deliveryStatus(messages: readonly MessageLifetime[]): string {
   if (messages.every(({ arrivesNextIteration }) => arrivesNextIteration))
     return 'arrives in the next iteration';
   const lostAt = new Set(messages.map((message) => message.lostAt));
@@ -190,10 +169,7 @@ function describeUndeliveredStatus(messages: readonly MessageLifetime[]): string
 }
 
 /** The abstract system's part of each step; undefined in traces without a refinement. */
-function abstractDisplaySteps({
-  abstract,
-  steps,
-}: Trace): readonly (AbstractDisplayStep | undefined)[] {
+function abstractDisplaySteps({ abstract, steps }: Trace): readonly DisplayStep['abstract'][] {
   let state: StateJson = abstract?.initial ?? {};
   return steps.map(({ abstract: step }) => {
     if (step === undefined) return undefined;
@@ -245,13 +221,12 @@ function changesOfProcess(
   const local =
     transition.kind === 'crash' ? describeChanges(from, to) : localChanges(from, to, reads);
   // A mutable role (one written as a class) may change fields that reports hide, and such a step must not be omitted as having no effect.
-  if (
+  const isHidden =
     transition.kind === 'deliver' &&
     local.length === 0 &&
-    !hasSameHiddenFields(old.local, now.local)
-  )
-    return ['changes state that is not shown', ...timerChanges(old, now, transition)];
-  return [...local, ...timerChanges(old, now, transition)];
+    !hasSameHiddenFields(old.local, now.local);
+  const timers = timerChanges(old, now, transition);
+  return isHidden ? ['changes state that is not shown', ...timers] : [...local, ...timers];
 }
 
 /** A mutable role's fields with symbol keys are saved under the hidden field. This lists them beside the others. */

@@ -50,7 +50,6 @@ export const statesOf = ({ start, steps }: ModelExecution): readonly ModelState[
   ...steps.map(({ target }) => target),
 ];
 
-/** The last state of an execution. */
 export const lastStateOf = ({ start, steps }: ModelExecution): ModelState =>
   steps.at(-1)?.target ?? start;
 
@@ -114,11 +113,8 @@ export function followTransitions(
     });
     if (matches.length === 0) {
       const obstacle = explainObstacle(configuration, executions[0]!, transition, candidates[0]);
-      return {
-        number: index + 1,
-        alternatives: allowed.map(({ execution, step }) => withStep(execution, step)),
-        obstacle,
-      };
+      const alternatives = allowed.map(({ execution, step }) => withStep(execution, step));
+      return { number: index + 1, alternatives, obstacle };
     }
     // One execution is kept for each last state, so that their number does not grow with their length.
     executions = applyExtensions(

@@ -1,6 +1,6 @@
 /**
  * Evaluates a temporal formula directly on a lasso. This confirms a counterexample independently of the automaton that found it, and
- * explains which part of the formula fails.
+ * explains which subformula fails.
  */
 
 import { getOrCreate } from '../../language/collections.ts';
@@ -33,6 +33,8 @@ export function explainFormulaViolation(formula: Formula, lasso: LassoView): str
 type Temporal = Formula & {
   readonly operator: 'every step' | 'some step' | 'always' | 'eventually';
 };
+
+type Atom = Extract<Formula, { readonly predicate: unknown }>;
 
 type NamedPredicate = ReturnType<typeof predicatesIn>[number];
 
@@ -148,15 +150,12 @@ class FormulaEvaluator {
     }
   }
 
-  #atomHolds(
-    subformula: Extract<Formula, { readonly predicate: unknown }>,
-    position: number,
-  ): boolean {
+  #atomHolds(subformula: Atom, position: number): boolean {
     return (this.#caseAt(subformula, position)?.verdict === true) === subformula.expected;
   }
 
   /** Evaluates a predicate on a state, or on the step from it. */
-  #caseAt({ predicate }: Extract<Formula, { readonly predicate: unknown }>, position: number) {
+  #caseAt({ predicate }: Atom, position: number) {
     const { states, loop } = this.#lasso;
     const key = `${this.#predicates.indexOf(predicate)} ${position}`;
     if (!this.#cases.has(key)) {

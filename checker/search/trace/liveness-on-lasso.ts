@@ -53,12 +53,13 @@ function describeViolation(
   loop: number,
 ): string | undefined {
   const isNeverTrueFrom = (start: number) => !satisfied.slice(Math.min(start, loop)).includes(true);
+  const falseSince = satisfied.lastIndexOf(true) + 1;
   switch (kind) {
     case 'eventually':
       return isNeverTrueFrom(0) ? 'the condition is never true' : undefined;
     case 'always-eventually':
       return isNeverTrueFrom(loop)
-        ? `${describeSince(lastTrue(satisfied) + 1)}, the condition is never true again`
+        ? `${describeSince(falseSince)}, the condition is never true again`
         : undefined;
     case 'eventually-always':
       if (!satisfied.slice(loop).includes(false)) return undefined;
@@ -66,7 +67,7 @@ function describeViolation(
         ? 'the condition is false at the end'
         : 'the condition is false infinitely often';
     case 'leads-to': {
-      const firstPending = triggered.indexOf(true, lastTrue(satisfied) + 1);
+      const firstPending = triggered.indexOf(true, falseSince);
       return firstPending >= 0 && isNeverTrueFrom(loop)
         ? `${describeSince(firstPending)}, the condition is never true`
         : undefined;
@@ -75,8 +76,6 @@ function describeViolation(
       return undefined;
   }
 }
-
-const lastTrue = (values: readonly boolean[]): number => values.lastIndexOf(true);
 
 export const describeSince = (state: number): string =>
   state === 0 ? 'from the start' : `from step ${state} onwards`;

@@ -26,15 +26,11 @@ export function describeLength(steps: number, loop: number | undefined): string 
 const formatStepCount = (steps: number): string => `${steps} ${steps === 1 ? 'step' : 'steps'}`;
 
 /** How an infinite execution continues after its last step; undefined for a finite one. */
-export function describeEnding({
-  steps: { length },
-  loop,
-  rises,
-}: Pick<Trace, 'steps' | 'loop' | 'rises'>) {
+export function describeEnding({ steps, loop, rises: shifts }: Trace): string | undefined {
   if (loop === undefined) return undefined;
-  if (loop === length) return 'may stay in this state forever';
+  if (loop === steps.length) return 'may stay in this state forever';
   const loopNote = `back to ${loop === 0 ? 'the initial state' : `the state after step ${loop}`}`;
-  return `${loopNote}${describeShifts(rises)}, forever`;
+  return `${loopNote}${describeShifts(shifts)}, forever`;
 }
 
 /** The families of rising numbers that are higher after each cycle: `, with every term 1 higher`. */

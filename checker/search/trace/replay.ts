@@ -153,13 +153,9 @@ function stepMismatch(
   const text = descriptionOf(step.transition);
   if (alternatives.length === 0)
     return mismatchAt(number, `${text}: this step is not possible, because ${obstacle}`);
-  const all = alternatives.map((execution) =>
-    findMismatches(
-      comparedJson(step),
-      comparedJson(traceStep(execution, number - 1, refinement)),
-      '',
-    ),
-  );
+  const all = alternatives
+    .map((execution) => comparedJson(traceStep(execution, number - 1, refinement)))
+    .map((json) => findMismatches(comparedJson(step), json, ''));
   return describeMismatches(number, fewestMismatches(all), `${text}: `);
 }
 
@@ -259,26 +255,17 @@ export function finalInput(execution: ModelExecution): PredicateInput {
   const { system, steps } = execution;
   const last = steps.at(-1);
   const state = system.view(lastStateOf(execution));
-  const processTrace = processTraceOf(execution);
-  if (last === undefined) return { state, isStart: true, trace: processTrace };
+  const trace = processTraceOf(execution);
+  if (last === undefined) return { state, isStart: true, trace };
   const before = lastStateOf({ ...execution, steps: steps.slice(0, -1) });
   const isChanged = system.key(before) !== system.key(last.target);
-  return {
-    state,
-    before: isChanged ? system.view(before) : undefined,
-    step: last.step,
-    trace: processTrace,
-  };
+  return { state, before: isChanged ? system.view(before) : undefined, step: last.step, trace };
 }
 
 const mismatchAt = (
   location: ReplayMismatch['location'],
   ...differences: readonly string[]
-): ReplayMismatch => ({
-  verdict: 'differs',
-  location,
-  differences,
-});
+): ReplayMismatch => ({ verdict: 'differs', location, differences });
 
 const describeMismatches = (
   location: ReplayMismatch['location'],

@@ -25,12 +25,8 @@ export function explainStalledTime(
   const states = statesOf(execution).slice(loop, -1);
   const blockedStates = states.filter((state) => !hasTick(execution.system, state));
   const hasTimers = states.every((state) => hasTick(asynchronous, state));
-  if (
-    !hasTimers ||
-    blockedStates.length === 0 ||
-    cycle.some(({ transition }) => isTick(transition))
-  )
-    return '';
+  const isTicking = cycle.some(({ transition }) => isTick(transition));
+  if (!hasTimers || blockedStates.length === 0 || isTicking) return '';
   const frequency =
     blockedStates.length === states.length ? 'always in flight' : 'in flight infinitely often';
   return `time never advances here, because messages are ${frequency} (${REMEDY})`;

@@ -1,7 +1,4 @@
-/**
- * Builds the frames of a spec's own storyboard, which summarises a long trace by the state of each process after the key steps. A frame is
- * one such snapshot, a milestone is an event that the spec names, and `shows` has the parts to display.
- */
+/** Builds the frames of a spec's own storyboard, which summarises a long trace by the state of each process after the spec's milestones. */
 
 import type { ModelInstance } from '../../language/model/instance.ts';
 import type { World } from '../../language/model/subject.ts';
@@ -17,10 +14,7 @@ import { type ModelExecution, statesOf } from './execution.ts';
 import { isLong, selectKeySteps } from './key-steps.ts';
 import type { StoryboardFrame } from './trace.ts';
 
-/**
- * The storyboard of an execution; empty if it is short, and undefined if its spec has none. A step is `overruled` if a variant changed a
- * rule's result in it.
- */
+/** The storyboard of an execution; empty if it is short, and undefined if its spec has none. */
 export function framesOf(
   { storyboard, model }: Configuration,
   execution: ModelExecution,
@@ -32,13 +26,13 @@ export function framesOf(
     findMilestones(execution, name, predicate),
   );
   const keySteps = selectKeySteps(
-    steps.map(({ overriddenCalls: overruled }, index) => {
+    steps.map(({ overriddenCalls }, index) => {
       const milestones = byMilestone.flatMap((byStep) => byStep[index] ?? []);
       return {
         step: index + 1,
         milestones,
         isMilestone: milestones.length > 0,
-        hasWrongResult: overruled !== undefined,
+        hasWrongResult: overriddenCalls !== undefined,
       };
     }),
   );

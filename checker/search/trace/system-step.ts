@@ -26,15 +26,13 @@ export function describeSystemStep(
   reads: readonly string[],
 ): SystemStep {
   const after = { ...before, ...changed };
-  const unchangedWrites = rewritten.map(
-    (field) => `${field} stays ${formatJson(before[field] ?? null)}`,
-  );
+  const rewrites = rewritten.map((field) => `${field} stays ${formatJson(before[field] ?? null)}`);
   const lane = actorIn(transition, actors);
   if (lane === undefined)
     return {
       lane,
       transition,
-      changes: [...describeChanges(before, after), ...unchangedWrites],
+      changes: [...describeChanges(before, after), ...rewrites],
       shared: [],
     };
   const changesOf = (name: string) =>
@@ -50,7 +48,7 @@ export function describeSystemStep(
     ],
     shared: [
       ...describeChanges(sharedFields(before, actors), sharedFields(after, actors)),
-      ...unchangedWrites,
+      ...rewrites,
     ],
   };
 }

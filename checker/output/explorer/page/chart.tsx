@@ -107,10 +107,7 @@ const SvgGroup = (diagram: Diagram): JSX.Element => (
 );
 
 /** Separates the lane headers, which stay in view while the user scrolls, from the rest. */
-function splitHeaders({ boxes, lines }: Diagram): {
-  readonly names: Diagram;
-  readonly rest: Diagram;
-} {
+function splitHeaders({ boxes, lines }: Diagram): Record<'names' | 'rest', Diagram> {
   const isName = ({ name }: Box) => /^(lane|calls)_\d+$/.test(name);
   return {
     names: { boxes: boxes.filter(isName), lines: [] },

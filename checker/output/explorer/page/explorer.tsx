@@ -127,16 +127,10 @@ function Panes(props: PanesProps): JSX.Element {
 
 const isScrolling = (pane: Element): boolean => pane.scrollHeight > pane.clientHeight;
 
+type FrameProps = { title: string; Content: ComponentType<PaneProps>; paneProps: PaneProps };
+
 /** A collapsible pane. */
-function Pane({
-  title,
-  Content,
-  paneProps,
-}: {
-  title: string;
-  Content: ComponentType<PaneProps>;
-  paneProps: PaneProps;
-}) {
+function Pane({ title, Content, paneProps }: FrameProps): JSX.Element {
   const onToggle = ({ newState }: ToggleEvent) => {
     session.folded[title] = newState === 'closed';
   };

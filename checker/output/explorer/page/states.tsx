@@ -125,9 +125,8 @@ function Network({ now, before }: Record<'now' | 'before', StateJson>): JSX.Elem
 
 function messagesOf({ network }: StateJson): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
-  for (const { from, to, message } of messagesIn(network)) {
+  for (const { from, to, message } of messagesIn(network))
     addCount(counts, `${from} → ${to}\n${formatMessage(message)}`);
-  }
   return counts;
 }
 

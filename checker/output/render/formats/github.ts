@@ -139,9 +139,8 @@ const keepTail = (text: string): string =>
 
 /** A fenced code block. Its fence is longer than any in the text. */
 function codeBlock(language: string, text: string): string {
-  const fence = '`'.repeat(
-    Math.max(3, ...(text.match(/`+/g) ?? []).map((ticks) => ticks.length + 1)),
-  );
+  const lengths = (text.match(/`+/g) ?? []).map(({ length }) => length + 1);
+  const fence = '`'.repeat(Math.max(3, ...lengths));
   return `${fence}${language}\n${text.trimEnd()}\n${fence}\n`;
 }
 

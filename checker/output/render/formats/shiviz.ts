@@ -41,10 +41,7 @@ function hostOf({ processes, spec }: Trace, { transition, lane }: DisplayStep): 
   return escapeInvisible((isInNetwork ? undefined : lane) ?? globalHost).replaceAll(/\s/g, '_');
 }
 
-const tick = (clock: Clock, host: string): Clock => ({
-  ...clock,
-  [host]: (clock[host] ?? 0) + 1,
-});
+const tick = (clock: Clock, host: string): Clock => ({ ...clock, [host]: (clock[host] ?? 0) + 1 });
 
 const mergeClocks = (a: Clock, b: Clock): Clock =>
   mergeWith((old, now) => Math.max(Number(old), Number(now)), a, b);

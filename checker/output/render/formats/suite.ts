@@ -102,10 +102,7 @@ export const suiteOfCheck = (report: CheckReport, locator: SourceLocator | undef
 });
 
 /** A check of a regression run, with one case: whether everything is as the spec declares it. */
-export function suiteOfRegression(
-  regression: Regression,
-  locator: SourceLocator | undefined,
-): Suite {
+export function suiteOfRegression(regression: Regression, locator: Suite['locator']): Suite {
   const { report } = regression;
   const property = report.violates ?? failureToShow(report)?.name ?? '';
   return {
@@ -153,14 +150,10 @@ export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({
   })),
 });
 
-function suiteHeader(
-  report: CheckReport,
-  locator: SourceLocator | undefined,
-): Omit<Suite, 'cases'> {
+function suiteHeader(report: CheckReport, locator: Suite['locator']): Omit<Suite, 'cases'> {
   const { seconds, states } = report.result;
-  const name = escapeInvisible(checkName(report.result));
   return {
-    name,
+    name: escapeInvisible(checkName(report.result)),
     verdict: VERDICT_LABELS[verdictOf(report)],
     seconds,
     states,
