@@ -42,7 +42,7 @@ interface ClientInfo {
 }
 
 function connectedClient(fake: Fake, callFake: CallFake, isReplacing: boolean): object {
-  const { name, instance, methods, parts: nestedFakes, missingMembers } = fake;
+  const { name, instance, methods, nestedFakes, missingMembers } = fake;
   // A replaced object, or the library that a built-in fake imitates, has the member. In other fakes it may be an optional one.
   const infoOf = (label: string, object: object): ClientInfo => ({
     label,

@@ -45,7 +45,7 @@ export function execute(
   return data.withRestored(state.snapshot, (fake) => {
     const run = new FakeExecution(name, data, fake);
     try {
-      return runInRuntime(run.runtime, () => run.after(state, event, inputs));
+      return runInRuntime(run.runtime, () => run.apply(state, event, inputs));
     } finally {
       run.runtime.host.discard();
     }
@@ -70,7 +70,7 @@ class FakeExecution {
     this.#fake = fake;
   }
 
-  after(state: FakeState, event: FakeEvent, inputs: CallInputs): FakeEventResult {
+  apply(state: FakeState, event: FakeEvent, inputs: CallInputs): FakeEventResult {
     this.runtime.host.origin = state.events?.[0]?.time;
     for (const logged of state.events ?? []) this.#run(...fromLogged(logged));
     const before = state.events && this.#observe();

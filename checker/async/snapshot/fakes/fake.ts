@@ -47,7 +47,7 @@ export class Fake {
   readonly instance: object;
   readonly methods: readonly string[];
   /** The methods of each nested fake, such as `order` in `prisma.order.create(…)`. */
-  readonly parts: Readonly<Record<string, readonly string[]>>;
+  readonly nestedFakes: Readonly<Record<string, readonly string[]>>;
   /** The methods that are async generators, including those of nested fakes, as in `order.stream`. */
   readonly generators: ReadonlySet<string>;
   /** The hidden field of a state that holds the `FakeState`. The field with the fake's name holds what properties see. */
@@ -71,7 +71,7 @@ export class Fake {
     const nestedFakes = Object.entries(instance).flatMap(([field, nested]: [string, unknown]) =>
       isObject(nested) && isNestedFake(nested) ? [[field, methodsOf(nested)] as const] : [],
     );
-    this.parts = Object.fromEntries(
+    this.nestedFakes = Object.fromEntries(
       nestedFakes.map(([field, methods]) => [field, [...methods.keys()]]),
     );
     this.generators = new Set([
@@ -110,12 +110,12 @@ export class Fake {
     const [nested = ''] = method.split('.');
     const isBuiltIn =
       driverOf(this.instance) ??
-      (nested in this.parts && driverOf(Reflect.get(this.instance, nested)));
+      (nested in this.nestedFakes && driverOf(Reflect.get(this.instance, nested)));
     return !isBuiltIn && this.#data.sharingCalls.has(`${this.name}.${method}`);
   }
 
   /** Calls a method; `waiting` is set if the call is already sleeping. Returns undefined if the call is blocked. */
-  after(state: Fields, call: Call, context: CallContext): CallEffect | undefined {
+  apply(state: Fields, call: Call, context: CallContext): CallEffect | undefined {
     const { method, args, waiting } = call;
     const run = (fields: Fields, age?: number) => {
       const event = { method, args, ...(age !== undefined && { age }) };
@@ -131,7 +131,7 @@ export class Fake {
 
   /** The changes by which the fake learns that its caller has crashed. */
   afterCrash(state: Fields, context: CallContext): Fields {
-    const effect = this.after(state, { method: ON_CRASH, args: [context.caller] }, context);
+    const effect = this.apply(state, { method: ON_CRASH, args: [context.caller] }, context);
     if (effect === undefined || 'threw' in effect.outcome)
       throw new ModelError(
         `${this.name}${ON_CRASH} threw an error or never finished. It must return at once, because it is part of the crash.`,

@@ -73,7 +73,7 @@ export class HiddenVariables {
       for (const value of compared) this.#data.noteComparison(name, value);
   }
 
-  #read(isInspected: boolean): readonly (readonly [name: string, parts: readonly unknown[]])[] {
+  #read(isInspected: boolean): readonly (readonly [name: string, values: readonly unknown[]])[] {
     if (isInspected)
       for (const [owner, variables] of this.#variables)
         if (variables.some(({ isAssigned }) => isAssigned))

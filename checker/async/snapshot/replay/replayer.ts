@@ -27,7 +27,7 @@ const SHORT_LOG = 16;
 
 /** The replayers of all processes of one model. */
 export class ReplayGroup {
-  readonly members: Replayer[] = [];
+  readonly replayers: Replayer[] = [];
   readonly choices = new RandomChoices();
   readonly changedResults = new ChangedResults();
 
@@ -49,10 +49,10 @@ export class Replayer {
   constructor(name: string, code: TaskCode, connect: Connect, group: ReplayGroup) {
     this.#program = { name, code, connect, onChoice: group.choices.record };
     this.#group = group;
-    group.members.push(this);
+    group.replayers.push(this);
   }
 
-  after(log: EventLog): ProcessSnapshot {
+  replay(log: EventLog): ProcessSnapshot {
     const { events, life: incarnation = 0, began: startTime = 0 } = log;
     const key = `${incarnation} ${startTime} ${canonicalKey(events)}`;
     return this.#snapshots.get(key) ?? this.#snapshots.set(key, this.#compute(log));
@@ -80,7 +80,7 @@ export class Replayer {
     const { name } = this.#program;
     const first = describeProcess(snapshot);
     const isInterleaved = this.#count <= INTERLEAVED_LOGS && log.events.length <= SHORT_LOG;
-    const others = isInterleaved ? this.#group.members.filter((item) => item !== this) : [];
+    const others = isInterleaved ? this.#group.replayers.filter((item) => item !== this) : [];
     const runOther = (event: number) => {
       const other = others[(this.#count + event) % others.length]!;
       replayProcess(other.#program, other.#longest);
@@ -130,7 +130,7 @@ function describeProcess({
   serverFields = {},
   uncaught,
 }: ProcessSnapshot): string {
-  const parts = [
+  const phrases = [
     ...Array.from(
       requests.values(),
       ({ fake, method, args }) => `calls ${fake}.${method}${formatExactly(args)}`,
@@ -140,5 +140,5 @@ function describeProcess({
     ...Object.entries(serverFields).map(([name, item]) => `${name} is ${formatExactly(item)}`),
     ...(uncaught === undefined ? [] : [`fails with uncaught ${formatExactly(uncaught)}`]),
   ];
-  return parts.length === 0 ? 'nothing' : parts.join(', ');
+  return phrases.length === 0 ? 'nothing' : phrases.join(', ');
 }

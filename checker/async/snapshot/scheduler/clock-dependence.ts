@@ -29,7 +29,7 @@ const delayed = (active: ActiveProcess): ActiveProcess => ({
 
 /** Whether a pending request would have another effect if the whole process had run later, as with a key that contains the time. */
 function changesEffects(process: Process, active: ActiveProcess): boolean {
-  const { progress: log, snapshot, fakes } = active;
+  const { log, snapshot, fakes } = active;
   const { requests } = snapshot.hasReadDate
     ? process.snapshotAfter({
         ...log,

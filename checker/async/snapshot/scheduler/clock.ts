@@ -10,7 +10,7 @@ import type { State } from './state.ts';
 
 /** The part of a process that the clock reads. */
 interface ClockClient extends Pick<Caller, 'fakes'> {
-  liveIn(state: State): ActiveProcess | undefined;
+  activeIn(state: State): ActiveProcess | undefined;
 }
 
 /** When a timer or a blocked request lets a waiting process continue; Infinity if neither does. */
@@ -27,7 +27,7 @@ export const nextWakeOf = (active: ActiveProcess): number =>
 export function nextEventTime(processes: readonly ClockClient[], state: State): number | undefined {
   const blockedProcesses: ActiveProcess[] = [];
   for (const process of processes) {
-    const active = process.liveIn(state);
+    const active = process.activeIn(state);
     // Returning early keeps the read set small.
     if (active !== undefined && active.ready.length > 0) return undefined;
     if (active !== undefined) blockedProcesses.push(active);

@@ -47,7 +47,7 @@ export function faultSteps(
 function crashSteps(process: Process, state: State): readonly TaskStep[] {
   const active = process.activeIn(state);
   if (active === undefined) return [];
-  const down = { [process.name]: crashedTask(active.progress, active.snapshot) };
+  const down = { [process.name]: crashedTask(active.log, active.snapshot) };
   const afterEffects = active.ready.flatMap(({ effect, describe, reads }) =>
     effect === undefined
       ? []
@@ -96,7 +96,7 @@ function lossSteps(
   active: ActiveProcess,
   ready: ReadyEvent,
 ): readonly TaskStep[] {
-  const { state, progress: log, snapshot } = active;
+  const { state, log, snapshot } = active;
   const [id] = ready.event;
   const request = snapshot.requests.get(Number(id));
   if (request === undefined || !ready.event[1]) return [];

@@ -22,7 +22,7 @@ export function pauseSteps(
   const delays = active.ready
     .filter((ready) => ready.effect !== undefined && isDelayVisible(process, active, ready))
     .map((ready) => {
-      const step = process.delay(active, ready, active.progress.preemptions ?? 0, false);
+      const step = process.delay(active, ready, active.log.preemptions ?? 0, false);
       return { ...step, describe: () => `${ready.describe()}, but before the response it ` };
     });
   const { time } = state[HIDDEN_FIELD];
@@ -43,7 +43,7 @@ function lateStarts(
   active: ActiveProcess,
   processes: readonly Process[],
 ): readonly TaskStep[] {
-  const { state, progress: log, snapshot } = active;
+  const { state, log, snapshot } = active;
   if (!snapshot.hasReadDate || log.events.length > 0 || log.delayed) return [];
   return pauseLengths(processes, state, STALL).map((length) => {
     const time = state[HIDDEN_FIELD].time + length;

@@ -27,7 +27,7 @@ import { startedTask, type TaskLog, type TaskState, taskAfter } from './task-sta
 /** More pending requests than this are rejected, unless the bound `maxSteps` allows for them. */
 const MAX_PENDING = 100;
 
-type Replayed = Pick<ActiveProcess, 'progress' | 'snapshot'>;
+type Replayed = Pick<ActiveProcess, 'log' | 'snapshot'>;
 
 /** A task or a server, and the steps that it can take in each state. */
 export class Process {
@@ -66,17 +66,17 @@ export class Process {
   replayedIn(state: State): Replayed | undefined {
     const log = this.taskIn(state)[HIDDEN_FIELD];
     if (log === undefined || !('events' in log)) return undefined;
-    return { progress: log, snapshot: this.#replayer.after(log) };
+    return { log, snapshot: this.#replayer.replay(log) };
   }
 
   /** Replays a log, which need not be in any state. */
-  snapshotAfter = (log: EventLog): ProcessSnapshot => this.#replayer.after(log);
+  snapshotAfter = (log: EventLog): ProcessSnapshot => this.#replayer.replay(log);
 
   /** @throws ModelError if it has too many pending requests */
   activeIn(state: State, time = () => state[HIDDEN_FIELD].time): ActiveProcess | undefined {
     const replayed = this.replayedIn(state);
     if (replayed === undefined) return undefined;
-    const { progress: log, snapshot } = replayed;
+    const { log, snapshot } = replayed;
     const { name, fakes } = this;
     if (snapshot.requests.size > Math.max(MAX_PENDING, this.#settings.maxSteps))
       throw new ModelError(
@@ -84,7 +84,7 @@ export class Process {
       );
     const incarnation = log.life ?? 0;
     const ready = readyEvents({ name, incarnation, fakes, state, time }, log, snapshot);
-    return { name, incarnation, fakes, state, time, progress: log, snapshot, ready };
+    return { name, incarnation, fakes, state, time, log, snapshot, ready };
   }
 
   /** The steps of its code. If no process can continue, time passes until one can. */
@@ -105,7 +105,7 @@ export class Process {
   }
 
   #stepsOf(active: ActiveProcess): readonly TaskStep[] {
-    const { state, progress: log, ready } = active;
+    const { state, log, ready } = active;
     const { maxSteps, preemptions: bound } = this.#settings;
     if (log.events.length >= maxSteps) return [prunedStep(state, 'maxSteps')];
     const used = Math.max(log.preemptions ?? 0, boundReduction(active, bound));
@@ -130,7 +130,7 @@ export class Process {
   /** The step in which the code receives an event and continues. */
   deliver(active: ActiveProcess, ready: ReadyEvent, preemptions = 0): TaskStep {
     const { state, time } = active;
-    const { progress: log, snapshot } = this.after(active, ready.event, preemptions);
+    const { log, snapshot } = this.after(active, ready.event, preemptions);
     const task = taskAfter(log, snapshot);
     for (const [call, failure] of snapshot.failures)
       this.#failures.set(failureKey(task, call), failure);
@@ -152,9 +152,9 @@ export class Process {
 
   /** The process after an event. The log records the time only if the code reads the clock. */
   after(active: ActiveProcess, event: TaskEvent, preemptions = 0): Replayed {
-    const { events, life: incarnation, began: startTime, earlier, usesClock } = active.progress;
+    const { events, life: incarnation, began: startTime, earlier, usesClock } = active.log;
     const delayed =
-      active.progress.delayed?.filter((candidate) => candidate.event[0] !== event[0]) ?? [];
+      active.log.delayed?.filter((candidate) => candidate.event[0] !== event[0]) ?? [];
     const withEvent = (last: TaskEvent) => {
       const log: TaskLog = {
         // The canonical key of a state value is cached.
@@ -165,7 +165,7 @@ export class Process {
         ...(delayed.length > 0 && { delayed }),
         ...(preemptions > 0 && { preemptions }),
       };
-      return { progress: log, snapshot: this.#replayer.after(log) };
+      return { log, snapshot: this.#replayer.replay(log) };
     };
     const first = withEvent(event);
     const { hasReadClock } = first.snapshot;
@@ -176,7 +176,7 @@ export class Process {
         : first;
     const canRepeat = this.#settings.restart + this.#settings.duplication > 0;
     return canRepeat && (usesClock || hasReadClock || active.snapshot.hasReadClock)
-      ? { ...next, progress: { ...next.progress, usesClock: true } }
+      ? { ...next, log: { ...next.log, usesClock: true } }
       : next;
   }
 
@@ -190,7 +190,7 @@ export class Process {
     preemptions: number,
     mustReorder = true,
   ): TaskStep {
-    const { state, progress: log, snapshot } = active;
+    const { state, log, snapshot } = active;
     const { delayed = [], events } = log;
     // It queues behind everything that is pending now.
     const age = Math.max(...snapshot.requests.keys(), ...snapshot.timers.keys()) + 0.5;
@@ -235,7 +235,7 @@ export class Process {
       events: [],
       ...(status === 'down' && { life: incarnation + 1 }),
     };
-    const { hasReadClock } = this.#replayer.after(first);
+    const { hasReadClock } = this.#replayer.replay(first);
     return { [this.name]: startedTask(hasReadClock ? { ...first, began: time } : first) };
   }
 

@@ -47,7 +47,7 @@ export interface Caller {
 
 /** A process that is alive in a state. */
 export interface ActiveProcess extends Caller {
-  readonly progress: TaskLog;
+  readonly log: TaskLog;
   readonly snapshot: ProcessSnapshot;
   readonly ready: readonly ReadyEvent[];
 }
@@ -56,7 +56,7 @@ export interface ActiveProcess extends Caller {
 export function effectOf(caller: Caller, id: number, request: FakeRequest) {
   const { name, incarnation, fakes, state, time } = caller;
   const context = { caller: name, id: `${incarnation} ${id}`, now: () => START + time() };
-  return fakes.get(request.fake)?.after(state, request, context);
+  return fakes.get(request.fake)?.apply(state, request, context);
 }
 
 export function readyEvents(

@@ -67,12 +67,7 @@ export function taskAfter(log: TaskLog, snapshot: ProcessSnapshot): TaskState {
   // A server outlives its requests, so even its timers without a ref still fire.
   const hasExited = isFinished && (serverFields === undefined || timers.size === 0);
   const hidden = hasExited ? finalFields : { [HIDDEN_FIELD]: { ...log, ...persistent } };
-  const server = serverFields && {
-    isOver: isFinished,
-    exposed: serverFields,
-    idle: calls,
-    started,
-  };
+  const server = serverFields && { isFinished, fields: serverFields, idle: calls, started };
   return { ...activeStatus(earlier, endedCalls(snapshot), server), ...hidden };
 }
 

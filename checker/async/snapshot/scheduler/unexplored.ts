@@ -27,7 +27,7 @@ export function unexploredFindings(
   const { requests, timers } = active.snapshot;
   const task = process.original;
   const exceedsBound =
-    active.progress.events.length >= maxSteps &&
+    active.log.events.length >= maxSteps &&
     (timers.size > 0 || active.ready.length > 0) &&
     processes.some((other) => other.taskIn(state).at === 'running');
   const reduction = boundReduction(active, preemptions);
@@ -36,7 +36,7 @@ export function unexploredFindings(
   const hasLateTimer =
     pause === 0 && timerWarnings.length > 0 && processes.some((other) => hasRequest(other, state));
   const needsDelay =
-    pause === 0 && active.progress.events.length < maxSteps && dependsOnDelay(process, active);
+    pause === 0 && active.log.events.length < maxSteps && dependsOnDelay(process, active);
   return [
     ...(needsDelay ? [clockStandsStill(task)] : []),
     ...deferredCalls(active, [...requests]).map(([, { fake }]) => synchronousCalls(fake)),

@@ -15,7 +15,7 @@ export type Leaf =
   | readonly ['undefined']
   | readonly ['number' | 'bigint', digits: string]
   | readonly ['ref', number]
-  | readonly ['identity', key: string];
+  | readonly ['identity', internedKey: string];
 
 export interface ObjectTree {
   /** The kind of built-in object; missing for an ordinary one. */
