@@ -25,7 +25,7 @@ export interface Trial {
   readonly options: SearchOptions;
   readonly sizeLimits: Partial<SizeLimits>;
   /** Set for a search on disk. With `crashAt`, it is abandoned at that turn and then resumed. */
-  readonly disk?: { readonly mostKeys: number; readonly crashAt?: number };
+  readonly disk?: { readonly maxFingerprints: number; readonly crashAt?: number };
 }
 
 export function drawTrial(random: RandomSource, whole: Configuration, oracle: Oracle): Trial {
@@ -41,7 +41,10 @@ export function drawTrial(random: RandomSource, whole: Configuration, oracle: Or
     keepGoing: !oneIn(4),
     limits: { ...RUNAWAY, ...(oneIn(isOnDisk ? 2 : 12) && drawLimit(random, oracle)) },
   };
-  const disk = { mostKeys: pick(1, 1, 4, 12, 1000), ...(oneIn(6) && { crashAt: 2 + below(10) }) };
+  const disk = {
+    maxFingerprints: pick(1, 1, 4, 12, 1000),
+    ...(oneIn(6) && { crashAt: 2 + below(10) }),
+  };
   const sizeLimits = oneIn(4) ? {} : drawSizeLimits(random, oracle.unreduced.states);
   return { configuration, options, sizeLimits, ...(isOnDisk && { disk }) };
 }
@@ -123,7 +126,7 @@ class Crash extends Error {}
 async function exploreOnDisk(
   configuration: Configuration,
   options: SearchOptions,
-  { mostKeys, crashAt }: NonNullable<Trial['disk']>,
+  { maxFingerprints, crashAt }: NonNullable<Trial['disk']>,
 ): Promise<Exploration> {
   const folder = mkdtempSync(join(tmpdir(), 'holds-fuzz-'));
   // A checkpoint follows every round or only the last, so that none depends on the clock.
@@ -131,14 +134,14 @@ async function exploreOnDisk(
     fastEngine.explore(configuration, {
       ...options,
       ...more,
-      disk: { folder, maxFingerprints: mostKeys, interval, takesOver: true },
+      disk: { folder, maxFingerprints, interval, takesOver: true },
     });
   let turns = 0;
-  const onTurn = () => {
+  const onSlice = () => {
     if (++turns === crashAt) throw new Crash();
   };
   try {
-    return await explore(crashAt === undefined ? Infinity : 0, { onSlice: onTurn });
+    return await explore(crashAt === undefined ? Infinity : 0, { onSlice });
   } catch (error) {
     if (!(error instanceof Crash)) throw error;
     return await explore(Infinity);

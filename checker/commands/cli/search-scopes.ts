@@ -70,7 +70,7 @@ export async function searchScopes(
       limits: capMutantLimits(configuration, options.limits),
       ...(prefix && { prefix }),
       ...(show !== undefined && { show }),
-      // A queue gives a search to one worker at a time, so that worker may take over the folder (`isAlone`).
+      // A queue gives a search to one worker at a time, so that worker may take over the folder.
       ...(disk && {
         disk: { ...io.diskOptions(disk), subfolder, takesOver: queue !== undefined },
       }),

@@ -79,14 +79,14 @@ describe('the report of a pass', () => {
 });
 
 describe('a violation that the engine misses', () => {
-  const blind = (method: 'decidedByState' | 'decidedByTransition' | 'decidedByDeadlock') =>
+  const blind = (method: 'checkState' | 'checkTransition' | 'checkDeadlock') =>
     vi.spyOn(PropertyChecker.prototype, method).mockReturnValue([]);
   const avoids: GridProperty = invariant('avoids', ({ x, y }) => x !== 2 || y !== 1);
 
   test.each<[Parameters<typeof blind>[0], GridProperty, number]>([
-    ['decidedByState', avoids, 3],
-    ['decidedByTransition', stepInvariant('slow', (a, b) => a.x !== 1 || b.x !== 2), 2],
-    ['decidedByDeadlock', deadlockFree('moves'), 8],
+    ['checkState', avoids, 3],
+    ['checkTransition', stepInvariant('slow', (a, b) => a.x !== 1 || b.x !== 2), 2],
+    ['checkDeadlock', deadlockFree('moves'), 8],
   ])('in %s is an ordinary counterexample', async (method, property, length) => {
     blind(method);
     const { outcome, counterexample, properties } = await check(specOf(5, property, natural));
@@ -96,20 +96,20 @@ describe('a violation that the engine misses', () => {
   });
 
   test('is found deep in a large search', async () => {
-    blind('decidedByState');
+    blind('checkState');
     const near: GridProperty = invariant('near', ({ x, y }) => x + y < 100);
     expect((await check(specOf(60, near))).counterexample?.trace.steps).toHaveLength(100);
   });
 
   test('may be an exception', async () => {
-    blind('decidedByState');
+    blind('checkState');
     const throws: GridProperty = invariant('throws', ({ x }) => [true, true][x]!.valueOf());
     const { counterexample } = await check(specOf(3, throws));
     expect(counterexample?.trace.steps).toHaveLength(2);
   });
 
   test('is blamed on the fast engine by the command and by toHold', async () => {
-    blind('decidedByState');
+    blind('checkState');
     const said = 'The fast engine missed this violation, and the audit found it.';
     const { code, text } = await report(specOf(5, avoids));
     expect({ code, text }).toEqual({ code: 1, text: expect.stringContaining(said) });
@@ -130,18 +130,18 @@ describe('any other disagreement rejects the check', () => {
   }
 
   test('a missed witness', async () => {
-    vi.spyOn(PropertyChecker.prototype, 'decidedByState').mockReturnValue([]);
+    vi.spyOn(PropertyChecker.prototype, 'checkState').mockReturnValue([]);
     const moves: GridProperty = reachable('moves', ({ x }) => x === 1);
     await expectRejection(specOf(60, moves), 'a witness of "moves", which the engine missed.');
   });
 
   test('a lost transition', async () => {
-    const { evaluate: ask } = MemoisedAction.prototype;
-    vi.spyOn(MemoisedAction.prototype, 'ask').mockImplementation(function (
+    const { evaluate } = MemoisedAction.prototype;
+    vi.spyOn(MemoisedAction.prototype, 'evaluate').mockImplementation(function (
       this: MemoisedAction,
       ...inputs
     ) {
-      return inputs[0].includes(3) ? [] : ask.apply(this, inputs);
+      return inputs[0].includes(3) ? [] : evaluate.apply(this, inputs);
     });
     await expectRejection(specOf(60, natural), 'a transition that the engine lacks.');
   });

@@ -8,7 +8,7 @@ export interface EngineConfiguration extends Configuration {
   /** Whether symmetry is tested in every state rather than in a sample. */
   readonly provesSymmetry?: boolean;
   /** Names the coverage items of each transition, for test generation. */
-  readonly covers?: CoverageFunction | undefined;
+  readonly coverageOf?: CoverageFunction | undefined;
   /** Whether the search only looks for counterexamples, and proves nothing. */
   readonly isPartial?: boolean | undefined;
 }

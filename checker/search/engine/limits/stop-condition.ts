@@ -8,7 +8,7 @@ import type { SearchOptions } from '../result.ts';
  */
 export function stopConditionFor(
   { properties, violates }: Configuration,
-  { coverageOf: covers, keepGoing = covers !== undefined }: SearchOptions,
+  { coverageOf, keepGoing = coverageOf !== undefined }: SearchOptions,
 ): (discovered: readonly number[]) => boolean {
   const expected = properties.findIndex(({ name }) => name === violates);
   const endsSearch = (index: number) =>

@@ -24,7 +24,7 @@ const SAMPLE_INTERVAL = 16;
 
 /**
  * Searches breadth-first with only the reference semantics. It is several hundred times slower than the fast engine, but simple enough to
- * trust. It leaves liveness undecided and ignores declared symmetry. The decision `nothing` means that no violation or witness exists.
+ * trust. It leaves liveness undecided and ignores declared symmetry.
  */
 export const referenceEngine: Engine = {
   async explore(configuration, options) {

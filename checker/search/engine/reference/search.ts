@@ -154,7 +154,7 @@ export class ReferenceSearch {
     }
   }
 
-  /** Evaluates the undecided properties of one category, and stores the execution for each that is violated or witnessed here. */
+  /** Evaluates the remaining properties of one category, and stores the execution for each that is violated or witnessed here. */
   #check(category: CheckedOn, node: Node, input: PredicateInput): void {
     for (const [number, property] of this.#configuration.properties.entries()) {
       const { kind } = property;

@@ -180,7 +180,7 @@ function collectResults(
   const finished = {
     compiled,
     stopped,
-    found: Array.from(found.keys(), (property) => ({ property })),
+    discoveries: Array.from(found.keys(), (property) => ({ property })),
   };
   const paths = new TraceShortener(finished, configuration, options, elapsed, shouldShorten);
   return {

@@ -61,7 +61,7 @@ export class DiskSearch {
   /** The largest numbers of new states and of fingerprints that have fitted into memory. */
   #maxNew = MIN_NEW;
   #maxInMemory = MIN_IN_MEMORY;
-  /** The number of findings whose index paths have been computed, and so survive a renumbering of states. */
+  /** The number of violations and witnesses whose index paths have been computed, and so survive a renumbering of states. */
   #fixedPaths = 0;
   #savedAt = 0;
   #saveSeconds = 0;
@@ -164,7 +164,7 @@ export class DiskSearch {
   /** Writes the new states to the files, except duplicates of evicted states. @param depth the depth of the new states */
   *#store(depth = this.search.depth + 1): Generator<void, void, void> {
     const { search } = this;
-    const { discoveries: findings, samples, expander } = search;
+    const { discoveries, samples, expander } = search;
     const { symmetry } = search.compiled;
     const first = this.#storedCount;
     const fingerprints = new NewFingerprints(search.size - first, (index) =>
@@ -177,8 +177,8 @@ export class DiskSearch {
     }
     this.#folder.requireLock();
     // These paths depend on state numbers, which are about to change.
-    for (; this.#fixedPaths < findings.length; this.#fixedPaths++)
-      findings[this.#fixedPaths] = withFixedPath(findings[this.#fixedPaths]!);
+    for (; this.#fixedPaths < discoveries.length; this.#fixedPaths++)
+      discoveries[this.#fixedPaths] = withFixedPath(discoveries[this.#fixedPaths]!);
     const numbers = new Set(search.unchecked);
     search.unchecked = [];
     let number = first;
@@ -204,7 +204,7 @@ export class DiskSearch {
   }
 
   #save(cursor: number, end: number): void {
-    const { depth, levels, discoveries: findings, samples, expander } = this.search;
+    const { depth, levels, discoveries, samples, expander } = this.search;
     this.#calls.store(this.#folder.file('calls'));
     const checkpoint: Checkpoint = {
       states: this.#storedCount,
@@ -217,7 +217,7 @@ export class DiskSearch {
       transitions: expander.transitions,
       taken: Array.from(expander.stepCounts(), (times) => times ?? 0),
       cuts: [...expander.pruned],
-      found: findings.map((entry) => ({ ...entry, indexPath: entry.indexPath() })),
+      found: discoveries.map((entry) => ({ ...entry, indexPath: entry.indexPath() })),
       apart: samples.stride,
       sampled: samples.states.map((state) => [...state]),
     };
@@ -243,8 +243,8 @@ export class DiskSearch {
         if (search.isOver) break;
       }
     } finally {
-      // If the model's inputs (readings of files and variables) have changed, any other error is only a consequence of that.
-      this.#folder.requireSameReadings();
+      // If the model's inputs (files and environment variables) have changed, any other error is only a consequence of that.
+      this.#folder.requireSameInputs();
     }
     if (search.isOver) search.restored = undefined;
     else this.#resume(checkpoint);
@@ -271,8 +271,10 @@ export class DiskSearch {
     this.#fixedPaths = checkpoint.found.length;
   }
 
-  /** `lacking` gives the memory limit to resume with, if memory ran out. */
-  get statistics(): Pick<Exploration, 'bytesPerState' | 'restored' | 'lacking' | 'isOutdated'> {
+  get statistics(): Pick<
+    Exploration,
+    'bytesPerState' | 'restored' | 'memoryNeeded' | 'isOutdated'
+  > {
     const { restored, stopped } = this.search;
     return {
       restored,

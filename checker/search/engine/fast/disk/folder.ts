@@ -104,9 +104,9 @@ export class Folder {
   static async open(
     path: string,
     inputs: SearchInputs,
-    { holds: version = '', takesOver: isAlone = false }: Partial<DiskOptions> = {},
+    { holds: version = '', takesOver = false }: Partial<DiskOptions> = {},
   ): Promise<Folder> {
-    const folder = new Folder(path, inputs, version, await lockFolder(path, isAlone));
+    const folder = new Folder(path, inputs, version, await lockFolder(path, takesOver));
     try {
       folder.#read();
       return folder;
@@ -143,7 +143,7 @@ export class Folder {
   }
 
   /** @throws UsageError if an environment variable or file that the model reads has changed since the checkpoint */
-  requireSameReadings(): void {
+  requireSameInputs(): void {
     const digests = inputDigests();
     const changedInput = Object.entries(this.#inputDigests).find(
       ([name, digest]) => (digests[name] ?? digest) !== digest,
@@ -202,7 +202,7 @@ export class Folder {
       return;
     }
     this.#inputDigests = manifest.readings;
-    this.requireSameReadings();
+    this.requireSameInputs();
     this.#keepOnly([CHECKPOINT, ...Object.keys(manifest.files)]);
     for (const [name, extent] of Object.entries(manifest.files)) {
       const filePath = join(this.#path, name);
@@ -243,7 +243,7 @@ const unusable = (path: string, reason: string): UsageError =>
   new UsageError(`--disk ${path} cannot be used: ${reason}.`);
 
 /** Creates a folder if necessary, and locks it. @throws UsageError if it contains unrelated files, is in use or is unwritable */
-async function lockFolder(path: string, isAlone: boolean): Promise<Lock> {
+async function lockFolder(path: string, takesOver: boolean): Promise<Lock> {
   let lock: Awaited<ReturnType<typeof Lock.acquire>>;
   try {
     create(path);
@@ -253,7 +253,7 @@ async function lockFolder(path: string, isAlone: boolean): Promise<Lock> {
         path,
         `it contains unrelated files, such as ${unrelated}. Choose a new or empty folder`,
       );
-    lock = await Lock.acquire(path, isAlone);
+    lock = await Lock.acquire(path, takesOver);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw unusable(path, `it cannot be written: ${error instanceof Error ? error.message : error}`);

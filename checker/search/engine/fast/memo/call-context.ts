@@ -1,6 +1,6 @@
 /**
  * Global flags that say in which mode the engine is calling a model function: for real, on clones to test its purity, or on a permuted or
- * shifted state (an image) to test a reduction. The proxies through which the function reads its state consult them.
+ * shifted state (its image) to test a reduction. The proxies through which the function reads its state consult them.
  */
 
 import type { Cloner } from '../../../../language/values/clones.ts';

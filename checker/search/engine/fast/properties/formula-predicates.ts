@@ -31,7 +31,7 @@ export interface FormulaPredicates {
 export const formulaPredicatesOf = (
   model: string,
   properties: readonly Property<Subject>[],
-  view: StateDecoder,
+  decoder: StateDecoder,
   calls: ModelCalls,
   reductions: readonly TransformedStates[],
   stepComponents: Components,
@@ -42,14 +42,14 @@ export const formulaPredicatesOf = (
     const { formula } = predicate;
     const predicates = predicatesIn(formula).map((atom) => {
       if (atom.type === 'state') {
-        const isTrue = memoiseStatePredicate(location, atom, view, calls, reductions);
+        const isTrue = memoiseStatePredicate(location, atom, decoder, calls, reductions);
         return { type: atom.type, isTrue: (state: Int32Array) => isTrue(state, []) };
       }
       if (reductions.length > 0)
         throw new ModelError(
           `${location} has a step predicate, which cannot be evaluated when states that differ only by a shift of rising numbers are merged. Check it with --set rising=false.`,
         );
-      const memo = memoisedPredicate(location, atom, true, view, calls, stepComponents);
+      const memo = memoisedPredicate(location, atom, true, decoder, calls, stepComponents);
       return { type: atom.type, isTrue: (vectors: Int32Array) => memo.evaluate(vectors, []) === 1 };
     });
     return [{ property, formula, predicates }];

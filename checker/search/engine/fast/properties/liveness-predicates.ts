@@ -35,15 +35,15 @@ type Evaluate = (state: Int32Array, tuple: readonly number[]) => boolean;
 export function memoiseStatePredicate(
   location: string,
   predicate: Predicate,
-  view: StateDecoder,
+  decoder: StateDecoder,
   calls: ModelCalls,
   reductions: readonly TransformedStates[],
 ): Evaluate {
-  const memo = memoisedPredicate(location, predicate, true, view, calls);
-  const tuples = processTuplesOf(predicate, view);
+  const memo = memoisedPredicate(location, predicate, true, decoder, calls);
+  const tuples = processTuplesOf(predicate, decoder);
   const checks = reductions.map((states) => predicateCheck(location, memo, tuples, states, String));
   return (state, tuple) => {
-    for (const check of checks) check.ask(state);
+    for (const check of checks) check.evaluate(state);
     return memo.evaluate(state, predicate.type === 'state' ? [] : tuple) === 1;
   };
 }
@@ -52,7 +52,7 @@ export function memoiseStatePredicate(
 export const livenessPredicatesOf = (
   model: string,
   properties: readonly Property<Subject>[],
-  view: StateDecoder,
+  decoder: StateDecoder,
   calls: ModelCalls,
   reductions: readonly TransformedStates[],
 ): readonly LivenessPredicate[] =>
@@ -60,10 +60,10 @@ export const livenessPredicatesOf = (
     if (!isLiveness(kind) || kind === 'formula') return [];
     const location = `${model}: property "${name}"`;
     const memoise = (part: Predicate) =>
-      memoiseStatePredicate(location, part, view, calls, reductions);
+      memoiseStatePredicate(location, part, decoder, calls, reductions);
     const goalHolds = memoise(predicate);
     const triggerHolds = trigger === undefined ? () => true : memoise(trigger);
-    return subjectsOf(location, predicate, trigger ?? predicate, view).map((tuple) => ({
+    return subjectsOf(location, predicate, trigger ?? predicate, decoder).map((tuple) => ({
       property,
       isMet: (state) => goalHolds(state, tuple),
       isTriggered: (state) => triggerHolds(state, tuple),
@@ -78,7 +78,7 @@ function subjectsOf(
   location: string,
   goal: Predicate,
   trigger: Predicate,
-  view: StateDecoder,
+  decoder: StateDecoder,
 ): readonly (readonly number[])[] {
   const [first, second] = [goal, trigger].filter(({ type }) => type !== 'state');
   if (first === undefined) return [[]];
@@ -86,7 +86,7 @@ function subjectsOf(
     throw new ModelError(
       `${location} leads from ${describeSubject(trigger)} to ${describeSubject(goal)}. The trigger and the goal must refer to the same processes.`,
     );
-  return processTuplesOf(first, view);
+  return processTuplesOf(first, decoder);
 }
 
 const roleOf = (predicate: Predicate): string | undefined =>

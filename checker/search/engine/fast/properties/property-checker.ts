@@ -40,14 +40,14 @@ import { RefinementChecker } from './refinement-checker.ts';
 interface Instance {
   readonly property: number;
   /** Returns 1 if the property is violated or witnessed. */
-  readonly predicate: Pick<MemoisedPredicate, 'ask' | 'tree'>;
+  readonly predicate: Pick<MemoisedPredicate, 'evaluate' | 'tree'>;
   /** The components that hold the local states of the processes. */
   readonly tuple: readonly number[];
   /** For a symmetry check, the instances that it evaluates. */
   readonly inner?: readonly Instance[];
 }
 
-/** Whether a state, a deadlocked state or a step decides one property. */
+/** Whether a state, a deadlocked state or a step violates or witnesses one property. */
 interface PropertyTests {
   readonly byState: (state: Int32Array) => boolean;
   /** Undefined unless the property is about deadlocks. */
@@ -55,9 +55,9 @@ interface PropertyTests {
   readonly byStep: (before: Int32Array, step: VectorSuccessor) => boolean;
 }
 
-type DecidedBy = 'state' | 'deadlock' | 'step' | 'refinement';
+type CheckedOn = 'state' | 'deadlock' | 'step' | 'refinement';
 
-const DECIDED_BY: Readonly<Record<SafetyKind, DecidedBy>> = {
+const CHECKED_ON: Readonly<Record<SafetyKind, CheckedOn>> = {
   invariant: 'state',
   reachable: 'state',
   'deadlock-free': 'deadlock',
@@ -66,7 +66,7 @@ const DECIDED_BY: Readonly<Record<SafetyKind, DecidedBy>> = {
   refinement: 'refinement',
 };
 
-/** A property is identified by its index, and a state or step *decides* it by violating or witnessing it. */
+/** The `check…` methods return the indices of the properties that a state or step violates or witnesses, except for dropped ones. */
 export class PropertyChecker {
   /** The liveness properties, instantiated for each process or pair. */
   readonly obligations: readonly LivenessPredicate[];
@@ -80,7 +80,7 @@ export class PropertyChecker {
   /** The number of states in which `checkState` missed a memo table. */
   #misses = 0;
   #isContinuation = false;
-  /** All instances, including those of decided properties. */
+  /** All instances, including those of dropped properties. */
   readonly #all: Readonly<Record<'states' | 'deadlocks' | 'steps', readonly Instance[]>>;
   readonly #allRefinements = new Map<number, RefinementChecker>();
   /** The memo table of each property, except those over the steps of a role. */
@@ -94,26 +94,26 @@ export class PropertyChecker {
   constructor(
     model: string,
     properties: readonly Property<Subject>[],
-    view: StateDecoder,
+    decoder: StateDecoder,
     calls: ModelCalls,
     width: number,
     labels: StepLabels,
     transformed: readonly TransformedStates[] = [],
     orbits?: Representatives,
   ) {
-    this.#components = view.components;
+    this.#components = decoder.components;
     this.#labels = labels;
     this.#calls = calls;
     this.#width = width;
     this.#vectorPair = new Int32Array(2 * width);
-    const instancesOf = (by: DecidedBy, components = view.components, images = transformed) =>
+    const instancesOf = (by: CheckedOn, components = decoder.components, images = transformed) =>
       properties.flatMap(({ kind, name, predicate }, property): readonly Instance[] => {
-        if (isLiveness(kind) || DECIDED_BY[kind] !== by || predicate.type === 'step') return [];
+        if (isLiveness(kind) || CHECKED_ON[kind] !== by || predicate.type === 'step') return [];
         const location = `${model}: property "${name}"`;
         const expected = isWitness(kind);
-        const memo = memoisedPredicate(location, predicate, expected, view, calls, components);
+        const memo = memoisedPredicate(location, predicate, expected, decoder, calls, components);
         this.#trees.set(property, memo.tree);
-        const all = processTuplesOf(predicate, view);
+        const all = processTuplesOf(predicate, decoder);
         const checks = images.map((states) =>
           predicateCheck(location, memo, all, states, formatDecision),
         );
@@ -122,11 +122,11 @@ export class PropertyChecker {
           ? instances
           : checks.map((check) => withSymmetryCheck(property, check, instances));
       });
-    this.obligations = livenessPredicatesOf(model, properties, view, calls, transformed);
+    this.obligations = livenessPredicatesOf(model, properties, decoder, calls, transformed);
     this.#states = instancesOf('state');
     this.#deadlocks = instancesOf('deadlock');
-    const pair = new BeforeAndAfter(view.components, width);
-    this.formulas = formulaPredicatesOf(model, properties, view, calls, transformed, pair);
+    const pair = new BeforeAndAfter(decoder.components, width);
+    this.formulas = formulaPredicatesOf(model, properties, decoder, calls, transformed, pair);
     const transformedPairs = transformed.map((states) => pair.transformed(states));
     this.#steps = instancesOf('step', pair, transformedPairs);
     this.#all = { states: this.#states, deadlocks: this.#deadlocks, steps: this.#steps };
@@ -134,7 +134,7 @@ export class PropertyChecker {
     this.#refinements = properties.flatMap(({ name, predicate }, property) => {
       if (predicate.type !== 'refinement') return [];
       const location = `${model}: property "${name}"`;
-      const checker = new RefinementChecker(location, predicate, view, calls, width);
+      const checker = new RefinementChecker(location, predicate, decoder, calls, width);
       this.#allRefinements.set(property, checker);
       return [{ property, checker }];
     });
@@ -147,7 +147,7 @@ export class PropertyChecker {
   }
 
   /**
-   * A number that rises whenever `componentsRead` changes, and never falls. It counts the reads of decided properties too, so that a property
+   * A number that increases whenever `componentsRead` changes, and never falls. It counts the reads of dropped properties too, so that a property
    * that is dropped cannot cancel out a new read of another.
    */
   get readSetVersion(): number {
@@ -159,7 +159,7 @@ export class PropertyChecker {
     return version;
   }
 
-  /** The components that the undecided state properties have read. */
+  /** The components that the remaining state properties have read. */
   get componentsRead(): readonly number[] {
     return this.#states.flatMap(withInner).flatMap(({ predicate, tuple }) => {
       const relative = new RelativeComponents(this.#components, tuple);
@@ -190,7 +190,7 @@ export class PropertyChecker {
   }
 
   /**
-   * The properties that a new state decides.
+   * Checks a new state.
    * @param number the number of states found before this one, if known
    */
   checkState(state: Int32Array, number = Number.POSITIVE_INFINITY): readonly number[] {
@@ -198,9 +198,9 @@ export class PropertyChecker {
     const isStored =
       this.#misses < Math.max(sizeLimits.minEntries, 0.9 * number) || number % 8 === 0;
     const { runs } = this.#calls;
-    const decided = decidedBy(this.#states, state, isStored);
+    const matches = matchesIn(this.#states, state, isStored);
     if (this.#calls.runs > runs) this.#misses++;
-    return decided;
+    return matches;
   }
 
   /** Declares that the search starts in the middle of an execution, where a refinement need not be in an abstract initial state. */
@@ -214,35 +214,35 @@ export class PropertyChecker {
     return [...this.checkState(state), ...violated.map(({ property }) => property)];
   }
 
-  /** The properties that a transition decides by its label alone. */
+  /** Checks a transition by its label alone. */
   checkLabel(label: number): readonly number[] {
     return this.#labels.propertiesOf(label);
   }
 
-  /** The properties that a transition of the current state decides by its source and the representative of its target. */
+  /** Checks a transition of the current state, given its source and the representative of its target. */
   checkTransition(before: Int32Array, after: Int32Array): readonly number[] {
-    const decided = this.#steps.length === 0 ? NONE : this.#decidedByReducedStep(before, after);
-    return this.#withRefinements(decided, before, after);
+    const matches = this.#steps.length === 0 ? NONE : this.#checkReducedStep(before, after);
+    return this.#withRefinements(matches, before, after);
   }
 
   /** Like `checkTransition`, for a step whose target has not been reduced. */
   checkUnreduced(before: Int32Array, after: Int32Array): readonly number[] {
-    return this.#withRefinements(this.#decidedByChange(this.#steps, before, after), before, after);
+    return this.#withRefinements(this.#checkPair(this.#steps, before, after), before, after);
   }
 
   #withRefinements(others: readonly number[], before: Int32Array, after: Int32Array) {
-    let decided = others;
+    let matches = others;
     for (const { property, checker } of this.#refinements)
-      if (checker.violatesStep(before, after)) decided = [...decided, property];
-    return decided;
+      if (checker.violatesStep(before, after)) matches = [...matches, property];
+    return matches;
   }
 
-  /** Evaluates all undecided properties in a state and on its unreduced steps, only to see whether one throws. */
+  /** Evaluates all remaining properties in a state and on its unreduced steps, only to see whether one throws. */
   evaluateAll(state: Int32Array, steps: readonly VectorSuccessor[], isDeadlock: boolean): void {
     if (isDeadlock) this.checkDeadlock(state);
     this.checkInitial(state);
     for (const next of this.checksTransitions ? steps : []) {
-      this.#decidedByChange(this.#steps, state, next.state);
+      this.#checkPair(this.#steps, state, next.state);
       for (const { checker } of this.#refinements) checker.violatesStep(state, next.state);
     }
     for (const obligation of this.obligations) {
@@ -251,7 +251,7 @@ export class PropertyChecker {
     }
   }
 
-  /** Tests one property on unreduced states, even if it was decided before. */
+  /** Tests one property on unreduced states, even if it has been dropped. */
   testsOf(property: number): PropertyTests {
     const ofProperty = (instances: readonly Instance[]) =>
       instances
@@ -262,27 +262,27 @@ export class PropertyChecker {
     const steps = ofProperty(this.#all.steps);
     const refinement = this.#allRefinements.get(property);
     return {
-      byState: (state) => decidedBy(states, state).length > 0,
+      byState: (state) => matchesIn(states, state).length > 0,
       byDeadlock:
-        deadlocks.length === 0 ? undefined : (state) => decidedBy(deadlocks, state).length > 0,
+        deadlocks.length === 0 ? undefined : (state) => matchesIn(deadlocks, state).length > 0,
       byStep: (before, { label, state }) =>
-        this.#labels.decides(label, property) ||
-        (steps.length > 0 && this.#decidedByChange(steps, before, state).length > 0) ||
+        this.#labels.hasProperty(label, property) ||
+        (steps.length > 0 && this.#checkPair(steps, before, state).length > 0) ||
         refinement?.violatesStep(before, state) === true,
     };
   }
 
-  /** The properties that a step decides. Under reduction, this evaluates the unreduced steps that the representative stands for. */
-  #decidedByReducedStep(before: Int32Array, after: Int32Array): readonly number[] {
-    if (this.#orbits === undefined) return this.#decidedByChange(this.#steps, before, after);
+  /** Under reduction, this evaluates the unreduced steps that the representative stands for. */
+  #checkReducedStep(before: Int32Array, after: Int32Array): readonly number[] {
+    if (this.#orbits === undefined) return this.#checkPair(this.#steps, before, after);
     const targets = this.#orbits.representedBy(after);
-    if (targets.length === 1) return this.#decidedByChange(this.#steps, before, targets[0]!);
-    const all = targets.flatMap((target) => this.#decidedByChange(this.#steps, before, target));
+    if (targets.length === 1) return this.#checkPair(this.#steps, before, targets[0]!);
+    const all = targets.flatMap((target) => this.#checkPair(this.#steps, before, target));
     return [...new Set(all)];
   }
 
-  /** Evaluates two-state predicates on a step. A stuttering step decides nothing. */
-  #decidedByChange(steps: readonly Instance[], before: Int32Array, after: Int32Array) {
+  /** Evaluates two-state predicates on a step. A stuttering step is ignored. */
+  #checkPair(steps: readonly Instance[], before: Int32Array, after: Int32Array) {
     const pair = this.#vectorPair;
     let changed = false;
     for (let slot = 0; slot < this.#width; slot++) {
@@ -290,20 +290,20 @@ export class PropertyChecker {
       pair[this.#width + slot] = after[slot]!;
       changed ||= before[slot] !== after[slot];
     }
-    return changed ? decidedBy(steps, pair) : NONE;
+    return changed ? matchesIn(steps, pair) : NONE;
   }
 
-  /** The properties that a deadlock decides. A state is deadlocked if only faults are enabled. */
+  /** A state is deadlocked if only faults are enabled. */
   checkDeadlock(state: Int32Array): readonly number[] {
-    return decidedBy(this.#deadlocks, state);
+    return matchesIn(this.#deadlocks, state);
   }
 
   drop(property: number): void {
-    const isUndecided = (instance: Instance) => instance.property !== property;
-    this.#states = this.#states.filter(isUndecided);
+    const isKept = (instance: Instance) => instance.property !== property;
+    this.#states = this.#states.filter(isKept);
     this.#labels.drop(property);
-    this.#deadlocks = this.#deadlocks.filter(isUndecided);
-    this.#steps = this.#steps.filter(isUndecided);
+    this.#deadlocks = this.#deadlocks.filter(isKept);
+    this.#steps = this.#steps.filter(isKept);
     this.#refinements = this.#refinements.filter((entry) => entry.property !== property);
   }
 }
@@ -314,7 +314,10 @@ const withSymmetryCheck = (
   inner: readonly Instance[],
 ): Instance => ({
   property,
-  predicate: { evaluate: (state, _, isStored) => check.ask(state, isStored), tree: check.tree },
+  predicate: {
+    evaluate: (state, _, isStored) => check.evaluate(state, isStored),
+    tree: check.tree,
+  },
   tuple: [],
   inner,
 });
@@ -327,16 +330,16 @@ const withInner = (instance: Instance): readonly Instance[] => [
 
 const NONE: readonly number[] = [];
 
-const formatDecision = (isDecided: boolean): string => (isDecided ? 'decided' : 'not decided');
+const formatDecision = (isMatch: boolean): string => (isMatch ? 'decided' : 'not decided');
 
-function decidedBy(
+function matchesIn(
   instances: readonly Instance[],
   state: Int32Array,
   isStored = true,
 ): readonly number[] {
-  let decided: readonly number[] = NONE;
+  let matches: readonly number[] = NONE;
   for (const { property, predicate, tuple } of instances)
-    if (predicate.evaluate(state, tuple, isStored) === 1 && !decided.includes(property))
-      decided = [...decided, property];
-  return decided;
+    if (predicate.evaluate(state, tuple, isStored) === 1 && !matches.includes(property))
+      matches = [...matches, property];
+  return matches;
 }

@@ -12,7 +12,7 @@ import type { StateDecoder } from './predicates.ts';
  * pairs of abstract states.
  */
 export class RefinementChecker {
-  readonly #view: StateDecoder;
+  readonly #decoder: StateDecoder;
   readonly #states: AbstractStates;
   readonly #map: Memo;
   /** The components that the map has read so far. */
@@ -24,23 +24,23 @@ export class RefinementChecker {
   constructor(
     location: string,
     { abstract, map }: Refinement,
-    view: StateDecoder,
+    decoder: StateDecoder,
     calls: ModelCalls,
     width: number,
   ) {
-    this.#view = view;
+    this.#decoder = decoder;
     this.#parent = new Int32Array(width);
     this.#states = new AbstractStates(abstract, calls);
     const modelFunction: ModelFunction<number> = {
       location,
-      canSpeculate: view.canSpeculate?.(map),
+      canSpeculate: decoder.canSpeculate?.(map),
       keyOf: (id) => this.#states.serialise(id),
     };
-    this.#map = new Memo(view.components, (read) =>
+    this.#map = new Memo(decoder.components, (read) =>
       calls.call(
         modelFunction,
-        () => this.#states.idOf(map(view.state(read), view.world(read))),
-        () => formatModelValue(view.state(read)),
+        () => this.#states.idOf(map(decoder.state(read), decoder.world(read))),
+        () => formatModelValue(decoder.state(read)),
       ),
     );
   }
@@ -73,7 +73,7 @@ export class RefinementChecker {
 
   /** Whether a successor agrees with its source in every component that the map reads. */
   #hasEqualReads(after: Int32Array): boolean {
-    const { components } = this.#view;
+    const { components } = this.#decoder;
     for (const read of this.#reads)
       if (components.idOf(this.#parent, 0, read) !== components.idOf(after, 0, read)) return false;
     return true;

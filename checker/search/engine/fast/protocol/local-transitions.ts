@@ -248,7 +248,7 @@ export class LocalTransitions {
     const [fault] = this.#memoised(kind, process, local, detail, () => {
       const next = after();
       const { roleName: role } = this.#values.process(process);
-      const label = this.#labels.add(kind, describe, { message, taken: { role, sent: [] } });
+      const label = this.#labels.add(kind, describe, { message, summary: { role, sent: [] } });
       return [
         {
           label,
@@ -282,11 +282,11 @@ export class LocalTransitions {
     for (const { envelopes } of batches) sent += this.#values.batches.tupleOf(envelopes).length;
     return {
       label: this.#labels.add(action, describe, {
-        decides: matches,
+        properties: matches,
         message,
         failure,
         ...(this.#labels.coverageItems && {
-          taken: this.#coverageInfo(process, before, local, batches),
+          summary: this.#coverageInfo(process, before, local, batches),
         }),
       }),
       local,
@@ -298,7 +298,7 @@ export class LocalTransitions {
     };
   }
 
-  /** Describes a transition for the coverage targets of test generation (a label's `taken`). */
+  /** Describes a transition for the coverage items of test generation. */
   #coverageInfo(process: number, before: number, after: number, batches: readonly MessageBatch[]) {
     const values = this.#values;
     return {

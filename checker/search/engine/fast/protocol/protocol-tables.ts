@@ -27,7 +27,7 @@ export function createTables(
   configuration: EngineConfiguration,
   symmetric: boolean,
 ) {
-  const { environment, bounds, layout, properties, covers } = configuration;
+  const { environment, bounds, layout, properties, coverageOf } = configuration;
   const permutations = symmetric ? permutationsOf(symmetricClasses(instance)) : undefined;
   const calls = new ModelCalls(
     constantsOf(configuration),
@@ -41,7 +41,7 @@ export function createTables(
   const inFlightBound = bounds.findIndex(({ measure }) => measure.type === 'in-flight');
   return {
     calls,
-    labels: new StepLabels(covers && new CoverageItems(covers, properties.length)),
+    labels: new StepLabels(coverageOf && new CoverageItems(coverageOf, properties.length)),
     values,
     processStates,
     faultStates,

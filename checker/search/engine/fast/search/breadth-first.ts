@@ -22,11 +22,11 @@ interface Disk {
 
 /** Yields regularly, so that the caller can enforce limits. The stored states, in order of discovery, serve as the queue. */
 export function* breadthFirst(search: Search, disk?: Disk): Generator<void, void, void> {
-  const { limits: goal } = search;
+  const { limits } = search;
   if (disk === undefined) search.start();
   let { cursor, end } = disk ? yield* disk.start() : { cursor: 0, end: search.size };
   while (cursor < search.size && !search.isOver) {
-    if (search.depth === goal.maxDepth) {
+    if (search.depth === limits.maxDepth) {
       search.stop('depth');
       return;
     }

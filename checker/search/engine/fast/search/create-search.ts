@@ -16,17 +16,17 @@ export function createSearch(
   configuration: Configuration,
   options: SearchOptions,
   storage: Pick<SearchStorage, 'slotSize' | 'storeIn'>,
-  findings: readonly Discovery[] = [],
+  discoveries: readonly Discovery[] = [],
 ): Search {
   const { limits, strategy } = options;
-  const goal = {
+  const stopLimits = {
     maxStates: limits.states ?? Number.MAX_SAFE_INTEGER,
     maxDepth: limits.depth ?? Number.MAX_SAFE_INTEGER,
     isEnough: stopConditionFor(configuration, options),
   };
   const isOrdered = strategy === 'bfs';
   const keepsRows = !isOrdered || needsGraph(configuration, options);
-  return new Search(compiled, goal, { ...storage, isOrdered, keepsRows }, findings);
+  return new Search(compiled, stopLimits, { ...storage, isOrdered, keepsRows }, discoveries);
 }
 
 /**
@@ -39,17 +39,17 @@ export async function retryWithWiderSlots<Result>(
   options: SearchOptions,
   run: (search: Search) => Promise<Result>,
 ): Promise<Result> {
-  let findings: readonly Discovery[] = [];
+  let discoveries: readonly Discovery[] = [];
   // Local states and inboxes take many values, and short rows gain nothing from narrow slots.
   const isWide = compiled.width <= 8 || compiled.slots > compiled.width + 1;
   for (const slotSize of isWide ? ([4] as const) : ([1, 2, 4] as const)) {
-    const search = createSearch(compiled, configuration, options, { slotSize }, findings);
+    const search = createSearch(compiled, configuration, options, { slotSize }, discoveries);
     try {
       return await run(search);
     } catch (error) {
       if (!(error instanceof SlotOverflow)) throw error;
       // The paths are computed now, so that the memory of this search can be freed.
-      findings = search.discoveries.map(withFixedPath);
+      discoveries = search.discoveries.map(withFixedPath);
     }
   }
   throw new Error('the id of a value has more than 31 bits');

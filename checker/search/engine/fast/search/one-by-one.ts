@@ -7,7 +7,7 @@ const SLICE = 512;
 
 /** The loop of depth-first and guided search: expands states one at a time, in the order that the frontier chooses. */
 export function* expandOneByOne(search: Search, frontier: Frontier): Generator<void, void, void> {
-  const { limits: goal } = search;
+  const { limits } = search;
   const depths = new CompactIntList();
   const addNew = (depth: number) => {
     for (; depths.length < search.size; depths.push(depth)) frontier.push(depths.length);
@@ -19,7 +19,7 @@ export function* expandOneByOne(search: Search, frontier: Frontier): Generator<v
     const state = frontier.pop()!;
     const depth = depths.at(state);
     search.reach(depth);
-    if (depth >= goal.maxDepth) {
+    if (depth >= limits.maxDepth) {
       isTruncated = true;
       continue;
     }

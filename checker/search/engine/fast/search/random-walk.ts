@@ -87,8 +87,8 @@ function* walk(
 ): Generator<void, number, void> {
   const states: RecordedWalk['states'][number][] = [];
   const steps: IndexedStep[] = [];
-  const { expander, limits: goal } = search;
-  const maxLength = goal.maxDepth < Number.MAX_SAFE_INTEGER ? goal.maxDepth : DEFAULT_LENGTH;
+  const { expander, limits } = search;
+  const maxLength = limits.maxDepth < Number.MAX_SAFE_INTEGER ? limits.maxDepth : DEFAULT_LENGTH;
   search.beginWalk(start);
   let state = search.stateAt(start);
   let length = 0;

@@ -1,7 +1,6 @@
 /**
  * The core of the fast engine's search, shared by all strategies. It expands states, adds their successors to the visited set, checks the
- * safety properties, and records the violations and witnesses. A state is stored as a row: its fingerprint and the ids of its values. A
- * state or step decides a property if it violates or witnesses it.
+ * safety properties, and records the violations and witnesses. States are stored as the rows of an array of value ids.
  */
 
 import { FunctionFailed } from '../../../../language/errors.ts';
@@ -31,23 +30,23 @@ export const PREDICATE_SLICE = 64;
 /** A violation of a property, or a witness for it. */
 export interface Discovery {
   readonly property: number;
-  /** The path to the state that decides the property, or to the source of the step that does. */
+  /** The path to the violating or witnessing state, or to the source of such a step. */
   readonly indexPath: () => IndexPath;
-  /** The index of the deciding step, if there is one. */
+  /** The index of that step, if there is one. */
   readonly step: number | undefined;
 }
 
-/** Computes the index path of a finding now, so that it no longer depends on the search's parent pointers. */
-export function withFixedPath(found: Discovery): Discovery {
-  const indexPath = found.indexPath();
-  return { ...found, indexPath: () => indexPath };
+/** Computes the index path of a discovery now, so that it no longer depends on the search's parent pointers. */
+export function withFixedPath(discovery: Discovery): Discovery {
+  const indexPath = discovery.indexPath();
+  return { ...discovery, indexPath: () => indexPath };
 }
 
 /** The conditions under which a search ends early. */
-export interface StopCondition {
+interface Limits {
   readonly maxStates: number;
   readonly maxDepth: number;
-  /** Whether the search can end once these properties are decided. */
+  /** Whether the search can end once these properties are violated or witnessed. */
   readonly isEnough: (properties: readonly number[]) => boolean;
 }
 
@@ -68,12 +67,12 @@ export interface SearchStorage {
 }
 
 /**
- * The states, counts and decided properties of a search. States are numbered from 0 in order of discovery. A strategy chooses the order in
+ * The states, counts and discoveries of a search. States are numbered from 0 in order of discovery. A strategy chooses the order in
  * which they are expanded, and reports its position through `moveTo`, `enterLevel` or `beginWalk`.
  */
 export class Search implements Stoppable {
   readonly compiled: CompiledModel;
-  readonly limits: StopCondition;
+  readonly limits: Limits;
   /** The violations and witnesses so far. */
   readonly discoveries: Discovery[];
   readonly steps: Steps;
@@ -91,7 +90,7 @@ export class Search implements Stoppable {
   readonly #visited: StateStore['visited'];
   readonly #filter: PropertyFilter;
   readonly #parents: StateStore['parents'];
-  /** The numbers of new states that may decide a property. */
+  /** The numbers of new states that may violate or witness a property. */
   unchecked: number[] = [];
   /** The states being expanded or checked, and the address of their rows. If a model function throws, it does so in one of these. */
   #current = { first: 0, count: 0, address: 0 };
@@ -104,16 +103,16 @@ export class Search implements Stoppable {
   restored: Restored | undefined;
   awaitsCheckpoint = false;
 
-  /** @param found the findings of an earlier attempt whose slots (value ids) were too narrow */
+  /** @param earlier the discoveries of an earlier attempt whose slots (value ids) were too narrow */
   constructor(
     compiled: CompiledModel,
-    goal: StopCondition,
+    limits: Limits,
     storage: SearchStorage,
-    found: readonly Discovery[] = [],
+    earlier: readonly Discovery[] = [],
   ) {
     this.compiled = compiled;
-    this.limits = goal;
-    this.discoveries = [...found];
+    this.limits = limits;
+    this.discoveries = [...earlier];
     this.#storage = storage;
     this.#memory = new KernelMemory(compiled.slots, storage.slotSize);
     this.steps = compiled.createSteps(this.#memory);
@@ -188,7 +187,7 @@ export class Search implements Stoppable {
     for (let number = 0; number < this.size; number++) {
       checkDeadline();
       const state = this.moveTo(number, this.size);
-      this.#decide(compiled.propertyChecker.checkInitial(state), () => this.indexPathTo(number));
+      this.#record(compiled.propertyChecker.checkInitial(state), () => this.indexPathTo(number));
     }
     if (this.size > this.limits.maxStates) this.stop('states');
   }
@@ -255,7 +254,7 @@ export class Search implements Stoppable {
         );
         if (properties.length === 0) continue;
         const step = expander.infos[INFO * successor + STEP_INDEX]!;
-        this.#decide(properties, () => this.indexPathTo(from + index), step);
+        this.#record(properties, () => this.indexPathTo(from + index), step);
       }
     };
   }
@@ -280,7 +279,7 @@ export class Search implements Stoppable {
       this.#parents.expanded(from + index, (next - before) / INFO);
     }
     const { rowSize } = this.#memory;
-    for (const index of this.#filter.undecided(expander.rows, count))
+    for (const index of this.#filter.unchecked(expander.rows, count))
       this.unchecked.push(this.size + index);
     // A search on disk samples later, once it knows which states are really new.
     const { stride } = this.samples;
@@ -305,12 +304,10 @@ export class Search implements Stoppable {
     const { expander } = this;
     const { infos } = expander;
     for (let index = 0; index < infos.length; index += INFO) {
-      const decidedProperties = this.compiled.propertyChecker.checkLabel(
-        expander.labelOf(index / INFO),
-      );
+      const matches = this.compiled.propertyChecker.checkLabel(expander.labelOf(index / INFO));
       const number = from + infos[index + PARENT]!;
-      if (decidedProperties.length > 0)
-        this.#decide(decidedProperties, () => this.indexPathTo(number), infos[index + STEP_INDEX]!);
+      if (matches.length > 0)
+        this.#record(matches, () => this.indexPathTo(number), infos[index + STEP_INDEX]!);
     }
   }
 
@@ -320,35 +317,35 @@ export class Search implements Stoppable {
     const { checksLabels, checksTransitions } = propertyChecker;
     const byLabel = checksLabels ? propertyChecker.checkLabel(step.label) : [];
     const byStates = checksTransitions ? propertyChecker.checkUnreduced(state, step.state) : [];
-    this.#decide([...byLabel, ...byStates], indexPath, step.number);
+    this.#record([...byLabel, ...byStates], indexPath, step.number);
   }
 
   /** Checks the properties of the states found since the last call. Yields regularly, because predicates may be slow. */
   *checkNewStates(): Generator<void, void, void> {
-    const { unchecked: undecided } = this;
+    const { unchecked } = this;
     this.unchecked = [];
     const { rows } = this.expander;
-    for (const [index, number] of undecided.entries()) {
+    for (const [index, number] of unchecked.entries()) {
       if (index % PREDICATE_SLICE === 0) yield;
       if (this.isAborted || number >= this.limits.maxStates) break;
       this.rows.copy(number, 1, rows);
       this.#current = { first: number, count: 1, address: rows };
-      this.#decide(this.#filter.decidedBy(rows, number), () => this.indexPathTo(number));
+      this.#record(this.#filter.check(rows, number), () => this.indexPathTo(number));
     }
   }
 
   #checkDeadlock(state: Int32Array, indexPath: () => IndexPath): void {
     const { propertyChecker } = this.compiled;
     if (propertyChecker.checksDeadlocks)
-      this.#decide(propertyChecker.checkDeadlock(state), indexPath);
+      this.#record(propertyChecker.checkDeadlock(state), indexPath);
   }
 
-  #decide(properties: readonly number[], indexPath: () => IndexPath, step?: number): void {
+  #record(properties: readonly number[], indexPath: () => IndexPath, step?: number): void {
     for (const property of properties) {
-      if (this.discoveries.some((finding) => finding.property === property)) continue;
+      if (this.discoveries.some((discovery) => discovery.property === property)) continue;
       this.compiled.propertyChecker.drop(property);
       this.discoveries.push({ property, indexPath, step });
-      this.isDone ||= this.limits.isEnough(this.discoveries.map((finding) => finding.property));
+      this.isDone ||= this.limits.isEnough(this.discoveries.map((discovery) => discovery.property));
     }
   }
 
@@ -393,9 +390,9 @@ export class Search implements Stoppable {
     counts[step.label] = (counts[step.label] ?? 0) + 1;
     this.#checkStep(state, step, this.#indexPathOfWalk());
     this.#walk!.push(step.number);
-    const decidedProperties = this.compiled.propertyChecker.checkState(step.state);
+    const matches = this.compiled.propertyChecker.checkState(step.state);
     if (this.#add(step.state) && this.size > this.limits.maxStates) this.stop('states');
-    else this.#decide(decidedProperties, this.#indexPathOfWalk());
+    else this.#record(matches, this.#indexPathOfWalk());
   }
 
   #indexPathOfWalk(): () => IndexPath {

@@ -25,7 +25,7 @@ const WORK = 250_000;
 const SHARED_WORK = 20_000;
 
 type FinishedSearch = Pick<Search, 'compiled' | 'stopped'> & {
-  readonly found: readonly { readonly property: number }[];
+  readonly discoveries: readonly { readonly property: number }[];
 };
 
 /** Shortening calls the model in further states, so the statistics of the search must have been read before. */
@@ -48,7 +48,7 @@ export class TraceShortener {
     this.#search = search;
     this.#deadline = new Deadline((limits.seconds ?? Infinity) - elapsed, signal);
     this.#isEnabled = mayBeLong && search.stopped !== 'memory';
-    const decidedProperties = search.found.map(({ property }) => property);
+    const decidedProperties = search.discoveries.map(({ property }) => property);
     const isExpected = decidedProperties.some(
       (property) => properties[property]?.name === expectedViolation,
     );

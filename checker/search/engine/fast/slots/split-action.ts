@@ -6,12 +6,12 @@ import { trackedCollectionOf } from './tracked-collection.ts';
 type Act = SystemAction['act'];
 
 /**
- * Divides an action of the form `forEach(({ messages }) => messages, …)` into one action for each possible member of the Set, if the engine
- * stores that Set with a slot (an entry of the state vector) per member. Each part reads only what its member needs, so its memoised result
- * serves far more states. Any other action is returned as a single part.
+ * Divides an action of the form `forEach(({ messages }) => messages, …)` into one subaction for each possible member of the Set, if the engine
+ * stores that Set with a slot (an entry of the state vector) per member. Each subaction reads only what its member needs, so its memoised result
+ * serves far more states. Any other action is returned unchanged.
  */
 export function splitAction({ act, each }: SystemAction, slots: Slots): readonly Act[] {
-  const field = each && slots.hasSplitSet ? fieldSelectedBy(each.members, slots) : undefined;
+  const field = each && slots.hasSplitSet ? fieldSelectedBy(each.arguments, slots) : undefined;
   if (each === undefined || field?.split?.kind !== SET) return [act];
   const { keys, capacity } = field.split;
   return Array.from({ length: capacity }, (_, index) => (state: never) => {

@@ -1,6 +1,6 @@
 /**
  * The search identifies each kind of transition by an integer label. This table maps a label back to its description for traces, the action
- * under which it is counted, and the step properties that it violates or witnesses (decides).
+ * under which it is counted, and the step properties that it violates or witnesses.
  */
 
 import { addCount } from '../../../../language/collections.ts';
@@ -14,67 +14,64 @@ const NONE: readonly number[] = [];
 
 /** The data that all transitions with one label share. */
 interface LabelInfo {
-  /** The numbers of the step properties that they decide. */
-  readonly decides?: readonly number[];
+  /** The numbers of the step properties that they violate or witness. */
+  readonly properties?: readonly number[];
   /** The id of the message that they concern, or -1. */
   readonly message?: number;
   /** The exception that a function of a protocol throws in them. */
   readonly failure?: FunctionFailed | undefined;
-  /** The details of the transition that was taken, which only a search for coverage targets needs. */
-  readonly taken?: Omit<TransitionSummary, 'name'> | undefined;
+  /** The details of the transition, which only a search for coverage items needs. */
+  readonly summary?: Omit<TransitionSummary, 'name'> | undefined;
 }
 
 /** There is one label for each thing that can happen in a local state. */
 export class StepLabels {
   readonly #transitions: (() => Transition)[] = [];
   readonly #actions: string[] = [];
-  /** The undecided properties that each label decides. Labels that decide none have no entry. */
-  readonly #undecided = new Map<number, readonly number[]>();
-  /** Like `#undecided`, but includes the properties that are already decided. */
+  /** The remaining properties that each label violates or witnesses. Labels without any have no entry. */
+  readonly #remaining = new Map<number, readonly number[]>();
+  /** Like `#remaining`, but includes the properties that have been dropped. */
   readonly #allProperties = new Map<number, readonly number[]>();
-  readonly #decided = new Set<number>();
+  readonly #dropped = new Set<number>();
   readonly #messages: number[] = [];
   readonly #failures = new Map<number, FunctionFailed>();
   readonly coverageItems: CoverageItems | undefined;
 
-  constructor(targets?: CoverageItems) {
-    this.coverageItems = targets;
+  constructor(items?: CoverageItems) {
+    this.coverageItems = items;
   }
 
   /** Adds a label and returns its number. @param action the name under which it is counted */
   add(action: string, transition: () => Transition, info: LabelInfo = {}): number {
-    const { decides: properties = NONE, message = -1, failure } = info;
+    const { properties = NONE, message = -1, failure, summary = { sent: [] } } = info;
     const label = this.#transitions.push(transition) - 1;
     this.#messages.push(message);
     this.#actions.push(action);
     if (failure) this.#failures.set(label, failure);
-    const targets = this.coverageItems?.numbersOf({
-      name: action,
-      ...(info.taken ?? { sent: [] }),
-    });
-    const decides = targets ? [...properties, ...targets] : properties;
-    if (decides.length > 0) {
-      this.#allProperties.set(label, decides);
-      this.#setUndecided(label, decides);
+    const items = this.coverageItems?.numbersOf({ name: action, ...summary });
+    const all = items ? [...properties, ...items] : properties;
+    if (all.length > 0) {
+      this.#allProperties.set(label, all);
+      this.#setRemaining(label, all);
     }
     return label;
   }
 
-  /** Whether any label decides a property that is still undecided. In most searches this soon becomes false. */
+  /** Whether any label violates or witnesses a remaining property. In most searches this soon becomes false. */
   get hasProperties(): boolean {
-    return this.#undecided.size > 0;
+    return this.#remaining.size > 0;
   }
 
-  /** Stops reporting a property once it is decided. */
+  /** Stops reporting a property once a violation or witness has been found. */
   drop(property: number): void {
-    this.#decided.add(property);
-    for (const [label, decides] of this.#undecided) this.#setUndecided(label, decides);
+    this.#dropped.add(property);
+    for (const [label, properties] of this.#remaining) this.#setRemaining(label, properties);
   }
 
-  #setUndecided(label: number, decides: readonly number[]): void {
-    const undecided = decides.filter((property) => !this.#decided.has(property));
-    if (undecided.length > 0) this.#undecided.set(label, undecided);
-    else this.#undecided.delete(label);
+  #setRemaining(label: number, properties: readonly number[]): void {
+    const remaining = properties.filter((property) => !this.#dropped.has(property));
+    if (remaining.length > 0) this.#remaining.set(label, remaining);
+    else this.#remaining.delete(label);
   }
 
   /** The id of the message that the transitions with this label concern, if any. */
@@ -92,11 +89,11 @@ export class StepLabels {
   }
 
   propertiesOf(label: number): readonly number[] {
-    return this.#undecided.get(label) ?? NONE;
+    return this.#remaining.get(label) ?? NONE;
   }
 
-  /** Unlike `propertiesOf`, this also considers properties that are already decided. */
-  decides(label: number, property: number): boolean {
+  /** Unlike `propertiesOf`, this also considers properties that have been dropped. */
+  hasProperty(label: number, property: number): boolean {
     return this.#allProperties.get(label)?.includes(property) === true;
   }
 

@@ -31,7 +31,7 @@ test.each([twoPhaseCommitSpec, leasesSpec])(
       return { states, transitions, properties };
     };
     const expected = await found({});
-    const disk = { folder: join(home, spec.name), mostKeys: 20, interval: 0 };
+    const disk = { folder: join(home, spec.name), maxFingerprints: 20, interval: 0 };
     expect(await found({ disk })).toEqual(expected);
     expect(await found({ disk })).toEqual(expected);
   },

@@ -93,12 +93,12 @@ test('a search on disk with split collections resumes from any checkpoint', LONG
       const options = { engine: 'plain', symmetry: true } as const;
       const { complete, states, transitions, properties } = await searched(spec, options);
       fc.pre(complete);
-      const disk = { folder: join(home, String(folders++)), interval: 0, mostKeys: 20 };
+      const disk = { folder: join(home, String(folders++)), interval: 0, maxFingerprints: 20 };
       let left = turns;
-      const onTurn = () => {
+      const onSlice = () => {
         if (left-- === 0) throw new Error('killed');
       };
-      await searched(spec, { ...options, disk, onSlice: onTurn }).catch(() => undefined);
+      await searched(spec, { ...options, disk, onSlice }).catch(() => undefined);
       const resumed = await searched(spec, { ...options, disk });
       expect(resumed).toMatchObject({ states, transitions, properties });
     }),
