@@ -39,8 +39,8 @@ export async function watch(programOf, args, extraPaths, isServer) {
       .filter((file) => !file.startsWith(BUILT_IN))
       .map((file) => resolve(file))
       .filter((file) => file !== program && !(isServer && file.startsWith(HOLDS)));
-    for (const file of sources)
-      for (const path of [file, dirname(file), ...tsconfigCandidates(file)]) watchPath(path);
+    const paths = sources.flatMap((file) => [file, dirname(file), ...tsconfigCandidates(file)]);
+    for (const path of paths) watchPath(path);
     // A file may have changed after it was read, and before it was watched.
     if (watched.size > before) scheduleUpdate();
     const output = script ?? (await formatMessages(errors, { kind: 'error' })).join('');

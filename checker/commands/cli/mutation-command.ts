@@ -43,9 +43,7 @@ import {
 const STATE_LIMIT_FACTOR = 4;
 const MIN_STATE_LIMIT = 100_000;
 
-/**
- * A line of the table, with the results of the original model in the scopes. A mutant's `subject` is the disabled rule or field, and its
- */
+/** A line of the table, with the results of the original model in the scopes. */
 interface Row extends MutationRow {
   readonly spec: Spec;
   readonly scopes: readonly CheckResult[];

@@ -135,8 +135,7 @@ export class GuidedPlan {
     if (isExhausted || failures >= MEMORY_ATTEMPTS) this.#abandoned.add(key);
     if (result === undefined) return;
     this.#seconds += result.seconds;
-    const earlier = this.#results.get(key);
-    this.#results.set(key, combineRounds(earlier === undefined ? [result] : [earlier, result]));
+    this.#results.set(key, combineRounds([this.#results.get(key) ?? [], result].flat()));
     const wasCutOff = result.stopped === 'time' || result.stopped === 'interrupted';
     const isCleared = guided === before.violatedIn && !wasCutOff;
     this.#progress.set(key, {
