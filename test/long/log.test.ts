@@ -6,6 +6,6 @@ test('a long log of Raft matches to its end, and its properties are checked up t
   timeout: 600_000,
 }, () => {
   const { result: explanation, monitor: judged } = validateLog(raftLog, longRaftLog(66_000));
-  expect(explanation).toMatchObject({ lines: 66_005, matched: 66_005, differences: [] });
+  expect(explanation).toMatchObject({ lines: 66_005, matched: 66_005, mismatches: [] });
   expect([judged.checkedChanges, judged.changes]).toEqual([2497, 47_161]);
 });

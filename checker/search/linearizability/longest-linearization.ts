@@ -29,7 +29,7 @@ export function linearize(
     thread.map((call) => ({
       operation: object.operationOf(call),
       response: call.answer === undefined ? undefined : object.responses.idOf(call.answer),
-      after: threads.map((others) => countBefore(call, others, ordering)),
+      minCounts: threads.map((others) => countBefore(call, others, ordering)),
     })),
   );
   const search = new LinearizationSearch(operations, object);

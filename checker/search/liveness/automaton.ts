@@ -186,11 +186,7 @@ function withoutContradictions(partial: PartialTransition): PartialTransition {
 }
 
 /** Whether no predicate must be both true and false, in the state or of a step that changes it. */
-const isConsistent = ({
-  stateLiterals,
-  stepLiterals,
-  changeLiterals,
-}: PartialTransition): boolean =>
+const isConsistent = ({ stateLiterals, stepLiterals, changeLiterals }: Label): boolean =>
   !contradicts(stateLiterals, stateLiterals) &&
   !contradicts(changeLiterals, [...changeLiterals, ...stepLiterals]);
 

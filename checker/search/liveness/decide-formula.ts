@@ -61,11 +61,11 @@ function* liveStatesOf(automaton: Automaton): Generator<void, ReadonlySet<number
   const singleLoop = {
     size: 1,
     roots: Int32Array.of(0),
-    starts: Int32Array.of(0, 1),
+    offsets: Int32Array.of(0, 1),
     targets: Int32Array.of(0),
     labels: Int32Array.of(0),
   };
-  const valuation = { now: alwaysTrue, step: alwaysTrue };
+  const valuation = { holdsIn: alwaysTrue, holdsOn: alwaysTrue };
   const noFairness = { classesOf: [], strong: [] };
   const product = yield* buildProduct(singleLoop, noFairness, automaton, valuation);
   const { graph, fairness, automatonStates } = product;

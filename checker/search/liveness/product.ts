@@ -58,7 +58,7 @@ class ProductBuilder {
   readonly states: number[] = [];
   readonly #automatonStates: number[] = [];
   readonly #roots: Int32Array;
-  readonly #starts: number[] = [];
+  readonly #offsets: number[] = [];
   readonly #targets: number[] = [];
   readonly #labels: number[] = [];
   /** For each transition, the families of rising numbers whose minimum it raises, as bits. */
@@ -96,7 +96,7 @@ class ProductBuilder {
       state,
       this.#automatonStates[id]!,
     );
-    this.#starts.push(this.#edges.length);
+    this.#offsets.push(this.#edges.length);
     // An eventuality can be met everywhere.
     this.#add(PRUNED, STUTTER, []);
     for (let edge = graph.offsets[state]!; edge < graph.offsets[state + 1]!; edge++)
@@ -166,16 +166,15 @@ class ProductBuilder {
   }
 
   get product(): Product {
+    const raisedFamilies = this.#graph.raisedFamilies && Int32Array.from(this.#raisedFamilies);
     return {
       graph: {
         size: this.states.length,
         roots: this.#roots,
-        offsets: Int32Array.from([...this.#starts, this.#edges.length]),
+        offsets: Int32Array.from([...this.#offsets, this.#edges.length]),
         targets: Int32Array.from(this.#targets),
         labels: Int32Array.from(this.#labels),
-        ...(this.#graph.raisedFamilies && {
-          raisedFamilies: Int32Array.from(this.#raisedFamilies),
-        }),
+        ...(raisedFamilies && { raisedFamilies }),
       },
       fairness: this.#labelTable.fairness,
       states: this.states,

@@ -1,6 +1,6 @@
 import type { Graph } from './graph.ts';
 
-type Edges = Pick<Graph, 'size' | 'starts' | 'targets'>;
+type Edges = Pick<Graph, 'size' | 'offsets' | 'targets'>;
 
 /** Replaces the index of a state whose component is complete. It is larger than any index. */
 const DONE = 0x7fffffff;

@@ -135,7 +135,7 @@ export async function findPathsToGoals(
   return found.map(([goal, path]) => ({
     goal,
     steps: path.steps.length,
-    run: () => replayPath(configuration, path)[0]!,
+    buildExecution: () => replayPath(configuration, path)[0]!,
   }));
 }
 

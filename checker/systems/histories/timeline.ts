@@ -46,13 +46,14 @@ export function buildThreads(
   for (const call of others) {
     const { to } = call;
     const operation = object.operationOf(call);
-    const step = { operation, response: undefined, after: predecessorCounts(call), isRepeatable };
+    const minCounts = predecessorCounts(call);
+    const step = { operation, response: undefined, minCounts, isRepeatable };
     if (to === undefined) {
       // Among equal calls that may take effect at any later time, it is enough to try the earliest first.
       addTo(rest, operation, step);
     } else {
-      const until = chains.map((chain) => countWhile(chain, ({ from }) => from <= to));
-      rest.set(call, [{ ...step, maxCounts: until }]);
+      const maxCounts = chains.map((chain) => countWhile(chain, ({ from }) => from <= to));
+      rest.set(call, [{ ...step, maxCounts }]);
     }
   }
   return [...threads, ...rest.values()];

@@ -197,7 +197,7 @@ export class LineMatcher {
     for (const state of all.values()) {
       if (!this.#isFullyLogged(state)) continue;
       for (const reached of unloggedActions.flatMap((name) => this.#steps.act(state, name, line))) {
-        const next = { ...this.#candidate(reached), unmatched: [] };
+        const next = { ...this.#candidate(reached), pendingSends: [] };
         if (!all.has(keyOf(next))) all.set(keyOf(next), next);
       }
       if (all.size > MAX_CANDIDATES)

@@ -56,7 +56,7 @@ export class ProcessTracker {
     this.inFlight = new InFlightMessages(projection, mayDuplicate);
     this.#matcher = new LineMatcher(processIndex, steps, projection, this.inFlight);
     this.#actions = steps.actionsOf(processIndex);
-    this.#candidates = steps.starts(processIndex).map((start) => ({ ...start, unmatched: [] }));
+    this.#candidates = steps.starts(processIndex).map((start) => ({ ...start, pendingSends: [] }));
   }
 
   /** The fields of its state that no line logs. */
@@ -115,7 +115,7 @@ export class ProcessTracker {
    */
   resumeFrom(event: LogEvent, states: Candidates, isBefore: boolean) {
     if (isBefore) {
-      const cleanStates = states.map((state) => ({ ...state, unmatched: [] }));
+      const cleanStates = states.map((state) => ({ ...state, pendingSends: [] }));
       return { ...this.accept({ process: event.process }, cleanStates), replaced: [] };
     }
     const replaced: (readonly [key: string, replacement: Envelope | undefined])[] = [];

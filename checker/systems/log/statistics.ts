@@ -22,14 +22,14 @@ export interface MismatchGroup<Example> {
 
 /** A step of the log whose lines are being compared. */
 interface CurrentStep {
-  readonly tally: { name: string; steps: number; matched: number };
+  readonly counts: { name: string; steps: number; matched: number };
   /** Whether it received a message that the model sends differently, so that a mismatch may only be a consequence of that. */
   readonly mayBeConsequence: boolean;
   isMatched: boolean;
 }
 
 export class MatchStatistics<Example> {
-  readonly #counts = new Map<string, CurrentStep['tally']>();
+  readonly #counts = new Map<string, CurrentStep['counts']>();
   readonly #groups = new Map<string, { name: string; count: number; first: Example }>();
   /** By process index. */
   readonly #current: CurrentStep[] = [];
@@ -39,7 +39,7 @@ export class MatchStatistics<Example> {
     const counts = getOrCreate(this.#counts, name, () => ({ name, steps: 0, matched: 0 }));
     counts.steps++;
     counts.matched++;
-    this.#current[processIndex] = { tally: counts, mayBeConsequence, isMatched: true };
+    this.#current[processIndex] = { counts: counts, mayBeConsequence, isMatched: true };
   }
 
   /**
@@ -55,11 +55,11 @@ export class MatchStatistics<Example> {
     const current = this.#current[processIndex];
     if (current?.isMatched) {
       current.isMatched = false;
-      current.tally.matched--;
-      if (current.mayBeConsequence) current.tally.steps--;
+      current.counts.matched--;
+      if (current.mayBeConsequence) current.counts.steps--;
     }
     if (current?.mayBeConsequence) return;
-    const name = current?.tally.name ?? 'start';
+    const name = current?.counts.name ?? 'start';
     const fields = findClosestMatch(values, kind).fields?.map(({ path }) =>
       path.replace(/\d+/g, ''),
     );

@@ -172,7 +172,7 @@ export class TraceValidator {
     const summary = {
       lines: this.#lines,
       skipped: this.#skipped,
-      differences: mismatches,
+      mismatches,
       isAmbiguous: this.#isAmbiguous,
       silentProcesses: [...this.#byName].flatMap(([name, { hasLines }]) =>
         hasLines ? [] : [name],

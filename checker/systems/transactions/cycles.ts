@@ -93,7 +93,7 @@ class PathSearch {
 
   /** The edges that complete one more dependency, each with its source node. Visits all nodes that lead to them. */
   #completingEdges(isInside: NodePredicate): readonly EdgeFrom[] {
-    const { offsets: starts, targets, infoOf } = this.#graph;
+    const { offsets, targets, infoOf } = this.#graph;
     const found: EdgeFrom[] = [];
     for (const node of this.#frontier)
       for (let edge = offsets[node]!; edge < offsets[node + 1]!; edge++) {

@@ -9,8 +9,8 @@ import { lockServerLog, RUN } from './lock-server-log.ts';
 /** What is explained of the text of a log, and what the report says of its lines. */
 function read(text: string, mapping: LogMapping = lockServerLog) {
   const lines = new LogLines(mapping, { 'a.log': text.split('\n') });
-  const { matched, mismatches: differences } = validateLog(mapping, lines, lines).result;
-  return { matched, differences: differences.length, notes: lines.notes };
+  const { matched, mismatches } = validateLog(mapping, lines, lines).result;
+  return { matched, mismatches: mismatches.length, notes: lines.notes };
 }
 
 const TEXTS = RUN.map((line) => JSON.stringify(line));
@@ -38,7 +38,7 @@ test.each<readonly [string, string, readonly string[]]>([
   ['as a pretty-printed list', JSON.stringify(RUN, null, 2), []],
   ['as pretty-printed objects', RUN.map((one) => JSON.stringify(one, null, 2)).join('\n'), []],
 ])('a log that is saved %s is the same log', (_, text, notes) => {
-  expect(read(text)).toEqual({ matched: 8, differences: 0, notes });
+  expect(read(text)).toEqual({ matched: 8, mismatches: 0, notes });
 });
 
 test.each([
@@ -77,7 +77,7 @@ test('lines that are arrays stay lines', () => {
 test('a truncated array is read up to its last whole entry', () => {
   expect(read(`[${TEXTS.join(',')}`.slice(0, -5))).toEqual({
     matched: 7,
-    differences: 0,
+    mismatches: 0,
     notes: [
       'a.log:1 (entry 8) is incomplete and was skipped. The complete line might change the verdict.',
     ],
@@ -87,7 +87,7 @@ test('a truncated array is read up to its last whole entry', () => {
 test('an incomplete last line is skipped, and the report says so', () => {
   expect(read(TEXTS.join('\n').slice(0, -5))).toEqual({
     matched: 7,
-    differences: 0,
+    mismatches: 0,
     notes: ['a.log:8 is incomplete and was skipped. The complete line might change the verdict.'],
   });
 });
@@ -102,7 +102,7 @@ test('a last line that may be truncated counts, and the report says so', () => {
   });
   expect(read('12\n1', mapping)).toEqual({
     matched: 2,
-    differences: 0,
+    mismatches: 0,
     notes: [
       'a.log:2 is not terminated. If the file was truncated there, the verdict may be wrong.',
     ],
@@ -118,5 +118,5 @@ test('two ids of 64 bits are two processes', () => {
     message: () => undefined,
   });
   const text = ids.map((id) => `{"process": ${id}, "act": "ask", "after": {"phase": "waiting"}}\n`);
-  expect(read(text.join(''), mapping)).toEqual({ matched: 2, differences: 0, notes: [] });
+  expect(read(text.join(''), mapping)).toEqual({ matched: 2, mismatches: 0, notes: [] });
 });

@@ -37,7 +37,7 @@ const LOG = [
 ];
 
 test('a field of a line or of a message that is null is absent', () => {
-  expect(validateLog(asWritten, LOG).result).toMatchObject({ matched: 4, differences: [] });
+  expect(validateLog(asWritten, LOG).result).toMatchObject({ matched: 4, mismatches: [] });
 });
 
 test('a line that is mapped to null is skipped', () => {
@@ -45,10 +45,8 @@ test('a line that is mapped to null is skipped', () => {
 });
 
 test('null in a state is a value, so a field that was lost is a difference', () => {
-  const { mismatches: differences } = validateLog(asWritten, [
-    { ...LOG[0], after: { on: null } },
-  ]).result;
-  expect(differences).toMatchObject([{ line: 1, kind: 'state-after' }]);
+  const { mismatches } = validateLog(asWritten, [{ ...LOG[0], after: { on: null } }]).result;
+  expect(mismatches).toMatchObject([{ line: 1, kind: 'state-after' }]);
 });
 
 test('if the mapping itself fails, the error names the fields that are null', () => {

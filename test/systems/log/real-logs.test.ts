@@ -35,7 +35,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
     const nodes = [...new Set(log.map(({ event }) => event.nid))].reverse();
     const byNode = nodes.flatMap((node) => log.filter(({ event }) => event.nid === node));
     for (const one of [log, byNode])
-      expect(explained(one)).toMatchObject({ matched: 4820, skipped: 68, differences: [] });
+      expect(explained(one)).toMatchObject({ matched: 4820, skipped: 68, mismatches: [] });
   });
 
   test.each<readonly [string, number, (event: Line['event']) => object]>([
@@ -49,7 +49,7 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
     expect(explained(wrong).mismatches[0]?.line).toBe(number);
   });
 
-  test('three bugs in the model are three groups of differences, the most frequent first', () => {
+  test('three bugs in the model are three groups of mismatches, the most frequent first', () => {
     const wrong = sendingOthers(etcdRaftLog, (message) => {
       switch (message.kind) {
         case 'refusal':
@@ -83,6 +83,6 @@ describe.skipIf(!existsSync(join(FOLDER, 'etcd-raft.ndjson')))('logs of real sys
 
   test('the log of a termination detection is an execution of its model', () => {
     const { result: explanation } = validateLog(terminationLog, linesOf('ewd998.ndjson'));
-    expect(explanation).toMatchObject({ matched: 654, skipped: 1, differences: [] });
+    expect(explanation).toMatchObject({ matched: 654, skipped: 1, mismatches: [] });
   });
 });

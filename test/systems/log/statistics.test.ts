@@ -10,7 +10,7 @@ import { sendingOthers } from './wrong-model.ts';
 const report = (mapping: LogMapping, lines: readonly unknown[]) =>
   formatLogReport(validateLog(mapping, lines), createColours(false));
 
-test('differences are grouped, the most frequent first', () => {
+test('mismatches are grouped, the most frequent first', () => {
   const resume = (server: unknown, line: unknown) =>
     Object(server).set('commitIndex', Object(line).after.commitIndex);
   const wrong = sendingOthers({ ...raftLog, resume }, (message) => {
@@ -45,12 +45,8 @@ const explained = (mapping: LogMapping, lines: readonly Line[]) =>
   validateLog(mapping, lines).result;
 
 test('after a difference, a process continues from a state that agrees with the line', () => {
-  const {
-    mismatches: differences,
-    stepCounts: tallies,
-    notCompared: left,
-  } = explained(lockServerLog, BOTH);
-  expect(differences[0]?.line).toBe(4);
+  const { mismatches, stepCounts: tallies, notCompared: left } = explained(lockServerLog, BOTH);
+  expect(mismatches[0]?.line).toBe(4);
   expect({ left, tallies }).toMatchInlineSnapshot(`
     {
       "left": 0,
@@ -104,7 +100,7 @@ test('lines that cannot be compared after a difference do not change the verdict
     { host: 'a', event: 'aks LOCK' },
   ];
   expect(explained(lockServerLog, [wrong, strange])).toMatchObject({
-    differences: [{ line: 1 }],
+    mismatches: [{ line: 1 }],
     notCompared: 1,
   });
 });

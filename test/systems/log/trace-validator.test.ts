@@ -31,7 +31,7 @@ test('a log of the system matches, in any order of its hosts', () => {
     expect(explained(log)).toMatchObject({
       lines: 8,
       matched: 8,
-      differences: [],
+      mismatches: [],
       neverReceived: 0,
     });
 });
@@ -149,7 +149,7 @@ test('a log may omit the sender of a message, and some actions', () => {
   const clients = ['client-1', 'client-2'];
   const asking = clients.map((process) => ({ process, act: 'ask', sends: acquire }));
   const waiting = clients.map((process) => ({ process, after: { at: 'waiting' } }));
-  const clear = { matched: 4, differences: [], isAmbiguous: false };
+  const clear = { matched: 4, mismatches: [], isAmbiguous: false };
   expect(explanationOf([...server, ...asking])).toMatchObject(clear);
   expect(explanationOf([...waiting, ...server], ['ask'])).toMatchObject(clear);
   expect(explanationOf([{ process: 'client-1' }], ['ask'])).toMatchObject({ isAmbiguous: true });
@@ -161,7 +161,7 @@ test('every log that the model generates matches, in any order of the hosts', ()
       const log = [...writeLog(lockServerLog, 100, seed)] as readonly Line[];
       expect(log.length).toBe(10);
       const sorted = hosts.flatMap((one) => log.filter(({ host }) => host === one));
-      expect(explained(sorted)).toMatchObject({ matched: 10, differences: [] });
+      expect(explained(sorted)).toMatchObject({ matched: 10, mismatches: [] });
     }),
     { numRuns: 50 },
   );
@@ -170,8 +170,8 @@ test('every log that the model generates matches, in any order of the hosts', ()
 test("etcd's raft generates logs that match its mapping", () => {
   for (const seed of [1, 2, 3]) {
     const log = [...writeLog(etcdRaftLog, 500, seed)];
-    const { matched, mismatches: differences } = validateLog(etcdRaftLog, log).result;
-    expect([matched, differences]).toEqual([log.length, []]);
+    const { matched, mismatches } = validateLog(etcdRaftLog, log).result;
+    expect([matched, mismatches]).toEqual([log.length, []]);
   }
 });
 
@@ -188,7 +188,7 @@ test('a node of etcd may ask first whether it would win an election', () => {
   expect(asked.length).toBeGreaterThan(log.length);
   expect(validateLog(etcdRaftLog, asked).result).toMatchObject({
     matched: asked.length,
-    differences: [],
+    mismatches: [],
   });
 });
 

@@ -20,7 +20,7 @@ test.each([
     lines.map((line) => JSON.parse(line)),
   );
   expect(lines.length).toBeGreaterThan(5);
-  expect(explanation).toMatchObject({ matched: lines.length, differences: [] });
+  expect(explanation).toMatchObject({ matched: lines.length, mismatches: [] });
   const restarts = lines.some((line) => line.includes('"restarts":true'));
   expect(restarts).toBe(!['read-repair', 'anti-entropy'].includes(name));
 });

@@ -131,7 +131,7 @@ test('external input may be a process, also in the log', () => {
   const [taken] = node.steps('idle', { act: 'take', input: { '#id': 'node-3' } });
   expect(taken?.sent).toMatchObject([{ to: 'node-3' }]);
   const { result: explanation } = validateLog(log, stored(taken?.lines));
-  expect(explanation).toMatchObject({ matched: 1, differences: [] });
+  expect(explanation).toMatchObject({ matched: 1, mismatches: [] });
   expect(() =>
     node.steps('idle', { act: 'take', input: { '#id': 'node-9' } }),
   ).toThrowErrorMatchingInlineSnapshot(

@@ -113,7 +113,9 @@ function readProperties(
   Reflect.set(mainGlobal, EXCHANGE_KEY, exchange);
   session.post('Runtime.evaluate', { expression }, (_, { result }) => {
     const request = { objectId: result.objectId ?? '', ownProperties: true };
-    session.post('Runtime.getProperties', request, (__, properties) => onResult(properties));
+    session.post('Runtime.getProperties', request, (__, properties: Properties) =>
+      onResult(properties),
+    );
   });
   Reflect.deleteProperty(mainGlobal, EXCHANGE_KEY);
 }

@@ -7,28 +7,28 @@ import { mapChildren } from '../../../language/values/map-children.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 
-/** Whether the key of an event changes with each part of the event, so that no other event has the same key. */
+/** Whether the key of an event changes with each field of the event, so that no other event has the same key. */
 export function isInjectiveKey(event: unknown, keyOf: (event: never) => unknown): boolean {
-  // Events have the type that `keyOf` takes; a changed part may have another type, for which it fails.
+  // Events have the type that `keyOf` takes; a mutated field may have another type, for which it fails.
   const tryKeyOf = (value: unknown) => ignoringErrors(() => canonicalKey(keyOf(value as never)));
   const originalKey = tryKeyOf(event);
   for (const mutant of mutantsOf(event)) if (tryKeyOf(mutant) === originalKey) return false;
   return true;
 }
 
-/** Yields values that each differ from `value` in one part. */
+/** Yields values that each differ from `value` in one leaf. */
 function* mutantsOf(value: unknown): Generator<unknown, void, void> {
   const children: unknown[] = [];
   const isComposite =
     isObject(value) &&
     !(value instanceof ProcessId || isRising(value)) &&
-    mapChildren(value, (part) => {
-      children.push(part);
-      return part;
+    mapChildren(value, (child) => {
+      children.push(child);
+      return child;
     });
   if (children.length === 0 || !isComposite) yield differentValue(value);
-  for (const [index, part] of children.entries())
-    for (const mutant of mutantsOf(part)) {
+  for (const [index, original] of children.entries())
+    for (const mutant of mutantsOf(original)) {
       let next = 0;
       yield mapChildren(Object(value), (child) => (next++ === index ? mutant : child));
     }
