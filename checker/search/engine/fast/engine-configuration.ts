@@ -2,7 +2,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { CoverageFunction } from '../coverage-items.ts';
 import type { SlotLayout } from './slots/slots.ts';
 
-/** The input from which the fast engine compiles a model: a spec's configuration, with the choices that the engine has made for the search. */
+/** The input from which the fast engine compiles a model: a spec's configuration, with the engine's choices for the search. */
 export interface EngineConfiguration extends Configuration {
   readonly layout?: SlotLayout;
   /** Whether symmetry is tested in every state rather than in a sample. */
