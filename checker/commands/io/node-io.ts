@@ -129,18 +129,20 @@ export function createNodeIo(npmOptions: readonly string[]): Io {
     script,
     diskOptions: (folder) => ({
       folder: resolve(folder),
-      // The last line changes with every comment in a model.
-      program: digestOf(script.slice(0, script.lastIndexOf('\n'))),
+      program: digestOf(script),
       holds: holdsVersion(),
     }),
   };
 }
 
-/** A digest of a script without the lines in which the bundler names each module: their paths depend on the current folder. */
+/**
+ * A digest of a script without the lines in which the bundler names each module, whose paths depend on the current folder, and without the
+ * last line, which changes with every comment in a model.
+ */
 const digestOf = (script: string): string =>
   crypto
     .createHash('sha256')
-    .update(script.replaceAll(/^ *\/\/ .*$/gm, ''))
+    .update(script.slice(0, script.lastIndexOf('\n')).replaceAll(/^ *\/\/ .*$/gm, ''))
     .digest('hex');
 
 /** Sends a task to the main thread, and returns its response. @throws the response, if it is an Error */

@@ -135,7 +135,7 @@ export class GuidedPlan {
     if (isExhausted || failures >= MEMORY_ATTEMPTS) this.#abandoned.add(key);
     if (result === undefined) return;
     this.#seconds += result.seconds;
-    this.#results.set(key, combineRounds([this.#results.get(key) ?? [], result].flat()));
+    this.#results.set(key, addRound(this.#results.get(key), result));
     const wasCutOff = result.stopped === 'time' || result.stopped === 'interrupted';
     const isCleared = guided === before.violatedIn && !wasCutOff;
     this.#progress.set(key, {
@@ -180,6 +180,9 @@ export class GuidedPlan {
     return slice(left) * left.rank - slice(right) * right.rank || slice(left) - slice(right);
   }
 }
+
+const addRound = (earlier: CheckResult | undefined, result: CheckResult): CheckResult =>
+  combineRounds(earlier === undefined ? [result] : [earlier, result]);
 
 export const initialProgress = (parameters: ParameterValues, seed: number): GuidedProgress => ({
   parameters,
