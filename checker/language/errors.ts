@@ -48,14 +48,11 @@ export function wrapFailure(functionName: string, error: unknown, input = ''): M
     error instanceof TypeError ? `TypeError: ${addContextHint(message)}` : message;
   const mutationPattern =
     /read only|only a getter|not extensible|immutable record|Cannot assign|Cannot delete|Cannot define/;
-  return mutationPattern.test(description)
-    ? new InputMutated(
-        `${functionName} mutates its input (${description}). Return a new value instead.`,
-        {
-          cause: error,
-        },
-      )
-    : new FunctionFailed(`${functionName} failed: ${description}`, input, { cause: error });
+  const options = { cause: error };
+  if (!mutationPattern.test(description))
+    return new FunctionFailed(`${functionName} failed: ${description}`, input, options);
+  const summary = `${functionName} mutates its input (${description}). Return a new value instead.`;
+  return new InputMutated(summary, options);
 }
 
 /** The maximum number of stack frames in a report. */

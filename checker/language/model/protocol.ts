@@ -23,7 +23,7 @@ import { ProcessId } from '../values/process-id.ts';
 import type { Rising } from '../values/rising.ts';
 import { unwrapFunction } from '../values/wrappers.ts';
 import { type Message, recordEffect, type Send, Step, type TimerChange } from './effects.ts';
-import { type ProtocolInstance, type ProtocolProcess, rejectSharedIds } from './instance.ts';
+import { type ProtocolInstance, rejectSharedIds } from './instance.ts';
 import type { Model } from './model.ts';
 import { ConstantRegistry } from './mutable/constants.ts';
 import type { Data, MutableContext, MutableRole } from './mutable/definition.ts';
@@ -182,7 +182,9 @@ export function vocabulary<
           // The values were read by these declarations, so they have the declared types.
           const typedValues = values as Parameters<typeof definition.roles>[0];
           const populations = populationsOf(definition.roles(typedValues));
-          const processes = populations.flatMap(createProcesses);
+          const processes = populations.flatMap(({ name, count, symmetric = false, role }) =>
+            ProcessId.forRole(name, count).map((id) => ({ id, roleName: name, symmetric, role })),
+          );
           const symmetricValues = definition.symmetricValues?.(typedValues) ?? [];
           rejectSharedIds([processes.map(({ id }) => id), ...symmetricValues]);
           return {
@@ -275,11 +277,10 @@ interface NamedPopulation extends Population<unknown> {
 
 function populationsOf(roles: Readonly<Record<string, unknown>>): readonly NamedPopulation[] {
   return Object.entries(roles).map(([name, entry]) => {
-    if (RESERVED.includes(name)) {
+    if (RESERVED.includes(name))
       throw new ModelError(
         `a role cannot be named ${name}, because every state already has a part with that name. Rename the role.`,
       );
-    }
     const path = `role ${name}`;
     validateArguments('roles', { [path]: fields(POPULATION) }, { [path]: entry });
     // Each entry is a Population by the type of `roles`. The type of its local states can be erased, because a role
@@ -299,11 +300,3 @@ function populationsOf(roles: Readonly<Record<string, unknown>>): readonly Named
     return { name, ...population };
   });
 }
-
-const createProcesses = ({
-  name,
-  count,
-  symmetric = false,
-  role,
-}: NamedPopulation): readonly ProtocolProcess[] =>
-  ProcessId.forRole(name, count).map((id) => ({ id, roleName: name, symmetric, role }));

@@ -143,12 +143,8 @@ export function initialStepsOf(
   context: AnyContext,
 ): readonly [Step<unknown>, ...Step<unknown>[]] {
   const start = role.initial(context);
-  const [problem] = [start]
-    .flat()
-    .flatMap(
-      (alternative) =>
-        mutablePartOf(alternative instanceof Step ? alternative.next : alternative) ?? [],
-    );
+  const locals = [start].flat().map((item) => (item instanceof Step ? item.next : item));
+  const [problem] = locals.flatMap((local) => mutablePartOf(local) ?? []);
   const subject = `initial of role ${context.self.role}`;
   if (problem)
     throw new ModelError(`${subject}: ${problem} ${USE_MUTABLE_ROLE}${definedAt(role.initial)}`);

@@ -10,7 +10,7 @@ import { aFunctionThatReturns, recordOf, validateArguments } from '../validators
 import { exactJson, type Json, jsonOfAnything, stringifyJson } from '../values/canonical.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
 import { uniqueBy } from '../values/sort-by-key.ts';
-import { markAsWrapper } from '../values/wrappers.ts';
+import { asWrapperOf, markAsWrapper } from '../values/wrappers.ts';
 import type { ModelInstance } from './instance.ts';
 import { type Wrap, wrapModelFunctions } from './transform.ts';
 
@@ -45,11 +45,8 @@ let context: RuleContext | undefined;
  * ```
  */
 export const rulebook = <R extends Rules>(rules: R): R => {
-  validateArguments(
-    'rulebook',
-    { rules: recordOf(aFunctionThatReturns('Return the result of the rule')) },
-    { rules },
-  );
+  const aRule = aFunctionThatReturns('Return the result of the rule');
+  validateArguments('rulebook', { rules: recordOf(aRule) }, { rules });
   // Each replaceable rule has the type of the original.
   return mapValues(rules, (rule, name) => makeReplaceable(name, rule)) as unknown as R;
 };
@@ -175,6 +172,8 @@ interface RecordedResults extends RuleResults {
   readonly keys: readonly unknown[];
 }
 
+const NO_RESULTS: RecordedResults = { results: [], keys: [], sameTypeArguments: [] };
+
 /** The maximum number of distinct results that are recorded for a rule. */
 const MAX_RESULTS = 4;
 
@@ -198,11 +197,7 @@ export class RuleRecorder {
     const name = this.#names.get(rule);
     if (name === undefined) return;
     const callers = getOrCreate(this.#results, name, () => new Map<string, RecordedResults>());
-    const { results, keys, sameTypeArguments } = callers.get(caller) ?? {
-      results: [],
-      keys: [],
-      sameTypeArguments: [],
-    };
+    const { results, keys, sameTypeArguments } = callers.get(caller) ?? NO_RESULTS;
     const hasRoom = results.length < MAX_RESULTS;
     const key = hasRoom && typeof result === 'object' ? keyOfAnything(result) : result;
     const isNew = hasRoom && !keys.some((known) => is(known, key));
@@ -234,9 +229,8 @@ export class RuleRecorder {
 }
 
 /** A rule may return something that has no canonical JSON, such as a lazy sequence. */
-function keyOfAnything(value: unknown): string {
-  return ignoringErrors(() => canonicalKey(value)) ?? String(value);
-}
+const keyOfAnything = (value: unknown): string =>
+  ignoringErrors(() => canonicalKey(value)) ?? String(value);
 
 /** The type of a value: only a value of the same type can replace it. */
 const typeOf = (value: unknown): unknown =>
@@ -288,8 +282,7 @@ function wrapInContexts(
     const callerContext = contextOf(caller);
     const wrapper = (...args: never[]) =>
       withContext({ onCall: context?.onCall, ...callerContext }, () => run(...args));
-    // The wrapper has the type of `run`.
-    return markAsWrapper(wrapper, run) as unknown as typeof run;
+    return asWrapperOf(run, wrapper);
   };
   return wrapModelFunctions(instance, wrap);
 }

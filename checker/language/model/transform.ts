@@ -3,8 +3,8 @@
  * instrumentation.
  */
 
-import { isImmutable, isRecord, Seq } from 'immutable';
-import { filterEntries } from '../collections.ts';
+import { isImmutable, isRecord } from 'immutable';
+import { filterEntries, mapValues } from '../collections.ts';
 import { ModelError } from '../errors.ts';
 import { isHiddenField } from '../values/json.ts';
 import type { AnyFunction } from '../values/wrappers.ts';
@@ -91,7 +91,7 @@ function mapRoles(
   instance: ModelInstance,
   transform: (role: Role<unknown>, name: string) => Role<unknown>,
 ): ModelInstance {
-  const roles = Seq(instance.roles).map(transform).toObject();
+  const roles = mapValues(instance.roles, transform);
   return {
     ...instance,
     roles,
@@ -112,19 +112,16 @@ export type Wrap = <F extends AnyFunction>(
 
 /** A model with each of its functions wrapped, except the checker's own actions. */
 export function wrapModelFunctions(instance: ModelInstance, wrap: Wrap): ModelInstance {
-  const actions = instance.actions.map(
-    (action): SystemAction =>
-      action.isBuiltIn
-        ? action
-        : {
-            ...action,
-            act: wrap(action.name, action.act),
-            ...(action.each && {
-              each: { ...action.each, act: wrap(action.name, action.each.act) },
-            }),
-            ...(action.choices && { choices: wrap(action.name, action.choices) }),
-          },
-  );
+  const actions = instance.actions.map((action): SystemAction => {
+    if (action.isBuiltIn) return action;
+    const { name, act, each, choices } = action;
+    return {
+      ...action,
+      act: wrap(name, act),
+      ...(each && { each: { ...each, act: wrap(name, each.act) } }),
+      ...(choices && { choices: wrap(name, choices) }),
+    };
+  });
   return mapRoles({ ...instance, actions }, (role, name) => wrapRole(role, name, wrap));
 }
 

@@ -11,14 +11,11 @@ import type { Property } from './property.ts';
 export function atEnd<S extends Subject>(
   name: string,
   test: (view: S['view']) => unknown,
-  ...extraArgs: readonly never[]
+  ...others: readonly never[]
 ): Property<S> {
   const expected = { name: aString, test: aFunction, others: noExtraArguments };
-  validateArguments(`atEnd ${JSON.stringify(name) ?? 'without a name'}`, expected, {
-    name,
-    test,
-    others: extraArgs,
-  });
+  const where = `atEnd ${JSON.stringify(name) ?? 'without a name'}`;
+  validateArguments(where, expected, { name, test, others });
   // No single state violates it.
   const predicate = { type: 'state', holds: () => true } as const;
   return { kind: 'invariant', name, predicate, atEnd: test, declaration: new Declaration() };

@@ -49,15 +49,9 @@ export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
 ): Bound<S> => {
   const expected = { limit: aNumber, role: aString, measure: aFunction };
   validateArguments('atMost', expected, { limit, role, measure });
-  return {
-    limit,
-    // A spec only accepts bounds of its own model, so the type of the local state can be erased.
-    measure: {
-      type: 'each',
-      role,
-      compute: (local) => toNumber((measure as (local: unknown) => Size)(local)),
-    },
-  };
+  // A spec only accepts bounds of its own model, so the type of the local state can be erased.
+  const compute = (local: unknown) => toNumber((measure as (local: unknown) => Size)(local));
+  return { limit, measure: { type: 'each', role, compute } };
 };
 
 /**
@@ -70,15 +64,10 @@ export const atMostOverall = <S extends Subject>(
   measure: (view: S['view'], world: S['world']) => Size,
 ): Bound<S> => {
   validateArguments('atMostOverall', { limit: aNumber, measure: aFunction }, { limit, measure });
-  return {
-    limit,
-    measure: {
-      type: 'state',
-      // As in `atMost`, the types can be erased.
-      compute: (view, world) =>
-        toNumber((measure as (view: unknown, world: unknown) => Size)(view, world)),
-    },
-  };
+  // As in `atMost`, the types can be erased.
+  const compute = (state: unknown, world: unknown) =>
+    toNumber((measure as (state: unknown, world: unknown) => Size)(state, world));
+  return { limit, measure: { type: 'state', compute } };
 };
 
 /** Bounds the number of messages that are sent and not yet received, in the whole network. */

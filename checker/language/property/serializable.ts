@@ -18,13 +18,11 @@ import type { Property } from './property.ts';
  */
 export function serializable<S extends Subject>(
   options: { readonly ignore?: readonly string[] } = {},
-  ...extraArgs: readonly never[]
+  ...others: readonly never[]
 ): Property<S> {
-  const expected = {
-    options: fields({ ignore: optional(listOf(aString)) }),
-    others: noExtraArguments,
-  };
-  validateArguments('serializable', expected, { options, others: extraArgs });
+  const validator = fields({ ignore: optional(listOf(aString)) });
+  const expected = { options: validator, others: noExtraArguments };
+  validateArguments('serializable', expected, { options, others });
   const property = atEnd<S>('the outcome is serializable', () => true);
   return { ...property, serial: { ignore: options.ignore ?? [] } };
 }

@@ -56,11 +56,8 @@ export const formula = <S extends Subject>(
   build: (operators: Operators<S>) => Operand<S>,
   options: LivenessOptions = {},
 ): ParameterisedProperty<S, unknown> => {
-  validateArguments(
-    `formula ${JSON.stringify(name) ?? ''}`,
-    { name: aString, build: aFunction },
-    { name, build },
-  );
+  const expected = { name: aString, build: aFunction };
+  validateArguments(`formula ${JSON.stringify(name) ?? ''}`, expected, { name, build });
   const fairness = fairnessOf('formula', name, options);
   return {
     kind: 'formula',
@@ -68,12 +65,8 @@ export const formula = <S extends Subject>(
     withParameters: (_, model) => {
       const result = build(createOperators(model));
       validateArguments('formula', { result: OPERAND }, { result });
-      return {
-        kind: 'formula',
-        name,
-        predicate: { type: 'formula', formula: toFormula(result) },
-        fairness,
-      };
+      const predicate = { type: 'formula', formula: toFormula(result) } as const;
+      return { kind: 'formula', name, predicate, fairness };
     },
   };
 };

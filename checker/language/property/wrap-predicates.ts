@@ -32,16 +32,10 @@ function wrapFormula(formula: Formula, wrap: Wrap, cache = new Map<object, objec
     // It has the type of `predicate`.
     return { ...formula, predicate: wrapped } as Formula;
   }
-  switch (formula.operator) {
-    case 'always':
-    case 'eventually':
-      return { ...formula, operand: wrapFormula(formula.operand, wrap, cache) };
-    default:
-      return {
-        ...formula,
-        operands: formula.operands.map((operand) => wrapFormula(operand, wrap, cache)),
-      };
-  }
+  const wrapOperand = (operand: Formula) => wrapFormula(operand, wrap, cache);
+  return 'operand' in formula
+    ? { ...formula, operand: wrapOperand(formula.operand) }
+    : { ...formula, operands: formula.operands.map(wrapOperand) };
 }
 
 /** A property with the functions of all its predicates wrapped. */

@@ -89,9 +89,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
       ? undefined
       : lookUp(`variant of ${specName}`, selection.variant, variants);
   const change = mutation === undefined ? variant : toModelChange(mutation);
-  const chosenValues: Record<string, ParameterValue> = {};
-  for (const [name, parameter] of Object.entries(spec.parameters))
-    chosenValues[name] = parameter.default;
+  const chosenValues: Record<string, ParameterValue> = defaultsOf(spec);
   const set = (settings: SpecSettings = {}) => {
     for (const [name, value] of Object.entries(settings))
       chosenValues[name] = parseSetting(spec, name, value);
@@ -147,8 +145,10 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   };
 }
 
+const defaultsOf = (spec: Spec) => mapValues(spec.parameters, (parameter) => parameter.default);
+
 function parseSetting(spec: Spec, name: string, value: ParameterValue): ParameterValue {
-  const parameter = ownMember(spec.parameters, name);
+  const parameter = ownValue(spec.parameters, name);
   if (parameter === undefined)
     throw unknownParameter({ ...spec, parameters: withCurrentNames(spec, spec.parameters) }, name);
   return parseParameter(settingName(spec, name), parameter, value);
@@ -158,21 +158,17 @@ function parseSetting(spec: Spec, name: string, value: ParameterValue): Paramete
  * One configuration for each scope of a spec, or only for the chosen scope.
  * @param withDeep whether to include the large scope named `deep`
  */
-export const configureScopes = (
+export function configureScopes(
   spec: Spec,
   selection: Partial<Selection> = {},
   withDeep = false,
-): readonly Configuration[] =>
-  selection.scope === undefined
-    ? scopesOf(spec, withDeep).map((scope) => configure(spec, { ...selection, scope }))
-    : // A single scope need not reach every witness.
-      [
-        {
-          ...configure(spec, selection),
-          hasDeclaredSettings: false,
-          isOneOfSeveral: Object.keys(spec.scopes).length > 1,
-        },
-      ];
+): readonly Configuration[] {
+  if (selection.scope === undefined)
+    return scopesOf(spec, withDeep).map((scope) => configure(spec, { ...selection, scope }));
+  const isOneOfSeveral = Object.keys(spec.scopes).length > 1;
+  // A single scope need not reach every witness.
+  return [{ ...configure(spec, selection), hasDeclaredSettings: false, isOneOfSeveral }];
+}
 
 /** Removes the upper limits of the model's integer parameters, which apply to searches but not to a real system. */
 export const withoutRanges = (spec: Spec): Spec => ({
@@ -288,14 +284,10 @@ function modelOf(
 
 /** @throws UsageError if there is no member of this name */
 function lookUp<T>(kind: string, name: string, members: Readonly<Record<string, T>>): T {
-  const member = ownMember(members, name);
-  if (member === undefined) throw unknownMember(kind, name, members);
+  const member = ownValue(members, name);
+  if (member === undefined) throw new UsageError(unknownName(kind, name, Object.keys(members)));
   return member;
 }
-
-/** Looks up a member, and ignores inherited ones such as `toString`. */
-const ownMember = <T>(members: Readonly<Record<string, T>>, name: string): T | undefined =>
-  ownValue(members, name);
 
 function unknownParameter({ name: spec, model, parameters }: Spec, name: string): UsageError {
   if (Object.hasOwn(model.rules, name))
@@ -308,11 +300,8 @@ function unknownParameter({ name: spec, model, parameters }: Spec, name: string)
     );
   const declaration = model.kind === 'protocol' ? DECLARATIONS.get(name) : undefined;
   return declaration === undefined
-    ? unknownMember(`parameter of ${spec}`, name, parameters)
+    ? new UsageError(unknownName(`parameter of ${spec}`, name, Object.keys(parameters)))
     : new UsageError(
         `There is no parameter of ${spec} named "${name}". To enable it, add ${declaration} to the spec.`,
       );
 }
-
-const unknownMember = (kind: string, name: string, members: object): UsageError =>
-  new UsageError(unknownName(kind, name, Object.keys(members)));

@@ -1,5 +1,6 @@
 /** Normalises the `properties` of a spec, which may be nested arrays or a function of the parameters, to a flat list. */
 
+import { getOrCreate, mapValues } from '../collections.ts';
 import { ModelError } from '../errors.ts';
 import type { Model } from '../model/model.ts';
 import { parameterOf } from '../model/parameters.ts';
@@ -31,20 +32,15 @@ export function propertiesOf<S extends Subject, Parameters>(
 ): PropertyList<S, Parameters> {
   if (typeof declared !== 'function') return flatten(declared);
   const cache = new WeakMap<object, PropertyList<S, Parameters>>();
-  const propertiesFor = (values: Parameters): PropertyList<S, Parameters> => {
-    const cached = cache.get(Object(values));
-    if (cached !== undefined) return cached;
-    const result = declared(values);
-    validateArguments(spec, { properties: PROPERTIES }, { properties: result });
-    cache.set(Object(values), flatten(result));
-    return flatten(result);
-  };
-  const defaults = Object.entries(parameters).map(([name, declaration]) => [
-    name,
-    parameterOf(declaration).default,
-  ]);
+  const propertiesFor = (values: Parameters): PropertyList<S, Parameters> =>
+    getOrCreate(cache, Object(values), () => {
+      const result = declared(values);
+      validateArguments(spec, { properties: PROPERTIES }, { properties: result });
+      return flatten(result);
+    });
+  const defaults = mapValues(parameters, (declaration) => parameterOf(declaration).default);
   // The types of the parameters are made from these declarations.
-  const withDefaults = propertiesFor(Object.fromEntries(defaults) as Parameters);
+  const withDefaults = propertiesFor(defaults as Parameters);
   return withDefaults.map(({ kind, name }, index) => ({
     kind,
     name,

@@ -1,5 +1,6 @@
 /** Implements `spec`, which combines a model with its properties, bounds, faults and variants, and validates them. */
 
+import { mapValues } from '../collections.ts';
 import { describeValue, ModelError } from '../errors.ts';
 import { Declaration } from '../findings/declaration.ts';
 import { withFormerNames } from '../former-names.ts';
@@ -206,11 +207,8 @@ export function spec<
     ...bounds.map(([name, { limit }]) => [name, limitOf(limit)] as const),
     ...families.map(([family, limit]) => [spreadName(family), limitOf(limit)] as const),
   ];
-  validateParameterNames(
-    specName,
-    RESERVED[model.kind],
-    parameterEntries.map(([name]) => name),
-  );
+  const parameterNames = parameterEntries.map(([name]) => name);
+  validateParameterNames(specName, RESERVED[model.kind], parameterNames);
   const parameters = [
     ...parameterEntries,
     ...(families.length === 0 ? [] : [['rising', parameterOf(true)] as const]),
@@ -253,15 +251,12 @@ export function spec<
 
 /** Translates the settings of scopes and variants to the names under which they are stored. */
 function withStoredSettings(spec: Spec): Spec {
-  const scopes = Object.entries(spec.scopes).map(([name, set]) => [
-    name,
-    withFormerNames(spec, set),
-  ]);
-  const variants = Object.entries(spec.variants).map(([name, variant]) => [
-    name,
-    { ...variant, set: withFormerNames(spec, variant.set) },
-  ]);
-  return { ...spec, scopes: Object.fromEntries(scopes), variants: Object.fromEntries(variants) };
+  const translate = (settings: SpecSettings) => withFormerNames(spec, settings);
+  return {
+    ...spec,
+    scopes: mapValues(spec.scopes, translate),
+    variants: mapValues(spec.variants, (variant) => ({ ...variant, set: translate(variant.set) })),
+  };
 }
 
 /** Async code has its faults among its parameters. The spec's budget then becomes their default. */
@@ -321,14 +316,9 @@ function validateNormalRun(
 ): void {
   if (name === undefined) return;
   const witnesses = properties.filter(({ kind }) => kind.startsWith('reachable'));
-  if (!witnesses.some((witness) => witness.name === name))
-    throw new ModelError(
-      `${spec}: ${unknownName(
-        'witness',
-        name,
-        witnesses.map((witness) => witness.name),
-      )}`,
-    );
+  const names = witnesses.map((witness) => witness.name);
+  if (!names.includes(name))
+    throw new ModelError(`${spec}: ${unknownName('witness', name, names)}`);
 }
 
 /** The name of the parameter for the spread of a family of rising numbers. */

@@ -85,9 +85,8 @@ export const toStoryboardParts = (displayed: DisplayedParts): readonly Storyboar
     if (value === undefined || value === null || value === false) return [];
     if (value === true) return [{ badge: name }];
     if (value instanceof Cells) return [{ name, cells: value.cells, framed: value.framed }];
-    return value instanceof Bar
-      ? [{ name, left: value.left }]
-      : [{ name, value: formatItem(value) }];
+    if (value instanceof Bar) return [{ name, left: value.left }];
+    return [{ name, value: formatItem(value) }];
   });
 
 /** Erases the types of the model. */

@@ -164,13 +164,10 @@ const ALL: Readonly<Record<string, Validator>> = { ...ENVIRONMENT, ...COMMON };
 /** @throws ModelError for an unknown field, fault or option, and if a state-machine model declares an environment */
 export function validateSpecFields(
   spec: string,
-  {
-    kind,
-    parameters,
-    faults: budgets,
-  }: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'faults'>,
+  model: Pick<Model<never, unknown>, 'kind' | 'parameters' | 'faults'>,
   definition: EnvironmentDefinition<string>,
 ): void {
+  const { kind, parameters, faults: budgets } = model;
   const rejectUnknown = (kind: string, name: string, names: readonly string[]) => {
     if (!names.includes(name)) throw new ModelError(`${spec}: ${unknownName(kind, name, names)}`);
   };

@@ -83,18 +83,14 @@ export function variantsOf(
   },
 ): Readonly<Record<string, Variant>> {
   const isRule = ([name]: readonly [string, unknown]) => Object.hasOwn(rules, name);
-  return Object.fromEntries(
-    Object.entries(definitions).map(([name, { set = {}, forgets = {}, violates, search }]) => {
-      const settings = Object.entries(set);
-      const replaces = replacementsOf(Object.fromEntries(settings.filter(isRule)));
-      // By its type, every other setting is a parameter, a bound or a fault.
-      const plain = Object.fromEntries(
-        settings.filter((setting) => !isRule(setting)),
-      ) as SpecSettings;
-      // By its type, it has names of fields by role.
-      return [name, { set: plain, replaces, lostFields: forgets as LostFields, violates, search }];
-    }),
-  );
+  return mapValues(definitions, ({ set = {}, forgets = {}, violates, search }) => {
+    const entries = Object.entries(set);
+    const replaces = replacementsOf(Object.fromEntries(entries.filter(isRule)));
+    // By its type, every other setting is a parameter, a bound or a fault.
+    const settings = Object.fromEntries(entries.filter((entry) => !isRule(entry))) as SpecSettings;
+    // By its type, it has names of fields by role.
+    return { set: settings, replaces, lostFields: forgets as LostFields, violates, search };
+  });
 }
 
 /** Converts replacements to functions. A constant becomes a function that always returns it. */

@@ -20,20 +20,18 @@ export function formatAbbreviated(json: Json, width: number): string {
   const maxWidth = Math.max(width, MIN_WIDTH);
   if (whole.length <= maxWidth) return whole;
   const node = decodeJson(json);
+  const formatItem = (item: Json) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH);
+  const formatEntry = ([key, value]: readonly [Json, Json]) =>
+    `${formatAbbreviated(key, maxWidth / 3)}: ${formatAbbreviated(value, maxWidth / 2)}`;
   switch (node.kind) {
     case 'scalar':
       return truncate(whole, maxWidth);
     case 'list':
-      return `[${summarise(node.items, 'entries, the last', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}]`;
+      return `[${summarise(node.items, 'entries, the last', formatItem)}]`;
     case 'set':
-      return `{${summarise(node.items, 'members, such as', (item) => formatAbbreviated(item, maxWidth - SUMMARY_WIDTH))}}`;
+      return `{${summarise(node.items, 'members, such as', formatItem)}}`;
     case 'map':
-      return `{${summarise(
-        node.entries,
-        'entries, such as',
-        ([key, value]) =>
-          `${formatAbbreviated(key, maxWidth / 3)}: ${formatAbbreviated(value, maxWidth / 2)}`,
-      )}}`;
+      return `{${summarise(node.entries, 'entries, such as', formatEntry)}}`;
     case 'record':
       return `{${abbreviateFields(node.fields, maxWidth)}}`;
   }

@@ -7,12 +7,10 @@ import { Map as ImmutableMap, Set as ImmutableSet, Record } from 'immutable';
 import type { Impurity } from '../errors.ts';
 import { canonicalKey, isMarkedFrozen, isPlain, markFrozenAs } from './canonical-key.ts';
 import { withLookupCheck } from './forbidden-calls.ts';
-import { mapChildren, type Reorder } from './map-children.ts';
+import { keepOrder, mapChildren, type Reorder } from './map-children.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
 import { ownFieldCount } from './value.ts';
-
-const keepOrder: Reorder = (items) => items;
 
 /** Immutable.js orders larger collections by hash, not by insertion. */
 const MAX_INSERTION_ORDERED = 8;

@@ -272,6 +272,4 @@ function hasEqual(items: Iterable<unknown>, searched: object): boolean {
 }
 
 /** The canonical key; undefined if the value is not data. */
-function keyOf(value: unknown): string | undefined {
-  return ignoringErrors(() => canonicalKey(value));
-}
+const keyOf = (value: unknown): string | undefined => ignoringErrors(() => canonicalKey(value));

@@ -35,7 +35,7 @@ export function mapChildren(
   return mapObject(value, transform, reorder);
 }
 
-const keepOrder: Reorder = (items) => items;
+export const keepOrder: Reorder = (items) => items;
 
 const mapEntries = (
   entries: readonly (readonly [unknown, unknown])[],

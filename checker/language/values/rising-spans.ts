@@ -21,10 +21,7 @@ export function risingSpans(...values: readonly unknown[]): ReadonlyMap<string, 
       const number = Rising.numberOf(opaque);
       if (!Number.isFinite(number)) return opaque;
       const { min, max } = spans.get(opaque.family) ?? { min: number, max: number };
-      spans.set(opaque.family, {
-        min: Math.min(min, number),
-        max: Math.max(max, number),
-      });
+      spans.set(opaque.family, { min: Math.min(min, number), max: Math.max(max, number) });
       return opaque;
     });
   return spans;

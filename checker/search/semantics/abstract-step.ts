@@ -47,10 +47,7 @@ export function findAbstractStep(
   const match = enabledAbstractSteps(refinement, before).find((step) =>
     areEqualJson(step.target, to),
   );
-  return {
-    ...(match === undefined ? {} : { transition: match.transition }),
-    changed: changedSlots(from, to),
-  };
+  return { ...(match && { transition: match.transition }), changed: changedSlots(from, to) };
 }
 
 /** The top-level entries (slots) of a state that are new or have another value than before. */

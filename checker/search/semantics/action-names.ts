@@ -1,3 +1,4 @@
+import { filterEntries } from '../../language/collections.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { nameOfAction } from './transition-text.ts';
@@ -7,11 +8,9 @@ import { nameOfAction } from './transition-text.ts';
  * never took. `lie` is the sending of a Byzantine message. Discards are left out, because many models never send a message to a crashed
  * process.
  */
-export function actionNames({
-  model,
-  environment: { budget, drift },
-}: Configuration): readonly string[] {
+export function actionNames({ model, environment }: Configuration): readonly string[] {
   const { processes } = model;
+  const { budget, drift } = environment;
   const actions = processes.flatMap(({ role }) =>
     Object.keys(role.actions ?? {}).map(nameOfAction),
   );
@@ -37,9 +36,7 @@ export function actionNames({
       ...(timers.length > 0 || (hasClocks && drift === 0) ? ['tick'] : []),
       ...(hasClocks && drift > 0 ? ['clock tick'] : []),
       ...faults,
-      ...Object.entries(environmentSteps).flatMap(([name, isPossible]) =>
-        isPossible ? [name] : [],
-      ),
+      ...Object.keys(filterEntries(environmentSteps, ([, isPossible]) => isPossible)),
     ]),
   ];
 }

@@ -16,9 +16,7 @@ import type { ModelState, Successor, TransitionSystem } from './transition-syste
 export function transitionSystemOf(configuration: Configuration): TransitionSystem {
   const { spec, model, environment } = configuration;
   requireFeature(spec, configuration, 'states', 'This command');
-  if (model.kind === 'protocol') return protocolSystem(model, environment);
-
-  return stateMachineSystem(model);
+  return model.kind === 'protocol' ? protocolSystem(model, environment) : stateMachineSystem(model);
 }
 
 /** @throws ModelError if an initial state exceeds a bound, because a search would silently skip it and all its successors */

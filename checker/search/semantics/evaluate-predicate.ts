@@ -153,17 +153,7 @@ export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<P
         },
       ];
     case 'transition':
-      return before === undefined
-        ? []
-        : [
-            {
-              label: '',
-              get detail() {
-                return formatStepReads(predicate.holds, before, state);
-              },
-              verdict: predicate.holds(before.view, state.view, before.world, state.world),
-            },
-          ];
+      return before === undefined ? [] : [caseOfTransition(predicate.holds, before, state)];
     case 'each':
       return casesOfEach(predicate, state);
     case 'pair':
@@ -252,9 +242,13 @@ function caseOfStep(
   };
 }
 
-/** Formats the parts of the state that a predicate reads before and after a step: `served 3, then served 2`. */
-function formatStepReads(holds: StepAtom['holds'], before: StateView, after: StateView): string {
-  const from = formatReads(before, (view, world) => holds(view, after.view, world, after.world));
-  const to = formatReads(after, (view, world) => holds(before.view, view, before.world, world));
-  return `${from.join(', ')}, then ${to.join(', ')}`;
-}
+/** The detail has the values that the predicate reads before and after the step: `served 3, then served 2`. */
+const caseOfTransition = (holds: StepAtom['holds'], from: StateView, to: StateView) => ({
+  label: '',
+  get detail() {
+    const before = formatReads(from, (view, world) => holds(view, to.view, world, to.world));
+    const after = formatReads(to, (view, world) => holds(from.view, view, from.world, world));
+    return `${before.join(', ')}, then ${after.join(', ')}`;
+  },
+  verdict: holds(from.view, to.view, from.world, to.world),
+});

@@ -2,8 +2,8 @@
  * The fault transitions of the reference semantics: message loss and duplication, crashes, pauses, clock faults and Byzantine processes.
  */
 
-import { isImmutable, Record, Seq } from 'immutable';
-import { filterEntries, fromKeys } from '../../language/collections.ts';
+import { isImmutable, Record } from 'immutable';
+import { filterEntries, fromKeys, mapValues } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { type Message, Step } from '../../language/model/effects.ts';
 import type { Durable } from '../../language/model/role.ts';
@@ -36,11 +36,8 @@ import type { Successor } from './transition-system.ts';
 export const losses = (context: TransitionContext): Successors =>
   distinctInFlight(context).map((envelope) => {
     const inbox = context.processState.inbox.filter((other) => other !== envelope);
-    return {
-      transition: messageTransition('loss', envelope),
-      target: withProcess(context, { inbox }),
-      envelope,
-    };
+    const target = withProcess(context, { inbox });
+    return { transition: messageTransition('loss', envelope), target, envelope };
   });
 
 /** The network duplicates a message, unless its channel is full. In a FIFO channel, the duplicate directly follows the original. */
@@ -125,27 +122,19 @@ export function restart(context: TransitionContext): Successors {
 }
 
 /** A process is paused: it neither acts nor receives, but its timers keep running. */
-export const pause = (context: TransitionContext): Successors =>
-  context.processState.status === 'up' &&
-  isAmong(context.process.roleName, context.environment.pausing)
-    ? [
-        {
-          transition: { kind: 'pause', process: String(context.process.id) },
-          target: withProcess(context, { status: 'paused' }),
-        },
-      ]
-    : [];
+export function pause(context: TransitionContext): Successors {
+  const { processState, process, environment } = context;
+  if (processState.status !== 'up' || !isAmong(process.roleName, environment.pausing)) return [];
+  const transition = { kind: 'pause', process: String(process.id) } as const;
+  return [{ transition, target: withProcess(context, { status: 'paused' }) }];
+}
 
 /** A paused process resumes. */
-export const resume = (context: TransitionContext): Successors =>
-  context.processState.status === 'paused'
-    ? [
-        {
-          transition: { kind: 'resume', process: String(context.process.id) },
-          target: withProcess(context, { status: 'up' }),
-        },
-      ]
-    : [];
+export function resume(context: TransitionContext): Successors {
+  if (context.processState.status !== 'paused') return [];
+  const transition = { kind: 'resume', process: String(context.process.id) } as const;
+  return [{ transition, target: withProcess(context, { status: 'up' }) }];
+}
 
 /** A clock jumps ahead, at most until all timers are due. */
 export function jumps(context: TransitionContext): Successors {
@@ -174,9 +163,7 @@ export function drifts(context: TransitionContext): Successors {
 
 /** The timers after some ticks; -1 gives one tick back. A timer that is due stays due. */
 export const afterTicks = (timers: RunningTimers, ticks: number): RunningTimers =>
-  Seq(timers)
-    .map((left) => (left === 0 ? 0 : Math.max(0, left - ticks)))
-    .toObject();
+  mapValues(timers, (left) => (left === 0 ? 0 : Math.max(0, left - ticks)));
 
 const NO_CLOCK = { timers: {}, timeSkew: 0, clock: undefined };
 

@@ -108,7 +108,7 @@ export const takeSteps = (
   kind: StepKind,
   from: ProtocolState,
   invoke: () => unknown,
-): readonly Successor<ProtocolState>[] =>
+): Successors =>
   callNamed(
     () => descriptionOf(transition),
     () => {
@@ -128,7 +128,7 @@ export function takeStepsOrStay(
   kind: StepKind,
   from: ProtocolState,
   invoke: () => unknown,
-): readonly Successor<ProtocolState>[] {
+): Successors {
   const successors = takeSteps(context, transition, kind, from, invoke);
   return successors.length === 0 ? [{ transition, target: from }] : successors;
 }
@@ -142,15 +142,10 @@ export function takeStep(
 ): StepEffect {
   checkDeadline();
   const sent = sentBy(protocol, process, step);
-  const isChanged = canonicalKey(processState.local) !== canonicalKey(step.next);
+  const [before, after] = [processState.local, step.next];
+  const isChanged = canonicalKey(before) !== canonicalKey(after);
   const processStep: ProcessStep | undefined = isChanged
-    ? {
-        self: process.id,
-        role: process.roleName,
-        kind,
-        before: processState.local,
-        after: step.next,
-      }
+    ? { self: process.id, role: process.roleName, kind, before, after }
     : undefined;
   return {
     target: {

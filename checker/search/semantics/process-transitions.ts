@@ -16,34 +16,29 @@ import type { Transition } from './transition.ts';
 import type { Successor } from './transition-system.ts';
 
 /** Each action of a process that is up, for each step that it returns. */
-export const actions = (context: TransitionContext): Successors =>
-  Object.entries(
-    context.processState.status === 'up' ? (context.process.role.actions ?? {}) : {},
-  ).flatMap(([action, act]) => {
-    const invoke = () =>
-      act(
-        context.processState.local,
-        contextOf(context.protocol, context.index, context.processState),
-      );
-    const transition: Transition = { kind: 'act', process: String(context.process.id), action };
-    return takeSteps(context, transition, 'act', context.state, invoke);
+export function actions(context: TransitionContext): Successors {
+  const { processState, process, protocol, index, state } = context;
+  if (processState.status !== 'up') return [];
+  return Object.entries(process.role.actions ?? {}).flatMap(([action, act]) => {
+    const invoke = () => act(processState.local, contextOf(protocol, index, processState));
+    const transition: Transition = { kind: 'act', process: String(process.id), action };
+    return takeSteps(context, transition, 'act', state, invoke);
   });
+}
 
 /** Each due timer of a process that is up. It is stopped before its handler runs. */
-export const dueTimers = (context: TransitionContext): Successors =>
-  Object.entries(
-    context.processState.status === 'up' ? (context.process.role.timers ?? {}) : {},
-  ).flatMap(([timer, handler]) => {
-    if (context.processState.timers[timer] !== 0) return [];
-    const { [timer]: _, ...timers } = context.processState.timers;
+export function dueTimers(context: TransitionContext): Successors {
+  const { processState, process, protocol, index } = context;
+  if (processState.status !== 'up') return [];
+  return Object.entries(process.role.timers ?? {}).flatMap(([timer, handler]) => {
+    if (processState.timers[timer] !== 0) return [];
+    const { [timer]: _, ...timers } = processState.timers;
     const invoke = () =>
-      handler?.(
-        context.processState.local,
-        contextOf(context.protocol, context.index, { ...context.processState, timers }),
-      );
-    const transition: Transition = { kind: 'timer', process: String(context.process.id), timer };
+      handler?.(processState.local, contextOf(protocol, index, { ...processState, timers }));
+    const transition: Transition = { kind: 'timer', process: String(process.id), timer };
     return takeStepsOrStay(context, transition, 'timer', withProcess(context, { timers }), invoke);
   });
+}
 
 /** Each message that may be received next. A process that is down or Byzantine discards it. */
 export const deliveries = (context: TransitionContext): Successors =>
@@ -82,11 +77,8 @@ const hasEffect = (
   canonicalKey(processState.timers) !== canonicalKey(target.processes[index]?.timers);
 
 /** The messages that a process may receive next: in a FIFO network the oldest of each sender, else each distinct one. */
-export function deliverable({
-  processState,
-  environment,
-  state,
-}: TransitionContext): readonly Envelope[] {
+export function deliverable(context: TransitionContext): readonly Envelope[] {
+  const { processState, environment, state } = context;
   const unblocked = processState.inbox.filter(
     ({ from, to }) => !isLinkCut(state.partition, from, to),
   );

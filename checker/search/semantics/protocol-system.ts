@@ -152,17 +152,14 @@ function initialState(
   return {
     processes: starts.map((start, index) => {
       const { id, role } = processes[index]!;
+      const received = sent.filter(({ to }) => to === id);
       return {
         local: start.next,
         status: 'up',
         timers: afterTimerChanges(initialTimers(role.initialTimers), start.timers),
         timeSkew: 0,
         ...(role.clock && { clock: role.clock.first }),
-        inbox: withSent(
-          environment,
-          [],
-          sent.filter(({ to }) => to === id),
-        ),
+        inbox: withSent(environment, [], received),
       };
     }),
     faults: NO_FAULTS,

@@ -124,20 +124,11 @@ const recordReads = (value: object, readFields: Set<string>): unknown =>
   });
 
 /** A copy of an object that replaces the values of its own fields when they are read. */
-const mapFieldsLazily = (
-  object: unknown,
-  replace: (name: string, value: unknown) => unknown,
-): unknown =>
-  typeof object !== 'object' || object === null
-    ? object
-    : new Proxy(
-        { ...object },
-        {
-          get(target, name) {
-            const value = Reflect.get(target, name);
-            return typeof name === 'string' && Object.hasOwn(target, name)
-              ? replace(name, value)
-              : value;
-          },
-        },
-      );
+function mapFieldsLazily(object: unknown, replace: (name: string, value: unknown) => unknown) {
+  if (typeof object !== 'object' || object === null) return object;
+  const get = (target: object, name: string | symbol): unknown => {
+    const value: unknown = Reflect.get(target, name);
+    return typeof name === 'string' && Object.hasOwn(target, name) ? replace(name, value) : value;
+  };
+  return new Proxy({ ...object }, { get });
+}

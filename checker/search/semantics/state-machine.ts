@@ -4,8 +4,8 @@ import { mapValues } from '../../language/collections.ts';
 import { callNamed, describeValue, ModelError } from '../../language/errors.ts';
 import { toAlternatives } from '../../language/model/effects.ts';
 import type { ActionChoice, SystemAction, SystemInstance } from '../../language/model/instance.ts';
-import { collectOverriddenCalls, type OverriddenCall } from '../../language/model/rules.ts';
-import { canonicalJson, type Json } from '../../language/values/canonical.ts';
+import { collectOverriddenCalls } from '../../language/model/rules.ts';
+import { canonicalJson } from '../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
@@ -38,43 +38,17 @@ export const successorsOf = (
   { name, actions }: SystemInstance,
   state: SystemState,
 ): readonly Successor<SystemState>[] =>
-  actions.flatMap((action) =>
-    alternativesOf(name, action, state).map(
-      ({ changes, choice, description, reads, overriddenCalls }) => ({
-        transition: {
-          ...transitionOf(action),
-          ...(choice !== undefined && { choice }),
-          ...(description !== undefined && { words: description }),
-        },
-        target: toStateValue({ ...state, ...changes }),
-        writes: changes,
-        ...(reads !== undefined && { reads }),
-        ...(overriddenCalls.length > 0 && { overriddenCalls }),
-      }),
-    ),
-  );
+  actions.flatMap((action) => successorsByAction(name, action, state));
 
 /** The canonical JSON of each field of a state. */
 export const jsonOfSystemState = (state: object): StateJson =>
   mapValues(Object(state), (value) => canonicalJson(value));
 
-/**
- * One outcome of an action: the changed fields, the element that it chose, its description, the field that it only reads, and the
- * calls of rules whose results a variant replaced.
- */
-interface Alternative {
-  readonly changes: object;
-  readonly choice: Json | undefined;
-  readonly description: string | undefined;
-  readonly reads: string | undefined;
-  readonly overriddenCalls: readonly OverriddenCall[];
-}
-
-function alternativesOf(
+function successorsByAction(
   system: string,
   action: SystemAction,
   state: SystemState,
-): readonly Alternative[] {
+): readonly Successor<SystemState>[] {
   checkDeadline();
   // The parameter type of an action is the state type of its own system.
   const typedState = state as never;
@@ -89,12 +63,16 @@ function alternativesOf(
       ),
   );
   return choices.flatMap(({ argument, changes, description, reads }) =>
-    validateAlternatives(`${system}: action "${action.name}"`, changes).map((alternative) => ({
-      changes: alternative,
-      choice: argument === undefined ? undefined : canonicalJson(argument),
-      description,
-      reads,
-      overriddenCalls,
+    validateAlternatives(`${system}: action "${action.name}"`, changes).map((writes) => ({
+      transition: {
+        ...transitionOf(action),
+        ...(argument !== undefined && { choice: canonicalJson(argument) }),
+        ...(description !== undefined && { words: description }),
+      },
+      target: toStateValue({ ...state, ...writes }),
+      writes,
+      ...(reads !== undefined && { reads }),
+      ...(overriddenCalls.length > 0 && { overriddenCalls }),
     })),
   );
 }

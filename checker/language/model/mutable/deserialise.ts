@@ -101,11 +101,8 @@ export class Deserialiser {
     const names = Object.keys(fields);
     for (const name of this.#isOrdered ? new Set([...order, ...names.sort()]) : names) {
       const snapshot = fields[name];
-      defineField(
-        object,
-        name,
-        isScalar(snapshot) ? snapshot : this.#build(snapshot, [...path, name]),
-      );
+      const value = isScalar(snapshot) ? snapshot : this.#build(snapshot, [...path, name]);
+      defineField(object, name, value);
     }
     for (const [name, snapshot] of Object.entries(symbols)) {
       // These names are the keys of symbols.
