@@ -8,7 +8,7 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** A model or a spec is malformed, or breaks a rule that exact checking depends on. Exit code 2. */
+/** A model or a spec is malformed, or violates a requirement of exact checking. Exit code 2. */
 export class ModelError extends Error {
   override readonly name = 'ModelError';
 }

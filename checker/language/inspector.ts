@@ -7,7 +7,7 @@ import type { SourceLocation } from './findings/source-location.ts';
 export interface Inspector {
   /** The names of an object's private fields and internal slots. */
   hiddenSlotsOf(object: object): readonly string[];
-  /** The variables that a function uses from enclosing scopes, or the private fields of an object. */
+  /** The variables that a function uses from enclosing functions and modules, or the private fields of an object. */
   hiddenVariablesOf(holder: object): readonly HiddenVariable[];
   isProxy(object: object): boolean;
   /** The source location of a user's function, if it is known. */

@@ -96,7 +96,7 @@ export const listOf =
       ? firstProblem(value, (element, index) => item(element, `${path}[${index}]`))
       : a('an array', () => false)(value, path);
 
-/** Accepts an object with any keys, if `member` accepts all its values. */
+/** Accepts an object with any keys, if `item` accepts all its values. */
 export const recordOf =
   (member: Validator): Validator =>
   (value, path) =>

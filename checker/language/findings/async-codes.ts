@@ -1,8 +1,8 @@
 import { type FindingKind, note, warning } from './finding-kind.ts';
 
 /**
- * The diagnostic codes for async code, which are part of `CODES`. Each has a severity, a title, and a rule for specs with several scopes:
- * it is reported if it applies in one scope, in every scope, or unless a scope disproves ("refutes") it.
+ * The diagnostic codes for async code, which are part of `CODES`. Each has a severity, a title, and the condition for reporting it in a
+ * spec with several scopes: that it applies in one scope, in every scope, or that no scope disproves it.
  */
 export const ASYNC_CODES = {
   'no-task-succeeds': {

@@ -26,11 +26,11 @@ export interface SearchSummary {
   readonly witnesses: readonly boolean[];
 }
 
-/** Watches one search of a model that has its own rules for a verdict. */
+/** Watches one search of a model that has its own criteria for a verdict. */
 export interface Monitor {
   /**
    * Observes a reachable state in which the search computes an action, with the action's argument. The call is memoised with
-   * the action, so its effects must depend only on the fields of the state that it reads.
+   * the action, so its side effects must depend only on the fields of the state that it reads.
    */
   observe(action: { readonly name: string; readonly argument: unknown }, state: never): void;
   /** Pure predicates, each of which marks possible violations. The search finds the first state that each of them marks. */

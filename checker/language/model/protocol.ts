@@ -268,7 +268,7 @@ const POPULATION: Readonly<Record<keyof Population<unknown>, Validator>> = {
   role: () => undefined,
 };
 
-/** The parts of a state in a trace that are not processes. A role with such a name would be ambiguous. */
+/** The entries of a state in a trace that are not processes. A role with such a name would be ambiguous. */
 const RESERVED: readonly string[] = ['network', 'faults', 'history', 'partition'];
 
 interface NamedPopulation extends Population<unknown> {

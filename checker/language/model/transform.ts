@@ -33,7 +33,7 @@ export function withoutActions(instance: ModelInstance, names: readonly string[]
   }));
 }
 
-/** A model in which a crash also erases some durable fields (a variant's `forgets`). @throws ModelError if a field is not durable */
+/** A model in which a crash also erases some durable fields. @throws ModelError if a field is not durable */
 export function withoutDurableFields(
   instance: ModelInstance,
   lostFields: LostFields,

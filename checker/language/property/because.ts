@@ -35,7 +35,7 @@ export function because(reason: string): Because {
 }
 
 /**
- * Wraps a predicate so that it throws if its result is not a verdict, such as a promise, or is true although `because` was called. In
+ * Wraps a predicate so that it throws if its result is neither a boolean nor a reason, such as a promise, or is true although `because` was called. In
  * `every`, `some`, `&&` and `!` a reason counts as true, because it is an object, and the property would wrongly hold.
  * @throws ModelError when the wrapped predicate is called
  */
@@ -54,7 +54,7 @@ export const withResultCheck = <Arguments extends readonly unknown[]>(
     return result;
   }, predicate);
 
-/** The error message for a result that is not a verdict. */
+/** The error message for an invalid result. */
 function describeInvalidResult(result: unknown): string {
   if (result === undefined)
     return 'the predicate returned undefined. Return true, false or because(…); a function body in braces needs a return statement.';

@@ -19,8 +19,8 @@ export interface Bound<S extends Subject> {
 }
 
 /**
- * The quantity that a bound limits: a measure of each local state of a role or of the whole state, the messages in flight, or the range
- * (`spread`) of a family of rising numbers. `type` says which, and `of` computes the measure.
+ * The quantity that a bound limits: a measure of each local state of a role or of the whole state, the messages in flight, or the range of
+ * a family of rising numbers.
  */
 export type Measure =
   | { readonly type: 'each'; readonly role: string; readonly compute: (local: unknown) => number }

@@ -1,4 +1,4 @@
-/** The API for the fairness assumptions of liveness properties, and for the selectors (terms) of the transitions that they apply to. */
+/** The API for the fairness assumptions of liveness properties, and for selecting the transitions that they apply to. */
 
 import { ModelError } from '../errors.ts';
 import {
@@ -103,9 +103,9 @@ export const stepsOf = (role: string): RoleTerm => {
 
 /**
  * For `weak` and `strong`: an action of the model, whatever else has its name.
- * @param of the only member of `forEach`, the only process, or the name of the only role that it is about. Default: each on its own
+ * @param subject the only member of `forEach`, the only process, or the name of the only role that it is about. Default: each on its own
  */
-export const action = (name: string, ...of: [of?: unknown]): ActionTerm => {
+export const action = (name: string, ...of: [subject?: unknown]): ActionTerm => {
   validateArguments('action', { name: aString }, { name });
   if (of.length === 0) return { action: name };
   // A member that was looked up and not found; fairness for all of them would assume more than was meant.

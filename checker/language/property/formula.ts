@@ -23,11 +23,11 @@ export interface StepAtom {
 }
 
 /**
- * A temporal formula in negation normal form: only predicates are negated. Every formula is invariant under stuttering, because its parts
+ * A temporal formula in negation normal form: only predicates are negated. Every formula is invariant under stuttering, because its subformulas
  * about steps ignore those that change nothing.
  */
 export type Formula =
-  /** The predicate has the truth value `expected` in the current state. `is` is the tag of a node, and `of` its operands. */
+  /** The predicate has the truth value `expected` in the current state. */
   | { readonly operator: 'atom'; readonly predicate: StateAtom; readonly expected: boolean }
   /** The predicate has the value `expected` for each later step that changes the state: `[][A]_vars` in TLA+. */
   | { readonly operator: 'every step'; readonly predicate: StepAtom; readonly expected: boolean }

@@ -174,7 +174,7 @@ interface NumberedStep extends ProcessStep {
   readonly number: number;
 }
 
-/** A predicate with the types of its model erased. `type` is its domain: one state, two consecutive states, each process, and so on. */
+/** A predicate with the types of its model erased. It is about one state, two consecutive states, each process, and so on. */
 export type Predicate =
   | {
       readonly type: 'state';
@@ -193,7 +193,7 @@ export type Predicate =
   | Refinement
   | FormulaPredicate;
 
-/** A predicate over infinite executions (`run`). Made by `formula`. */
+/** A predicate over infinite executions. Made by `formula`. */
 export interface FormulaPredicate {
   readonly type: 'formula';
   readonly formula: Formula;
@@ -243,7 +243,7 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
     const locals: unknown = Reflect.get(Object(view), role);
     if (!isMap(locals))
       throw new ModelError(`some('${role}', …): the model has no role named ${role}.`);
-    // The view of a protocol maps the processes of each role to their local states.
+    // The state of a protocol maps the processes of each role to their local states.
     const isTrue = (local: unknown, self: unknown) =>
       perProcess.holds(local, { self: self as ProcessId, world }) === true;
     return locals.some(isTrue) || because(`the condition is false for every ${role}`);
@@ -414,7 +414,7 @@ const STEP_PREDICATE = predicateOver(
   'step',
 );
 
-/** @param type the domain of the predicate, if it is a function. @param others any extra arguments */
+/** @param type the type of the predicate, if it is a function. @param others any extra arguments */
 function createProperty(
   kind: Property<Subject>['kind'],
   name: string,

@@ -79,9 +79,7 @@ const OPERAND: Validator = a(
 /** The atomic proposition for each function, so that a function is the same one wherever it occurs. */
 const atoms = new WeakMap<object, StateAtom>();
 
-/**
- * A function becomes an atom that must be true (`expected`) in the current state. The model's types are erased: a spec has only one model.
- */
+/** A function becomes an atom that must be true in the current state. The model's types are erased: a spec has only one model. */
 function toFormula<S extends Subject>(part: Operand<S>): Formula {
   if (typeof part !== 'function') return part;
   const holds = withResultCheck(part) as ErasedPredicate;

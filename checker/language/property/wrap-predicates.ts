@@ -9,7 +9,7 @@ import type { Predicate, Property } from './property.ts';
 type Wrap = <Run extends AnyFunction>(run: Run) => Run;
 
 /**
- * A predicate with its function wrapped, unless that is the checker's. A temporal formula (`type: 'formula'`) is unchanged.
+ * A predicate with its function wrapped, unless that is the checker's. A temporal formula is unchanged.
  */
 export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
   if (predicate.type === 'formula' || ('isBuiltIn' in predicate && predicate.isBuiltIn))

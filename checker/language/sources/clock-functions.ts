@@ -1,6 +1,6 @@
 /**
- * Patches `Date`, `performance` and the clocks of `process`, so that a check is deterministic. The code under test reads the virtual clock
- * of its `VirtualSources`, which replace the sources of nondeterminism.
+ * Patches `Date`, `performance` and the clocks of `process`, so that the code under test reads a virtual clock and a check is
+ * deterministic.
  */
 
 import { node } from './node-globals.ts';

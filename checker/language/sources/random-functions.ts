@@ -1,7 +1,4 @@
-/**
- * Patches `Math.random` and `crypto`, so that a check is deterministic. The code under test draws from the seeded generator of its
- * `VirtualSources`, whose `choose` also records that the code may branch on the number.
- */
+/** Patches `Math.random` and `crypto`, so that the code under test draws from a seeded generator and a check is deterministic. */
 
 import { node } from './node-globals.ts';
 import type { GlobalReplacement } from './patch.ts';

@@ -220,7 +220,7 @@ const overriddenDefaults = (
 const isRising = ({ rising }: Spec, values: ParameterValues): boolean =>
   rising.length > 0 && values['rising'] === true;
 
-/** The bounds with their limits. Last come those on the range (`spread`) of each family of rising numbers. */
+/** The bounds with their limits. Last come those on the range of each family of rising numbers. */
 function boundsOf(spec: Spec, values: ParameterValues): readonly ConfiguredBound[] {
   const fromFirst = !isRising(spec, values);
   const measures = [
@@ -265,7 +265,7 @@ const rejectMisspeltReads = (values: ParameterValues): ParameterValues =>
   });
 
 /**
- * The model with these parameters, after the spec and its variant have replaced rules and removed actions and durable fields (`forgets`).
+ * The model with these parameters, after the spec and its variant have replaced rules and removed actions and durable fields.
  */
 function modelOf(
   { model, replaces, without: omitted }: Spec,
@@ -282,7 +282,7 @@ function modelOf(
   return withRules(changedModel, [{ rules: byRule(replaces) }, overrides]);
 }
 
-/** @throws UsageError if there is no member of this name */
+/** @throws UsageError if there is no entry with this name */
 function lookUp<T>(kind: string, name: string, members: Readonly<Record<string, T>>): T {
   const member = ownValue(members, name);
   if (member === undefined) throw new UsageError(unknownName(kind, name, Object.keys(members)));

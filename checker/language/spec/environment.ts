@@ -157,7 +157,7 @@ export const environmentChoices = ({
   partitions,
 });
 
-/** The roles that an environment names, each with the field that names it (`what`). */
+/** The roles that an environment names, each with the field that names it. */
 export const rolesNamed = (
   environment: Environment,
 ): readonly { readonly what: string; readonly role: string }[] =>

@@ -7,7 +7,7 @@ import type { Json } from '../values/canonical.ts';
 import { isObject } from '../values/json.ts';
 import type { ModelChange, ModelMutation, MutantRule } from './variant.ts';
 
-/** A replacement of one rule, or the removal of one durable field. It should break a property. */
+/** A replacement of one rule, or the loss of one durable field. It should break a property. */
 export interface Mutant {
   /** The name of the rule, or of the field with its role: `server.votedFor`. */
   readonly subject: string;

@@ -1,11 +1,11 @@
-/** Formats large values within a width, for diagrams. A value arrives as canonical JSON, whose kind and parts `decodeJson` decodes. */
+/** Formats large values, given as canonical JSON, within a width, for diagrams. */
 
 import { sumOf } from '../collections.ts';
 import type { Json } from './canonical.ts';
 import { formatJson } from './format.ts';
 import { decodeJson, type JsonObject } from './json.ts';
 
-/** The minimum width of a part, in characters. */
+/** The minimum width of a nested value, in characters. */
 const MIN_WIDTH = 24;
 
 /** The width of the summary that stands for the other members of a collection. */

@@ -1,6 +1,6 @@
 /**
  * Computes the string that identifies a value, by which the search recognises equal states. This is the fast path: it caches the keys of
- * frozen parts, and leaves rare values and errors to `canonical.ts`.
+ * frozen objects, and leaves rare values and errors to `canonical.ts`.
  */
 
 import { isImmutable, List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
@@ -47,8 +47,8 @@ export function markFrozenAs(value: object, equal: object): void {
 
 /**
  * The canonical key of a value: equal for equal values, and different for different ones. It is the JSON of the value's `exactJson`,
- * composed from the keys of its parts.
- * @throws ModelError with the path of a part that is not data
+ * composed from the keys of its children.
+ * @throws ModelError with the path of a nested value that is not data
  */
 export const canonicalKey = (value: unknown): string =>
   keyOf(value, 0) ?? stringifyJson(exactJson(value));

@@ -41,7 +41,7 @@ const MAX_QUOTED_LENGTH = 100;
  * The canonical JSON of a value, which is equal for equal values and different for different ones. Maps and sets are sorted by the JSON
  * of their entries, so that insertion order does not matter. Lists become arrays and records become objects; everything else has a tag that
  * starts with `#`. Rising numbers are an exception: they look like numbers (see `exactJson`).
- * @throws ModelError with the path of a part that is not data (a function, a native Map, a Date, …)
+ * @throws ModelError with the path of a nested value that is not data (a function, a native Map, a Date, …)
  */
 export const canonicalJson = (value: unknown): Json =>
   jsonOf(value, { path: '', isExact: false, depth: 0 });
@@ -59,7 +59,7 @@ export function jsonOfAnything(value: unknown, jsonOf = canonicalJson): Json {
   }
 }
 
-/** The position of a part in a value, and whether its JSON is exact. */
+/** The position of a nested value, and whether its JSON is exact. */
 interface Position {
   readonly path: string;
   readonly isExact: boolean;

@@ -33,7 +33,7 @@ export class Cloner {
     this.allConstants = constants;
   }
 
-  /** Applies `order`, and updates `members`. */
+  /** Applies `order`, and updates `maxCollectionSize`. */
   readonly reorder: Reorder = (items, areFields) => {
     if (!areFields && items.length <= MAX_INSERTION_ORDERED)
       this.members = Math.max(this.members, items.length);

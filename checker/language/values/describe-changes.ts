@@ -1,10 +1,10 @@
-/** Describes how a value has changed, for traces and error messages. Values are canonical JSON, whose kind and parts `decodeJson` decodes. */
+/** Describes how a value has changed, for traces and error messages. Values are canonical JSON. */
 
 import { type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
 import { decodeJson, type JsonObject } from './json.ts';
 
-/** The longest `before → after` of a list element, in characters; longer ones are compared part by part. */
+/** The longest `before → after` of a list element, in characters; longer ones are compared recursively. */
 const MAX_ELEMENT_LENGTH = 48;
 
 /** The longest `before → after` of whole lists, in characters. */

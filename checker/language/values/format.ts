@@ -9,7 +9,7 @@ const MAX_STRING_LENGTH = 1000;
 const abbreviate = (text: string): string =>
   `${text.slice(0, 60).replace(/\p{Cs}$/u, '')}… (${text.length} characters)`;
 
-/** Formats canonical JSON, whose kind and parts `decodeJson` decodes, in one line: `{term 1, leader server-2, log [a, b]}`. */
+/** Formats canonical JSON in one line: `{term 1, leader server-2, log [a, b]}`. */
 export function formatJson(json: Json): string {
   const node = decodeJson(json);
   switch (node.kind) {

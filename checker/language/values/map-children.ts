@@ -11,7 +11,7 @@ import { mapValueFields } from './value.ts';
 export type Reorder = <Item>(items: readonly Item[], areFields?: boolean) => readonly Item[];
 
 /**
- * Creates a value of the same kind, with `transform` applied to each part and to each key of a map. Collections are rebuilt from scratch in
+ * Creates a value of the same kind, with `transform` applied to each child and to each key of a map. Collections are rebuilt from scratch in
  * the same order, because Immutable.js keeps a `-0` that is set to `0`.
  * @param value an object or a collection, but neither a process id nor a rising number
  */

@@ -33,7 +33,7 @@ export function validateInitialStates(configuration: Configuration): void {
 }
 
 /**
- * The first bound that a state exceeds. Bounds are checked in this order: per process, on messages, on the state, on the range (`spread`)
+ * The first bound that a state exceeds. Bounds are checked in this order: per process, on messages, on the state, on the range
  * of each family of rising numbers.
  */
 export const exceededBound = (

@@ -1,7 +1,4 @@
-/**
- * Evaluates a property's predicate on a state or a step in the reference semantics, and explains the verdict for a trace. A verdict is a
- * boolean, or a `Because`, which is false with the author's reason.
- */
+/** Evaluates a property's predicate on a state or a step in the reference semantics, and explains the result for a trace. */
 
 import type { Subject } from '../../language/model/subject.ts';
 import { Because, because } from '../../language/property/because.ts';
@@ -127,7 +124,7 @@ function firstCase(
 }
 
 /**
- * The cases of a predicate; none for a temporal formula (`type: 'formula'`). Most are evaluated lazily, so the caller can stop at the decisive
+ * The cases of a predicate; none for a temporal formula. Most are evaluated lazily, so the caller can stop at the decisive
  * one.
  */
 export function casesOf(predicate: Predicate, input: PredicateInput): Iterable<PredicateCase> {

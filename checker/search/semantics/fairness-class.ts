@@ -1,6 +1,6 @@
 /**
- * Interprets the terms of fairness assumptions, such as action names and roles. A term divides its transitions into fairness classes, and a
- * fair execution must be fair to each class separately. The `member` of an action is its parameter, such as the thread that takes it.
+ * Interprets the action names, roles and other terms in fairness assumptions. Each term partitions its transitions, by process, message or
+ * argument, into fairness classes, and a fair execution must be fair to each of them.
  */
 
 import { ModelError } from '../../language/errors.ts';
@@ -24,7 +24,7 @@ import { isFault } from './configured-system.ts';
 import type { Transition } from './transition.ts';
 import { formatMessage, nameOfAction } from './transition-text.ts';
 
-/** A fairness class: a key that is unique within its term, and a label that names its process, message or member. */
+/** A fairness class: a key that is unique within its term, and a label that names its process, message or argument. */
 interface FairnessClass {
   readonly key: string;
   readonly label: string;
@@ -97,7 +97,7 @@ export class FairTerms {
     return kind === name || (kind === 'deliver' && name === `receive ${transition.message.kind}`);
   }
 
-  /** Whether `of` is the action's member, its process, or the role of its process. */
+  /** Whether `subject` is the action's argument, its process, or the role of its process. */
   #belongsTo(transition: Transition, subject: Json): boolean {
     if (transition.kind === 'action')
       return transition.member !== undefined && areEqualJson(transition.member, subject);
@@ -107,7 +107,7 @@ export class FairTerms {
   }
 }
 
-/** An action of a model, with the members, or the role and the processes, that `action(name, of)` can limit it to. */
+/** An action of a model, with the arguments, or the role and the processes, that `action(name, subject)` can limit it to. */
 interface NamedAction {
   readonly name: string;
   readonly subjects: readonly Json[];

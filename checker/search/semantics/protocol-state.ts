@@ -35,7 +35,7 @@ export interface ProcessState {
   readonly status: ProcessSummary['status'];
   /** For each running timer the ticks that are left; 0 if it is due. */
   readonly timers: RunningTimers;
-  /** By how many ticks its clock is ahead of true time. Traces store it as `ahead`. */
+  /** By how many ticks its clock is ahead of true time. */
   readonly timeSkew: number;
   /** The value of its clock, if its role can read the clock. */
   readonly clock?: Rising | undefined;
@@ -45,7 +45,7 @@ export interface ProcessState {
 
 export type RunningTimers = Readonly<Record<string, number>>;
 
-/** Whether a partition, if there is one, separates two processes. `away` is the isolated side. */
+/** Whether a partition, if there is one, separates two processes. */
 export function isLinkCut(
   partition: NetworkPartition | null,
   from: ProcessId,

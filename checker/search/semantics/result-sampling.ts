@@ -102,7 +102,7 @@ function evaluateState(
     successors = system.successors(state);
     for (const { transition, target } of successors) {
       const json = system.jsonOf(target);
-      // An action's description (`words`) may contain values, whose fields are ordered differently in another run of the program.
+      // An action's description may contain values, whose fields are ordered differently in another run of the program.
       const hasDescription = transition.kind === 'action' && transition.words !== undefined;
       const label = hasDescription ? transition.action : descriptionOf(transition);
       record(label, stringifyJson(json), () => formatJson(json));

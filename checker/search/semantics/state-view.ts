@@ -13,7 +13,7 @@ export interface StateView {
   processSummaries(): readonly ProcessSummary[];
 }
 
-/** A process, and the messages that it handles. */
+/** The status of a process, and the kinds of messages that it handles. */
 export interface ProcessSummary {
   readonly process: ProcessId;
   readonly status: 'up' | 'paused' | 'down' | 'byzantine';

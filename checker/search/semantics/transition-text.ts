@@ -1,6 +1,5 @@
 /**
- * Names and descriptions of transitions, for traces, diagrams and the per-action counts of a report. The `member` of an action is its
- * parameter, such as the thread that takes it.
+ * Names and descriptions of transitions, for traces, diagrams and the per-action counts of a report.
  */
 
 import { FAULTS } from '../../language/spec/faults.ts';
@@ -17,7 +16,7 @@ export function transitionKey(transition: Transition): string {
 
 /** Describes a transition in one line: `server-1: receives vote {term 1} from server-2`. */
 export function descriptionOf(transition: Transition): string {
-  // An action's own description (`words`) does not name its member, such as the process that runs the code.
+  // An action's own description does not name its argument, such as the process that runs the code.
   const hasDescription = transition.kind === 'action' && transition.words !== undefined;
   const actor = hasDescription ? formatJson(transition.member ?? '') : laneOf(transition);
   const from = 'message' in transition ? ` from ${transition.from}` : '';

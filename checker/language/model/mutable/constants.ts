@@ -31,9 +31,9 @@ export class ConstantRegistry {
   learn(first: object, second: object): void {
     const getChildren = (part: object) =>
       typeof part === 'function' || this.known.has(part) ? [] : childrenOf(part);
-    const firstParts = new Set(reachable([first], getChildren));
+    const inFirst = new Set(reachable([first], getChildren));
     for (const part of [...reachable([second], getChildren)])
-      if (typeof part !== 'symbol' && firstParts.has(part)) this.known.add(part);
+      if (typeof part !== 'symbol' && inFirst.has(part)) this.known.add(part);
   }
 
   /** The key is made from the name, so that it is the same in another copy of the program. */

@@ -1,6 +1,6 @@
 /**
- * Restores ("thaws") the state object of a `mutableRole` from its snapshot (see `snapshot.ts`), so that a handler can run on it. In a
- * snapshot, the field `~` is a type tag, a link is a shared reference, and an atom is a value without identity.
+ * Restores the state object of a `mutableRole` from its snapshot, so that a handler can run on it. `snapshot.ts` defines the format, in
+ * which the field `~` is a type tag.
  */
 
 import * as immutable from 'immutable';
@@ -38,7 +38,7 @@ export class Deserialiser {
   readonly #constants: ConstantRegistry;
   /** If not, fields keep the order of the snapshot, which the purity test varies. */
   readonly #isOrdered: boolean;
-  /** The parts of a new initial state. Its closures refer to its objects, so these are refilled instead of replaced. */
+  /** The objects of a new initial state. Its closures refer to its objects, so these are refilled instead of replaced. */
   readonly #template: ObjectsByPath | undefined;
   /** The objects of a first pass, which is repeated if there are links: a link may come before its target. */
   #firstPass: ObjectsByPath | undefined;

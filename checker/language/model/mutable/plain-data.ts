@@ -1,6 +1,6 @@
 /**
- * Converts the state object of a `mutableRole` to the immutable data that properties and diagrams see. Atoms (primitives, process ids and
- * rising numbers) are unchanged, and the checker's internal (hidden) fields are omitted.
+ * Converts the state object of a `mutableRole` to the immutable data that properties and diagrams see. Primitives, process ids and rising
+ * numbers are unchanged, and the checker's internal fields are omitted.
  */
 
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable } from 'immutable';

@@ -1,6 +1,6 @@
 /**
- * Serialises ("freezes") the state object of a `mutableRole` to an immutable snapshot (see `snapshot.ts`), which the search can store and
- * compare. It rejects objects that cannot be copied.
+ * Serialises the state object of a `mutableRole` to an immutable snapshot (see `snapshot.ts`), which the search can store and compare. It
+ * rejects objects that cannot be copied.
  */
 
 import * as immutable from 'immutable';
@@ -75,7 +75,7 @@ export class Serialiser {
     if (value !== undefined && !isHiddenField(name)) defineField(record, name, value);
   }
 
-  /** @throws ModelError with the path of a part that cannot be copied */
+  /** @throws ModelError with the path of a value that cannot be copied */
   serialise(value: unknown, path: KeyPath): unknown {
     if (!hasIdentity(value)) return value;
     const snapshot =

@@ -1,6 +1,6 @@
 /**
- * The serialisation format for the state object of a `mutableRole`. A *snapshot* is immutable data from which an object graph can be
- * rebuilt, with its classes, insertion orders and shared references. `serialise.ts` writes snapshots, and `deserialise.ts` reads them.
+ * The serialisation format for the state object of a `mutableRole`: immutable snapshots from which an object graph can be rebuilt, with its
+ * classes, insertion orders and shared references. `serialise.ts` writes them, and `deserialise.ts` reads them.
  */
 
 import { ModelError } from '../../errors.ts';
@@ -10,10 +10,10 @@ import { isRising } from '../../values/rising.ts';
 
 export type Snapshot = Readonly<Record<string, unknown>>;
 
-/** The keys that lead from the root to a part. They are data, so that symmetry reduction renames the ids among them. */
+/** The keys that lead from the root to a nested value. They are data, so that symmetry reduction renames the ids among them. */
 export type KeyPath = readonly unknown[];
 
-/** A snapshot with a type tag in its field `~`. Arrays, plain objects, and Maps and Sets of atoms need none. */
+/** A snapshot with a type tag in its field `~`. Arrays, plain objects, and Maps and Sets of scalars need none. */
 export type Tagged =
   | ObjectSnapshot
   // An object that occurs earlier in the state, or a function that `initial` has created there.
@@ -38,7 +38,7 @@ export interface ObjectSnapshot {
 /** The internal field of a state or message that holds a field's snapshot, in an array, if that differs from what properties see. */
 export const snapshotField = (name: string): string => `~ .${name}`;
 
-/** Whether a value has an identity that a snapshot must preserve. Every other value is an *atom*, which is stored as it is. */
+/** Whether a value has an identity that a snapshot must preserve. Every other value is a scalar, and is stored as it is. */
 export const hasIdentity = (value: unknown): value is object | symbol =>
   typeof value === 'object'
     ? !(value === null || value instanceof ProcessId || isRising(value))

@@ -1,6 +1,6 @@
 /**
- * Stores the state object of a `mutableRole` in an immutable local state: as a snapshot, or with `replay` as a list of its calls. To freeze
- * is to take a snapshot, and to thaw is to restore the object. A role's `view` is the data that properties see instead of the object.
+ * Stores the state object of a `mutableRole` in an immutable local state: as a snapshot, or with the option `replay` as a list of its
+ * calls. If the role has a `view` function, its result is stored too, for properties to read.
  */
 
 import { ModelError } from '../../errors.ts';
@@ -90,7 +90,7 @@ export class Storage {
       if ([...paths.keys()].every((part) => before.has(part) || inputObjects.has(part)))
         return next;
     } catch (error) {
-      // A new part that cannot be copied may turn out to be a constant.
+      // A new object that cannot be copied may turn out to be a constant.
       if (!(error instanceof ModelError)) throw error;
     }
     // The call has added objects. Those that a second call adds too belong to a module.
@@ -100,7 +100,7 @@ export class Storage {
     return this.#serialise(instance).local;
   }
 
-  /** Like `callOnCopy`, but on the object in a slot, which is thawed only if the slot is empty. */
+  /** Like `callOnCopy`, but on the object in a slot, which is restored only if the slot is empty. */
   callInPlace(slot: ObjectSlot, call: HandlerCall, local?: Snapshot, input?: HandlerInput) {
     if (!local || !input) {
       const live = this.#create();
@@ -176,7 +176,7 @@ export class Storage {
     return { local, paths: serialiser.paths };
   }
 
-  /** Freezes a result of `initial`. The first time, it is compared with a second result, which shares only constants with it. */
+  /** Serialises a result of `initial`. The first time, it is compared with a second result, which shares only constants with it. */
   #register(setup: CallSetup, live: object) {
     const key = `${setup.context.self} ${setup.picks}`;
     const second = this.#checkedInitials.has(key)
@@ -187,10 +187,10 @@ export class Storage {
     const serialiseInitial = (object: object) => {
       const instance: Instance = { live: object, closures: new Map(), picks: setup.picks };
       const { local, paths } = this.#serialise(instance, true);
-      return { instance, local, parts: byPath([...paths, ...instance.closures]) };
+      return { instance, local, objects: byPath([...paths, ...instance.closures]) };
     };
     const first = serialiseInitial(live);
-    if (second) rejectClosureState(first.parts, serialiseInitial(second).parts);
+    if (second) rejectClosureState(first.objects, serialiseInitial(second).objects);
     this.#checkedInitials.add(key);
     return first;
   }
@@ -199,20 +199,20 @@ export class Storage {
     const picks = local[PICKS];
     const start = Array.isArray(picks) ? new HandlerCall({ ...setup, picks, draws: 0 }) : undefined;
     const template = start?.run(() => this.#register(start.setup, this.#create()));
-    const deserialiser = new Deserialiser(this.#constants, !this.role.unordered, template?.parts);
+    const deserialiser = new Deserialiser(this.#constants, !this.role.unordered, template?.objects);
     const paths = deserialiser.deserialise(this.role.view ? local[OBJECT] : snapshotOf(local));
     const [live = {}] = paths.keys();
     return { instance: { closures: new Map(), picks: [], ...template?.instance, live }, paths };
   }
 }
 
-/** Without the compiler, `initial` or `view` may return a primitive. Boxing it lets the freezer reject it or find no fields. */
+/** Without the compiler, `initial` or `view` may return a primitive. Boxing it lets the serialiser reject it or find no fields. */
 const toObject = (value: unknown): object => Object(value);
 
 /**
  * Rejects a closure in an initial state that has variables of its own. `CopyChecker` would find these only if they matter within a few
  * hundred calls.
- * @param second the parts of another result of `initial`, whose closures share only constants with these
+ * @param second the objects in another result of `initial`, whose closures share only constants with these
  */
 function rejectClosureState(parts: ObjectsByPath, second: ObjectsByPath): void {
   const variablesOf = (part: unknown) =>
