@@ -98,12 +98,10 @@ export const listOf =
 
 /** Accepts an object with any keys, if `item` accepts all its values. */
 export const recordOf =
-  (member: Validator): Validator =>
+  (item: Validator): Validator =>
   (value, path) =>
     aPlainObject(value, path) ??
-    firstProblem(Object.entries(Object(value)), ([name, field]) =>
-      member(field, `${path}.${name}`),
-    );
+    firstProblem(Object.entries(Object(value)), ([name, field]) => item(field, `${path}.${name}`));
 
 /** An object with these fields, and any others. */
 export const havingFields =

@@ -19,7 +19,7 @@ export type SubjectOf<M extends { readonly types?: { readonly subject: Subject }
 export interface BuiltInBound {
   readonly limit: number;
   /** The measure of a state. */
-  readonly compute: (view: unknown) => number;
+  readonly compute: (state: unknown) => number;
   /** Describes the limit for reports, if the bound has pruned the search: `every interleaving with up to 2 preemptions per process`. */
   readonly describe: (limit: number) => string;
 }

@@ -109,15 +109,15 @@ export interface Vocabulary<
     role: Role<Local, M, RoleName, TimerName, ClockOf<Time>>,
   ): Role<Local, M, RoleName, TimerName, ClockOf<Time>>;
   /** Declares a role whose handlers mutate an ordinary object, and send messages through their context. Properties see its `view`. */
-  mutableRole<Live extends object, View extends object>(
-    role: MutableRole<Live, View, M, TimerName, MutableContext<M, RoleName, TimerName, Time>> & {
+  mutableRole<State extends object, View extends object>(
+    role: MutableRole<State, View, M, TimerName, MutableContext<M, RoleName, TimerName, Time>> & {
       readonly view: unknown;
     },
   ): Role<Data<View>, M, RoleName, TimerName, ClockOf<Time>>;
   /** Declares a role whose handlers mutate an ordinary object, and send messages through their context. Properties see its fields. */
-  mutableRole<Live extends object>(
-    role: MutableRole<Live, Live, M, TimerName, MutableContext<M, RoleName, TimerName, Time>>,
-  ): Role<Data<Live>, M, RoleName, TimerName, ClockOf<Time>>;
+  mutableRole<State extends object>(
+    role: MutableRole<State, State, M, TimerName, MutableContext<M, RoleName, TimerName, Time>>,
+  ): Role<Data<State>, M, RoleName, TimerName, ClockOf<Time>>;
   /** Declares a protocol from its roles and the number of processes of each. */
   protocol<
     Locals extends Record<RoleName, unknown>,

@@ -26,7 +26,7 @@ export function asyncRejection(subject: string, fn: object, result?: Promise<unk
 }
 
 /** The message about a class instance or a native collection in a value, if there is one. */
-export function mutablePartOf(value: unknown): string | undefined {
+export function describeMutableValue(value: unknown): string | undefined {
   try {
     return void canonicalKey(value);
   } catch (error) {

@@ -4,7 +4,7 @@ import { ModelError } from '../errors.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import type { Rising } from '../values/rising.ts';
 import { type Message, type Outcome, Step } from './effects.ts';
-import { definedAt, mutablePartOf, USE_MUTABLE_ROLE } from './rejections.ts';
+import { definedAt, describeMutableValue, USE_MUTABLE_ROLE } from './rejections.ts';
 
 /** The last argument of a handler: the process's own id, the other processes, and its timers and its clock if it has any. */
 export type Context<
@@ -144,7 +144,7 @@ export function initialStepsOf(
 ): readonly [Step<unknown>, ...Step<unknown>[]] {
   const start = role.initial(context);
   const locals = [start].flat().map((item) => (item instanceof Step ? item.next : item));
-  const [problem] = locals.flatMap((local) => mutablePartOf(local) ?? []);
+  const [problem] = locals.flatMap((local) => describeMutableValue(local) ?? []);
   const subject = `initial of role ${context.self.role}`;
   if (problem)
     throw new ModelError(`${subject}: ${problem} ${USE_MUTABLE_ROLE}${definedAt(role.initial)}`);

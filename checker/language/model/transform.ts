@@ -126,7 +126,7 @@ export function wrapModelFunctions(instance: ModelInstance, wrap: Wrap): ModelIn
 }
 
 function wrapRole(role: Role<unknown>, name: string, wrap: Wrap): Role<unknown> {
-  const all = <F extends AnyFunction>(
+  const wrapAll = <F extends AnyFunction>(
     functions: Readonly<Record<string, F | undefined>>,
     areHandlers = false,
   ): Readonly<Record<string, F>> =>
@@ -138,9 +138,9 @@ function wrapRole(role: Role<unknown>, name: string, wrap: Wrap): Role<unknown> 
   return {
     ...role,
     initial: wrap(`${name} initial`, role.initial, false, name),
-    ...(role.on && { on: all(role.on, true) }),
-    ...(role.actions && { actions: all(role.actions) }),
-    ...(role.timers && { timers: all(role.timers) }),
+    ...(role.on && { on: wrapAll(role.on, true) }),
+    ...(role.actions && { actions: wrapAll(role.actions) }),
+    ...(role.timers && { timers: wrapAll(role.timers) }),
     ...(role.recover && { recover: wrap(`${name} recover`, role.recover, false, name) }),
     ...(role.alphabet && { alphabet: wrap(`${name} alphabet`, role.alphabet) }),
   };

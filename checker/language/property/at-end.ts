@@ -10,7 +10,7 @@ import type { Property } from './property.ts';
  */
 export function atEnd<S extends Subject>(
   name: string,
-  test: (view: S['view']) => unknown,
+  test: (state: S['view']) => unknown,
   ...others: readonly never[]
 ): Property<S> {
   const expected = { name: aString, test: aFunction, others: noExtraArguments };

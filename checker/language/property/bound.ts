@@ -24,7 +24,7 @@ export interface Bound<S extends Subject> {
  */
 export type Measure =
   | { readonly type: 'each'; readonly role: string; readonly compute: (local: unknown) => number }
-  | { readonly type: 'state'; readonly compute: (view: unknown, world: unknown) => number }
+  | { readonly type: 'state'; readonly compute: (state: unknown, world: unknown) => number }
   | { readonly type: 'in-flight' }
   /** The greatest number of a family in the state minus its smallest one, or minus 0 if `fromFirst`. */
   | { readonly type: 'range'; readonly family: string; readonly fromFirst: boolean };
@@ -61,7 +61,7 @@ export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
  */
 export const atMostOverall = <S extends Subject>(
   limit: number,
-  measure: (view: S['view'], world: S['world']) => Size,
+  measure: (state: S['view'], world: S['world']) => Size,
 ): Bound<S> => {
   validateArguments('atMostOverall', { limit: aNumber, measure: aFunction }, { limit, measure });
   // As in `atMost`, the types can be erased.

@@ -105,15 +105,15 @@ export const stepsOf = (role: string): RoleTerm => {
  * For `weak` and `strong`: an action of the model, whatever else has its name.
  * @param subject the only member of `forEach`, the only process, or the name of the only role that it is about. Default: each on its own
  */
-export const action = (name: string, ...of: [subject?: unknown]): ActionTerm => {
+export const action = (name: string, ...rest: [subject?: unknown]): ActionTerm => {
   validateArguments('action', { name: aString }, { name });
-  if (of.length === 0) return { action: name };
+  if (rest.length === 0) return { action: name };
   // A member that was looked up and not found; fairness for all of them would assume more than was meant.
-  if (of[0] === undefined)
+  if (rest[0] === undefined)
     throw new ModelError(
       `action "${name}": the second argument is undefined. Pass a member, a process or a role, or omit the argument to apply fairness to each one separately.`,
     );
-  return { action: name, subject: canonicalJson(of[0]) };
+  return { action: name, subject: canonicalJson(rest[0]) };
 };
 
 /**

@@ -7,7 +7,7 @@ export interface StateAtom {
   readonly type: 'state';
   /** The name of the function that the user wrote; empty if it has none. */
   readonly name: string;
-  readonly holds: (view: unknown, world: unknown) => Verdict;
+  readonly holds: (state: unknown, world: unknown) => Verdict;
 }
 
 /** A predicate over a step that changes the state, as part of a formula. */

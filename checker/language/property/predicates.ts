@@ -15,14 +15,14 @@ import { because, type Verdict } from './because.ts';
 export function onePer<Fact>(
   facts: Iterable<Fact>,
   keyOf: (fact: Fact) => unknown,
-  explain = (one: Fact, other: Fact): string => `${formatPair(one, other)} have the same key`,
+  explain = (first: Fact, second: Fact): string => `${formatPair(first, second)} have the same key`,
 ): Verdict {
   const factsByKey = new globalThis.Map<string, Fact>();
-  for (const one of facts) {
-    const key = canonicalKey(keyOf(one));
-    const other = factsByKey.get(key);
-    if (other !== undefined) return because(explain(other, one));
-    factsByKey.set(key, one);
+  for (const first of facts) {
+    const key = canonicalKey(keyOf(first));
+    const second = factsByKey.get(key);
+    if (second !== undefined) return because(explain(second, first));
+    factsByKey.set(key, first);
   }
   currentListener?.(facts, [...factsByKey.values()], keyOf);
   return true;
@@ -55,15 +55,16 @@ export function withOnePerListener<Result>(listener: OnePerListener, run: () => 
  * Whether a predicate holds for each fact of one kind with each of another:
  * `everyPair(history.committed, history.elected, (entry, leader) => …)`.
  */
-export function everyPair<One, Other>(
-  ones: Iterable<One>,
-  others: Iterable<Other>,
-  holds: (one: One, other: Other) => Verdict,
+export function everyPair<First, Second>(
+  firstItems: Iterable<First>,
+  secondItems: Iterable<Second>,
+  holds: (first: First, second: Second) => Verdict,
 ): Verdict {
-  for (const one of ones)
-    for (const other of others) {
-      const verdict = holds(one, other);
-      if (verdict === false) return because(`the condition is false for ${formatPair(one, other)}`);
+  for (const first of firstItems)
+    for (const second of secondItems) {
+      const verdict = holds(first, second);
+      if (verdict === false)
+        return because(`the condition is false for ${formatPair(first, second)}`);
       if (verdict !== true) return verdict;
     }
   return true;
@@ -96,8 +97,8 @@ const NO_TWO = {
   is: aFunction,
 };
 
-const formatPair = (one: unknown, other: unknown): string =>
-  `${formatModelValue(one)} and ${formatModelValue(other)}`;
+const formatPair = (first: unknown, second: unknown): string =>
+  `${formatModelValue(first)} and ${formatModelValue(second)}`;
 
 /** Whether a number or a rising number is as high after a step as before. */
 export const neverFalls = <Value extends number | Rising>(before: Value, after: Value): Verdict =>

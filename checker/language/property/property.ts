@@ -61,7 +61,7 @@ export interface EachProcess<S extends Subject> extends TypedBy<S> {
 
 /** A predicate that some process of a role must satisfy. Made by `some`. */
 export interface SomeProcess<S extends Subject> extends TypedBy<S> {
-  (view: unknown, world: unknown): Verdict;
+  (state: unknown, world: unknown): Verdict;
 }
 
 /** A predicate over each ordered pair of different processes of a role. Made by `eachPair`. */
@@ -86,12 +86,12 @@ export interface Refinement {
   readonly type: 'refinement';
   readonly abstract: SystemInstance;
   /** The state of the abstract system that a state of the model stands for. */
-  readonly map: (view: unknown, world: unknown) => object;
+  readonly map: (state: unknown, world: unknown) => object;
 }
 
 /** A predicate over states: a function of the whole state, `each` or `eachPair`. */
 export type StatePredicate<S extends Subject> =
-  | ((view: S['view'], world: S['world']) => Verdict)
+  | ((state: S['view'], world: S['world']) => Verdict)
   | EachProcess<S>
   | EachPair<S>;
 
@@ -109,7 +109,7 @@ export interface Property<S extends Subject> extends TypedBy<S> {
   /** Of a liveness property: its fairness assumptions. */
   readonly fairness?: readonly Fairness[];
   /** Of `atEnd`: the function that checks the end of an execution. */
-  readonly atEnd?: (view: unknown) => unknown;
+  readonly atEnd?: (state: unknown) => unknown;
   /** Of `serializable`, which the search decides itself: the paths that may differ from a serial execution. */
   readonly serial?: { readonly ignore: readonly string[] };
   readonly declaration?: Declaration;
@@ -178,7 +178,7 @@ interface NumberedStep extends ProcessStep {
 export type Predicate =
   | {
       readonly type: 'state';
-      readonly holds: (view: unknown, world: unknown) => Verdict;
+      readonly holds: (state: unknown, world: unknown) => Verdict;
       /** Whether `holds` belongs to the checker and itself checks the purity of the spec functions that it calls. */
       readonly isBuiltIn?: boolean;
       /** The reason why the predicate does not hold after a trace, if the last state alone does not explain it. */
@@ -206,8 +206,8 @@ export const predicatesOf = ({
   predicate,
   trigger,
 }: Pick<Property<Subject>, 'predicate' | 'trigger'>): readonly Predicate[] =>
-  [predicate, ...(trigger === undefined ? [] : [trigger])].flatMap((part): readonly Predicate[] =>
-    part.type === 'formula' ? predicatesIn(part.formula) : [part],
+  [predicate, ...(trigger === undefined ? [] : [trigger])].flatMap((item): readonly Predicate[] =>
+    item.type === 'formula' ? predicatesIn(item.formula) : [item],
   );
 
 type RoleOf<S extends Subject> = keyof S['locals'] & string;
@@ -239,8 +239,8 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
 ): SomeProcess<S> => {
   validateArguments('some', ROLE_ARGUMENTS, { role, holds, others });
   const perProcess = each<S, R>(role, holds);
-  const predicate = (view: unknown, world: unknown): Verdict => {
-    const locals: unknown = Reflect.get(Object(view), role);
+  const predicate = (state: unknown, world: unknown): Verdict => {
+    const locals: unknown = Reflect.get(Object(state), role);
     if (!isMap(locals))
       throw new ModelError(`some('${role}', …): the model has no role named ${role}.`);
     // The state of a protocol maps the processes of each role to their local states.

@@ -18,7 +18,7 @@ import { type Formula, negate, type StateAtom } from './formula.ts';
 import { fairnessOf, type LivenessOptions, type ParameterisedProperty } from './property.ts';
 
 /** An operand of a formula: the result of an operator, or a function of the state. */
-type Operand<S extends Subject> = Formula | ((view: S['view'], world: S['world']) => Verdict);
+type Operand<S extends Subject> = Formula | ((state: S['view'], world: S['world']) => Verdict);
 
 /** A function of the states before and after a step. */
 type StepPredicate<S extends Subject> = (before: S['view'], after: S['view']) => Verdict;
@@ -26,12 +26,12 @@ type StepPredicate<S extends Subject> = (before: S['view'], after: S['view']) =>
 /** The operators of a temporal formula. Each describes an execution from some state on. */
 interface Operators<S extends Subject> {
   /** True now and in all later states. */
-  readonly always: (part: Operand<S>) => Formula;
+  readonly always: (operand: Operand<S>) => Formula;
   /** True now or in some later state. */
-  readonly eventually: (part: Operand<S>) => Formula;
-  readonly not: (part: Operand<S>) => Formula;
-  readonly and: (...parts: readonly Operand<S>[]) => Formula;
-  readonly or: (...parts: readonly Operand<S>[]) => Formula;
+  readonly eventually: (operand: Operand<S>) => Formula;
+  readonly not: (operand: Operand<S>) => Formula;
+  readonly and: (...operands: readonly Operand<S>[]) => Formula;
+  readonly or: (...operands: readonly Operand<S>[]) => Formula;
   readonly implies: (premise: Operand<S>, conclusion: Operand<S>) => Formula;
   /** True of each later step that changes the state: `[][A]_vars` in TLA+. */
   readonly everyStep: (is: StepPredicate<S>) => Formula;
@@ -80,34 +80,38 @@ const OPERAND: Validator = a(
 const atoms = new WeakMap<object, StateAtom>();
 
 /** A function becomes an atom that must be true in the current state. The model's types are erased: a spec has only one model. */
-function toFormula<S extends Subject>(part: Operand<S>): Formula {
-  if (typeof part !== 'function') return part;
-  const holds = withResultCheck(part) as ErasedPredicate;
-  const predicate = atoms.get(part) ?? { type: 'state', name: part.name, holds };
-  atoms.set(part, predicate);
+function toFormula<S extends Subject>(operand: Operand<S>): Formula {
+  if (typeof operand !== 'function') return operand;
+  const holds = withResultCheck(operand) as ErasedPredicate;
+  const predicate = atoms.get(operand) ?? { type: 'state', name: operand.name, holds };
+  atoms.set(operand, predicate);
   return { operator: 'atom', predicate, expected: true };
 }
 
 type ErasedPredicate = (one: unknown, other: unknown) => Verdict;
 
 function createOperators<S extends Subject>(model: ModelInstance): Operators<S> {
-  const toFormulas = (operator: string, parts: readonly Operand<S>[]): readonly Formula[] => {
-    for (const part of parts) validateArguments(operator, { part: OPERAND }, { part });
-    return parts.map(toFormula);
+  const toFormulas = (operator: string, operands: readonly Operand<S>[]): readonly Formula[] => {
+    for (const operand of operands)
+      validateArguments(operator, { part: OPERAND }, { part: operand });
+    return operands.map(toFormula);
   };
-  const toOperand = (operator: string, part: Operand<S>): Formula =>
-    toFormulas(operator, [part])[0]!;
+  const toOperand = (operator: string, operand: Operand<S>): Formula =>
+    toFormulas(operator, [operand])[0]!;
   const toStepAtom = (operator: string, is: StepPredicate<S>) => {
     validateArguments(operator, { is: aFunction }, { is });
     const holds = withResultCheck(is) as ErasedPredicate;
     return { predicate: { type: 'transition', name: is.name, holds }, expected: true } as const;
   };
   return {
-    always: (part) => ({ operator: 'always', operand: toOperand('always', part) }),
-    eventually: (part) => ({ operator: 'eventually', operand: toOperand('eventually', part) }),
-    not: (part) => negate(toOperand('not', part)),
-    and: (...parts) => ({ operator: 'and', operands: toFormulas('and', parts) }),
-    or: (...parts) => ({ operator: 'or', operands: toFormulas('or', parts) }),
+    always: (operand) => ({ operator: 'always', operand: toOperand('always', operand) }),
+    eventually: (operand) => ({
+      operator: 'eventually',
+      operand: toOperand('eventually', operand),
+    }),
+    not: (operand) => negate(toOperand('not', operand)),
+    and: (...operands) => ({ operator: 'and', operands: toFormulas('and', operands) }),
+    or: (...operands) => ({ operator: 'or', operands: toFormulas('or', operands) }),
     implies: (premise, conclusion) => ({
       operator: 'or',
       operands: [negate(toOperand('implies', premise)), toOperand('implies', conclusion)],

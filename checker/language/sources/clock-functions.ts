@@ -21,9 +21,9 @@ const uptime = (sources: VirtualSources): number => STARTUP + sources.elapsed();
 
 function hrtime(sources: VirtualSources, previous: unknown): readonly [number, number] {
   const [seconds, nanoseconds] = Array.isArray(previous) ? previous : [0, 0];
-  const difference = uptime(sources) * 1e6 - (seconds * 1e9 + nanoseconds);
-  const wholeSeconds = Math.floor(difference / 1e9);
-  return [wholeSeconds, difference - wholeSeconds * 1e9];
+  const elapsed = uptime(sources) * 1e6 - (seconds * 1e9 + nanoseconds);
+  const wholeSeconds = Math.floor(elapsed / 1e9);
+  return [wholeSeconds, elapsed - wholeSeconds * 1e9];
 }
 
 /** Makes the functions that read a clock use the virtual clock of the running code. */

@@ -283,10 +283,10 @@ function modelOf(
 }
 
 /** @throws UsageError if there is no entry with this name */
-function lookUp<T>(kind: string, name: string, members: Readonly<Record<string, T>>): T {
-  const member = ownValue(members, name);
-  if (member === undefined) throw new UsageError(unknownName(kind, name, Object.keys(members)));
-  return member;
+function lookUp<T>(kind: string, name: string, table: Readonly<Record<string, T>>): T {
+  const entry = ownValue(table, name);
+  if (entry === undefined) throw new UsageError(unknownName(kind, name, Object.keys(table)));
+  return entry;
 }
 
 function unknownParameter({ name: spec, model, parameters }: Spec, name: string): UsageError {

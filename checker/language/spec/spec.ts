@@ -360,10 +360,10 @@ function validateDefaults(
   }
 }
 
-function rejectDuplicates(model: string, what: string, names: readonly string[]): void {
+function rejectDuplicates(model: string, kind: string, names: readonly string[]): void {
   const repeated = names.find((name, index) => names.indexOf(name) !== index);
   if (repeated !== undefined)
     throw new ModelError(
-      `${model}: the ${what} name "${repeated}" is used twice. Rename one of them.`,
+      `${model}: the ${kind} name "${repeated}" is used twice. Rename one of them.`,
     );
 }

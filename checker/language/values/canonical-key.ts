@@ -122,15 +122,15 @@ function keyOfItems(
   sorted = false,
   isSet = sorted,
 ): string | undefined {
-  const parts: string[] = [];
+  const itemKeys: string[] = [];
   for (const item of items) {
     // `exactJson` rejects it.
     if (isSet && isComparedByIdentity(item)) return undefined;
     const json = keyOf(item, depth);
     if (json === undefined) return undefined;
-    parts.push(json);
+    itemKeys.push(json);
   }
-  return `[${(sorted ? parts.sort() : parts).join()}]`;
+  return `[${(sorted ? itemKeys.sort() : itemKeys).join()}]`;
 }
 
 function keyOfEntries(
@@ -138,15 +138,15 @@ function keyOfEntries(
   depth: number,
   sorted = false,
 ): string | undefined {
-  const parts: string[] = [];
+  const itemKeys: string[] = [];
   for (const [key, item] of map) {
     if (isComparedByIdentity(key)) return undefined;
     const keyJson = keyOf(key, depth);
     const itemJson = keyOf(item, depth);
     if (keyJson === undefined || itemJson === undefined) return undefined;
-    parts.push(`[${keyJson},${itemJson}]`);
+    itemKeys.push(`[${keyJson},${itemJson}]`);
   }
-  return `[${(sorted ? parts.sort() : parts).join()}]`;
+  return `[${(sorted ? itemKeys.sort() : itemKeys).join()}]`;
 }
 
 /** The key of a plain object. */

@@ -77,8 +77,8 @@ class CachingCloner extends Cloner {
 
   override readonly copyOf = <Value>(value: Value): Value => {
     if (typeof value !== 'object' || value === null) return value;
-    const [copy, { members, constants }] = this.#cache.get(value) ?? this.#clone(value);
-    this.members = Math.max(this.members, members);
+    const [copy, { members: size, constants }] = this.#cache.get(value) ?? this.#clone(value);
+    this.members = Math.max(this.members, size);
     this.constants = Math.max(this.constants, constants);
     // It is a clone of this value.
     return copy as Value;
@@ -167,10 +167,10 @@ const rotate = <Item>(items: readonly Item[], offset: number): readonly Item[] =
 
 /** Reverses the items. The middle one of an odd number of fields moves to the end, because fields are never rotated. */
 const reverse: Reorder = (items, areFields) => {
-  const others = items.toReversed();
+  const rest = items.toReversed();
   return areFields && items.length % 2 === 1
-    ? others.concat(others.splice(items.length >> 1, 1))
-    : others;
+    ? rest.concat(rest.splice(items.length >> 1, 1))
+    : rest;
 };
 
 /**
@@ -179,8 +179,8 @@ const reverse: Reorder = (items, areFields) => {
 function permute<Item>(items: readonly Item[], index: number): readonly Item[] {
   const { length } = items;
   if (length < 2) return items;
-  const [first, ...others] = rotate(items, index % length);
-  return [first!, ...permute(others, Math.floor(index / length))];
+  const [first, ...rest] = rotate(items, index % length);
+  return [first!, ...permute(rest, Math.floor(index / length))];
 }
 
 /** The first calls of a function also try other permutations, and clones in which equal parts are one object. */
@@ -223,13 +223,13 @@ function* clonersFor(call: number, cache: CloneCache): Generator<Cloner> {
   const { unshared } = cache;
   yield unshared;
   // The reverse and all rotations: any member may come first, and any two in either order.
-  const { members, constants } = unshared;
-  if (members > 2) for (let offset = 1; offset < members; offset++) yield cache.rotated(offset);
+  const { members: size, constants } = unshared;
+  if (size > 2) for (let offset = 1; offset < size; offset++) yield cache.rotated(offset);
   const choices = Math.min(constants, MAX_CONSTANTS);
   for (let choice = 0; choice < choices; choice++) yield cache.withConstants(choice);
   if (call >= FULLY_CHECKED_CALLS) return;
   yield cache;
-  const orders = members > 3 ? PERMUTATIONS : 1;
+  const orders = size > 3 ? PERMUTATIONS : 1;
   for (let other = 0; other < orders; other++)
     yield new Cloner((items) => permute(items, (call + other) % PERMUTATIONS));
 }

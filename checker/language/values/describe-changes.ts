@@ -120,8 +120,8 @@ const fieldPath = (path: string, name: string): string =>
 
 const keyPath = (path: string, key: Json): string => `${joinWithSpaces(path, formatJson(key))}:`;
 
-const joinWithSpaces = (...parts: readonly string[]): string =>
-  parts.filter((part) => part !== '').join(' ');
+const joinWithSpaces = (...pieces: readonly string[]): string =>
+  pieces.filter((piece) => piece !== '').join(' ');
 
 /** The names of the fields that do not have the same value in all of some objects. */
 export const varyingFields = (all: readonly JsonObject[]): readonly string[] =>

@@ -11,5 +11,5 @@ type Replacer = (opaque: ProcessId | Rising) => unknown;
 export function replaceOpaqueValues(value: unknown, replacer: Replacer): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (value instanceof ProcessId || isRising(value)) return replacer(value);
-  return mapChildren(value, (part) => replaceOpaqueValues(part, replacer));
+  return mapChildren(value, (child) => replaceOpaqueValues(child, replacer));
 }

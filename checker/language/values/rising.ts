@@ -167,7 +167,7 @@ export function rising<const Family extends string>(
       if (!literals.includes(number) && literals.push(number) > MAX_LITERALS) literals.shift();
       return Rising.at(family, number);
     },
-    max: (one: Rising<Family>, other: Rising<Family>) => (one < other ? other : one),
+    max: (a: Rising<Family>, b: Rising<Family>) => (a < b ? b : a),
   });
 }
 

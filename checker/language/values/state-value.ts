@@ -29,12 +29,12 @@ function tryFreeze(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return !Object.is(value, -0);
   if (value instanceof ProcessId || isRising(value)) return true;
   if (!markFrozen(value)) return true;
-  if (Reflect.get(value, PROXY_TARGET) === undefined && tryFreezeParts(value)) return true;
+  if (Reflect.get(value, PROXY_TARGET) === undefined && tryFreezeChildren(value)) return true;
   unmarkFrozen(value);
   return false;
 }
 
-function tryFreezeParts(value: object): boolean {
+function tryFreezeChildren(value: object): boolean {
   if (isPlain(value) || Object.getPrototypeOf(value) === Array.prototype)
     return tryFreezeFields(value);
   if (Record.isRecord(value))

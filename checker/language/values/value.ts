@@ -45,7 +45,7 @@ export const ownFieldCount = (record: object): number =>
 /** Copies a record with each field transformed; undefined unless `value` created the record. */
 export function mapValueFields(
   record: object,
-  transform: (part: unknown) => unknown,
+  transform: (field: unknown) => unknown,
 ): object | undefined {
   const prototype: object = Object.getPrototypeOf(record);
   const names = ownFields.get(prototype);

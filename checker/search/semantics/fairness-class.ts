@@ -159,15 +159,15 @@ export function validateFairnessTerms(
     if ('environment' in term)
       return checkName('message, fault or timer', term.environment, environmentNames);
     if ('anyStep' in term) return undefined;
-    const { action, subject: of } = term;
+    const { action, subject } = term;
     const subjects = actions.flatMap((candidate) =>
       candidate.name === action ? candidate.subjects : [],
     );
     return (
       checkName('action', action, names) ??
-      (of === undefined
+      (subject === undefined
         ? undefined
-        : checkName(`subject of action ${action}`, formatJson(of), subjects.map(formatJson)))
+        : checkName(`subject of action ${action}`, formatJson(subject), subjects.map(formatJson)))
     );
   };
   for (const { name, fairness = [] } of properties) {

@@ -163,7 +163,7 @@ export function drifts(context: TransitionContext): Successors {
 
 /** The timers after some ticks; -1 gives one tick back. A timer that is due stays due. */
 export const afterTicks = (timers: RunningTimers, ticks: number): RunningTimers =>
-  mapValues(timers, (left) => (left === 0 ? 0 : Math.max(0, left - ticks)));
+  mapValues(timers, (remaining) => (remaining === 0 ? 0 : Math.max(0, remaining - ticks)));
 
 const NO_CLOCK = { timers: {}, timeSkew: 0, clock: undefined };
 

@@ -15,10 +15,10 @@ import type { StateView } from './state-view.ts';
 const MAX_TOTAL_LENGTH = 240;
 
 /** The minimum length to which a part is truncated. */
-const MIN_PART_LENGTH = 80;
+const MIN_VALUE_LENGTH = 80;
 
 /** The local state of a process, a field of a state-machine model, or a part of the world, such as the history. */
-interface Part {
+interface TrackedValue {
   readonly value: unknown;
   /** The fields that the predicate read; undefined if the value is not a record. */
   readonly readFields: Set<string> | undefined;
@@ -29,16 +29,16 @@ const ALL = '*';
 
 /** Records which parts of a state a predicate reads. */
 export class ReadTracker {
-  readonly parts = new Map<string, Part>();
+  readonly parts = new Map<string, TrackedValue>();
 
   /** Wraps a value in a proxy that records which fields are read. */
   readonly track = (name: string | ProcessId, value: unknown): unknown => {
-    const part = getOrCreate(this.parts, `${name}`, () => ({
+    const tracked = getOrCreate(this.parts, `${name}`, () => ({
       value,
       readFields: isRecord(value) ? new Set<string>() : undefined,
     }));
-    return part.readFields !== undefined && isRecord(value)
-      ? recordReads(value, part.readFields)
+    return tracked.readFields !== undefined && isRecord(value)
+      ? recordReads(value, tracked.readFields)
       : value;
   };
 
@@ -84,10 +84,10 @@ export function formatReads(
   const { view, world } = tracker.trackState(state);
   // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
   ignoringErrors(() => evaluate(view, world, tracker.track));
-  const readParts = [...tracker.parts].filter(([, { readFields }]) => readFields?.size !== 0);
+  const readValues = [...tracker.parts].filter(([, { readFields }]) => readFields?.size !== 0);
   if (tracker.parts.size === 0)
     for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
-  const jsons = (readParts.length === 0 ? [...tracker.parts] : readParts).map(
+  const jsons = (readValues.length === 0 ? [...tracker.parts] : readValues).map(
     ([name, { value, readFields }]) => ({
       name,
       json: pickReadFields(canonicalJson(value), readFields),
@@ -95,7 +95,7 @@ export function formatReads(
   );
   const unabridged = jsons.map(({ name, json }) => `${name} ${formatJson(json)}`);
   if (unabridged.join(', ').length <= MAX_TOTAL_LENGTH) return unabridged;
-  const maxLength = Math.max(MIN_PART_LENGTH, MAX_TOTAL_LENGTH / jsons.length);
+  const maxLength = Math.max(MIN_VALUE_LENGTH, MAX_TOTAL_LENGTH / jsons.length);
   return Array.from(
     List(jsons).groupBy(({ json }) => formatAbbreviated(json, maxLength)),
     ([text, group]) => `${group.map(({ name }) => name).join(', ')} ${text}`,

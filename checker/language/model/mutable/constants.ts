@@ -28,12 +28,12 @@ export class ConstantRegistry {
   }
 
   /** Finds the constants in two results of the same call. All other objects are new each time. */
-  learn(first: object, second: object): void {
-    const getChildren = (part: object) =>
-      typeof part === 'function' || this.known.has(part) ? [] : childrenOf(part);
+  discover(first: object, second: object): void {
+    const getChildren = (item: object) =>
+      typeof item === 'function' || this.known.has(item) ? [] : childrenOf(item);
     const inFirst = new Set(reachable([first], getChildren));
-    for (const part of [...reachable([second], getChildren)])
-      if (typeof part !== 'symbol' && inFirst.has(part)) this.known.add(part);
+    for (const item of [...reachable([second], getChildren)])
+      if (typeof item !== 'symbol' && inFirst.has(item)) this.known.add(item);
   }
 
   /** The key is made from the name, so that it is the same in another copy of the program. */
@@ -64,8 +64,8 @@ function* reachable(
   const visited = new Set<object | symbol>(roots);
   for (const constant of visited) {
     yield constant;
-    for (const part of typeof constant === 'symbol' ? [] : getChildren(constant))
-      if (hasIdentity(part) && !isImmutable(part)) visited.add(part);
+    for (const item of typeof constant === 'symbol' ? [] : getChildren(constant))
+      if (hasIdentity(item) && !isImmutable(item)) visited.add(item);
   }
 }
 
@@ -73,8 +73,8 @@ function childrenOf(object: object): readonly unknown[] {
   const keys = ArrayBuffer.isView(object) ? [] : Reflect.ownKeys(object);
   const isCollection =
     (object instanceof Map || object instanceof Set) && !keys.includes('constructor');
-  const members = isCollection ? [...object.keys(), ...object.values()] : [];
-  return [...members, ...keys.map((key) => Reflect.getOwnPropertyDescriptor(object, key)?.value)];
+  const contents = isCollection ? [...object.keys(), ...object.values()] : [];
+  return [...contents, ...keys.map((key) => Reflect.getOwnPropertyDescriptor(object, key)?.value)];
 }
 
 /** The children of an object, its prototype, and the outer variables of a function. */

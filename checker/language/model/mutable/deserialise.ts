@@ -151,10 +151,10 @@ function create(prototype: object | null, items: readonly unknown[] | undefined)
 }
 
 /** Adds members to a Set, or alternating keys and values to a Map. A subclass may override the methods. */
-function add(all: object, items: readonly unknown[]): object {
-  if (all instanceof Set) for (const item of items) Set.prototype.add.call(all, item);
-  if (all instanceof Map)
+function add(collection: object, items: readonly unknown[]): object {
+  if (collection instanceof Set) for (const item of items) Set.prototype.add.call(collection, item);
+  if (collection instanceof Map)
     for (let index = 0; index < items.length; index += 2)
-      Map.prototype.set.call(all, items[index], items[index + 1]);
-  return all;
+      Map.prototype.set.call(collection, items[index], items[index + 1]);
+  return collection;
 }

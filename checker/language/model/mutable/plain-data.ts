@@ -23,12 +23,12 @@ export function toPlainData(value: unknown, cache = new Map<object, unknown>()):
     return typeof value === 'symbol' ? String(value) : undefined;
   if (cache.has(value) || processLists.has(value)) return cache.get(value);
   cache.set(value, undefined);
-  const data = contentsOf(value, (part) => toPlainData(part, cache));
+  const data = contentsOf(value, (child) => toPlainData(child, cache));
   cache.set(value, data);
   return data;
 }
 
-function contentsOf(object: object, convert: (part: unknown) => unknown): unknown {
+function contentsOf(object: object, convert: (child: unknown) => unknown): unknown {
   if (object instanceof Uint8Array) return { hex: hexOf(object) };
   if (object instanceof Date) return { time: object.getTime() };
   if (object instanceof Map && [...object.keys()].every(isScalar))
@@ -37,9 +37,9 @@ function contentsOf(object: object, convert: (part: unknown) => unknown): unknow
   if (Array.isArray(object) || object instanceof Map || object instanceof Set)
     return [...object].map(convert);
   const fields = Object.entries(object).filter(
-    ([name, part]) => typeof part !== 'function' && !isHiddenField(name),
+    ([name, child]) => typeof child !== 'function' && !isHiddenField(name),
   );
-  const record = Object.fromEntries(fields.map(([name, part]) => [name, convert(part)]));
+  const record = Object.fromEntries(fields.map(([name, child]) => [name, convert(child)]));
   originalPrototypes.set(record, Object.getPrototypeOf(object));
   return record;
 }

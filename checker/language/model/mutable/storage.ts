@@ -87,7 +87,7 @@ export class Storage {
     if (call.isAbandoned) return undefined;
     try {
       const { local: next, paths } = this.#serialise(instance);
-      if ([...paths.keys()].every((part) => before.has(part) || inputObjects.has(part)))
+      if ([...paths.keys()].every((item) => before.has(item) || inputObjects.has(item)))
         return next;
     } catch (error) {
       // A new object that cannot be copied may turn out to be a constant.
@@ -96,7 +96,7 @@ export class Storage {
     // The call has added objects. Those that a second call adds too belong to a module.
     const { live } = this.#restore(local, call.setup).instance;
     new HandlerCall(call.setup).run(() => this.#apply(live, input));
-    this.#constants.learn(instance.live, live);
+    this.#constants.discover(instance.live, live);
     return this.#serialise(instance).local;
   }
 
@@ -183,7 +183,7 @@ export class Storage {
       ? undefined
       : new HandlerCall(setup).run(this.#create);
     if (second === live) reject('initial must create a new object each time: () => new Server().');
-    if (second) this.#constants.learn(live, second);
+    if (second) this.#constants.discover(live, second);
     const serialiseInitial = (object: object) => {
       const instance: Instance = { live: object, closures: new Map(), picks: setup.picks };
       const { local, paths } = this.#serialise(instance, true);
@@ -214,13 +214,13 @@ const toObject = (value: unknown): object => Object(value);
  * hundred calls.
  * @param second the objects in another result of `initial`, whose closures share only constants with these
  */
-function rejectClosureState(parts: ObjectsByPath, second: ObjectsByPath): void {
-  const variablesOf = (part: unknown) =>
-    (typeof part === 'function' && currentInspector()?.hiddenVariablesOf(part)) || [];
+function rejectClosureState(objects: ObjectsByPath, second: ObjectsByPath): void {
+  const variablesOf = (item: unknown) =>
+    (typeof item === 'function' && currentInspector()?.hiddenVariablesOf(item)) || [];
   const visited = new Map<unknown, readonly [path: string, counterpart: unknown]>();
-  for (const [path, part] of parts) visited.set(part, [path, second.get(path)]);
-  for (const [part, [path, counterpart]] of visited)
-    for (const [index, { name, value, isAssigned }] of variablesOf(part).entries()) {
+  for (const [path, item] of objects) visited.set(item, [path, second.get(path)]);
+  for (const [item, [path, counterpart]] of visited)
+    for (const [index, { name, value, isAssigned }] of variablesOf(item).entries()) {
       const other = variablesOf(counterpart)[index]?.value;
       const isCopied = Object.is(value, other) || visited.has(value);
       if (isAssigned || (!isCopied && typeof value !== 'function'))

@@ -7,7 +7,7 @@ import { activeCaller, definitionOf } from '../../../language/model/mutable/pure
 import {
   asyncRejection,
   definedAt,
-  mutablePartOf,
+  describeMutableValue,
   USE_MUTABLE_ROLE,
 } from '../../../language/model/rejections.ts';
 import type { AnyFunction } from '../../../language/values/wrappers.ts';
@@ -73,7 +73,7 @@ function explainPureCall(model: ModelInstance, last: PureCall, error: ModelError
   if (error instanceof InputMutated && !('outcome' in last))
     return withHint(error, USE_MUTABLE_ROLE);
   return toAlternatives(outcome).some(
-    (step) => step instanceof Step && mutablePartOf([step.next, step.sends]),
+    (step) => step instanceof Step && describeMutableValue([step.next, step.sends]),
   )
     ? withHint(error, USE_MUTABLE_ROLE + definedAt(fn))
     : error;
