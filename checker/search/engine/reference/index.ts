@@ -37,6 +37,7 @@ export const referenceEngine: Engine = {
     const system = runAttributed(location, () => transitionSystemOf(configuration));
     const search = new ReferenceSearch(configuration, undefined, system);
     const isEnough = stopConditionFor(configuration, options);
+    const isDone = () => isEnough([...search.discoveries.keys()]);
     const { states: maxStates = Infinity, depth: maxDepth = Infinity } = options.limits;
     const clones = new CloneCache(constantsOf(configuration));
     let isSampled = false;
@@ -55,17 +56,14 @@ export const referenceEngine: Engine = {
       while (!runAttributed(location, () => iterator.next()).done) {
         if (search.states >= maxStates) search.stop('states');
         if (search.depth >= maxDepth) search.stop('depth');
-        if (search.stopped !== undefined || isEnough([...search.discoveries.keys()])) return;
+        if (search.stopped !== undefined || isDone()) return;
         runAttributed(location, () => testPurity(search.currentState, search.states));
         yield;
       }
     }
     const failure = await awaitFailure(runWithin(options, search, slices()), search);
-    const complete =
-      failure === undefined &&
-      search.stopped === undefined &&
-      !isEnough([...search.discoveries.keys()]);
-    const { states, transitions, depth, stopped, prunedCounts, actionCounts: taken } = search;
+    const complete = failure === undefined && search.stopped === undefined && !isDone();
+    const { states, transitions, depth, stopped, prunedCounts, actionCounts: counts } = search;
     const decisionOn = (number: number): EngineDecision => {
       const execution = search.discoveries.get(number);
       if (execution !== undefined) return { kind: 'found', path: pathOf(execution) };
@@ -85,14 +83,14 @@ export const referenceEngine: Engine = {
       whyUnreduced: 'the reference engine does not use it',
       ...(failure && { failure }),
       samples: failure || search.current === undefined ? [] : [pathOf(search.current)],
-      hasKeyContaining: (parts) => search.hasKeyContaining(parts),
+      hasKeyContaining: (substrings) => search.hasKeyContaining(substrings),
       sampledCalls: isSampled ? functionNames(configuration) : [],
       sent: search.sent,
       // The canonical keys, which are strings, take most of the memory.
       bytesPerState: search.keyLengths / Math.max(1, states + search.frontier),
-      actions: [...new Set([...actionNames(configuration), ...taken.keys()])].map((name) => ({
+      actions: [...new Set([...actionNames(configuration), ...counts.keys()])].map((name) => ({
         name,
-        taken: taken.get(name) ?? 0,
+        taken: counts.get(name) ?? 0,
       })),
       decisions: properties.map((_, number) => decisionOn(number)),
     };

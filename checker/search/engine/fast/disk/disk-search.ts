@@ -1,7 +1,6 @@
 /**
  * Implements `--disk`: keeps the states of a breadth-first search in files and writes checkpoints, so that the search can outgrow memory
- * and resume after it was stopped. Some saved names are fixed by the file format: `keys` holds fingerprints, `origins` parent pointers,
- * `at` the next state to expand, `taken` and `cuts` the counts of taken and pruned steps, and `apart` the sampling stride.
+ * and resume after it was stopped.
  */
 
 import type { Exploration } from '../../engine.ts';
@@ -18,6 +17,10 @@ import { DiskParentPointers, PARENT_BYTES } from './disk-parent-pointers.ts';
 import { DiskRows } from './disk-rows.ts';
 import type { Checkpoint, Folder } from './folder.ts';
 import { FINGERPRINT_BYTES, NewFingerprints } from './new-fingerprints.ts';
+
+/** The names of two data files, which are fixed by the file format. */
+const FINGERPRINTS = 'keys';
+const PARENTS = 'origins';
 
 /** The minimum time between checkpoints, in seconds and as a multiple of the time that the last one took. */
 const INTERVAL = 1;
@@ -82,7 +85,7 @@ export class DiskSearch {
     this.#folder = folder;
     this.#seconds = seconds;
     this.#calls = new CallLog(compiled);
-    this.#parents = new DiskParentPointers(folder.file('origins'));
+    this.#parents = new DiskParentPointers(folder.file(PARENTS));
     this.savedStates = folder.saved?.states ?? 0;
     let rows: DiskRows | undefined;
     this.search = createSearch((memory) => {
@@ -170,7 +173,7 @@ export class DiskSearch {
     const fingerprints = new NewFingerprints(search.size - first, (index) =>
       this.#rows.fingerprintOf(first + index),
     );
-    const file = this.#folder.file('keys');
+    const file = this.#folder.file(FINGERPRINTS);
     for (const _ of fingerprints.compare(file, this.#evicted)) {
       yield;
       if (search.isAborted) return;
@@ -221,7 +224,8 @@ export class DiskSearch {
       apart: samples.stride,
       sampled: samples.states.map((state) => [...state]),
     };
-    this.#folder.save(checkpoint, ['keys', 'origins', 'calls', ...this.#rows.filesFrom(cursor)]);
+    const rowFiles = this.#rows.filesFrom(cursor);
+    this.#folder.save(checkpoint, [FINGERPRINTS, PARENTS, 'calls', ...rowFiles]);
     this.savedStates = this.#storedCount;
     this.search.awaitsCheckpoint = false;
   }

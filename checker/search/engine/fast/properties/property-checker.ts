@@ -1,7 +1,6 @@
 /**
  * Evaluates the properties of a spec during a search by the fast engine. Each predicate is memoised by the components (interned parts of a
- * state) that it reads, so it runs in only a few of the states. A label identifies a kind of transition, and `orbits` maps states to their
- * representatives under the reductions.
+ * state) that it reads, so it runs in only a few of the states.
  */
 
 import type { Subject } from '../../../../language/model/subject.ts';

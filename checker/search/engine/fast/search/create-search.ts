@@ -29,10 +29,7 @@ export function createSearch(
   return new Search(compiled, stopLimits, { ...storage, isOrdered, keepsRows }, discoveries);
 }
 
-/**
- * Runs a search, and restarts it with wider slots if the id of a value does not fit. A row is the array of slots that stores a state. The
- * memoised results of the model survive.
- */
+/** Runs a search, and restarts it with wider slots if the id of a value does not fit. The memoised results of the model survive. */
 export async function retryWithWiderSlots<Result>(
   compiled: CompiledModel,
   configuration: Configuration,

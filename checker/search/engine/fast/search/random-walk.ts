@@ -44,7 +44,7 @@ export interface RecordedWalk {
 }
 
 /**
- * Takes random walks from the initial states until a limit is reached, enough is found, or no initial state has a transition. The seed
+ * Takes random walks from the initial states until a limit is reached, the stop condition is met, or no initial state has a transition. The seed
  * determines the walks.
  * @param onWalk receives each walk. Without it, walks are not recorded
  */
