@@ -22,7 +22,7 @@ export type ModelConstants = ReadonlyMap<string, readonly object[]>;
 export class Cloner {
   readonly order: Reorder;
   /** The size of the largest cloned set or map that iterates in insertion order. */
-  members = 0;
+  maxCollectionSize = 0;
   /** The maximum number of constants that equal one cloned part. */
   constants = 0;
   protected readonly allConstants: ModelConstants | undefined;
@@ -36,7 +36,7 @@ export class Cloner {
   /** Applies `order`, and updates `maxCollectionSize`. */
   readonly reorder: Reorder = (items, areFields) => {
     if (!areFields && items.length <= MAX_INSERTION_ORDERED)
-      this.members = Math.max(this.members, items.length);
+      this.maxCollectionSize = Math.max(this.maxCollectionSize, items.length);
     return this.order(items, areFields);
   };
 
@@ -77,8 +77,9 @@ class CachingCloner extends Cloner {
 
   override readonly copyOf = <Value>(value: Value): Value => {
     if (typeof value !== 'object' || value === null) return value;
-    const [copy, { members: size, constants }] = this.#cache.get(value) ?? this.#clone(value);
-    this.members = Math.max(this.members, size);
+    const [copy, { maxCollectionSize: size, constants }] =
+      this.#cache.get(value) ?? this.#clone(value);
+    this.maxCollectionSize = Math.max(this.maxCollectionSize, size);
     this.constants = Math.max(this.constants, constants);
     // It is a clone of this value.
     return copy as Value;
@@ -116,7 +117,7 @@ export class CloneCache extends Cloner {
 
   /** A cloner that reverses the iteration order, and shares no parts. */
   get unshared(): Cloner {
-    this.#unshared.members = 0;
+    this.#unshared.maxCollectionSize = 0;
     this.#unshared.constants = 0;
     return this.#unshared;
   }
@@ -223,7 +224,7 @@ function* clonersFor(call: number, cache: CloneCache): Generator<Cloner> {
   const { unshared } = cache;
   yield unshared;
   // The reverse and all rotations: any member may come first, and any two in either order.
-  const { members: size, constants } = unshared;
+  const { maxCollectionSize: size, constants } = unshared;
   if (size > 2) for (let offset = 1; offset < size; offset++) yield cache.rotated(offset);
   const choices = Math.min(constants, MAX_CONSTANTS);
   for (let choice = 0; choice < choices; choice++) yield cache.withConstants(choice);

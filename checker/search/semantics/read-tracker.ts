@@ -29,11 +29,11 @@ const ALL = '*';
 
 /** Records which parts of a state a predicate reads. */
 export class ReadTracker {
-  readonly parts = new Map<string, TrackedValue>();
+  readonly values = new Map<string, TrackedValue>();
 
   /** Wraps a value in a proxy that records which fields are read. */
   readonly track = (name: string | ProcessId, value: unknown): unknown => {
-    const tracked = getOrCreate(this.parts, `${name}`, () => ({
+    const tracked = getOrCreate(this.values, `${name}`, () => ({
       value,
       readFields: isRecord(value) ? new Set<string>() : undefined,
     }));
@@ -58,12 +58,12 @@ export class ReadTracker {
   }
 
   reset(): void {
-    for (const { readFields } of this.parts.values()) readFields?.clear();
+    for (const { readFields } of this.values.values()) readFields?.clear();
   }
 
   /** The paths that were read: `server-1.term`, or the name of a part that was read as a whole. */
   paths(): readonly string[] {
-    return [...this.parts].flatMap(([name, { value, readFields }]) => {
+    return [...this.values].flatMap(([name, { value, readFields }]) => {
       if (readFields === undefined || readFields.has(ALL)) return name;
       const fields = Object.keys(Object(canonicalJson(value)));
       return fields.filter((field) => readFields.has(field)).map((field) => `${name}.${field}`);
@@ -84,10 +84,10 @@ export function formatReads(
   const { view, world } = tracker.trackState(state);
   // A predicate may throw because it is passed proxies. The reads up to that point are still shown.
   ignoringErrors(() => evaluate(view, world, tracker.track));
-  const readValues = [...tracker.parts].filter(([, { readFields }]) => readFields?.size !== 0);
-  if (tracker.parts.size === 0)
+  const readValues = [...tracker.values].filter(([, { readFields }]) => readFields?.size !== 0);
+  if (tracker.values.size === 0)
     for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
-  const jsons = (readValues.length === 0 ? [...tracker.parts] : readValues).map(
+  const jsons = (readValues.length === 0 ? [...tracker.values] : readValues).map(
     ([name, { value, readFields }]) => ({
       name,
       json: pickReadFields(canonicalJson(value), readFields),
