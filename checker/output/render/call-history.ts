@@ -21,7 +21,7 @@ import { type Box, boxAt, type Diagram, INSET, PADDING, type Polyline } from './
 import { heightOf, type Paragraph, paragraph, widthOf, widthOfAll } from './text.ts';
 
 /** The coordinates of the sequence diagram, with which the calls are aligned. */
-interface Timeline {
+export interface Timeline {
   /** The upper edge and the height of the lane headers. */
   readonly top: number;
   readonly header: number;

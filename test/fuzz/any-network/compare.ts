@@ -85,11 +85,11 @@ function viewsOf(
   const views = new Set<string>();
   for (const { sets: product, history } of store.states)
     for (const [permutation, { from }] of product ? group.elements.entries() : []) {
-      const image = histories.vectorOf(group.histories.of(history, permutation));
+      const image = histories.vectorOf(group.histories.imageOf(history, permutation));
       const localsOf = (process: number) =>
         sets
           .nodesOf(product![process]!)
-          .map((node) => values.local(graph.localOf(group.nodes.of(node, permutation))));
+          .map((node) => values.local(graph.localOf(group.nodes.imageOf(node, permutation))));
       const seen = slots.fields[0]?.values.valueOf(image.at(-1)!);
       for (const locals of combinationsOf(from.map(localsOf)))
         views.add(viewOf(locals, seen && { seen }));
