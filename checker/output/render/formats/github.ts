@@ -5,7 +5,7 @@ import { diagnosticText } from '../../report/diagnostics.ts';
 import { duration, pluralise } from '../../report/numbers.ts';
 import { traceToText } from '../trace-text.ts';
 import { traceToMermaid } from './mermaid.ts';
-import { hasFailed, type Suite, type TestCase, warningLocation } from './suite.ts';
+import { hasFailed, type Suite, type SuiteCase, warningLocation } from './suite.ts';
 
 /**
  * Formats failures as workflow commands, which GitHub shows as annotations on the lines of the properties. A check without failures reports
@@ -56,7 +56,7 @@ const noteOverflow = (level: 'error' | 'warning', all: readonly string[]): reado
 function annotation(
   level: 'error' | 'warning',
   check: string,
-  testCase: Pick<TestCase, 'name' | 'message' | 'location'>,
+  testCase: Pick<SuiteCase, 'name' | 'message' | 'location'>,
 ): string {
   const settings = Object.entries({ ...testCase.location, title: `${check}: ${testCase.name}` })
     .map(([key, value]) => `${key}=${percentEncode(String(value), /[%\r\n:,]/g)}`)
@@ -103,7 +103,7 @@ const MARKS = { passed: '✅', failed: '❌', undecided: '❔', error: '❌' } a
 
 const formatSuite = (
   { name, verdict, states, unit = 'state', seconds, cases, warnings = [], notes = [] }: Suite,
-  detailsOf: (testCase: TestCase) => readonly string[],
+  detailsOf: (testCase: SuiteCase) => readonly string[],
 ): string =>
   [
     `### ${verdict} ${escapeMarkdown(name)}`,
@@ -120,7 +120,7 @@ const formatSuite = (
     ...cases.flatMap(detailsOf),
   ].join('\n');
 
-const counterexampleBlocks = ({ trace }: TestCase): readonly string[] =>
+const counterexampleBlocks = ({ trace }: SuiteCase): readonly string[] =>
   trace === undefined
     ? []
     : [

@@ -4,7 +4,7 @@ import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
 import { isUntested } from '../../report/outcome.ts';
 import { traceToText } from '../trace-text.ts';
-import type { Suite, TestCase } from './suite.ts';
+import type { Suite, SuiteCase } from './suite.ts';
 
 /**
  * Formats results as JUnit XML for CI servers: a suite for each check, a test case for each property, and the counterexample in each
@@ -32,7 +32,7 @@ const withStrictCases = ({ warnings = [], ...suite }: Suite): Suite => ({
     ...warnings
       .filter((warning) => suite.isStrict || isUntested({ diagnostics: [warning] }))
       .map(
-        (warning): TestCase => ({
+        (warning): SuiteCase => ({
           name: acceptKey(warning),
           state: 'failed',
           message: diagnosticText(warning),
@@ -57,7 +57,7 @@ const suiteElement = ({ name, verdict, states, unit = 'state', seconds, cases }:
     ],
   );
 
-function problemElements({ state, message, trace }: TestCase): readonly string[] {
+function problemElements({ state, message, trace }: SuiteCase): readonly string[] {
   if (state === 'passed') return [];
   if (state === 'undecided') return [element('skipped', { message })];
   if (state === 'error') return [element('error', { message, type: 'model' }, escapeXml(message))];
@@ -67,13 +67,13 @@ function problemElements({ state, message, trace }: TestCase): readonly string[]
   ];
 }
 
-const counts = (cases: readonly TestCase[]) => ({
+const counts = (cases: readonly SuiteCase[]) => ({
   tests: cases.length,
   failures: countOf(cases, 'failed'),
   errors: countOf(cases, 'error'),
 });
 
-const countOf = (cases: readonly TestCase[], state: TestCase['state']): number =>
+const countOf = (cases: readonly SuiteCase[], state: SuiteCase['state']): number =>
   cases.filter((testCase) => testCase.state === state).length;
 
 /** An XML element on its own lines. @param content child elements, or text that is already escaped */

@@ -5,7 +5,7 @@ import { displayStepsOf, effectsOf } from '../../../search/trace/display-steps.t
 import type { Trace } from '../../../search/trace/trace.ts';
 import { withKeyedRows } from '../statements/rows.ts';
 import type { FileLocation, SourceLocator } from './source-locator.ts';
-import { hasFailed, type Suite, type TestCase, warningLocation } from './suite.ts';
+import { hasFailed, type Suite, type SuiteCase, warningLocation } from './suite.ts';
 
 /** GitHub keeps no more locations of a code flow. */
 const MAX_STEPS = 1000;
@@ -52,9 +52,9 @@ export function toSarif(suites: readonly Suite[]): string {
   return `${JSON.stringify(log, null, 2)}\n`;
 }
 
-const idOf = (suite: Suite, { name }: TestCase): string => `${suite.name}: ${name}`;
+const idOf = (suite: Suite, { name }: SuiteCase): string => `${suite.name}: ${name}`;
 
-function ruleOf(suite: Suite, testCase: TestCase): object {
+function ruleOf(suite: Suite, testCase: SuiteCase): object {
   const text = idOf(suite, testCase);
   const { command = `npm run check ${suite.name.replace(' ', ' -- --variant ')}` } = suite;
   return {
@@ -65,7 +65,7 @@ function ruleOf(suite: Suite, testCase: TestCase): object {
   };
 }
 
-const resultOf = (suite: Suite, testCase: TestCase): object => ({
+const resultOf = (suite: Suite, testCase: SuiteCase): object => ({
   ruleId: idOf(suite, testCase),
   level: 'error',
   message: { text: testCase.message },

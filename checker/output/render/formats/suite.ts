@@ -27,7 +27,7 @@ export interface Suite {
   readonly states: number;
   /** The unit of `states`, in the singular. The default is `state`. */
   readonly unit?: string;
-  readonly cases: readonly TestCase[];
+  readonly cases: readonly SuiteCase[];
   readonly warnings?: readonly Diagnostic[];
   /** Sentences on which configurations `--for` searched exhaustively, and which only partly. */
   readonly notes?: readonly string[];
@@ -68,7 +68,7 @@ export const mapPaths = (
 };
 
 /** One part of a check that passes or fails, such as a property. */
-export interface TestCase {
+export interface SuiteCase {
   readonly name: string;
   /** `error`: it could not be checked. */
   readonly state: 'passed' | 'failed' | 'undecided' | 'error';
@@ -79,7 +79,7 @@ export interface TestCase {
   readonly location: FileLocation | undefined;
 }
 
-export const hasFailed = ({ state }: TestCase): boolean => state === 'failed' || state === 'error';
+export const hasFailed = ({ state }: SuiteCase): boolean => state === 'failed' || state === 'error';
 
 /** The line that a warning points to. */
 export const warningLocation = ({ file, line }: Diagnostic): FileLocation | undefined =>
@@ -168,7 +168,7 @@ function suiteHeader(report: CheckReport, locator: Suite['locator']): Omit<Suite
 function caseStatus(
   property: PropertyResult,
   report: CheckReport,
-): readonly [state: TestCase['state'], message?: string | undefined] {
+): readonly [state: SuiteCase['state'], message?: string | undefined] {
   const { name, status, reason } = property;
   const { result, violates } = report;
   if (status === 'unreachable' && !report.hasDeclaredSettings)
