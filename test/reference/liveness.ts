@@ -158,7 +158,7 @@ function speaksOf(term: FairTerm, transition: Transition, configuration: Configu
     return (
       'action' in transition &&
       transition.action === term.action &&
-      (term.subject === undefined || isAbout(transition, term.subject, configuration))
+      (term.of === undefined || isAbout(transition, term.of, configuration))
     );
   if (model.kind !== 'protocol' || (kind !== 'act' && kind !== 'timer' && kind !== 'deliver'))
     return false;

@@ -22,7 +22,7 @@ export interface RoleTerm {
 export interface ActionTerm {
   readonly action: string;
   /** The only `forEach` member, process or role that it applies to. */
-  readonly subject?: Json;
+  readonly of?: Json;
 }
 
 /** A transition that no action of the model makes. Made by `environment`. */
@@ -113,7 +113,7 @@ export const action = (name: string, ...rest: [subject?: unknown]): ActionTerm =
     throw new ModelError(
       `action "${name}": the second argument is undefined. Pass a member, a process or a role, or omit the argument to apply fairness to each one separately.`,
     );
-  return { action: name, subject: canonicalJson(rest[0]) };
+  return { action: name, of: canonicalJson(rest[0]) };
 };
 
 /**
@@ -142,7 +142,7 @@ export function termName(term: FairTerm): string {
   if (typeof term === 'string') return term;
   if ('role' in term) return `steps of ${term.role}`;
   if ('action' in term)
-    return term.subject === undefined ? term.action : `${term.action} ${formatJson(term.subject)}`;
+    return term.of === undefined ? term.action : `${term.action} ${formatJson(term.of)}`;
   if ('environment' in term) return term.environment;
   return 'oneOf' in term ? term.oneOf.map(termName).join(' or ') : 'any step';
 }

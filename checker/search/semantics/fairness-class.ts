@@ -89,7 +89,7 @@ export class FairTerms {
       return (
         'action' in transition &&
         transition.action === resolved.action &&
-        (resolved.subject === undefined || this.#belongsTo(transition, resolved.subject))
+        (resolved.of === undefined || this.#belongsTo(transition, resolved.of))
       );
     const name = resolved.environment;
     if (kind === 'act' || kind === 'action') return false;
@@ -159,7 +159,7 @@ export function validateFairnessTerms(
     if ('environment' in term)
       return checkName('message, fault or timer', term.environment, environmentNames);
     if ('anyStep' in term) return undefined;
-    const { action, subject } = term;
+    const { action, of: subject } = term;
     const subjects = actions.flatMap((candidate) =>
       candidate.name === action ? candidate.subjects : [],
     );

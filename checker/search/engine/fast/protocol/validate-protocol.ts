@@ -45,7 +45,7 @@ function validateRoles(
   }
 }
 
-/** @throws ModelError if the environment names a message kind that no role handles */
+/** @throws ModelError if the option `connections` names a message kind that no role handles */
 function validateKinds({ name, roles }: ProtocolInstance, { connections }: Environment): void {
   if (connections === 'all') return;
   const kinds = Object.values(roles).flatMap(({ on = {} }) => Object.keys(on));
