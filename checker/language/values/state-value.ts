@@ -1,6 +1,6 @@
 /** Normalises and freezes the values that enter a state, so that values with the same serialisation (canonical key) behave identically. */
 
-import { isCollection, Record } from 'immutable';
+import { isCollection, List, Record } from 'immutable';
 import { canonicalKey, isPlain, markFrozen, unmarkFrozen } from './canonical-key.ts';
 import { isLiteral } from './malformed-values.ts';
 import { mapChildren } from './map-children.ts';
@@ -39,9 +39,33 @@ function tryFreezeChildren(value: object): boolean {
     return tryFreezeFields(value);
   if (Record.isRecord(value))
     return recordTypeOf(value).fields.every((name) => tryFreeze(fieldOfRecord(value, name)));
+  if (List.isList(value) && tryFreezeTrie(value)) return true;
   if (isCollection(value)) return value.every((item, key) => tryFreeze(key) && tryFreeze(item));
   // Others have no canonical key.
   return !Array.isArray(value) && !isLiteral(value);
+}
+
+/**
+ * Freezes the items of a long List by the nodes of its trie, which it shares with its earlier versions. Otherwise each step that appends to
+ * a log would visit the whole log. Returns false for a short List, or if the private fields of Immutable.js are not as expected.
+ */
+function tryFreezeTrie(list: object): boolean {
+  if (!('_root' in list && '_tail' in list && '_level' in list) || !list._root) return false;
+  return tryFreezeNode(list._root, Number(list._level)) && tryFreezeNode(list._tail, 0);
+}
+
+const frozenNodes = new WeakSet<object>();
+
+/** @param level 0 for a leaf, and 5 more for each node above it */
+function tryFreezeNode(node: unknown, level: number): boolean {
+  if (typeof node !== 'object' || node === null) return !node;
+  if (frozenNodes.has(node)) return true;
+  const children: unknown = Reflect.get(node, 'array');
+  const isFrozen =
+    Array.isArray(children) &&
+    children.every((child) => (level === 0 ? tryFreeze(child) : tryFreezeNode(child, level - 5)));
+  if (isFrozen) frozenNodes.add(node);
+  return isFrozen;
 }
 
 function tryFreezeFields(value: object): boolean {

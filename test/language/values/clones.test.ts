@@ -213,3 +213,18 @@ test('freezing reaches plain data inside collections', () => {
   toStateValue(value);
   expect(() => value.get(0)?.inner.push(2)).toThrow(TypeError);
 });
+
+test('every version of a long List is frozen and normalised, whatever it shares with earlier ones', () => {
+  const edit = fc.tuple(fc.constantFrom('push', 'unshift', 'set', 'slice'), fc.nat(), fc.boolean());
+  const property = fc.property(fc.nat(1200), fc.array(edit), (size, edits) => {
+    let list = frozen(List(Array.from({ length: size }, (_, value) => ({ value }))));
+    for (const [method, position, isNegative] of edits) {
+      const [index, item] = [position % (list.size + 1), { value: isNegative ? -0 : 1 }];
+      if (method === 'slice') list = list.slice(index >> 2, list.size - (index >> 3));
+      else list = method === 'set' ? list.set(index, item) : list[method](item);
+      list = frozen(list);
+      expect(list.every((each) => Object.isFrozen(each) && !Object.is(each.value, -0))).toBe(true);
+    }
+  });
+  fc.assert(property, { numRuns: 40 });
+});
