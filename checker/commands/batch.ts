@@ -10,7 +10,10 @@ export function startAll<Item, Result>(
   return jobs;
 }
 
-/** Starts a job for each item, and yields the results in the order of the items. After an abort it waits for no further job. */
+/**
+ * Starts a job for each item, and yields the results in the order of the items. After an abort it waits for no further job.
+ * @param run must submit its first search before it awaits anything, or that search waits behind those of all later items
+ */
 export function runBatch<Item, Result>(
   items: readonly Item[],
   run: (item: Item) => Promise<Result>,

@@ -98,7 +98,7 @@ export async function runRegression(
     .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
     .map(({ report }) => report.result.spec);
   const known = { hasAllSpecs: hasAllSpecs && request.spec === undefined, passing };
-  const obsolete = await findObsoleteFiles(selected, known, io.files);
+  const obsolete = findObsoleteFiles(selected, known, io.files);
   const removes = request.update && !isInterrupted;
   if (removes) for (const path of obsolete) io.files.remove(path);
   const report = (format: Format, palette: Colours) =>
@@ -172,7 +172,7 @@ async function checkAndCompare(
   const search = (scopes: readonly Configuration[]) =>
     searchScopes(scopes, request, context, signal, label);
   // An update must not depend on the files that it replaces.
-  const first = request.update ? undefined : await scopeOfTrace(configurations, context.io.files);
+  const first = request.update ? undefined : scopeOfTrace(configurations, context.io.files);
   const firstReport = first && (await search([first]));
   const isFound = firstReport !== undefined && violates(firstReport.result, firstReport.violates);
   const searchReport = isFound ? firstReport : await search(configurations);
@@ -202,11 +202,11 @@ async function checkAndCompare(
  * The scope of a variant's committed trace, if earlier scopes would have to be exhausted to get there. A variant that declares its search is
  * left out, because its limit must suffice for all scopes together.
  */
-async function scopeOfTrace(configurations: readonly Configuration[], files: Files) {
+function scopeOfTrace(configurations: readonly Configuration[], files: Files) {
   const [first, second] = configurations;
   if (first?.variant === undefined || first.search !== undefined || second === undefined)
     return undefined;
-  const trace = await readCommittedTrace(first.spec, first.variant, files);
+  const trace = readCommittedTrace(first.spec, first.variant, files);
   // An earlier version may have had fewer settings.
   const settings = Object.entries(trace?.parameters ?? {});
   const scope = configurations.find(({ parameters }) =>

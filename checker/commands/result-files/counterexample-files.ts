@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto';
 import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { traceFromJson, traceToJson } from '../../output/render/trace-json.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
 import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -26,10 +27,7 @@ export function traceFiles(trace: Trace, path: string = defaultPath(trace)): rea
   const diagram = async () =>
     (await import('../../output/render/trace-diagram.ts')).traceToDiagram(trace);
   const all = [
-    {
-      path: `${path}.json`,
-      text: async () => (await import('../../output/render/trace-json.ts')).traceToJson(trace),
-    },
+    { path: `${path}.json`, text: () => traceToJson(trace) },
     {
       path: `${path}.dot`,
       text: async () =>
@@ -93,8 +91,7 @@ export function recordNameCollisions(specs: readonly Spec[]): void {
 }
 
 /** The committed counterexample of a variant; undefined if the file is missing or is not a trace. */
-export async function readCommittedTrace(spec: string, variant: string, files: Files) {
-  const { traceFromJson } = await import('../../output/render/trace-json.ts');
+export function readCommittedTrace(spec: string, variant: string, files: Files) {
   // The comparison of the files reports what is wrong with this one.
   return ignoringErrors(() => traceFromJson(files.read(`${pathOf(spec, variant)}.json`) ?? ''));
 }
@@ -105,11 +102,11 @@ export async function readCommittedTrace(spec: string, variant: string, files: F
  * @param known `hasAllSpecs`: whether there are no other specs, so that the files of unknown specs are returned, too; `passing`: the names of the
  * specs that hold. The others need the diagrams of their violated properties
  */
-export async function findObsoleteFiles(
+export function findObsoleteFiles(
   specs: readonly Spec[],
   known: { readonly hasAllSpecs: boolean; readonly passing: readonly string[] },
   files: Files,
-): Promise<readonly string[]> {
+): readonly string[] {
   const expected = new Set(
     specs.flatMap(({ name, normalRun = [], variants, properties }) => {
       const violated = known.passing.includes(name)
@@ -122,8 +119,6 @@ export async function findObsoleteFiles(
   );
   const all = listSavedFiles(files);
   const others = all.filter((path) => path.endsWith('.json') && !expected.has(path.slice(0, -5)));
-  if (others.length === 0) return [];
-  const { traceFromJson } = await import('../../output/render/trace-json.ts');
   return others.flatMap((path) => {
     try {
       const { spec, variant, property } = traceFromJson(files.read(path) ?? '');

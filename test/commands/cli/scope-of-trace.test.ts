@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { behaviour, integer, invariant, spec, system } from '../../../checker/index.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
 import { run } from './fake-io.ts';
 
 /** The variant is violated after one step, but only if `size` is one of `badSizes`. */
@@ -48,6 +49,23 @@ test('a variant is searched first in the scope of its committed trace', async ()
   expect((await checkAll([5], '--max-states 20', files)).variant.state).toBe('passed');
   files.delete(TRACE);
   expect((await checkAll([5], '--max-states 20', files)).variant.state).toBe('undecided');
+});
+
+// Otherwise no later row is printed until nearly all searches have ended, and Ctrl-C waits for the start of each.
+test('a variant with a committed trace is searched before the next spec', async () => {
+  const specs = [counterSpec(5), { ...counterSpec(5), name: 'next' }];
+  const searches: string[] = [];
+  const check: typeof checkConfiguration = (configuration, options) => {
+    searches.push([configuration.spec, configuration.variant].join(' ').trim());
+    return checkConfiguration(configuration, options);
+  };
+  await run(['check', '--all'], specs, { files: await committed(5), check });
+  expect([...new Set(searches)]).toEqual([
+    'counter',
+    'counter unguarded',
+    'next',
+    'next unguarded',
+  ]);
 });
 
 test.each([
