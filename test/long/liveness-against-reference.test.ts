@@ -17,9 +17,9 @@ import { searching } from '../reference/agreement.ts';
 import { statusesOf } from '../reference/liveness.ts';
 import { protocolSpecOf, protocolTables } from '../reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../reference/random-systems.ts';
+import { ALL_INPUTS } from '../reference/runs.ts';
 
 const MOST_STATES = 40;
-const LONGEST = { timeout: 120_000 };
 
 /** The data that turns a property of a random model into a liveness property. */
 interface Draw {
@@ -94,7 +94,7 @@ async function expectAgreement(configuration: Configuration, seen: Set<string>):
 /** All possible results. */
 const ALL = ['holds', 'undecided', 'violated'];
 
-test('liveness of random protocols agrees with the reference', LONGEST, async () => {
+test('liveness of random protocols agrees with the reference', async () => {
   const seen = new Set<string>();
   const names = ['act0', 'act1', 'deliver', 'receive ping', 'restart', 'loss'];
   const drawn = fc.array(draws(names, ['a']), { minLength: 2, maxLength: 4 });
@@ -104,52 +104,48 @@ test('liveness of random protocols agrees with the reference', LONGEST, async ()
       fc.pre(known > 1 && table.roles.a.on.ping !== undefined);
       await expectAgreement(withLiveness(protocolSpecOf(table), some), seen);
     }),
-    { numRuns: 250, interruptAfterTimeLimit: 60_000 },
+    { numRuns: 250, ...ALL_INPUTS },
   );
   expect([...seen].sort()).toEqual(ALL);
 });
 
-test('liveness of random plain systems agrees with the reference', LONGEST, async () => {
+test('liveness of random plain systems agrees with the reference', async () => {
   const seen = new Set<string>();
   const drawn = fc.array(draws(['act0', 'act1', 'act2'], []), { minLength: 2, maxLength: 4 });
   await fc.assert(
     fc.asyncProperty(systemTables, drawn, async (table, some) => {
       await expectAgreement(withLiveness(systemSpecOf(table), some), seen);
     }),
-    { numRuns: 600, interruptAfterTimeLimit: 60_000 },
+    { numRuns: 600, ...ALL_INPUTS },
   );
   expect([...seen].sort()).toEqual(ALL);
 });
 
-test(
-  'a search that is cut short finds only real violations, and never decides that a property holds',
-  LONGEST,
-  async () => {
-    const drawn = fc.array(draws(['deliver', 'loss'], ['a']), { minLength: 1, maxLength: 3 });
-    const strategies = fc.constantFrom('bfs', 'random');
-    const seen = new Set<string>();
-    await fc.assert(
-      fc.asyncProperty(
-        protocolTables,
-        drawn,
-        fc.nat(20),
-        strategies,
-        async (table, some, states, strategy) => {
-          const configuration = withLiveness(protocolSpecOf(table), some);
-          const expected = statusesOf(configuration, MOST_STATES);
-          fc.pre(expected !== undefined);
-          const limits = strategy === 'random' ? { seconds: 0.05 } : { states };
-          const result = await checkConfiguration(configuration, searching(strategy, { limits }));
-          fc.pre(!result.complete);
-          for (const [index, { status }] of result.properties.entries()) {
-            expect(status).not.toBe('holds');
-            if (status === 'violated') expect(expected[index]).toBe('violated');
-            seen.add(status);
-          }
-        },
-      ),
-      { numRuns: 400, interruptAfterTimeLimit: 60_000 },
-    );
-    expect([...seen].sort()).toEqual(['undecided', 'violated']);
-  },
-);
+test('a search that is cut short finds only real violations, and never decides that a property holds', async () => {
+  const drawn = fc.array(draws(['deliver', 'loss'], ['a']), { minLength: 1, maxLength: 3 });
+  const strategies = fc.constantFrom('bfs', 'random');
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(
+      protocolTables,
+      drawn,
+      fc.nat(20),
+      strategies,
+      async (table, some, states, strategy) => {
+        const configuration = withLiveness(protocolSpecOf(table), some);
+        const expected = statusesOf(configuration, MOST_STATES);
+        fc.pre(expected !== undefined);
+        const limits = strategy === 'random' ? { seconds: 0.05 } : { states };
+        const result = await checkConfiguration(configuration, searching(strategy, { limits }));
+        fc.pre(!result.complete);
+        for (const [index, { status }] of result.properties.entries()) {
+          expect(status).not.toBe('holds');
+          if (status === 'violated') expect(expected[index]).toBe('violated');
+          seen.add(status);
+        }
+      },
+    ),
+    { numRuns: 400, ...ALL_INPUTS },
+  );
+  expect([...seen].sort()).toEqual(['undecided', 'violated']);
+});

@@ -10,12 +10,11 @@ import { expectAgreement, searching } from '../reference/agreement.ts';
 import { exploreShifted } from '../reference/explorer.ts';
 import { statusesOf } from '../reference/liveness.ts';
 import { type RisingTable, risingSpecOf, risingTables } from '../reference/rising-protocols.ts';
+import { ALL_INPUTS } from '../reference/runs.ts';
 
-const LONGEST = { timeout: 120_000 };
-const UNTIL = { interruptAfterTimeLimit: 60_000 };
 const MOST_STATES = 300;
 
-test('random protocols have one state for each class of shifted states', LONGEST, () =>
+test('random protocols have one state for each class of shifted states', () =>
   fc.assert(
     fc.asyncProperty(risingTables, async (table) => {
       const configuration = configure(risingSpecOf(table));
@@ -27,11 +26,10 @@ test('random protocols have one state for each class of shifted states', LONGEST
         await expectAgreement(configuration, orbits ?? findings, { symmetry: true });
       }
     }),
-    { numRuns: 60, ...UNTIL },
-  ),
-);
+    { numRuns: 60, ...ALL_INPUTS },
+  ));
 
-test('properties have the same results with and without normalisation', LONGEST, () =>
+test('properties have the same results with and without normalisation', () =>
   fc.assert(
     fc.asyncProperty(risingTables, async (table) => {
       const modulo = configure(risingSpecOf(table));
@@ -49,9 +47,8 @@ test('properties have the same results with and without normalisation', LONGEST,
         );
       }
     }),
-    { numRuns: 40, ...UNTIL },
-  ),
-);
+    { numRuns: 40, ...ALL_INPUTS },
+  ));
 
 /** The data that turns a predicate of a random spec into a liveness property. */
 interface Draw {
@@ -87,32 +84,28 @@ function withLiveness(table: RisingTable, drawn: readonly Draw[]): Configuration
   };
 }
 
-test(
-  'liveness of random protocols agrees with an oracle that reuses numbers',
-  LONGEST,
-  async () => {
-    const seen = new Set<string>();
-    await fc.assert(
-      fc.asyncProperty(
-        risingTables,
-        fc.array(draws, { minLength: 2, maxLength: 4 }),
-        async (table, drawn) => {
-          const configuration = withLiveness(table, drawn);
-          const expected = statusesOf(configuration, 160, table.spread + 3);
-          fc.pre(expected !== undefined);
-          const result = await checkConfiguration(configuration, searching('bfs'));
-          expect(result.properties.map(({ status }) => status)).toEqual(expected);
-          for (const { name, kind, path, reason, fairness, rises } of result.properties) {
-            if (path === undefined || reason === undefined) continue;
-            const trace = traceOf(configuration, path, { name, kind, reason, fairness, rises });
-            expect(replayTrace(trace, configuration)).toEqual({ verdict: 'confirmed', trace });
-            if (rises !== undefined) seen.add('rises');
-          }
-          for (const status of expected) seen.add(status);
-        },
-      ),
-      { numRuns: 150, ...UNTIL },
-    );
-    expect([...seen].sort()).toEqual(['holds', 'rises', 'undecided', 'violated']);
-  },
-);
+test('liveness of random protocols agrees with an oracle that reuses numbers', async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(
+      risingTables,
+      fc.array(draws, { minLength: 2, maxLength: 4 }),
+      async (table, drawn) => {
+        const configuration = withLiveness(table, drawn);
+        const expected = statusesOf(configuration, 160, table.spread + 3);
+        fc.pre(expected !== undefined);
+        const result = await checkConfiguration(configuration, searching('bfs'));
+        expect(result.properties.map(({ status }) => status)).toEqual(expected);
+        for (const { name, kind, path, reason, fairness, rises } of result.properties) {
+          if (path === undefined || reason === undefined) continue;
+          const trace = traceOf(configuration, path, { name, kind, reason, fairness, rises });
+          expect(replayTrace(trace, configuration)).toEqual({ verdict: 'confirmed', trace });
+          if (rises !== undefined) seen.add('rises');
+        }
+        for (const status of expected) seen.add(status);
+      },
+    ),
+    { numRuns: 150, ...ALL_INPUTS },
+  );
+  expect([...seen].sort()).toEqual(['holds', 'rises', 'undecided', 'violated']);
+});

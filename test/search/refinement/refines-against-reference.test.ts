@@ -5,14 +5,11 @@ import { configure } from '../../../checker/language/spec/configuration.ts';
 import { expectAgreement, expectAgreementOf } from '../../reference/agreement.ts';
 import { explore } from '../../reference/explorer.ts';
 import { refiningProtocols, refiningSystems } from '../../reference/random-refinements.ts';
-import { isLong, runs } from '../../reference/runs.ts';
+import { ALL_INPUTS, isLong, runs } from '../../reference/runs.ts';
 import { clockSpec, countingSpec, tokenSpec } from './refinements.ts';
 
 /** Larger random models are skipped, because the reference engine is slow. */
 const MOST_STATES = 400;
-
-const LONGEST = { timeout: 120_000 };
-const UNTIL = { interruptAfterTimeLimit: 90_000 };
 
 /** Checks random pairs of a model and an abstract system with both engines. Counts the results of the refinements. */
 async function statusesOf(models: fc.Arbitrary<Spec>, numRuns: number) {
@@ -29,7 +26,7 @@ async function statusesOf(models: fc.Arbitrary<Spec>, numRuns: number) {
         else counts[distance === 0 ? 'violated at the start' : 'violated']++;
       }
     }),
-    { numRuns: runs(numRuns), ...UNTIL },
+    { numRuns: runs(numRuns), ...ALL_INPUTS },
   );
   return counts;
 }
@@ -37,15 +34,11 @@ async function statusesOf(models: fc.Arbitrary<Spec>, numRuns: number) {
 test.each([
   ['plain systems', refiningSystems, 100],
   ['protocols', refiningProtocols, 200],
-] as const)(
-  'refinements of random %s agree with the naive check',
-  LONGEST,
-  async (_, models, runs) => {
-    const counts = await statusesOf(models, runs);
-    // The models drawn show all three; a few of them need not.
-    if (isLong) for (const count of Object.values(counts)) expect(count).toBeGreaterThan(0);
-  },
-);
+] as const)('refinements of random %s agree with the naive check', async (_, models, runs) => {
+  const counts = await statusesOf(models, runs);
+  // The models drawn show all three; a few of them need not.
+  if (isLong) for (const count of Object.values(counts)) expect(count).toBeGreaterThan(0);
+});
 
 test.each([
   ['clock', undefined, clockSpec],

@@ -7,7 +7,7 @@ import { raftSpec } from '../../../../../specs/raft.ts';
 import { expectAgreement, searching } from '../../../../reference/agreement.ts';
 import { explore, exploreOrbits } from '../../../../reference/explorer.ts';
 import { FEATURES } from '../../../../reference/random-environments.ts';
-import { isLong, runs } from '../../../../reference/runs.ts';
+import { ALL_INPUTS, isLong, runs } from '../../../../reference/runs.ts';
 import {
   symmetricFeatureTables,
   symmetricSpecOf,
@@ -22,9 +22,6 @@ import { leasesSpec } from '../../../semantics/leases.ts';
 
 /** Larger random models are skipped, because the reference engine is slow. */
 const MOST_STATES = 300;
-
-const LONGEST = { timeout: 120_000 };
-const UNTIL = { interruptAfterTimeLimit: 90_000 };
 
 /** Compares a search with symmetry with the reference engine, with and without reduction. */
 async function expectOrbits(
@@ -47,30 +44,26 @@ async function expectOrbits(
 const expectOrbitsOn = (specs: fc.Arbitrary<Spec>, numRuns: number): Promise<void> =>
   fc.assert(
     fc.asyncProperty(specs, (spec) => expectOrbits(configure(spec), MOST_STATES)),
-    { numRuns: runs(numRuns), ...UNTIL },
+    { numRuns: runs(numRuns), ...ALL_INPUTS },
   );
 
-test('a search of random symmetric protocols finds one state for each orbit', LONGEST, () =>
-  expectOrbitsOn(symmetricTables.map(symmetricSpecOf), 30),
-);
+test('a search of random symmetric protocols finds one state for each orbit', () =>
+  expectOrbitsOn(symmetricTables.map(symmetricSpecOf), 30));
 
 test.each(FEATURES)(
   'a search of random symmetric protocols with %s finds one state for each orbit',
-  LONGEST,
   (feature) => expectOrbitsOn(symmetricFeatureTables(feature).map(symmetricSpecOf), 8),
 );
 
-test('a search of random symmetric systems finds one state for each orbit', LONGEST, () =>
-  expectOrbitsOn(symmetricSystemTables.map(symmetricSystemOf), 30),
-);
+test('a search of random symmetric systems finds one state for each orbit', () =>
+  expectOrbitsOn(symmetricSystemTables.map(symmetricSystemOf), 30));
 
-test('a search of Raft finds one state for each orbit', LONGEST, () =>
-  expectOrbits(configure(raftSpec, { set: { maxTerm: 1, maxLog: 1, inFlight: 1, crash: 0 } })),
-);
+test('a search of Raft finds one state for each orbit', () =>
+  expectOrbits(configure(raftSpec, { set: { maxTerm: 1, maxLog: 1, inFlight: 1, crash: 0 } })));
 
 test.each<Settings>([
   { partition: 1 },
   ...(isLong ? [{ jump: 1, pause: 1 }, { byzantine: 1 }] : []),
-])('leases of three clients have as many states as orbits, with %o', LONGEST, (faults) =>
+])('leases of three clients have as many states as orbits, with %o', (faults) =>
   expectOrbits(configure(leasesSpec, { set: { clients: 3, inFlight: 1, ...faults } })),
 );

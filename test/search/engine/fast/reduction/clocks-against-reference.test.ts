@@ -4,12 +4,11 @@ import { configure } from '../../../../../checker/language/spec/configuration.ts
 import { expectAgreement } from '../../../../reference/agreement.ts';
 import { explore, exploreShifted } from '../../../../reference/explorer.ts';
 import { clockTables, risingSpecOf } from '../../../../reference/rising-protocols.ts';
-import { runs } from '../../../../reference/runs.ts';
+import { ALL_INPUTS, runs } from '../../../../reference/runs.ts';
 
-const LONGEST = { timeout: 120_000 };
 const MOST_STATES = 400;
 
-test('random protocols with clocks have one state for each class of shifted states', LONGEST, () =>
+test('random protocols with clocks have one state for each class of shifted states', () =>
   fc.assert(
     fc.asyncProperty(clockTables, async (table) => {
       const configuration = configure(risingSpecOf(table));
@@ -17,11 +16,10 @@ test('random protocols with clocks have one state for each class of shifted stat
       fc.pre(findings !== undefined);
       await expectAgreement(configuration, findings);
     }),
-    { numRuns: runs(25), interruptAfterTimeLimit: 60_000 },
-  ),
-);
+    { numRuns: runs(25), ...ALL_INPUTS },
+  ));
 
-test('random protocols with clocks have the states of the reference engine', LONGEST, () =>
+test('random protocols with clocks have the states of the reference engine', () =>
   fc.assert(
     fc.asyncProperty(clockTables, async (table) => {
       const configuration = configure(risingSpecOf(table), { set: { rising: false } });
@@ -29,6 +27,5 @@ test('random protocols with clocks have the states of the reference engine', LON
       fc.pre(findings !== undefined);
       await expectAgreement(configuration, findings);
     }),
-    { numRuns: runs(25), interruptAfterTimeLimit: 60_000 },
-  ),
-);
+    { numRuns: runs(25), ...ALL_INPUTS },
+  ));

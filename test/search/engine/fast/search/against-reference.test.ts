@@ -28,17 +28,13 @@ import {
   protocolTables,
 } from '../../../../reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../../../reference/random-systems.ts';
-import { isLong, runs } from '../../../../reference/runs.ts';
+import { ALL_INPUTS, isLong, runs } from '../../../../reference/runs.ts';
 
 /** Larger random models are skipped, because the reference engine is slow. */
 const MOST_STATES = 400;
 
 /** The same limit for models with a feature of the environment. */
 const FEW_STATES = 150;
-
-/** Longer than the time limit of fast-check, which reports a counterexample found so far. */
-const LONGEST = { timeout: 120_000 };
-const UNTIL = { interruptAfterTimeLimit: 90_000 };
 
 const specs: fc.Arbitrary<Spec> = fc.oneof(
   protocolTables.map(protocolSpecOf),
@@ -64,32 +60,27 @@ const expectAgreementOn = (
       fc.pre(findings !== undefined);
       await expectAgreement(configuration, findings);
     }),
-    { numRuns: runs(numRuns), ...UNTIL },
+    { numRuns: runs(numRuns), ...ALL_INPUTS },
   );
 
 describe('a complete search agrees with the reference engine', () => {
-  test('on random protocols', LONGEST, () =>
-    expectAgreementOn(protocolTables.map(protocolSpecOf), 100),
-  );
+  test('on random protocols', () => expectAgreementOn(protocolTables.map(protocolSpecOf), 100));
 
-  test.each(FEATURES)('on random protocols: %s', LONGEST, (feature) =>
+  test.each(FEATURES)('on random protocols: %s', (feature) =>
     expectAgreementOn(featureTables(feature).map(protocolSpecOf), 60, FEW_STATES),
   );
 
   // For such properties the search skips transitions that change no local state.
-  test('on random protocols whose properties read local states alone', LONGEST, () =>
-    expectAgreementOn(ofProcesses(protocolTables), 100),
-  );
+  test('on random protocols whose properties read local states alone', () =>
+    expectAgreementOn(ofProcesses(protocolTables), 100));
 
   test.each(['pause', 'jump', 'byzantine', 'drift'] as const)(
     'on random protocols whose properties read local states alone: %s',
-    LONGEST,
     (feature) => expectAgreementOn(ofProcesses(featureTables(feature)), 60, FEW_STATES),
   );
 
-  test('on random state-machine models', LONGEST, () =>
-    expectAgreementOn(systemTables.map(systemSpecOf), 150),
-  );
+  test('on random state-machine models', () =>
+    expectAgreementOn(systemTables.map(systemSpecOf), 150));
 
   test.each([jugsSpec, incrementingSpec, twoPhaseCommitSpec, terminationOnRingSpec])(
     'on $name',
@@ -102,18 +93,14 @@ describe('a complete search agrees with the reference engine', () => {
   test.each([
     ['in any order', { network: 'unordered' }],
     ['in order', { network: 'fifo' }],
-  ])('on Raft with two servers: %s', LONGEST, (_, settings) =>
+  ])('on Raft with two servers: %s', (_, settings) =>
     onRaft({ servers: 2, maxTerm: 1, maxLog: 1, ...settings }),
   );
 
-  test.runIf(isLong)(
-    'on Raft with three servers, or with half for a majority',
-    LONGEST,
-    async () => {
-      await onRaft({ maxTerm: 1, maxLog: 1, loss: 0, duplication: 0, crash: 0 });
-      await onRaft({ servers: 2, inFlight: 2 }, 'wrong-majority');
-    },
-  );
+  test.runIf(isLong)('on Raft with three servers, or with half for a majority', async () => {
+    await onRaft({ maxTerm: 1, maxLog: 1, loss: 0, duplication: 0, crash: 0 });
+    await onRaft({ servers: 2, inFlight: 2 }, 'wrong-majority');
+  });
 });
 
 test('the depth counts only transitions to new states, also if another transition decides a property', async () => {
@@ -133,7 +120,7 @@ test('the depth counts only transitions to new states, also if another transitio
   expect(result.depth).toBe(0);
 });
 
-test('a search that ends at the first violation finds a shortest path', LONGEST, async () => {
+test('a search that ends at the first violation finds a shortest path', async () => {
   await fc.assert(
     fc.asyncProperty(specs, async (spec) => {
       const configuration = configure(spec);
@@ -145,11 +132,11 @@ test('a search that ends at the first violation finds a shortest path', LONGEST,
       expectPaths(result);
       expectShortestPaths(result, findings);
     }),
-    { numRuns: runs(60), ...UNTIL },
+    { numRuns: runs(60), ...ALL_INPUTS },
   );
 });
 
-test('two searches give the same result, path by path', LONGEST, async () => {
+test('two searches give the same result, path by path', async () => {
   await fc.assert(
     fc.asyncProperty(specs, fc.constantFrom('bfs', 'dfs'), async (spec, strategy) => {
       const run = () =>
@@ -159,33 +146,29 @@ test('two searches give the same result, path by path', LONGEST, async () => {
         );
       expect(withoutCosts(await run())).toEqual(withoutCosts(await run()));
     }),
-    { numRuns: runs(60), ...UNTIL },
+    { numRuns: runs(60), ...ALL_INPUTS },
   );
 });
 
 describe('random walks', () => {
-  test(
-    'find only states that the reference engine finds, and are never complete',
-    LONGEST,
-    async () => {
-      await fc.assert(
-        fc.asyncProperty(specs, fc.integer(), async (spec, seed) => {
-          const configuration = configure(spec);
-          const limits = { states: 20, seconds: 0.1, depth: 30 };
-          const result = await checkConfiguration(
-            configuration,
-            searching('random', { seed, limits }),
-          );
-          expect(result.complete).toBe(false);
-          expect(result.outcome).not.toBe('holds');
-          for (const { status } of result.properties)
-            expect(['violated', 'reached', 'undecided']).toContain(status);
-          expectPaths(result);
-        }),
-        { numRuns: runs(60), ...UNTIL },
-      );
-    },
-  );
+  test('find only states that the reference engine finds, and are never complete', async () => {
+    await fc.assert(
+      fc.asyncProperty(specs, fc.integer(), async (spec, seed) => {
+        const configuration = configure(spec);
+        const limits = { states: 20, seconds: 0.1, depth: 30 };
+        const result = await checkConfiguration(
+          configuration,
+          searching('random', { seed, limits }),
+        );
+        expect(result.complete).toBe(false);
+        expect(result.outcome).not.toBe('holds');
+        for (const { status } of result.properties)
+          expect(['violated', 'reached', 'undecided']).toContain(status);
+        expectPaths(result);
+      }),
+      { numRuns: runs(60), ...ALL_INPUTS },
+    );
+  });
 
   test('are the same for the same seed', async () => {
     const walk = (seed: number) =>
