@@ -27,6 +27,13 @@ export interface UnknownField {
   readonly misuse?: () => string | undefined;
 }
 
+/** The prototype of the object behind each plain copy that properties see, so that a read of a getter or a method can be rejected. */
+export const originalPrototypes = new WeakMap<object, object | null>();
+
+/** Whether a value is the plain copy of an object whose class has this getter or method. */
+export const isOmittedMember = (copy: object, name: string): boolean =>
+  name in (originalPrototypes.get(copy) ?? {});
+
 /** Names that Immutable.js, the language and test libraries probe to find out what a value is. */
 const PROBED =
   /^([_@$].*|then|next|get|includes|isSu[bp]\w+|toJ\w+|equals|hashCode|valueOf|constructor|inspect|nodeType|asymmetricMatch)$/;
@@ -84,7 +91,8 @@ function createProxy<Value extends object>(
           report({ name: hint, owner: value, misuse, isByUser: isCalledByUser(convert) });
         return String(value);
       };
-    if (typeof name !== 'string' || isHarmless(target, name)) return undefined;
+    if (typeof name !== 'string') return undefined;
+    if (isHarmless(target, name) && !isOmittedMember(value, name)) return undefined;
     return report({ name, owner: value, isByUser: isCalledByUser(get) });
   };
   const has = (target: Value, name: string | symbol): boolean => {

@@ -65,12 +65,21 @@ export type Data<V> = V extends Scalar | { asImmutable: Method }
   : V extends Uint8Array | Date
     ? Readonly<V extends Date ? { time: number } : { hex: string }>
     : V extends ReadonlyMap<infer Key, infer Item>
-      ? Keyed<Key, immutable.Map<Key, Data<Item>>, [Key, Item]>
+      ? Extended<V, Map<Key, Item>, Keyed<Key, immutable.Map<Key, Data<Item>>, [Key, Item]>>
       : V extends ReadonlySet<infer Item>
-        ? Keyed<Item, immutable.Set<Item>, Item>
-        : V extends readonly unknown[]
-          ? Items<V>
-          : { readonly [Name in keyof V as V[Name] extends Method ? never : Name]: Data<V[Name]> };
+        ? Extended<V, Set<Item>, Keyed<Item, immutable.Set<Item>, Item>>
+        : V extends readonly (infer Item)[]
+          ? Extended<V, Item[], Items<V>, readonly Data<Item>[]>
+          : Fields<V>;
+
+type Fields<V> = {
+  readonly [Name in keyof V as V[Name] extends Method ? never : Name]: Data<V[Name]>;
+};
+
+/** A collection with more members than the built-in one is seen as its fields, with its built-in contents in `super`. */
+type Extended<V, BuiltIn, Plain, Contents = Plain> = keyof V extends keyof BuiltIn | `${number}`
+  ? Plain
+  : Fields<Omit<V, keyof BuiltIn>> & { readonly super: Contents };
 
 type Items<List> = { readonly [Index in keyof List]: Data<List[Index]> };
 type Keyed<Key, Collection, Entry> = [Key] extends [Scalar] ? Collection : readonly Data<Entry>[];

@@ -8,8 +8,9 @@ import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { isHiddenField } from '../../values/json.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
+import { originalPrototypes } from '../../values/watch-fields.ts';
 import type { ConstantRegistry } from './constants.ts';
-import { hexOf, originalPrototypes, processLists, toPlainData } from './plain-data.ts';
+import { hexOf, processLists, toPlainData } from './plain-data.ts';
 import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './snapshot.ts';
 import {
   defineField,

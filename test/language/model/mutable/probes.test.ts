@@ -1,8 +1,17 @@
 import { EventEmitter } from 'node:events';
 import { List } from 'immutable';
 import { describe, expect, test } from 'vitest';
-import type { ProcessId } from '../../../../checker/index.ts';
-import { type Context, type Probed, type Setting, send, verdictOn } from './probe.ts';
+import { check } from '../../../../checker/commands/library/check.ts';
+import { type Data, each, invariant, type ProcessId, spec } from '../../../../checker/index.ts';
+import {
+  type Context,
+  mutableRole,
+  type Probed,
+  protocol,
+  type Setting,
+  send,
+  verdictOn,
+} from './probe.ts';
 
 // Small roles that try to mislead the copying of objects.
 
@@ -424,6 +433,115 @@ describe('a copy keeps', () => {
       'holds in 1 states',
     );
     expect(seen[0]).toStrictEqual(create());
+  });
+});
+
+describe('a property sees', () => {
+  /** Like the sets of some CRDT packages, it leaves the native Set empty. */
+  class Tagged extends Set<string> {
+    added: string[] = [];
+    override add(item: string) {
+      this.added.push(item);
+      return this;
+    }
+    override has(item: string) {
+      return this.added.includes(item);
+    }
+  }
+  class Versions extends Map<string, number> {
+    latest = 0;
+  }
+  class Log extends Array<string> {
+    offset = 0;
+  }
+  const initial = () => ({
+    set: new Tagged(),
+    map: new Versions(),
+    log: new Log(),
+    list: Object.assign(['a'], { cursor: 0 }),
+  });
+  type State = ReturnType<typeof initial>;
+
+  /** Checks an invariant that is true initially, and false after the only step. */
+  async function outcomeOf(isInitial: (state: Data<State>) => boolean) {
+    const role = mutableRole({
+      initial,
+      actions: {
+        change({ set, map, log, list }, { when }) {
+          when(log.length === 0);
+          set.add('x');
+          map.set('x', ++map.latest);
+          log.offset = log.push('x');
+          list.cursor++;
+        },
+      },
+    });
+    const model = protocol({ name: 'probe', roles: () => ({ p: { count: 1, role } }) });
+    const { outcome, counterexample } = await check(
+      spec(model, { about: 'a probe', properties: [invariant('unchanged', each('p', isInitial))] }),
+    );
+    return `${outcome} ${counterexample?.text}`;
+  }
+
+  test.each<[string, (state: Data<State>) => boolean]>([
+    ['the fields of a subclass of Set', ({ set }) => set.added.length === 0],
+    ['the fields of a subclass of Map', ({ map }) => !(map.latest > 0)],
+    ['the entries of a subclass of Map', ({ map }) => !map.super.has('x')],
+    ['the fields of a subclass of Array', ({ log }) => !(log.offset > 0)],
+    ['the items of a subclass of Array', ({ log }) => !log.super.includes('x')],
+    ['the fields of an array', ({ list }) => !(list.cursor > 0)],
+  ])('%s', async (_, isInitial) => {
+    expect(await outcomeOf(isInitial)).toMatch(/^violated probe: 1 step.*Violated: unchanged/s);
+  });
+
+  // Specs also run without type checking.
+  test('no built-in method in place of one that a subclass overrides', async () => {
+    // @ts-expect-error The type has no methods either.
+    expect(await outcomeOf(({ set }) => !set.has('x'))).toContain('set.has is not a function');
+  });
+
+  test('no built-in size, which a subclass may not maintain', async () => {
+    // @ts-expect-error The type has no size either.
+    await expect(outcomeOf(({ set }) => !(set.size > 0))).rejects.toThrow(
+      /reads "size", which is a getter or a method.*view/,
+    );
+  });
+});
+
+describe('a property is rejected that reads a getter', () => {
+  class Queue {
+    count = 1;
+    get length() {
+      return this.count;
+    }
+  }
+  class Worker {
+    steps = 0;
+    queues: Queue[] = [];
+    get size() {
+      return this.steps;
+    }
+  }
+  const role = mutableRole({
+    initial: () => new Worker(),
+    actions: {
+      work(worker, { when }) {
+        when(worker.steps++ < 30);
+        worker.queues = worker.steps === 17 ? [new Queue()] : [];
+      },
+    },
+  });
+  const model = protocol({ name: 'probe', roles: () => ({ p: { count: 1, role } }) });
+
+  test.each<[string, string, (worker: Data<Worker>) => boolean]>([
+    ['size', 'a name that libraries probe', ({ size }) => !(size > 0)],
+    ['length', 'of an object that one state has', (w) => !w.queues.some((q) => q.length > 0)],
+  ])('%s, %s', async (name, _, holds) => {
+    const reading = spec(model, {
+      about: 'a probe',
+      properties: [invariant('empty', each('p', holds))],
+    });
+    await expect(check(reading)).rejects.toThrow(`reads "${name}", which is a getter or a method`);
   });
 });
 
