@@ -30,9 +30,15 @@ export interface UnknownField {
 /** The prototype of the object behind each plain copy that properties see, so that a read of a getter or a method can be rejected. */
 export const originalPrototypes = new WeakMap<object, object | null>();
 
-/** Whether a value is the plain copy of an object whose class has this getter or method. */
+/** What properties see in place of a value that has no plain copy. It must not be undefined, which would pass for an absent value. */
+export const OMITTED = Object.freeze({ omitted: true });
+
+/** Whether the original of a plain copy may have this member, although the copy does not. */
 export const isOmittedMember = (copy: object, name: string): boolean =>
-  name in (originalPrototypes.get(copy) ?? {});
+  copy === OMITTED || name in (originalPrototypes.get(copy) ?? {});
+
+const NO_CLASS =
+  "the class of an object, as instanceof does. Properties see only the fields of a mutable role, so expose it in the role's view.";
 
 /** Names that Immutable.js, the language and test libraries probe to find out what a value is. */
 const PROBED =
@@ -101,8 +107,19 @@ function createProxy<Value extends object>(
       report({ name, owner: value, isExistenceTest: true, isByUser: isCalledByUser(has) });
     return false;
   };
+  const getPrototypeOf = (target: Value): object | null => {
+    const original = originalPrototypes.get(value);
+    if (original && original !== Object.prototype)
+      report({
+        name: 'prototype',
+        owner: value,
+        misuse: () => NO_CLASS,
+        isByUser: isCalledByUser(Function.prototype[Symbol.hasInstance]),
+      });
+    return Reflect.getPrototypeOf(target);
+  };
   // The parts are replaced with equal ones, so the value keeps its type.
-  return new Proxy(mapChildren(value, watch) as Value, { get, has });
+  return new Proxy(mapChildren(value, watch) as Value, { get, has, getPrototypeOf });
 }
 
 /** Reads a field or a method. Methods run on the target, because those of Immutable.js read internal fields. */

@@ -62,21 +62,27 @@ type Method = (...args: never[]) => unknown;
 /** An object as properties and diagrams see it: its fields, with Immutable.js collections and without methods. */
 export type Data<V> = V extends Scalar | { asImmutable: Method }
   ? V
-  : V extends Uint8Array | Date
-    ? Readonly<V extends Date ? { time: number } : { hex: string }>
-    : V extends ReadonlyMap<infer Key, infer Item>
-      ? Extended<V, Map<Key, Item>, Keyed<Key, immutable.Map<Key, Data<Item>>, [Key, Item]>>
-      : V extends ReadonlySet<infer Item>
-        ? Extended<V, Set<Item>, Keyed<Item, immutable.Set<Item>, Item>>
-        : V extends readonly (infer Item)[]
-          ? Extended<V, Item[], Items<V>, readonly Data<Item>[]>
-          : Fields<V>;
+  : V extends symbol
+    ? string
+    : V extends Date
+      ? Extended<V, Date, number>
+      : V extends Uint8Array
+        ? { readonly hex: string }
+        : V extends ReadonlyMap<infer Key, infer Item>
+          ? Extended<V, Map<Key, Item>, Keyed<Key, immutable.Map<Key, Data<Item>>, [Key, Item]>>
+          : V extends ReadonlySet<infer Item>
+            ? Extended<V, Set<Item>, Keyed<Item, immutable.Set<Item>, Item>>
+            : V extends readonly (infer Item)[]
+              ? Extended<V, Item[], Items<V>, readonly Data<Item>[]>
+              : Fields<V>;
 
 type Fields<V> = {
-  readonly [Name in keyof V as V[Name] extends Method ? never : Name]: Data<V[Name]>;
+  readonly [Name in keyof V as V[Name] extends Method ? never : Exclude<Name, symbol>]: Data<
+    V[Name]
+  >;
 };
 
-/** A collection with more members than the built-in one is seen as its fields, with its built-in contents in `super`. */
+/** An object with more members than the built-in one is seen as its fields, with its built-in contents in `super`. */
 type Extended<V, BuiltIn, Plain, Contents = Plain> = keyof V extends keyof BuiltIn | `${number}`
   ? Plain
   : Fields<Omit<V, keyof BuiltIn>> & { readonly super: Contents };

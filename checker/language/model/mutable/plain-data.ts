@@ -5,7 +5,7 @@
 
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable } from 'immutable';
 import { isHiddenField } from '../../values/json.ts';
-import { originalPrototypes } from '../../values/watch-fields.ts';
+import { OMITTED, originalPrototypes } from '../../values/watch-fields.ts';
 import { isScalar } from './snapshot.ts';
 
 /** The lists of processes that contexts have returned, with their roles; null for `peers`. Symmetry could not rename a copy of one. */
@@ -14,13 +14,13 @@ export const processLists = new WeakMap<object, string | null>();
 export const hexOf = (bytes: Uint8Array): string =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
-/** The result has the type `Data`. A reference back to an enclosing object becomes undefined. */
+/** The result has the type `Data`. A function, a list of processes and a reference back to an enclosing object become `OMITTED`. */
 export function toPlainData(value: unknown, cache = new Map<object, unknown>()): unknown {
   if (isScalar(value) || isImmutable(value)) return value;
   if (typeof value !== 'object' || value === null)
-    return typeof value === 'symbol' ? String(value) : undefined;
-  if (cache.has(value) || processLists.has(value)) return cache.get(value);
-  cache.set(value, undefined);
+    return typeof value === 'symbol' ? String(value) : OMITTED;
+  if (cache.has(value) || processLists.has(value)) return cache.get(value) ?? OMITTED;
+  cache.set(value, OMITTED);
   const data = contentsOf(value, (child) => toPlainData(child, cache));
   cache.set(value, data);
   return data;
@@ -29,26 +29,25 @@ export function toPlainData(value: unknown, cache = new Map<object, unknown>()):
 type Convert = (child: unknown) => unknown;
 
 function contentsOf(object: object, convert: Convert): unknown {
-  if (object instanceof Uint8Array) return { hex: hexOf(object) };
-  const members = membersOf(object, convert);
-  const fields = Object.entries(object).filter(
-    ([name]) => !(Array.isArray(object) && /^\d+$/.test(name)),
-  );
-  if (members && fields.length === 0 && !hasSubclass(object)) return members;
+  const builtIn = builtInContentsOf(object, convert);
+  const names = object instanceof Uint8Array ? [] : Object.keys(object);
+  const hasFields = names.some((name) => !(Array.isArray(object) && /^\d+$/.test(name)));
+  if (builtIn !== undefined && !hasFields && !hasSubclass(object)) return builtIn;
   const record = Object.fromEntries(
-    fields
-      .filter(([name, child]) => typeof child !== 'function' && !isHiddenField(name))
-      .map(([name, child]) => [name, convert(child)]),
+    names
+      .filter((name) => !isHiddenField(name))
+      .map((name) => [name, convert(Reflect.get(object, name))]),
   );
-  // A subclass may override any method, so it must not pass for the built-in collection.
-  if (members) record['super'] = members;
-  if (object instanceof Date) record['time'] = object.getTime();
+  // A subclass may override any method, so it must not pass for the built-in object.
+  if (builtIn !== undefined) record['super'] = builtIn;
+  if (object instanceof Uint8Array) record['hex'] = hexOf(object);
   originalPrototypes.set(record, Object.getPrototypeOf(object));
   return record;
 }
 
-/** The contents of a built-in collection, whatever a subclass overrides; undefined for any other object. */
-function membersOf(object: object, convert: Convert): object | undefined {
+/** The contents of a date or a built-in collection, whatever a subclass overrides; undefined for any other object. */
+function builtInContentsOf(object: object, convert: Convert): object | number | undefined {
+  if (object instanceof Date) return Date.prototype.getTime.call(object);
   if (object instanceof Map) {
     const entries = [...Map.prototype.entries.call(object)];
     return entries.every(([key]) => isScalar(key))
@@ -62,8 +61,10 @@ function membersOf(object: object, convert: Convert): object | undefined {
   return Array.isArray(object) ? [...Array.prototype.values.call(object)].map(convert) : undefined;
 }
 
-function hasSubclass(collection: object): boolean {
-  const prototype = Object.getPrototypeOf(collection);
+const BUILT_IN: readonly object[] = [Map.prototype, Set.prototype, Date.prototype];
+
+function hasSubclass(object: object): boolean {
+  const prototype = Object.getPrototypeOf(object);
   // The `Array.prototype` of every realm is itself an array.
-  return !(Array.isArray(prototype) || prototype === Map.prototype || prototype === Set.prototype);
+  return !(Array.isArray(prototype) || BUILT_IN.includes(prototype));
 }

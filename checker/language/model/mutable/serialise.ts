@@ -8,7 +8,7 @@ import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { isHiddenField } from '../../values/json.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
-import { originalPrototypes } from '../../values/watch-fields.ts';
+import { OMITTED, originalPrototypes } from '../../values/watch-fields.ts';
 import type { ConstantRegistry } from './constants.ts';
 import { hexOf, processLists, toPlainData } from './plain-data.ts';
 import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './snapshot.ts';
@@ -72,8 +72,8 @@ export class Serialiser {
     const snapshot = this.#field(root, name, [name]);
     if (this.#isPlainData) return void defineField(record, name, snapshot);
     record[snapshotField(name)] = [snapshot];
-    const value = toPlainData(Reflect.get(root, name), new Map([[root, undefined]]));
-    if (value !== undefined && !isHiddenField(name)) defineField(record, name, value);
+    const value = toPlainData(Reflect.get(root, name), new Map([[root, OMITTED]]));
+    if (!isHiddenField(name)) defineField(record, name, value);
   }
 
   /** @throws ModelError with the path of a value that cannot be copied */

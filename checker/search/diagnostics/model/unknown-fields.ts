@@ -16,6 +16,7 @@ import { ownFieldCount } from '../../../language/values/value.ts';
 import {
   createFieldWatcher,
   isOmittedMember,
+  OMITTED,
   type UnknownField,
 } from '../../../language/values/watch-fields.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
@@ -131,6 +132,8 @@ function explainImpossibleRead({
   ownerKind: kind,
 }: Read): string | undefined {
   if (isExistenceTest) return undefined;
+  if (of === OMITTED)
+    return `"${name}" of a function, a stored list of processes or a reference to an enclosing object. Properties do not see these, so expose what they need in the role's view.`;
   if (isOmittedMember(of, name))
     return `"${name}", which is a getter or a method. Properties see only the fields of a mutable role, so expose it in the role's view.`;
   if (kind === 'envelope')

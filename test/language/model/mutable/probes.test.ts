@@ -508,6 +508,64 @@ describe('a property sees', () => {
   });
 });
 
+describe('a value that properties see in another form', () => {
+  const ignore = () => {};
+  class Idle {}
+  class Failed {}
+  class Stack extends Array<number> {}
+  class Connection {
+    isClosed = false;
+    status: Idle | Failed = new Idle();
+    start = new Date(5);
+    end = new Date(5);
+    bytes = new Uint8Array();
+    stack = new Stack();
+    listener: (() => void) | null = null;
+    readonly job: { owner?: Connection } = { owner: this };
+    readonly members: readonly ProcessId[] | undefined;
+    constructor({ peers }: Context) {
+      this.members = peers;
+    }
+  }
+  const role = mutableRole({
+    initial: (context) => new Connection(context),
+    actions: {
+      close(c, { when }) {
+        when(!c.isClosed);
+        c.isClosed = true;
+        c.status = new Failed();
+        c.start = new Date(6);
+        c.bytes = Uint8Array.of(1);
+        c.stack.push(1);
+        c.listener = ignore;
+      },
+    },
+  });
+  const model = protocol({ name: 'probe', roles: () => ({ p: { count: 2, role } }) });
+
+  test.each<[string, string | RegExp, (c: Data<Connection>) => boolean]>([
+    ['a date', VIOLATED, ({ start, end }) => start <= end],
+    ['a function', VIOLATED, ({ listener }) => !listener],
+    ['an item of a subclass of Array', VIOLATED, ({ stack }) => stack[0] !== 1],
+    ['a back reference', 'reads "isClosed" of a', ({ job }) => !job.owner?.isClosed],
+    ['the peers', 'reads "length" of a', ({ members }) => !members?.length],
+    ['a class', 'reads the class of an object', ({ status }) => !(status instanceof Failed)],
+    // @ts-expect-error Specs also run without type checking.
+    ['a byte array', 'reads "length", which is', ({ bytes }) => !(bytes.length > 0)],
+  ])('%s does not pass for an absent one', async (_, expected, holds) => {
+    const reading = spec(model, {
+      about: 'a probe',
+      properties: [invariant('ok', each('p', holds))],
+    });
+    const verdict = await check(reading).then(
+      ({ outcome, counterexample }) =>
+        counterexample?.property === 'ok' ? outcome : 'no violation',
+      String,
+    );
+    expect(verdict).toMatch(expected);
+  });
+});
+
 describe('a property is rejected that reads a getter', () => {
   class Queue {
     count = 1;
