@@ -70,6 +70,7 @@ export async function checkSpec(
     kind: model.kind,
     violates: expected,
     hasDeclaredSettings: configurations.every((scope) => scope.hasDeclaredSettings),
+    omittedScopes: configurations[0]!.omittedScopes,
     limits,
     declaredLimit,
     seed,

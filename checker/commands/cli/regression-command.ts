@@ -4,7 +4,7 @@
  */
 
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { isDeep } from '../../language/spec/scopes.ts';
+import { deepScopesOf } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { changesModel } from '../../language/spec/variant.ts';
@@ -167,7 +167,7 @@ async function checkAndCompare(
 ): Promise<Regression> {
   const { variant } = selection;
   const label = `${checkName(selection)}  `;
-  // `check NAME` must find the violation of a variant, and it skips the scope `deep`.
+  // `check NAME` must find the violation of a variant, and it skips the deep scopes.
   const configurations = buildScopes(spec, selection, variant === undefined);
   const search = (scopes: readonly Configuration[]) =>
     searchScopes(scopes, request, context, signal, label);
@@ -190,7 +190,7 @@ async function checkAndCompare(
   const trace = property && report.traceOf(property);
   const { files } = context.io;
   // `check NAME` skips the deep scopes, which are the slow ones that only `--all` runs.
-  const scope = isDeep(report.result.scope) ? report.result.scope : undefined;
+  const scope = deepScopesOf(spec).find((name) => name === report.result.scope);
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { report, command, files: [] };
   const all = traceFiles(withRuleComments(trace, spec.file, files.read));

@@ -81,7 +81,7 @@ replaceSavedFunctions();
 export interface CheckOptions {
   /** The name of a variant. The `search` that it declares provides the defaults of `strategy`, `seed` and `limits.states`. */
   readonly variant?: string;
-  /** The only scope to check. Default: all but `deep`. */
+  /** The only scope to check. Default: all but the deep ones. */
   readonly scope?: string;
   /** Values of parameters, bounds and faults that differ from the spec's. */
   readonly set?: SpecSettings;

@@ -19,7 +19,7 @@ import { DECLARATIONS } from './environment.ts';
 import type { Environment } from './faults.ts';
 import { toModelChange } from './mutants.ts';
 import { environmentOf, validateClocks } from './resolve-environment.ts';
-import { scopesOf } from './scopes.ts';
+import { deepScopesOf, scopesOf } from './scopes.ts';
 import { type Selection, selectionOf } from './selection.ts';
 import { type Spec, spreadName } from './spec.ts';
 import type { Storyboard } from './storyboard.ts';
@@ -55,6 +55,8 @@ export interface Configuration extends Selection {
   readonly hasDeclaredSettings: boolean;
   /** Whether the user chose this scope and left out others. */
   readonly isOneOfSeveral?: boolean;
+  /** The deep scopes that the check of this scope's spec leaves out. */
+  readonly omittedScopes?: readonly string[];
   readonly model: ModelInstance;
   readonly capabilities?: Capabilities | undefined;
   /** The rules of the model, as its functions call them. */
@@ -156,7 +158,7 @@ function parseSetting(spec: Spec, name: string, value: ParameterValue): Paramete
 
 /**
  * One configuration for each scope of a spec, or only for the chosen scope.
- * @param withDeep whether to include the large scope named `deep`
+ * @param withDeep whether to include the deep scopes
  */
 export function configureScopes(
   spec: Spec,
@@ -164,7 +166,10 @@ export function configureScopes(
   withDeep = false,
 ): readonly Configuration[] {
   if (selection.scope === undefined)
-    return scopesOf(spec, withDeep).map((scope) => configure(spec, { ...selection, scope }));
+    return scopesOf(spec, withDeep).map((scope) => ({
+      ...configure(spec, { ...selection, scope }),
+      omittedScopes: withDeep ? [] : deepScopesOf(spec),
+    }));
   const isOneOfSeveral = Object.keys(spec.scopes).length > 1;
   // A single scope need not reach every witness.
   return [{ ...configure(spec, selection), hasDeclaredSettings: false, isOneOfSeveral }];

@@ -30,6 +30,7 @@ import {
 } from './environment.ts';
 import { FAULTS } from './faults.ts';
 import { type DeclaredProperties, propertiesOf } from './properties.ts';
+import { validateDeepScopes } from './scopes.ts';
 import { type Storyboard, type StoryboardDefinition, storyboardOf } from './storyboard.ts';
 import { validateSpecFields } from './validate-fields.ts';
 import {
@@ -90,8 +91,8 @@ interface SpecDefinition<
   readonly without?: readonly string[];
   /**
    * Small searches, by name, each with the settings that differ from the spec's. The model must hold in all of them, each
-   * witness is reached in at least one, and a variant is searched in them until it is violated. The scope `deep` is
-   * only searched by `--all` and `--scope deep`. Default: one search with the spec's own settings.
+   * witness is reached in at least one, and a variant is searched in them until it is violated. Default: one search with the spec's
+   * own settings.
    */
   readonly scopes?: {
     readonly [name: string]: SettingsOf<
@@ -99,6 +100,8 @@ interface SpecDefinition<
       NoInfer<BoundName> | `${NoInfer<F>}Spread`
     >;
   };
+  /** The names of the scopes that only `--all` and `--scope` search. A scope named `deep` or `deep any network` need not be listed. */
+  readonly deepScopes?: readonly string[];
   /**
    * The rules whose mutants are expected to survive, each with the reason: `{ isNews: 'only saves resending' }`. A key is the name of a
    * rule, `RULE in FUNCTION`, or `everything`.
@@ -145,6 +148,8 @@ export interface Spec {
   readonly without: readonly string[];
   /** The settings of each scope, by its name; none, if the spec is searched with its own settings only. */
   readonly scopes: Readonly<Record<string, SpecSettings>>;
+  /** The scopes that the spec lists as deep; `deepScopesOf` adds those that are deep by their names. */
+  readonly deepScopes: readonly string[];
   /** The reasons why the mutants of some rules survive; see `SpecDefinition`. */
   readonly spare: Readonly<Record<string, string>>;
   /** The reasons for accepting findings, see `SpecDefinition`. */
@@ -191,7 +196,7 @@ export function spec<
   definition: SpecDefinition<S, Parameters, BoundName, F, R>,
 ): Spec {
   validateArguments('spec', { model: aModel(), definition: AN_OBJECT }, { model, definition });
-  const { name: specName = model.name, labels = {}, accept = {} } = definition;
+  const { name: specName = model.name, labels = {}, accept = {}, deepScopes = [] } = definition;
   validateSpecFields(specName, model, definition);
   const bounds = boundsOf<S>(model, definition.bounds);
   const properties = propertiesOf(specName, model, definition.properties);
@@ -224,6 +229,7 @@ export function spec<
   validateVariants(specName, variants, propertyNames, model);
   validateLabels(specName, labels, propertyNames);
   validateAccept(specName, accept);
+  validateDeepScopes(specName, { scopes, deepScopes });
   return withStoredSettings({
     name: specName,
     about: definition.about,
@@ -242,6 +248,7 @@ export function spec<
     replaces: replacementsOf(definition.rules ?? {}),
     without: definition.without ?? [],
     scopes,
+    deepScopes,
     spare: definition.spare ?? {},
     accept,
     variants,

@@ -105,6 +105,7 @@ const COMMON: Readonly<Record<string, Validator>> = {
   rules: optional(recordOf(anything)),
   without: optional(listOf(aString)),
   scopes: optional(recordOf(SETTINGS)),
+  deepScopes: optional(listOf(aString)),
   // The rules whose mutants may survive.
   spare: optional(recordOf(aString)),
   accept: optional(recordOf(aString)),

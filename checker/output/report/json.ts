@@ -18,6 +18,7 @@ export function jsonReport(report: CheckReport): object {
     variant: result.variant ?? null,
     scope: result.scope,
     scopes: result.scopes?.map(jsonScope),
+    ...(report.omittedScopes?.length && { omittedScopes: report.omittedScopes }),
     parameters: result.parameters,
     strategy: result.strategy,
     seed: STRATEGIES[result.strategy].isSeeded ? seed : undefined,

@@ -25,6 +25,8 @@ export interface CheckReport {
   readonly violates: string | undefined;
   /** Whether all scopes had the settings that the spec declares, so that every witness must be reached. */
   readonly hasDeclaredSettings: boolean;
+  /** The deep scopes, if the check has left them out. */
+  readonly omittedScopes?: readonly string[] | undefined;
   /** The option to suggest for trying larger configurations, if there is one. */
   readonly wideningOption?: string | undefined;
   /** The options to suggest for adding guided search to an unfinished check, if there are any. */

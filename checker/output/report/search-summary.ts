@@ -55,6 +55,7 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
           `${searches.length}, ${COMBINATIONS}${areScopesListed ? '' : ' (--details lists them)'}`,
         ])
       : []),
+    ...omittedLines(report, areScopesListed),
     ...(parameters.length > 0 ? listLines('parameters', parameters, '; ') : []),
     ...listLines('bounds', bounds, '; '),
     ...(hasFaults
@@ -76,6 +77,15 @@ export function searchSummary(report: CheckReport, areScopesListed: boolean): re
       .flatMap((search) => listLines('also', coveringSettings(search), '; ')),
     ...auditLines(result),
   ];
+}
+
+/** The number of deep scopes that were not searched, and their names if the others are listed. A variant must fail without them. */
+function omittedLines(report: CheckReport, areScopesListed: boolean): readonly string[] {
+  const { omittedScopes = [], violates } = report;
+  if (omittedScopes.length === 0 || violates !== undefined) return [];
+  const summary = `${pluralise(omittedScopes.length, 'deep scope')}, which only --all and --scope check`;
+  const names = areScopesListed ? omittedScopes.map((name) => `'${name}'`) : [];
+  return listLines('left out', [summary, ...names], '; ');
 }
 
 /** The settings of a scope with `network: 'any'`. It is listed separately, because its figures cannot be added to those of other scopes. */

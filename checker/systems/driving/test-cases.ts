@@ -25,7 +25,7 @@ import {
 
 /** Options that select the executions that cover a model. */
 export interface CoverOptions {
-  /** The only scope to use. Default: all except `deep`; a later scope adds only the goals that earlier ones cannot reach. */
+  /** The only scope to use. Default: all but the deep ones; a later scope adds only the goals that earlier ones cannot reach. */
   readonly scope?: string | undefined;
   /** Values of parameters, bounds and faults that differ from the spec's: `{ crash: 0 }`. */
   readonly set?: SpecSettings | undefined;
