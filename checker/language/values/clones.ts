@@ -101,6 +101,7 @@ export class CloneCache extends Cloner {
   readonly #byIdentity = new WeakMap<object, object>();
   readonly #withConstants: CloneCache[] = [];
   readonly #rotated: CloneCache[] = [];
+  readonly #permuted: CachingCloner[] = [];
   readonly #unshared: CachingCloner;
 
   /** @param choice if present, a part that equals some constants is replaced with the one at this index */
@@ -132,6 +133,12 @@ export class CloneCache extends Cloner {
   rotated(offset: number): CloneCache {
     this.#rotated[offset] ??= new CloneCache(undefined, (items) => rotate(items, offset));
     return this.#rotated[offset];
+  }
+
+  /** A cloner that permutes the iteration order, and shares no parts. */
+  permuted(index: number): Cloner {
+    this.#permuted[index] ??= new CachingCloner((items) => permute(items, index));
+    return this.#permuted[index];
   }
 
   #intern(value: object, create: () => object): object {
@@ -231,6 +238,5 @@ function* clonersFor(call: number, cache: CloneCache): Generator<Cloner> {
   if (call >= FULLY_CHECKED_CALLS) return;
   yield cache;
   const orders = size > 3 ? PERMUTATIONS : 1;
-  for (let other = 0; other < orders; other++)
-    yield new Cloner((items) => permute(items, (call + other) % PERMUTATIONS));
+  for (let other = 0; other < orders; other++) yield cache.permuted((call + other) % PERMUTATIONS);
 }
