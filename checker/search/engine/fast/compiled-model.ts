@@ -67,8 +67,8 @@ export interface CompiledModel {
   /** Clock ticks and network partitions; undefined if the model has neither. */
   readonly environment?: EnvironmentSteps | undefined;
   readonly stateBounds: StateBounds;
-  /** Tests the declared reductions in a state that is about to be expanded; undefined if the steps test them instead. */
-  readonly test?: ((state: Int32Array) => void) | undefined;
+  /** Tests the declared reductions in a state, given the labels of its enabled actions; undefined if the steps test them instead. */
+  readonly test?: ((state: Int32Array, enabled: readonly number[]) => void) | undefined;
   readonly propertyChecker: PropertyChecker;
   readonly symmetry: Symmetry | undefined;
   /** The transformations (permutations and shifts) under which states are merged. The model must be equivariant under them. */

@@ -20,8 +20,7 @@ export const checkedAction = (
   new SymmetryCheck(states, {
     location,
     counterName,
-    isNonEmpty: (state) =>
-      subactionsOf(0).some((subaction) => subaction.evaluate(state).length > 0),
+    label: subactionsOf(0)[0]?.label,
     result: (image, transform, onRead) => {
       const outcomes: string[] = [];
       // A `forEach` over a Set with one slot per item has hundreds of subactions, so this avoids `flatMap`, which is slow.

@@ -68,8 +68,8 @@ export interface StateFunction {
   readonly location: string;
   /** The name under which its calls are counted, if that differs from `location`. */
   readonly counterName?: string | undefined;
-  /** Whether its result in a state is non-empty. */
-  readonly isNonEmpty?: (state: Int32Array) => boolean;
+  /** For an action, the label of its steps. */
+  readonly label?: number | undefined;
   /** The result for a transformed state, mapped back to the original state. Equal strings mean equal results. */
   result(image: Int32Array, transform: number, onRead: ReadListener): string;
   /** The number for `evaluate` to return, which saves the caller a separate lookup. Defaults to 0. */
@@ -78,19 +78,19 @@ export interface StateFunction {
 
 /** Checks that a function of the whole state is invariant under transformations. The check is memoised by the union of the read sets. */
 export class SymmetryCheck {
+  readonly label: StateFunction['label'];
   readonly #passed: Memo;
   readonly #sample: PermutationSample | undefined;
-  readonly #isNonEmpty: StateFunction['isNonEmpty'];
   readonly #resultOf: NonNullable<StateFunction['resultOf']>;
   #state: Int32Array = new Int32Array(0);
 
   constructor(
     states: TransformedStates,
-    { location, counterName, isNonEmpty, result, resultOf = () => 0 }: StateFunction,
+    { location, counterName, label, result, resultOf = () => 0 }: StateFunction,
   ) {
     this.#resultOf = resultOf;
     this.#sample = states.sampleOf?.(counterName ?? location);
-    this.#isNonEmpty = isNonEmpty;
+    this.label = label;
     const { transforms } = states;
     const image = new Int32Array(states.width);
     const imageBy = (transform: number) => {
@@ -128,11 +128,12 @@ export class SymmetryCheck {
 
   /**
    * Tests a state, and returns the number from `resultOf`.
+   * @param isEnabled whether the function is an action that has a step in this state
    * @throws ModelError if a transformation changes the result
    */
-  evaluate(state: Int32Array, isStored = true): number {
+  evaluate(state: Int32Array, isStored = true, isEnabled = false): number {
     const sample = this.#sample;
-    if (sample?.shouldTest(state, this.#isNonEmpty) === false) {
+    if (sample?.shouldTest(isEnabled) === false) {
       if (!sample.hasSkipped && !this.#passed.has(state)) sample.recordSkip();
       return this.#resultOf(state, isStored);
     }

@@ -138,6 +138,14 @@ export class StepResults {
     return labels;
   }
 
+  /** The labels of all steps from a state. @param results the state's results in all step tables */
+  labelsIn(results: readonly number[]): readonly number[] {
+    const labels: number[] = [];
+    const add = (label: number) => labels.push(label);
+    for (const result of results) this.#visitSteps(result, add);
+    return labels;
+  }
+
   #visitSteps(result: number, visit: (label: number, guard: number, times: number) => void) {
     const { ints } = this.#memory;
     const start = result / WORD;

@@ -111,6 +111,13 @@ test('a search that another version of Holds has started is rejected', async () 
   await expect(searched()).rejects.toThrow('it was written by another version of Holds');
 });
 
+test('a search of format 6 restarts automatically, reports it, and gives the same result', async () => {
+  const { states, transitions } = await searched();
+  const path = fileOf('checkpoint');
+  writeFileSync(path, readFileSync(path, 'utf8').replace(/^7 /, '6 '));
+  expect(await searched()).toMatchObject({ states, transitions, isOutdated: true });
+});
+
 test.each(['finished', 'unfinished'])(
   'a search of format 3 restarts automatically, reports it, and gives the same result: %s',
   async (name) => {

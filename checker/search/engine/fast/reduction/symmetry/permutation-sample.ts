@@ -28,12 +28,12 @@ export class PermutationSample {
     this.#counts = calls.countsOf(location);
   }
 
-  /** Whether to test a state. `isNonEmpty` tells whether the action is enabled in it. */
-  shouldTest(state: Int32Array, isNonEmpty?: (state: Int32Array) => boolean): boolean {
+  /** Whether to test a state, given whether the action is enabled in it. */
+  shouldTest(isEnabled: boolean): boolean {
     const budget = this.#budget;
     const { results, calls } = this.#counts;
-    const isRare = results[0] > 0 && isNonEmpty !== undefined && budget.isFull(this.#steps);
-    this.#account = isRare && isNonEmpty(state) ? this.#steps : this.#others;
+    const isRare = isEnabled && results[0] > 0 && budget.isFull(this.#steps);
+    this.#account = isRare ? this.#steps : this.#others;
     return budget.isDue(this.#account, calls);
   }
 
