@@ -173,7 +173,7 @@ class TrackedCollection implements ProxyHandler<object> {
 
   /**
    * A method of `IS_RELEVANT` that runs on the relevant members only. It finds them by calling the callback with every known key, so the
-   * slots of the other members need not be read.
+   * slots of the other members need not be read. A callback that may have side effects gets only real members, which still saves building a Set.
    * @param collect builds the collection on which the method runs
    * @param fallback runs the method on all members
    */
@@ -182,7 +182,9 @@ class TrackedCollection implements ProxyHandler<object> {
     collect: (members: unknown[]) => object,
     fallback: (args: readonly unknown[]) => unknown,
   ): Method | undefined {
-    if (!canSpeculate() || !Object.hasOwn(IS_RELEVANT, name)) return undefined;
+    if (!Object.hasOwn(IS_RELEVANT, name)) return undefined;
+    // Going on after the first match would repeat the side effects.
+    if (name === 'find' && !canSpeculate()) return undefined;
     return (...args) => {
       const [callback] = args;
       if (args.length !== 1 || !takesOnlyMember(callback)) return fallback(args);
@@ -198,7 +200,7 @@ class TrackedCollection implements ProxyHandler<object> {
   #findRelevant(callback: Method, isRelevant: (result: unknown) => boolean, stopsAtFirst: boolean) {
     const matches: CollectionEntry[] = [];
     for (const [key, index] of this.#candidates()) {
-      const isRead = index in this.#cache.items;
+      const isRead = !canSpeculate() || index in this.#cache.items;
       if (isRead && !this.#has(key, index)) continue;
       const result = isRead ? callback(key) : speculate(callback, key, () => this.#has(key, index));
       if (result !== ABSENT && isRelevant(result) && this.#has(key, index))
@@ -317,6 +319,8 @@ class TrackedCollection implements ProxyHandler<object> {
 function takesOnlyMember(callback: unknown): callback is Method {
   const node = typeof callback === 'function' ? syntaxOf(callback)?.node : undefined;
   if (node === undefined || !('params' in node)) return false;
+  // Only the effect analysis rules out that it reads `arguments`.
+  if (node.type !== 'ArrowFunctionExpression' && !canSpeculate()) return false;
   return node.params.length === 1 && node.params[0]?.type !== 'RestElement';
 }
 
