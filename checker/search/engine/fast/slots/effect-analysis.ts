@@ -6,6 +6,7 @@
 import type { Reference } from 'eslint-scope';
 import type { CallExpression, Identifier, MemberExpression, Node } from 'estree';
 import { isCollection, isImmutable, isRecord } from 'immutable';
+import { getOrCreate } from '../../../../language/collections.ts';
 import { isPlain } from '../../../../language/values/canonical-key.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { unwrapFunction } from '../../../../language/values/wrappers.ts';
@@ -25,15 +26,28 @@ export const allowsSpeculation = (roots: readonly object[], extraValues: readonl
   withScopes((scopesOf) => {
     const analysis = new Analysis(scopesOf);
     return (
-      roots.every((root) => analysis.isSafeFunction(unwrapFunction(root), true)) &&
+      roots.every((root) => analysis.isSafeFunction(unwrapFunction(root), ROOT)) &&
       extraValues.every((value) => analysis.isSafe(value))
     );
   });
+
+/** What is known about the way in which a function is called. */
+interface Call {
+  /** Whether the engine calls it, so that its own statements never run speculatively. */
+  readonly isRoot: boolean;
+  /** The positions of the arguments that are parts of the state. */
+  readonly stateArguments: readonly number[];
+}
+
+const ROOT: Call = { isRoot: true, stateArguments: [0] };
+const ANY_CALL: Call = { isRoot: false, stateArguments: [] };
 
 /** Follows the values that functions can reach. */
 class Analysis {
   readonly #scopesOf: ScopesOf;
   readonly #visited = new Set<object>();
+  /** For each helper, the lists of `stateArguments` with which it has been analysed. */
+  readonly #visitedCalls = new Map<object, Set<string>>();
 
   constructor(scopesOf: ScopesOf) {
     this.#scopesOf = scopesOf;
@@ -45,7 +59,7 @@ class Analysis {
       return true;
     this.#visited.add(value);
     if (isProxy(value)) return false;
-    if (typeof value === 'function') return this.isSafeFunction(unwrapFunction(value), false);
+    if (typeof value === 'function') return this.isSafeFunction(unwrapFunction(value), ANY_CALL);
     if (isRecord(value)) return this.isSafe(value.toObject());
     // A lazy sequence may be endless, and a collection with an owner is mutable.
     if (isCollection(value))
@@ -60,13 +74,23 @@ class Analysis {
     );
   }
 
-  isSafeFunction(fn: object, isRoot: boolean): boolean {
+  /** Whether a helper has no effects if the arguments at these positions are parts of the state. Any other use of it is analysed separately. */
+  isSafeHelper(fn: object, stateArguments: readonly number[]): boolean {
+    // A wrapper may pass other arguments than it gets.
+    if (isProxy(fn) || unwrapFunction(fn) !== fn) return this.isSafe(fn);
+    const visited = getOrCreate(this.#visitedCalls, fn, () => new Set());
+    if (visited.has(stateArguments.join())) return true;
+    visited.add(stateArguments.join());
+    return this.isSafeFunction(fn, { isRoot: false, stateArguments });
+  }
+
+  isSafeFunction(fn: object, call: Call): boolean {
     if (allowed.FUNCTIONS.has(fn)) return true;
     const syntax = syntaxOf(fn);
     // The factory of a Record, or a collection of another copy of Immutable.js. A subclass may have methods of its own.
     if (isImmutable(Reflect.get(fn, 'prototype'))) return syntax?.node.type !== 'ClassExpression';
     return (
-      syntax !== undefined && new FunctionChecker(syntax, this.#scopesOf(fn), this, isRoot).isSafe
+      syntax !== undefined && new FunctionChecker(syntax, this.#scopesOf(fn), this, call).isSafe
     );
   }
 }
@@ -80,12 +104,13 @@ class FunctionChecker {
   readonly #analysis: Analysis;
   /** The function whose own statements never run speculatively, if there is one. */
   readonly #root: Node | undefined;
+  readonly #stateArguments: Call['stateArguments'];
 
   constructor(
     { node, scopes }: FunctionSyntax,
     closure: readonly object[],
     analysis: Analysis,
-    isRoot: boolean,
+    { isRoot, stateArguments }: Call,
   ) {
     const references = scopes.scopes.flatMap((scope) => scope.references);
     this.#node = node;
@@ -99,6 +124,7 @@ class FunctionChecker {
       ),
     );
     this.#root = isRoot && !isRecursive ? node : undefined;
+    this.#stateArguments = isRecursive ? [] : stateArguments;
   }
 
   get isSafe(): boolean {
@@ -121,7 +147,7 @@ class FunctionChecker {
       case 'MemberExpression':
         return this.#isSafeMember(node) ?? areSafe(childrenOf(node));
       case 'CallExpression':
-        return this.#isSafeCall(node, owner) && areSafe([evaluatedCallee(node), ...node.arguments]);
+        return this.#isSafeCallee(node, owner) && areSafe(node.arguments);
       case 'SpreadElement':
         return areSafe([iterated(node.argument)]);
       case 'UnaryExpression':
@@ -172,6 +198,13 @@ class FunctionChecker {
     return allowed.ARRAY_MUTATORS.has(name) ? false : undefined;
   }
 
+  #isSafeCallee(node: CallExpression, owner: Node): boolean {
+    const helper = this.#isGlobal(node.callee) ? undefined : this.#captured(node.callee)?.value;
+    return typeof helper === 'function'
+      ? this.#analysis.isSafeHelper(helper, this.#stateIn(node))
+      : this.#isSafeCall(node, owner) && this.#isSafe(evaluatedCallee(node), owner);
+  }
+
   /** A call by a bare name is safe, since every function that the name can hold is analysed. A method must be known by its name. */
   #isSafeCall({ callee }: CallExpression, owner: Node): boolean {
     if (callee.type !== 'MemberExpression') return true;
@@ -184,6 +217,12 @@ class FunctionChecker {
     if (!allowed.ARRAY_MUTATORS.has(name)) return allowed.METHODS.has(name);
     const { object } = callee;
     return owner === this.#root || this.#isCopy(object) || this.#isPartOfState(object);
+  }
+
+  /** The positions at which a call passes parts of the state. A spread makes the positions unknown. */
+  #stateIn({ arguments: all }: CallExpression): readonly number[] {
+    if (all.some(({ type }) => type === 'SpreadElement')) return [];
+    return all.flatMap((argument, position) => (this.#isPartOfState(argument) ? [position] : []));
   }
 
   /** Whether an expression creates the array that it yields. The name of a method proves that only if its receiver is known to be built in. */
@@ -205,14 +244,16 @@ class FunctionChecker {
       return allowed.ACCESSORS.get(name) === count && this.#isPartOfState(receiver);
     }
     const variable = this.#references.get(node)?.resolved;
-    const [definition] = variable?.defs ?? [];
+    // `var` can declare a variable again, with another value.
+    const definition = variable?.defs.length === 1 ? variable.defs[0] : undefined;
     if (!definition || variable?.references.some((use) => use.isWrite() && !use.init)) return false;
     const { node: declaration, name } = definition;
     if (declaration.type === 'VariableDeclarator')
       return (
         binds(declaration.id, name) && !!declaration.init && this.#isPartOfState(declaration.init)
       );
-    return declaration === this.#root && binds(declaration.params[0], name);
+    if (declaration !== this.#node || !('params' in declaration)) return false;
+    return this.#stateArguments.some((position) => binds(declaration.params[position], name));
   }
 
   /** The value of a variable of the closure; undefined if the node is not one. */

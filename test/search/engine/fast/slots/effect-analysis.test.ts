@@ -17,6 +17,26 @@ const double = (n: number): number => (n > 8 ? n : double(2 * n));
 const seen = new globalThis.Set<number>();
 const noted: number[] = [];
 const note = (n: number) => noted.push(n);
+type Pushable = { push(n: number): unknown };
+const append = (list: Pushable, n: number) => list.push(n);
+const appendToLog = ({ logs }: State, n: number) => append(logs.get(0)!, n);
+const appendOrNote = (list: Pushable = noted) => list.push(0);
+const appendToSecond = (_: unknown, list: Pushable, _more?: unknown) => list.push(0);
+const appendToBoth = (list: Pushable, n: number): unknown =>
+  n > 0 ? appendToBoth(noted, 0) : list.push(n);
+function appendToEach(list: Pushable, n: number): unknown {
+  return n > 0 ? appendToEach(noted, 0) : list.push(n);
+}
+function appendToReplaced(list: Pushable) {
+  list = noted;
+  return list.push(0);
+}
+// biome-ignore lint/correctness/noUnusedFunctionParameters: the variable replaces it
+function appendToRedeclared(list: Pushable) {
+  // biome-ignore lint/suspicious/noRedeclare: the analysis must notice this
+  var list: Pushable = noted;
+  return list.push(0);
+}
 const inMap = Map({ note });
 const inObject = { get: note };
 const bound = noted.push.bind(noted);
@@ -37,6 +57,8 @@ const WITHOUT_EFFECTS: { readonly [name: string]: (state: State) => unknown } = 
     const log = logs.get(0)!;
     return sent.toArray().flatMap((n) => log.push(n));
   },
+  'a push to a List of the state in a helper of a helper': (state) =>
+    state.sent.some((n) => Boolean(appendToLog(state, n))),
   'sorting a copy': ({ sent }) => sent.some((n) => [n, 1].sort()[0] === Math.max(n, 1)),
   'sorting a copy of a copy': ({ sent }) =>
     sent.some((n) => Array.from([n, 1]).slice(1).sort()[0] === n),
@@ -62,6 +84,24 @@ const WITH_EFFECTS: { readonly [name: string]: (state: State) => unknown } = {
     const last = { n: 0 };
     return sent.some((n) => n === last.n++);
   },
+  'a helper that gets a List of the state and also an array': ({ sent, logs }) =>
+    sent.some((n) => append(logs.get(0)!, n) === append(noted, n)),
+  'a helper that is also a callback': ({ sent, logs }) =>
+    sent.some((n) => append(logs.get(0)!, n) === [noted].map(append)),
+  'a default parameter in place of a part of the state': ({ sent, logs }) =>
+    sent.some((n) => Boolean(appendOrNote(logs.get(n)))),
+  'a helper that gets the state at another position': ({ sent, logs }) =>
+    sent.some(() => Boolean(appendToSecond(logs, noted))),
+  'a spread that moves the arguments of a helper': ({ sent, logs }) =>
+    sent.some(() => Boolean(appendToSecond(...([0, noted] as const), logs))),
+  'a helper that passes an array to itself': ({ sent, logs }) =>
+    sent.some((n) => Boolean(appendToBoth(logs.get(0)!, n))),
+  'a named function that passes an array to itself': ({ sent, logs }) =>
+    sent.some((n) => Boolean(appendToEach(logs.get(0)!, n))),
+  'a helper that assigns to its parameter': ({ sent, logs }) =>
+    sent.some(() => Boolean(appendToReplaced(logs.get(0)!))),
+  'a helper that declares its parameter again': ({ sent, logs }) =>
+    sent.some(() => Boolean(appendToRedeclared(logs.get(0)!))),
   'an outer array': ({ sent }) => {
     const all: number[] = [];
     return sent.some((n) => all.push(n) > 1);
