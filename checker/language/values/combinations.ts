@@ -7,7 +7,7 @@ import { canonicalKey } from './canonical-key.ts';
 import { sortedBy } from './sort-by-key.ts';
 
 /** The longest list that these functions return. A model with more initial states or choices is too large to search. */
-const MAX_RESULTS = 10_000;
+const MAX_RESULTS = 500_000;
 
 type Items<Item> = readonly Item[] | Set<Item> | List<Item>;
 

@@ -136,6 +136,7 @@ function prependPrefix(prefix: SearchPath, exploration: Exploration): Exploratio
   const prepend = ({ steps, loop, ...rest }: SearchPath): SearchPath => ({
     ...rest,
     initial: prefix.initial,
+    initialIndex: prefix.initialIndex,
     steps: [...prefix.steps, ...steps],
     prefix: length,
     ...(loop !== undefined && { loop: length + loop }),

@@ -94,15 +94,19 @@ function reorder(
   return 'obstacle' in executions ? undefined : executions[0];
 }
 
-/** The empty executions that start in the initial states of some paths. There may be many initial states, so each is compared only once. */
+/** The empty executions that start in the initial states of some paths. There may be many, so they are searched only for a path without an index. */
 export function startsOfPaths(
   configuration: Configuration,
   paths: readonly SearchPath[],
 ): readonly ModelExecution[] {
+  const all = initialExecutions(configuration);
+  const indexed = paths.flatMap(({ initial, initialIndex = -1 }) => {
+    const empty = all[initialIndex];
+    return empty && areEqualJson(empty.system.jsonOf(empty.start), initial) ? [empty] : [];
+  });
+  if (indexed.length === paths.length) return [...new Set(indexed)];
   const initialKeys = new Set(paths.map(({ initial }) => stringifyJson(initial)));
-  return initialExecutions(configuration).filter(({ system, start }) =>
-    initialKeys.has(stringifyJson(system.jsonOf(start))),
-  );
+  return all.filter(({ system, start }) => initialKeys.has(stringifyJson(system.jsonOf(start))));
 }
 
 /**
@@ -145,7 +149,7 @@ export function traceOfExecution(
   const refinement = refinementOf(configuration, name);
   const calls = isWitness(kind) ? undefined : callsOf(configuration, name, execution);
   const frames = framesOf(configuration, execution);
-  const starts = varyingInitialFields(system);
+  const starts = varyingInitialFields(configuration, system);
   const property = configuration.properties.find((candidate) => candidate.name === name);
   const viewAt = (index: number) => system.view(steps.at(index)?.target ?? start);
   const reads =

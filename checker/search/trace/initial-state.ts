@@ -1,9 +1,11 @@
 /** Describes which initial state a trace starts in, for the reports and diagrams of models that have several. */
 
 import { getOrCreate } from '../../language/collections.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
+import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { varyingFields } from '../../language/values/describe-changes.ts';
-import type { TransitionSystem } from '../semantics/transition-system.ts';
+import type { ModelState, TransitionSystem } from '../semantics/transition-system.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
 import { messageLifetimes } from './message-lifetimes.ts';
 import { decodeProcess, describeTimers } from './process-json.ts';
@@ -16,10 +18,25 @@ const MAX_VALUE_LENGTH = 90;
 const VARYING_FIELDS = new WeakMap<TransitionSystem, readonly string[]>();
 
 /** The top-level fields in which the initial states of a system differ. The history follows from the others, so it is left out. */
-export function varyingInitialFields(system: TransitionSystem): readonly string[] {
-  return getOrCreate(VARYING_FIELDS, system, () =>
-    varyingFields(system.initial.map(system.jsonOf)).filter((field) => field !== 'history'),
-  );
+export function varyingInitialFields(
+  { model }: Configuration,
+  system: TransitionSystem,
+): readonly string[] {
+  return getOrCreate(VARYING_FIELDS, system, () => {
+    const states = model.kind === 'system' ? contrastingStates(system.initial) : system.initial;
+    return varyingFields(states.map(system.jsonOf)).filter((field) => field !== 'history');
+  });
+}
+
+/** The first state, and for each field the first state that differs from it there. Serialising all states could take seconds. */
+function contrastingStates(states: readonly ModelState[]): readonly ModelState[] {
+  const [first] = states;
+  if (first === undefined) return [];
+  const others = Object.keys(first).map((name) => {
+    const keyIn = (state: ModelState) => canonicalKey(Reflect.get(state, name));
+    return states.find((state) => keyIn(state) !== keyIn(first)) ?? first;
+  });
+  return [first, ...others];
 }
 
 /** The values that distinguish one initial state from the others, for one process or for the whole system. */

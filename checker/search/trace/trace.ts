@@ -126,6 +126,8 @@ export interface Trace {
 /** A path as an engine returns it: an initial state, and each transition with the state after it. */
 export interface SearchPath {
   readonly initial: StateJson;
+  /** The position of that state among the initial states of a state-machine model, if it has several and the engine knows it. */
+  readonly initialIndex?: number | undefined;
   /** As in `Trace`. */
   readonly loop?: number;
   /** The number of leading steps that come from the trace that the search continued. They are never changed or reordered. */

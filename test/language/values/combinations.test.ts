@@ -54,10 +54,14 @@ test('equal items count once, and collections made in another order give the sam
   expect(allOrders([two, one, two])).toEqual(allOrders([one, two]));
 });
 
+test('the lists may be long enough to make every state of a small model initial', () => {
+  expect(allMaps([0, 1, 2, 3, 4, 5], [0, 1, 2, 3, 4, 5, 6])).toHaveLength(117_649);
+});
+
 test('longer lists are rejected', () => {
   const items = Array.from({ length: 20 }, (_, item) => item);
   expect(() => allSubsets(items)).toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: allSubsets: there are 1048576 subsets of 20 items, but at most 10000 can be listed. Pass fewer items, or let actions choose them one at a time.]`,
+    `[ModelError: allSubsets: there are 1048576 subsets of 20 items, but at most 500000 can be listed. Pass fewer items, or let actions choose them one at a time.]`,
   );
   expect(() => allMaps(items, items)).toThrow('allMaps: there are');
   expect(() => allOrders(items)).toThrow('allOrders: there are');

@@ -91,6 +91,10 @@ export const traceToPath = (
   { start, steps }: VectorTrace,
 ): SearchPath => ({
   initial: compiled.jsonOf(start),
+  ...(compiled.slotLayout &&
+    compiled.initial.length > 1 && {
+      initialIndex: compiled.initial.findIndex((state) => areEqual(state, start)),
+    }),
   steps: steps.flatMap(({ label, state }) => {
     const transition = compiled.labels.transitionOf(label);
     return transition === undefined ? [] : [{ transition, state: compiled.jsonOf(state) }];

@@ -5,6 +5,8 @@
 
 import { Set as ImmutableSet } from 'immutable';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
+import { canonicalKey } from '../../../../language/values/canonical-key.ts';
+import { uniqueBy } from '../../../../language/values/sort-by-key.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { symmetryObstacle } from '../reduction/applicability.ts';
@@ -12,7 +14,13 @@ import { familiesOf } from '../reduction/rising/range-bounds.ts';
 import { groupSizeOf } from '../reduction/symmetry/symmetry.ts';
 import { sizeLimits } from '../size-limits.ts';
 import { entriesOf, kindOf } from './key-slots.ts';
-import { LayoutChange, processMapKeys, type SlotLayout, type Slots } from './slots.ts';
+import {
+  DEFAULT_LAYOUT,
+  LayoutChange,
+  processMapKeys,
+  type SlotLayout,
+  type Slots,
+} from './slots.ts';
 
 /** A collection is split only if it has a distinct value for every this many states. */
 const STATES_PER_VALUE = 64;
@@ -31,13 +39,34 @@ const canSplit = (configuration: Configuration, options: SearchOptions): boolean
 /** The layout with which a search starts. `--engine plain` at once splits every collection that has no slot per process. */
 export function initialLayout(configuration: Configuration, options: SearchOptions): SlotLayout {
   const { model } = configuration;
-  const isForced = options.engine === 'plain' && canSplit(configuration, options);
-  const fields = isForced && model.kind === 'system' ? Object.entries(model.initial[0] ?? {}) : [];
+  if (model.kind !== 'system' || !canSplit(configuration, options)) return DEFAULT_LAYOUT;
+  if (options.engine === 'auto') return { whole: [], split: varyingCollections(model.initial) };
+  const fields = options.engine === 'plain' ? Object.entries(model.initial[0] ?? {}) : [];
   const split = fields.flatMap(([name, value]) =>
     kindOf(value) && !processMapKeys(value) ? [[name, sizeLimits.minCapacity]] : [],
   );
   return { whole: [], split: Object.fromEntries(split) };
 }
+
+/**
+ * The collections that differ in most of a sample of many initial states. With so many, a search would pass its thresholds before it had
+ * called the model.
+ */
+function varyingCollections(initial: readonly object[]): SlotLayout['split'] {
+  const stride = Math.floor(initial.length / (sizeLimits.splitThresholds[0] ?? Infinity));
+  const sample = stride === 0 ? [] : initial.filter((_, index) => index % stride === 0);
+  const split = Object.entries(sample[0] ?? {}).flatMap(([name, value]) =>
+    processMapKeys(value) ? [] : capacitiesOf(name, valuesIn(sample, name), sample.length / 2),
+  );
+  return Object.fromEntries(split);
+}
+
+/** The distinct values of a field of some objects. */
+const valuesIn = (objects: readonly object[], name: string): readonly unknown[] =>
+  uniqueBy(
+    objects.map((object) => Reflect.get(object, name)),
+    canonicalKey,
+  );
 
 /**
  * Returns a function that a search calls with its number of states, and that reconsiders the layout at certain counts. That function throws
@@ -63,15 +92,22 @@ export function layoutChecker(
   };
 }
 
-/** The collections with many values and few keys, each with a capacity that leaves space for more keys. */
 const worthSplitting = ({ fields, layout }: Slots, minValues: number) =>
-  fields.flatMap(({ name, keys, split, values: { all } }): [string, number][] => {
-    if (keys || split || layout.whole.includes(name)) return [];
-    if (all.length < minValues || !all.every(kindOf)) return [];
-    const { size } = ImmutableSet(all.flatMap((value) => entriesOf(value).map(([key]) => key)));
-    if (size > sizeLimits.maxCapacity / 2 || size > all.length / 2) return [];
-    return [[name, size <= sizeLimits.minCapacity ? size : 2 ** Math.ceil(Math.log2(1.5 * size))]];
-  });
+  fields.flatMap(({ name, keys, split, values }) =>
+    keys || split || layout.whole.includes(name) ? [] : capacitiesOf(name, values.all, minValues),
+  );
+
+/** If a field is a collection with many values and few keys: its name, and a capacity that leaves space for more keys. */
+function capacitiesOf(
+  name: string,
+  values: readonly unknown[],
+  minValues: number,
+): readonly (readonly [name: string, capacity: number])[] {
+  if (values.length < minValues || !values.every(kindOf)) return [];
+  const { size } = ImmutableSet(values.flatMap((value) => entriesOf(value).map(([key]) => key)));
+  if (size > sizeLimits.maxCapacity / 2 || size > values.length / 2) return [];
+  return [[name, size <= sizeLimits.minCapacity ? size : 2 ** Math.ceil(Math.log2(1.5 * size))]];
+}
 
 /** The layout with which a search restarts. A collection that needs too many slots becomes a single slot. */
 export function layoutAfter(

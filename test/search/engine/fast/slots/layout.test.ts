@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Map, Set } from 'immutable';
+import { List, Map, Set } from 'immutable';
 import { expect, onTestFinished, test } from 'vitest';
 import {
+  allMaps,
   behaviour,
   forEach,
   processes,
@@ -16,7 +17,9 @@ import type { Action } from '../../../../../checker/language/model/system.ts';
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import type { SearchOptions } from '../../../../../checker/search/engine/result.ts';
+import { NO_PROPERTY, traceOf } from '../../../../../checker/search/trace/build-trace.ts';
 import { searching } from '../../../../reference/agreement.ts';
+import { withSizeLimits } from '../../../../reference/size-limits.ts';
 
 interface State {
   readonly sent: Set<number>;
@@ -50,6 +53,60 @@ test('a search on disk splits too, and resumes with the same layout', async () =
   expect(first.modelRuns).toBeLessThan(1000);
   expect(second).toMatchObject({ states: 6144, restored: { states: 6144 } });
   expect(second.properties).toEqual(first.properties);
+});
+
+test('a helper that pushes to a List of the state needs no more calls than one that concatenates', async () => {
+  const runsWith = async (append: (log: List<string>, line: string) => List<string>) => {
+    const ids = [...Array(12).keys()];
+    const model = system({
+      name: 'log',
+      define: () =>
+        behaviour(
+          { sent: Set<number>(), log: List<string>() },
+          {
+            send: forEach(ids, ({ sent }, id) => !sent.has(id) && { sent: sent.add(id) }),
+            note: ({ sent, log }) => sent.count((id) => id < 2) > 2 && { log: append(log, 'many') },
+          },
+        ),
+    });
+    const configuration = configure(
+      spec(model, { about: '', properties: [reachable('all', ({ sent }) => sent.has(11))] }),
+    );
+    const options = searching('bfs', { keepGoing: true, engine: 'auto' });
+    return (await checkConfiguration(configuration, options)).modelRuns;
+  };
+  const withConcat = await runsWith((log, line) => log.concat([line]));
+  expect(withConcat).toBeLessThan(100);
+  expect(await runsWith((log, line) => log.push(line))).toBe(withConcat);
+});
+
+test('a Map that differs in many initial states is split from the start, and a path names its initial state', async () => {
+  const keys = [0, 1, 2, 3];
+  const initial = allMaps(keys, [0, 1, 2]).map((ring) => ({ ring, size: 4 }));
+  const model = system({
+    name: 'ring',
+    define: () =>
+      behaviour(initial, {
+        copy: forEach([1, 2, 3], ({ ring }, key) => ({
+          ring: ring.set(key, ring.get(key - 1, 0)),
+        })),
+      }),
+  });
+  const configuration = configure(
+    spec(model, { about: '', properties: [reachable('two', ({ ring }) => ring.get(2) === 2)] }),
+  );
+  const { states, modelRuns, properties } = await withSizeLimits({ splitThresholds: [40] }, () =>
+    checkConfiguration(configuration, searching('bfs', { keepGoing: true, engine: 'auto' })),
+  );
+  // Each action reads two keys with three values, and the property reads one.
+  expect([states, modelRuns]).toEqual([81, 3 * 9 + 3]);
+  const path = properties[0]!.path!;
+  expect(path.initialIndex).toBe(6);
+  for (const initialIndex of [6, 7, undefined])
+    expect(traceOf(configuration, { ...path, initialIndex }, NO_PROPERTY)).toMatchObject({
+      initial: path.initial,
+      starts: ['ring'],
+    });
 });
 
 test('a set with too many members for its slots becomes a single slot again', async () => {
