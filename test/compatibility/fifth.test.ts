@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { npmRun, projectOf } from './projects.ts';
+import { projectOf, runScript } from './projects.ts';
 
 // The project in fifth/ uses what commit 0a09183e added to 74154228: async code, the built-in fakes, and format 5 of `--disk`. That commit
 // wrote its counterexamples/, searches/ and searches.json, and produced every figure below. The tests in fifth/test/ belong to the project.
@@ -16,7 +16,7 @@ const jsonIn = (folder: string, file: string) =>
 
 /** Runs `check`, and returns the exit code, the text report, and the fields of the JSON report. */
 async function checked(line: string) {
-  const { code, out } = await npmRun(project, `check -- ${line} --output json=report.json`);
+  const { code, out } = await runScript(project, `check -- ${line} --output json=report.json`);
   return { code, out, ...jsonIn(project, 'report.json') };
 }
 
@@ -28,14 +28,14 @@ const holds = (states: number, transitions: number, depth: number) => ({
 const HOLDS = { code: 0, outcome: 'holds', complete: true };
 
 test('--all accepts the saved traces, diagrams and results, and says what it compared', async () => {
-  const { code, out } = await npmRun(project, 'check -- --all');
+  const { code, out } = await runScript(project, 'check -- --all');
   expect(out).toContain('only verdicts and visible steps were compared');
   expect(code).toBe(0);
 });
 
 test('--all --update writes the same verdicts, and the same counts for models', async () => {
   const copy = projectOf('fifth');
-  expect(await npmRun(copy, 'check -- --all --update')).toMatchObject({ code: 0 });
+  expect(await runScript(copy, 'check -- --all --update')).toMatchObject({ code: 0 });
   const RESULTS = 'counterexamples/results.json';
   const COUNTS = ['states', 'transitions', 'depth', 'steps'];
   const expected = jsonIn('test/compatibility/fifth', RESULTS).map((one: { spec: string }) =>
@@ -60,7 +60,9 @@ test.each([
   'worker/times-out',
   'worker/twice',
 ])('the saved trace %s replays', async (name) => {
-  expect(await npmRun(project, `replay counterexamples/${name}.json`)).toMatchObject({ code: 0 });
+  expect(await runScript(project, `replay counterexamples/${name}.json`)).toMatchObject({
+    code: 0,
+  });
 });
 
 test('--from continues a saved trace of async code, including its invisible steps', async () => {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { started } from '../commands/cli/started.ts';
-import { npmRun, projectOf } from './projects.ts';
+import { npmRun, projectOf, runScript } from './projects.ts';
 
 // The project in first/ uses every function of the first release, commit 876da4fe, which has written its counterexamples.
 const project = projectOf('first');
@@ -9,7 +9,7 @@ const project = projectOf('first');
 vi.setConfig({ testTimeout: 180_000 });
 
 test('every spec and variant has the result of then, and the files of then are accepted', async () => {
-  const { code, out } = await npmRun(project, 'check -- --all');
+  const { code, out } = await runScript(project, 'check -- --all');
   expect(code).toBe(0);
   expect(out).toContain('8 of 8 checks as expected');
   expect(out).toMatch(/\d+ files from another version of Holds are still valid\./);
@@ -18,7 +18,7 @@ test('every spec and variant has the result of then, and the files of then are a
 });
 
 test('a counterexample of then replays', async () => {
-  const { code, out } = await npmRun(project, 'replay counterexamples/leases/lax.json');
+  const { code, out } = await runScript(project, 'replay counterexamples/leases/lax.json');
   expect(code).toBe(0);
   expect(out).toContain('confirmed');
 });

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { npmRun, projectOf } from './projects.ts';
+import { projectOf, runScript } from './projects.ts';
 
 // The project in fourth/ uses every function, argument and form of input that commit 74154228 has and 4c45a13f has not. Commit 74154228 has
 // written its counterexamples/, searches and service.json. All results here are those of then. The tests in fourth/test/ are its own.
 const project = projectOf('fourth');
 
-const ran = (line: string) => npmRun(project, line);
+const ran = (line: string) => runScript(project, line);
 
 /** Where larger searches end soon. */
 const NO_FAULTS = '--set crash=0 --set restart=0 --set duplication=0';

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type Ended, ended, folder } from '../commands/cli/started.ts';
 
@@ -17,6 +17,15 @@ export function projectOf(version: string): string {
   return project;
 }
 
-/** Runs an npm script of a project: `check lock-server -- --format json`. */
+/** Runs a script of a project as `npm run` would, but without the time that npm takes to start: `check lock-server -- --format json`. */
+export function runScript(project: string, line: string): Promise<Ended> {
+  const words = Array.from(line.matchAll(/'([^']*)'|\S+/g), ([word, quoted]) => quoted ?? word);
+  const [name = '', ...args] = words.filter((word) => word !== '--');
+  const { scripts } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'));
+  const [program, ...start] = scripts[name].split(' ');
+  return ended(spawn(program, [...start, ...args], { cwd: project }));
+}
+
+/** Runs a script of a project through npm. */
 export const npmRun = (project: string, line: string): Promise<Ended> =>
   ended(spawn('npm', ['run', '--silent', ...line.split(' ')], { cwd: project }));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import type { SpecSource } from '../../checker/commands/cli/load-specs.ts';
 import { run } from '../commands/cli/fake-io.ts';
-import { npmRun, projectOf } from './projects.ts';
+import { projectOf, runScript } from './projects.ts';
 import { postSpec } from './second/specs/post.ts';
 import { shelfSpec } from './second/specs/shelf.ts';
 import { grantsSpec, valueSpec } from './second/specs/shelf-value.ts';
@@ -19,7 +19,7 @@ const checked = (line: string) => run(`check ${line}`.split(' '), specs);
 vi.setConfig({ testTimeout: 180_000 });
 
 test('every spec and variant has the result of then, and the files of then are accepted', async () => {
-  const { code, out } = await npmRun(project, 'check -- --all');
+  const { code, out } = await runScript(project, 'check -- --all');
   expect(code).toBe(0);
   expect(out.match(/(?<=^✓ ).* states/gm)?.map((line) => line.replace(/ +/g, ' '))).toEqual([
     'post holds 16 states',

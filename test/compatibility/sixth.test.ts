@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type TestPostgres, testPostgres } from '../long/servers/test-postgres.ts';
 import { endServers, missingPostgres, missingRedis, redisServer } from '../servers.ts';
-import { npmRun, projectOf } from './projects.ts';
+import { projectOf, runScript } from './projects.ts';
 
 // The project in sixth/ uses what commit 02cce4f3 added to 0a09183e: real servers, live fakes, schedules, `--from`, guided search, and
 // format 6 of `--disk`. That commit wrote its counterexamples/, searches/ and searches.json, and produced every figure below. The tests in
@@ -18,7 +18,10 @@ const jsonIn = (folder: string, file: string) =>
 
 /** Runs `check` on one file of specs/, and returns the exit code, the text report, and the fields of the JSON report. */
 async function checked(line: string) {
-  const { code, out } = await npmRun(project, `check -- specs/${line} --output json=report.json`);
+  const { code, out } = await runScript(
+    project,
+    `check -- specs/${line} --output json=report.json`,
+  );
   return { code, out, ...jsonIn(project, 'report.json') };
 }
 
@@ -32,7 +35,7 @@ const holds = (states: number, transitions: number, depth: number) => ({
 });
 
 async function expectReplay(name: string) {
-  const { code, out } = await npmRun(project, `replay counterexamples/${name}.json`);
+  const { code, out } = await runScript(project, `replay counterexamples/${name}.json`);
   expect(out).toContain('confirmed');
   expect(code).toBe(0);
 }
@@ -53,7 +56,7 @@ describe.skipIf(missingPostgres ?? missingRedis)('with PostgreSQL and Redis', ()
   });
 
   test('--all accepts the saved traces, diagrams and results', async () => {
-    const { code, out } = await npmRun(project, 'check -- --all');
+    const { code, out } = await runScript(project, 'check -- --all');
     expect(out).toContain('17 of 17 checks as expected');
     expect(code).toBe(0);
   });

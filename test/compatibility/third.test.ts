@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { interruptAt, started } from '../commands/cli/started.ts';
-import { npmRun, projectOf } from './projects.ts';
+import { projectOf, runScript } from './projects.ts';
 
 // The project in third/ uses every function, argument, flag and command that commit 4c45a13f has and 4b1a95e4 has not. Commit 4c45a13f has
 // written its counterexamples/, its searches and the log of the depot. All results here are those of then. The tests in third/test/ are its own.
 const project = projectOf('third');
 
-const ran = (line: string) => npmRun(project, line);
+const ran = (line: string) => runScript(project, line);
 
 // Each starts several processes.
 vi.setConfig({ testTimeout: 180_000 });
@@ -52,7 +52,7 @@ test.each([
 ])(
   'a search on disk of the %s version gives the same result: %s',
   async (version, line, states) => {
-    const { code, out } = await npmRun(projectOf(version), line);
+    const { code, out } = await runScript(projectOf(version), line);
     expect(code).toBe(0);
     expect(out).toContain(states);
     expect(out).toContain('Started from scratch: the --disk folder was written by another version');

@@ -324,11 +324,12 @@ test.skipIf(missingPostgres)(
       'booking.spec.ts': bookingTest(database.url),
       'first.spec.js': SANDBOX_TEST,
       'second.spec.js': SANDBOX_TEST,
+      'frozen.spec.js': readFileSync('test/compatibility/seventh/jest/frozen.spec.js', 'utf8'),
     });
     done(place, `npm install --no-audit ${PACKED} ${JEST}`);
     const jest = 'npx --yes --package=node@20.15.0 node node_modules/jest/bin/jest.js';
     const out = done(place, `${jest} --runInBand --no-cache --no-colors`);
-    expect(out).toContain('5 passed, 5 total');
+    expect(out).toContain('7 passed, 7 total');
     expect(out).not.toContain('Warning');
     expect(done(place, 'npx tsc --noEmit --module node16')).toBe('');
   },
