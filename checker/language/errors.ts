@@ -16,6 +16,9 @@ export class ModelError extends Error {
 /** A model distinguishes between processes or values that are declared symmetric. */
 export class Asymmetry extends ModelError {}
 
+/** A named function has returned different results for equal inputs. */
+export class NotPure extends ModelError {}
+
 /** A function has tried to change its frozen input. */
 export class InputMutated extends ModelError {}
 

@@ -37,8 +37,11 @@ export interface Reductions {
   readonly maxDepth: number;
 }
 
-/** Equivalent messages may have endless chains of replies, which the search ends by merging them. */
-const MAX_ROUNDS = 100;
+/**
+ * Equivalent messages may have endless chains of replies, which the search ends by merging them. So a chain is followed for this many
+ * rounds, or for one round per message of the largest covering state on the path, which may hold a longer chain.
+ */
+const MIN_ROUNDS = 100;
 
 /** The execution that leads to a goal; undefined if there is none, because the search has merged messages that are not equivalent. */
 export function executionTo(
@@ -48,7 +51,8 @@ export function executionTo(
   const states = [goal.state];
   let { origin } = goal.state;
   for (; typeof origin !== 'number'; origin = origin.parent.origin) states.unshift(origin.parent);
-  const builder = new ExecutionBuilder(reductions, origin);
+  const rounds = states.reduce((most, state) => Math.max(most, state.messages.length), MIN_ROUNDS);
+  const builder = new ExecutionBuilder(reductions, origin, rounds);
   for (const { origin, permutation } of states) {
     if (typeof origin !== 'number' && !builder.follow(origin.step)) return undefined;
     builder.permute(permutation);
@@ -63,6 +67,7 @@ export function executionTo(
 class ExecutionBuilder {
   readonly #reductions: Reductions;
   readonly #start: number;
+  readonly #maxRounds: number;
   readonly #nodes: number[];
   #history: number;
   readonly #steps: GraphStep[] = [];
@@ -73,10 +78,11 @@ class ExecutionBuilder {
   /** The permutations that have been applied to the stored states so far, the latest first. */
   readonly #permutations: number[] = [];
 
-  constructor(reductions: Reductions, start: number) {
+  constructor(reductions: Reductions, start: number, maxRounds: number) {
     const { startNodes, history, messages } = reductions.initial[start]!;
     this.#reductions = reductions;
     this.#start = start;
+    this.#maxRounds = maxRounds;
     this.#nodes = [...startNodes];
     this.#history = history;
     this.#senders = new Map(messages.map((message) => [message, -1]));
@@ -220,7 +226,11 @@ class ExecutionBuilder {
 
   /** Takes the steps that only send, as the search does. */
   #saturate(): void {
-    for (let size = -1, rounds = 0; size < this.#senders.size && rounds < MAX_ROUNDS; rounds++) {
+    for (
+      let size = -1, rounds = 0;
+      size < this.#senders.size && rounds < this.#maxRounds;
+      rounds++
+    ) {
       size = this.#senders.size;
       for (const step of this.#nodes.flatMap((node) => this.#enabledAt(node)))
         if (

@@ -3,7 +3,7 @@
  * states from these graphs.
  */
 
-import { FunctionFailed } from '../../../../language/errors.ts';
+import { Asymmetry, ModelError, NotPure } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { isAmong } from '../../../../language/spec/faults.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
@@ -33,7 +33,8 @@ export interface GraphStep {
   readonly properties: readonly number[];
   /** The index of the bound that prunes it, or -1. */
   readonly prunedBy: number;
-  readonly failure: FunctionFailed | undefined;
+  /** An exception, or the rejection of a malformed result, such as a message without a receiver. */
+  readonly failure: ModelError | undefined;
 }
 
 export const NO_EFFECT: StepEffect = { id: 0, sends: [], event: -1, fault: undefined };
@@ -109,8 +110,10 @@ export class LocalGraph {
     try {
       steps = message < 0 ? this.#computeSpontaneous(node) : this.#deliver(node, message);
     } catch (failure) {
-      // A bound that throws does so here. It counts only if the search reaches the node with the message.
-      if (!(failure instanceof FunctionFailed)) throw failure;
+      // A failure counts only if the search reaches the node with the message. But the reductions rely on the purity and symmetry of
+      // every call.
+      const isUnsound = failure instanceof NotPure || failure instanceof Asymmetry;
+      if (isUnsound || !(failure instanceof ModelError)) throw failure;
       steps = [{ ...loopAt(node, message), failure }];
     }
     const row = this.#steps[node]!;

@@ -5,7 +5,7 @@
  * was wrong.
  */
 
-import { FunctionFailed } from '../../../../language/errors.ts';
+import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { randomNumbers } from '../../../../language/values/random-numbers.ts';
 import type { Stoppable } from '../../limits/run-within.ts';
@@ -275,12 +275,13 @@ export class CoveringSearch implements Stoppable {
     return bound;
   }
 
-  /** Records a violation, a witness or an exception if a real execution leads to it. */
-  #report(outcome: number | FunctionFailed, goal: ExecutionGoal): void {
+  /** Records a violation, a witness or an exception, or rejects the model, if a real execution leads to the goal. */
+  #report(outcome: number | ModelError, goal: ExecutionGoal): void {
     if (this.#isStale) return;
     const execution = this.executionTo(goal);
     if (execution === undefined) this.#rejectGuess();
     else if (outcome instanceof FunctionFailed) this.failure ??= { error: outcome, execution };
+    else if (outcome instanceof ModelError) throw outcome;
     else {
       this.found.set(outcome, execution);
       this.properties.drop(outcome);
