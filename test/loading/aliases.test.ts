@@ -7,7 +7,7 @@ import { door, projectWith } from './door.ts';
 /** The project of `projectWith`, with modules that are imported by aliases, and a `tsconfig.json` that inherits these. */
 function projectWithAliases(): string {
   const project = projectWith({
-    'door.ts': `import { LOCKED } from '@/lib/limits';\n${door.replace('locked: true', 'locked: LOCKED')}`,
+    'house.ts': `import { LOCKED } from '@/lib/limits';\n${door.replace('locked: true', 'locked: LOCKED')}`,
     'window.ts': "import { nothing } from '@/lib/faulty';\nexport const one = nothing;",
   });
   mkdirSync(join(project, 'settings'));

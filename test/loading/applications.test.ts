@@ -69,7 +69,7 @@ test('modules and packages load in the command as under a test runner', {
     (name) => `console.log('${name}', JSON.stringify((await import('../src/${name}')).seen));`,
   );
   const project = projectOf({
-    'door.ts': [...prints, door].join('\n'),
+    'app.ts': [...prints, door].join('\n'),
     'fails.ts': "import { fail } from '../service/alarm.ts';\nfail();",
     'missing.ts': `import ${CHECKER};\nimport 'absent';`,
   });

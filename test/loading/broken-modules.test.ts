@@ -62,16 +62,25 @@ test('each module that cannot be loaded is reported with its error, and the othe
 });
 
 test('a spec is checked although another module is broken', async () => {
-  const project = projectWith({ 'door.ts': door, 'syntax.ts': 'const two = ;' });
+  const project = projectWith({ 'house.ts': door, 'syntax.ts': 'const two = ;' });
   const { code, out, err } = await started(['door'], 'check', {}, project);
   expect(code).toBe(0);
   expect(out).toContain('HOLDS  door');
   expect(err).toContain('specs/syntax.ts:1:13');
 });
 
+test('a spec in the module of its name is loaded alone, also in the fresh copy', async () => {
+  // A changed outer variable makes Holds compare the model with a freshly loaded copy.
+  const counting = `let calls = 0;\n${door.replace('() => !locked', '() => ++calls > 0 && !locked')}`;
+  const project = projectWith({ 'door.ts': counting, 'twin.ts': door });
+  const { code, out, err } = await started(['door'], 'check', {}, project);
+  expect({ code, err }).toEqual({ code: 0, err: '' });
+  expect(out).toContain('HOLDS  door');
+});
+
 test('a module whose asynchronous work fails later is named', async () => {
   const connects = "setTimeout(() => { throw new Error('no server'); }, 0);";
-  const project = projectWith({ 'door.ts': door, 'users.ts': connects });
+  const project = projectWith({ 'house.ts': door, 'users.ts': connects });
   const { code, err } = await started(['door'], 'check', {}, project);
   expect({ code, err }).toMatchInlineSnapshot(`
     {

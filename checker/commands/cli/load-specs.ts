@@ -11,6 +11,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { CheckError } from '../../output/report/check-error.ts';
 import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
+import type { CommandRequest } from './request.ts';
 
 /** Modules with specs by the names of their files. Each function loads one, and returns its exports. */
 export type Modules = Readonly<Record<string, () => object | Promise<object>>>;
@@ -30,11 +31,12 @@ export interface LoadedSpecs {
 
 /**
  * Loads the specs of a program.
+ * @param name the only spec that is needed. If `specs/NAME.ts` exports it, no other module is loaded
  * @throws ModelError for whatever a function that loads them all throws
  */
-export async function loadSpecs(specs: SpecSource): Promise<LoadedSpecs> {
+export async function loadSpecs(specs: SpecSource, name?: string): Promise<LoadedSpecs> {
   if (isList(specs)) return dropDuplicateNames(specs, []);
-  if (typeof specs !== 'function') return loadModules(specs);
+  if (typeof specs !== 'function') return loadModules(specs, name);
   const outerCall = beginCall('the loading of the specs');
   try {
     return dropDuplicateNames(await specs(), []);
@@ -45,13 +47,19 @@ export async function loadSpecs(specs: SpecSource): Promise<LoadedSpecs> {
   }
 }
 
+/** The only spec that a command needs. The workers of a queue load all specs, so the command that submits to them does too. */
+export const soleSpecOf = (request: CommandRequest): string | undefined =>
+  request.command === 'check' && request.queue === undefined ? request.spec : undefined;
+
 /** `Array.isArray` does not narrow a readonly array. */
 const isList = (specs: SpecSource): specs is readonly Spec[] => Array.isArray(specs);
 
-async function loadModules(modules: Modules): Promise<LoadedSpecs> {
+async function loadModules(modules: Modules, name: string | undefined): Promise<LoadedSpecs> {
+  const isOwn = (file: string) => name !== undefined && file.replace(FILE, '') === `specs/${name}`;
+  const ownFirst = Object.entries(modules).sort(([a], [b]) => Number(isOwn(b)) - Number(isOwn(a)));
   const exported: Record<string, object> = {};
   const errors: CheckError[] = [];
-  for (const [file, load] of Object.entries(modules)) {
+  for (const [file, load] of ownFirst) {
     const outerCall = beginCall(`the loading of ${file}`);
     try {
       exported[file] = await loadTrackingBackgroundWork(file, load);
@@ -60,6 +68,7 @@ async function loadModules(modules: Modules): Promise<LoadedSpecs> {
     } finally {
       endCall(outerCall);
     }
+    if (isOwn(file) && exportedSpecs(exported).some((spec) => spec.name === name)) break;
   }
   return {
     ...dropDuplicateNames(exportedSpecs(exported), errors),
@@ -163,8 +172,10 @@ export function specNamed(specs: readonly Spec[], name: string): Spec {
   return spec;
 }
 
+const FILE = /\.[cm]?[jt]sx?$/;
+
 /** Whether an argument of a command is the name of a file with specs. */
-export const isFile = (argument: string): boolean => /\.[cm]?[jt]sx?$/.test(argument);
+export const isFile = (argument: string): boolean => FILE.test(argument);
 
 /**
  * The specs that the argument of a command selects, with the load errors: the spec of this name, or all if it is a file or missing.

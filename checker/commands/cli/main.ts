@@ -19,7 +19,14 @@ import { runCheck } from './check-command.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { runExplore } from './explore-command.ts';
 import { runHistory } from './history-command.ts';
-import { isFile, type LoadedSpecs, loadSpecs, type SpecSource, specNamed } from './load-specs.ts';
+import {
+  isFile,
+  type LoadedSpecs,
+  loadSpecs,
+  type SpecSource,
+  soleSpecOf,
+  specNamed,
+} from './load-specs.ts';
 import { runLog } from './log-command.ts';
 import { runMutation } from './mutation-command.ts';
 import { OBSOLETE_OPTIONS } from './options.ts';
@@ -47,7 +54,7 @@ export async function main(
       if (args.includes(option)) io.err.write(`${line}\n`);
     if ('spec' in request) rejectMissingFile(request.spec, io);
     if ('limits' in request) io.setTimeLimit(request.limits.seconds);
-    const loaded = await loadSpecs(specs);
+    const loaded = await loadSpecs(specs, soleSpecOf(request));
     recordNameCollisions(loaded.specs);
     if ('queue' in request && request.queue !== undefined)
       return await withQueue(request, request.queue, io, (context) =>
@@ -60,7 +67,8 @@ export async function main(
     const max = maxParallelSearches(request, io);
     const { script = '', megabytes, err } = io;
     const onOutput = (text: string) => err.write(text);
-    const pool = new SearchPool({ script, maxSearches: max, megabytes, onOutput }, searchInThread);
+    const machine = { script, args: args.slice(1), maxSearches: max, megabytes, onOutput };
+    const pool = new SearchPool(machine, searchInThread);
     try {
       const concurrency = { max, available: () => max };
       return await dispatch(request, loaded, { io, runSearch: pool.run, concurrency });

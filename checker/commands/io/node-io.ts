@@ -46,6 +46,8 @@ interface ThreadData {
   readonly terminals: readonly [Terminal, Terminal];
   /** Whether Holds is installed as a package, whose commands begin with `npx holds`. */
   readonly isPackage: boolean;
+  /** The arguments of the command, which its child processes share. Those of a queue worker have none. */
+  readonly args: readonly string[];
   /** Set if the program runs searches for a parent process instead of its command. */
   readonly task?: 'searches';
 }

@@ -33,6 +33,8 @@ interface QueuedSearch {
 interface Machine {
   /** The program of the command as one script, which each child process loads. */
   readonly script: string;
+  /** The arguments of the command, without its name. */
+  readonly args?: readonly string[];
   /** The maximum number of searches at a time. */
   readonly maxSearches: number;
   /** The memory of the machine. */
@@ -59,7 +61,7 @@ export class SearchPool {
   /** @param runSearch runs a search in this thread */
   constructor(machine: Machine, runSearch: SearchRunner) {
     this.#machine = machine;
-    this.#processes = new SearchProcesses(machine.onOutput);
+    this.#processes = new SearchProcesses(machine.onOutput, machine.args);
     const { maxSearches, megabytes } = machine;
     this.#maxProcesses = Math.min(
       maxSearches - 1,

@@ -39,12 +39,17 @@ interface ChildMessage {
  */
 export class SearchProcesses {
   readonly #onOutput: (text: string) => void;
+  readonly #args: readonly string[];
   readonly #idle: SearchProcess[] = [];
   readonly #busy = new Set<SearchProcess>();
   #isClosed = false;
 
-  /** @param onOutput receives the error output of processes that keep running */
-  constructor(onOutput: (text: string) => void) {
+  /**
+   * @param onOutput receives the error output of processes that keep running
+   * @param args the arguments of the command, which determine the modules that a process loads
+   */
+  constructor(onOutput: (text: string) => void, args: readonly string[] = []) {
+    this.#args = args;
     this.#onOutput = onOutput;
   }
 
@@ -64,7 +69,7 @@ export class SearchProcesses {
     const index = this.#idle.findIndex((idle) => idle.script === script && idle.isRunning);
     const [reusable] = index < 0 ? [] : this.#idle.splice(index, 1);
     if (reusable === undefined) this.#idle.shift()?.end();
-    const child = reusable ?? new SearchProcess(script, this.#onOutput);
+    const child = reusable ?? new SearchProcess(script, this.#args, this.#onOutput);
     const stop = () => (signal?.reason === RESULT_NOT_NEEDED ? child.end() : child.interrupt());
     signal?.addEventListener('abort', stop);
     this.#busy.add(child);
@@ -102,7 +107,7 @@ class SearchProcess {
   readonly #process: ChildProcess;
   #errorOutput = '';
 
-  constructor(script: string, onOutput: (text: string) => void) {
+  constructor(script: string, args: readonly string[], onOutput: (text: string) => void) {
     this.script = script;
     const file = fileURLToPath(new URL('../../loading/child.mjs', import.meta.url));
     // Detached, so that Ctrl-C reaches only the parent. The child ends when the parent disconnects.
@@ -112,7 +117,7 @@ class SearchProcess {
       // The last output before the process ends becomes the message of the response.
       setTimeout(() => this.isRunning && onOutput(String(text)), EXIT_GRACE_PERIOD);
     });
-    this.#send({ file, script, args: [], task: 'searches' });
+    this.#send({ file, script, args, task: 'searches' });
   }
 
   /** Whether the process can run another search. */

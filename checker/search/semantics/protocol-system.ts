@@ -50,9 +50,9 @@ export function protocolSystem(
   );
   return {
     initial,
-    successors(state) {
+    successors(state, wanted) {
       // `toStateValue` freezes values: functions of the model cannot change them, and their keys are cached.
-      const successors = successorsOf(protocol, environment, state);
+      const successors = successorsOf(protocol, environment, state, wanted);
       return successors.map((successor) => {
         checkDeadline();
         return { ...successor, target: toStateValue(countFault(successor, environment)) };
@@ -114,11 +114,15 @@ const PROCESS_TRANSITIONS = {
   lie: byzantineSends,
 } satisfies Record<ProcessTransitionKind, (context: TransitionContext) => Successors>;
 
-/** The transitions of each process, followed by those that affect all processes. */
+/**
+ * The transitions of each process, followed by those that affect all processes.
+ * @param wanted if it is an action, a timer or a delivery, only transitions of its kind and process are computed
+ */
 function successorsOf(
   protocol: ProtocolInstance,
   environment: Environment,
   state: ProtocolState,
+  wanted: Transition | undefined,
 ): Successors {
   const contexts = state.processes.map(
     (processState, index): TransitionContext => ({
@@ -130,6 +134,10 @@ function successorsOf(
       process: protocol.processes[index]!,
     }),
   );
+  if (wanted?.kind === 'act' || wanted?.kind === 'timer' || wanted?.kind === 'deliver')
+    return contexts
+      .filter(({ process }) => String(process.id) === wanted.process)
+      .flatMap(PROCESS_TRANSITIONS[wanted.kind]);
   const possible = Object.entries(PROCESS_TRANSITIONS).flatMap(([kind, transitions]) =>
     isWithinBudget(state, environment, kind) ? [transitions] : [],
   );

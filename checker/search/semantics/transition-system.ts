@@ -12,8 +12,11 @@ import type { StateJson, Transition } from './transition.ts';
  */
 export interface TransitionSystem<State = ModelState> {
   readonly initial: readonly State[];
-  /** Every transition that is possible in a state, always in the same order. Ignores bounds. */
-  successors(state: State): readonly Successor<State>[];
+  /**
+   * Every transition that is possible in a state, always in the same order. Ignores bounds.
+   * @param wanted the only transition that the caller needs, so that others may be left out
+   */
+  successors(state: State, wanted?: Transition): readonly Successor<State>[];
   /** Equal for equal states, different for different ones. */
   key(state: State): string;
   /** The state as properties and bounds see it. */

@@ -147,7 +147,7 @@ export const withStep = (execution: ModelExecution, successor: Successor): Model
 function extensionsBy(execution: MutableExecution, transition: Transition): readonly Extension[] {
   const expected = transitionKey(transition);
   return execution.system
-    .successors(lastStateOf(execution))
+    .successors(lastStateOf(execution), transition)
     .filter(({ transition: { kind } }) => kind === transition.kind)
     .filter((successor) => transitionKey(successor.transition) === expected)
     .map((step) => ({ execution, step }));

@@ -168,8 +168,18 @@ test('--report shows what could not be checked', async () => {
   expect(one.files.get('a.html')).toContain('NOT CHECKED  clock');
 });
 
+test('a spec in the module of its name is checked without loading the others', async () => {
+  const twins = { ...modules, 'specs/twin.ts': () => ({ roomSpec }) };
+  expect(await run(['check', 'room'], twins)).toMatchObject({ code: 0, err: '' });
+  const clash = 'There are two specs named room (in specs/room.ts and specs/twin.ts)';
+  expect((await run(['check'], twins)).err).toContain(clash);
+  expect((await run(['check', 'room', '--all'], twins)).err).toContain(clash);
+});
+
 test('another module that cannot be loaded is only mentioned', async () => {
-  const { code, out, err } = await checked('room');
+  const { 'specs/room.ts': room, 'specs/clock.ts': clock } = modules;
+  const misnamed = { ...modules, 'specs/room.ts': clock, 'specs/clock.ts': room };
+  const { code, out, err } = await run(['check', 'room'], misnamed);
   expect(code).toBe(0);
   expect(out).toContain('HOLDS  room');
   expect(err).toMatch(/^Skipped: specs\/broken\.ts could not be loaded: ReferenceError/);

@@ -7,6 +7,7 @@ import { callerLocation, isCalledByUser } from '../../../language/findings/stack
 import type { Wrap } from '../../../language/model/transform.ts';
 import { isMethod } from '../../../language/values/record-fields.ts';
 import { callFunctions } from '../call-functions.ts';
+import { isLibraryFunction } from '../function-location.ts';
 import { discardingCallsOf, siteOfCall } from './discarding-calls.ts';
 import type { ModelSample } from './sample.ts';
 
@@ -15,7 +16,7 @@ import type { ModelSample } from './sample.ts';
  * states shows on which values they are made. Most models have no such statement, and are not called at all.
  */
 export function findDiscardedResults(sample: ModelSample): readonly Finding[] {
-  const statements = sample.functions.flatMap(discardingCallsOf);
+  const statements = sample.functions.flatMap(statementsOf);
   const findings = new Map<unknown, Finding>();
   let current = '';
   const wrap: Wrap = (name, fn) =>
@@ -45,6 +46,12 @@ export function findDiscardedResults(sample: ModelSample): readonly Finding[] {
     for (const undo of restore.toReversed()) undo();
   }
   return [...findings.values()];
+}
+
+/** A model also reaches functions of Holds, whose statements would make every scope call the model for nothing. */
+function statementsOf(fn: object) {
+  const calls = discardingCallsOf(fn);
+  return calls.length > 0 && isLibraryFunction(fn) ? [] : calls;
 }
 
 const discardedResultFinding = (
