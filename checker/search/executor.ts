@@ -18,7 +18,7 @@ export interface ExecutorResult
       'complete' | 'stopped' | 'states' | 'transitions' | 'depth' | 'actions'
     >,
     Required<Pick<SearchStatistics, 'reexecution'>>,
-    Pick<SearchStatistics, 'method'>,
+    Pick<SearchStatistics, 'method' | 'hasServers'>,
     DiagnosticEvidence {
   readonly properties: readonly PropertyResult[];
   /** The number of steps that each bound pruned, by its name. */

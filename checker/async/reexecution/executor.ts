@@ -109,6 +109,7 @@ function collectResult(search: ScheduleSearch, context: Context): ExecutorResult
   const faults = isReplay ? [] : LIVE_FAULTS.filter((fault) => settings[fault] > 0);
   return {
     complete: isComplete,
+    hasServers: session.hasServers,
     stopped: search.stopped,
     depth: search.depth,
     states: search.executions,

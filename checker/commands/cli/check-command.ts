@@ -26,6 +26,7 @@ import { nextSeed } from '../../search/widening/guided-plan.ts';
 import { readSavedSearches, SavedSearches } from '../../search/widening/saved-searches.ts';
 import { type ScopeProgress, widen } from '../../search/widening/widen.ts';
 import type { Io } from '../io/io.ts';
+import { checkVariants } from './check-variants.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import {
   type FinishedCheck,
@@ -162,7 +163,8 @@ async function checkAndReport(
   );
   // Several scopes may be searched at once.
   const timedReport = { ...report, result: { ...report.result, seconds: searchSeconds() } };
-  const checked = await finishCheck(spec, configurations, timedReport, request, context);
+  const own = await finishCheck(spec, configurations, timedReport, request, context);
+  const checked = await checkVariants(own, request, context);
   const scopes = time === undefined ? undefined : scopesToContinue(checked);
   const colours = createColours(io.out.isTerminal);
   // JSON is a single object, and a later violation would supersede any verdict but HOLDS.

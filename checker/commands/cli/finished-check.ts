@@ -11,6 +11,7 @@ import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { type Suite, suiteOfCheck } from '../../output/render/formats/suite.ts';
 import { causeToText, executionToText, traceToText } from '../../output/render/trace-text.ts';
 import { type Colours, createColours } from '../../output/report/colours.ts';
+import type { VariantCheck } from '../../output/report/details.ts';
 import { jsonReport } from '../../output/report/json.ts';
 import { wrapLines } from '../../output/report/layout.ts';
 import { type CheckReport, failureToShow } from '../../output/report/outcome.ts';
@@ -61,6 +62,8 @@ export interface FinishedCheck {
   /** The counterexamples or the witness that are shown. The first is that of `failureToShow`. */
   readonly traces: readonly Trace[];
   readonly code: ExitCode;
+  /** After a pass of the whole spec, the results of its variants. */
+  readonly variants?: readonly VariantCheck[];
   /** With `--for`, the findings of the searches after those of the scopes. */
   readonly widening?: FinishedWidening;
 }
@@ -83,9 +86,9 @@ export function formatReport(
   colours: Colours,
   isDetailed: boolean,
 ): string {
-  const { spec, report, traces, widening } = check;
+  const { spec, report, traces, variants, widening } = check;
   if (format === 'text') {
-    const options = { ...formatTraces(traces, { isWhole: isDetailed }), isDetailed };
+    const options = { ...formatTraces(traces, { isWhole: isDetailed }), variants, isDetailed };
     const scopes = supersedingViolation(check) ? '' : terminalReport(report, colours, options);
     return `${scopes}${formatWidening(check, colours, isDetailed)}`;
   }
@@ -93,6 +96,7 @@ export function formatReport(
   const violation = found ? { ...jsonReport(found), command: reproduceCommand(spec, found) } : null;
   return formatJsonFile({
     ...jsonReport((supersedingViolation(check) ?? check).report),
+    variants,
     // `beyond` holds the results of widening.
     ...(widening && { beyond: { ...jsonWidening(widening), violation } }),
   });

@@ -31,6 +31,7 @@ export const CODES = {
   'constant-rule': warning('every scope', 'A rule always returns the same value'),
   'rule-never-called': warning('every scope', 'A rule is never called'),
   'vacuous-property': warning('every scope', 'A property holds vacuously'),
+  'variant-not-caught': warning('one scope', 'A variant does not violate its property'),
   'one-per-cannot-fail': warning('no scope refutes it', 'A onePer cannot fail'),
   'trivial-witness': warning('no scope refutes it', 'A witness is true in an initial state'),
   'ambiguous-fairness': warning('one scope', 'A name in a fairness assumption has two meanings'),

@@ -15,27 +15,51 @@ export function checklistLines(report: CheckReport, ansi: Colours): readonly str
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
   const reachedCount = witnesses.filter(({ status }) => status === 'reached').length;
   const branches = coverageSummary(report.result);
-  const line = ([symbol, colour]: StatusSymbol, text: string) =>
-    wrapAfter('    ', text).map((wrapped, index) =>
-      index === 0 ? `  ${colour(symbol)}${wrapped.slice(3)}` : wrapped,
-    );
   return [
     ...all
       .filter((property) => !witnesses.includes(property))
       .flatMap((property) => {
         const status = statusText(property) === 'holds' ? '' : ` (${statusText(property)})`;
-        return line(symbolOf(property, ansi), `${titleOf(property, report)}${status}`);
+        return checklistItem(symbolOf(property, ansi), `${titleOf(property, report)}${status}`);
       }),
     ...(witnesses.length === 0
       ? []
-      : line(
+      : checklistItem(
           reachedCount === witnesses.length ? ['✓', ansi.green] : ['!', ansi.yellow],
           `${reachedCount} of ${pluralise(witnesses.length, 'witness', 'witnesses')} reached (situations that must be possible)`,
         )),
     ...(branches
-      ? line(branches.isComplete ? ['✓', ansi.green] : ['·', String], branches.text)
+      ? checklistItem(branches.isComplete ? ['✓', ansi.green] : ['·', String], branches.text)
       : []),
   ];
+}
+
+const checklistItem = ([symbol, colour]: StatusSymbol, text: string): readonly string[] =>
+  wrapAfter('    ', text).map((wrapped, index) =>
+    index === 0 ? `  ${colour(symbol)}${wrapped.slice(3)}` : wrapped,
+  );
+
+/** The result of a variant after a pass of its spec. */
+export interface VariantCheck {
+  readonly name: string;
+  readonly violates: string;
+  /** `caught`: it violates that property. `missed`: it does not, in any scope. */
+  readonly status: 'caught' | 'missed' | 'undecided';
+}
+
+const NO_VARIANTS =
+  'This spec has not been seen to catch a bug. Plant one: variants: { bug: { set, violates } }';
+
+/** One item of the checklist for all variants. It names the undecided ones, while each missed one has a warning. */
+export function variantLines(variants: readonly VariantCheck[], ansi: Colours): readonly string[] {
+  if (variants.length === 0) return checklistItem(['·', String], NO_VARIANTS);
+  const namesOf = (status: VariantCheck['status']) =>
+    variants.filter((variant) => variant.status === status).map(({ name }) => name);
+  const caught = `${namesOf('caught').length} of ${pluralise(variants.length, 'variant')} caught (planted bugs that must violate a property)`;
+  const undecided = namesOf('undecided').join(', ');
+  const text = `${caught}${undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`}`;
+  if (namesOf('missed').length > 0) return checklistItem(['!', ansi.yellow], text);
+  return checklistItem(undecided === '' ? ['✓', ansi.green] : ['?', ansi.yellow], text);
 }
 
 /** The properties, each after its status. Names are never truncated, since `--show` and `--scope` take them as arguments. */

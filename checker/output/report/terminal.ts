@@ -9,6 +9,8 @@ import {
   prunedLines,
   ruleLines,
   transitionLines,
+  type VariantCheck,
+  variantLines,
 } from './details.ts';
 import { diagnosticLines } from './diagnostics.ts';
 import { section, WIDTH, wrap, wrapAfter, wrapLines } from './layout.ts';
@@ -38,6 +40,8 @@ export interface ReportOptions {
   readonly traces?: readonly string[];
   /** Why the only counterexample violates its property, unless the formatted trace already ends with that. */
   readonly cause?: string;
+  /** The results of the spec's variants, if they were checked. */
+  readonly variants?: readonly VariantCheck[] | undefined;
   /** Whether to list every scope, witness, rule, transition and figure. */
   readonly isDetailed?: boolean;
 }
@@ -49,17 +53,20 @@ export interface ReportOptions {
 export function terminalReport(
   report: CheckReport,
   ansi: Colours,
-  { traces = [], cause, isDetailed = false }: ReportOptions = {},
+  { traces = [], cause, variants, isDetailed = false }: ReportOptions = {},
 ): string {
   const { result } = report;
   const scopes = isDetailed || !result.complete ? scopeLines(result, isDetailed) : [];
+  const caught = variants ? variantLines(variants, ansi) : [];
   return [
     '',
     ...titleLines(report, ansi),
     '',
     ...searchSummary(report, isDetailed),
     ...section('Scopes', scopes, ansi),
-    ...(isDetailed ? detailSections(report, ansi) : afterBlankLine(checklistLines(report, ansi))),
+    ...(isDetailed
+      ? [...detailSections(report, ansi), ...section('Variants', caught, ansi)]
+      : afterBlankLine([...checklistLines(report, ansi), ...caught])),
     ...section('Where the search stopped', frontierLines(result), ansi),
     ...section('Largest parts of the state', stateFieldLines(result), ansi),
     ...section('Asymmetry', asymmetryLines(result), ansi),

@@ -37,12 +37,19 @@ export function diagnose(
     ...(isExhaustive ? coverageFindings(configuration, results) : []),
     ...reductionFindings(results),
   ];
-  const diagnostics = findings.map((finding) => diagnosticOf(finding, configurations));
-  return {
-    ...combined,
-    diagnostics: diagnostics.toSorted(bySeverityAndLocation),
-    properties: combined.properties.map((property) => withFindings(property, findings)),
-  };
+  const properties = combined.properties.map((property) => withFindings(property, findings));
+  return addDiagnostics({ ...combined, properties, diagnostics: [] }, findings, configurations);
+}
+
+/** Adds findings to the diagnostics of a result, as notes if the spec accepts them. */
+export function addDiagnostics(
+  result: CheckResult,
+  findings: readonly Finding[],
+  configurations: readonly Configuration[],
+): CheckResult {
+  const added = findings.map((finding) => diagnosticOf(finding, configurations));
+  const diagnostics = [...(result.diagnostics ?? []), ...added].toSorted(bySeverityAndLocation);
+  return { ...result, diagnostics };
 }
 
 /**
