@@ -3,6 +3,7 @@
  * counterexamples must be current.
  */
 
+import { ignoringErrors } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { deepScopesOf } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
@@ -14,10 +15,12 @@ import {
   suiteOfError,
   suiteOfFiles,
   suiteOfRegression,
+  suitesOfChanges,
 } from '../../output/render/formats/suite.ts';
 import { checkCommand } from '../../output/report/check-command.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
 import { type Colours, createColours } from '../../output/report/colours.ts';
+import { changeSections } from '../../output/report/guarantees/changes.ts';
 import { maxLength } from '../../output/report/layout.ts';
 import {
   expectationOf,
@@ -26,18 +29,22 @@ import {
   isFailed,
 } from '../../output/report/outcome.ts';
 import {
-  type ComparedFile,
   checkName,
-  isCurrent,
+  isOnFile,
   jsonRegression,
   obsoleteText,
   type Regression,
   type RegressionRow,
+  type RegressionRun,
   regressionLines,
   regressionSummary,
   rowStatus,
 } from '../../output/report/regression.ts';
-import { collectSpecResults, type SpecResults } from '../../output/report/spec-results.ts';
+import {
+  collectSpecResults,
+  type Guarantees,
+  type SpecResults,
+} from '../../output/report/spec-results.ts';
 import { violates } from '../../search/engine/combined-result.ts';
 import { runBatch } from '../batch.ts';
 import type { Files } from '../io/files.ts';
@@ -47,6 +54,8 @@ import {
   readCommittedTrace,
   traceFiles,
 } from '../result-files/counterexample-files.ts';
+import { findChanges } from '../result-files/guarantees/find-changes.ts';
+import { guaranteesOf } from '../result-files/guarantees/guarantees-of.ts';
 import { assertNoResultsLost, resultsFiles } from '../result-files/results-json.ts';
 import { originalAlsoFails } from './control-search.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
@@ -66,17 +75,72 @@ export async function runRegression(
   const colours = createColours(io.out.isTerminal);
   const { specs: selected, errors } = selectSpecs(loaded, request.spec);
   const specs = inShard(selected, request.shard);
-  const plan = specs.flatMap(withVariants);
-  const planned = errors.length + plan.length;
-  const width = maxLength([...errors, ...plan].map(checkName));
   if (request.spec !== undefined && request.update) assertNoResultsLost(request.spec, io.files);
+  // Other specs may exist if only one file was loaded, or if a module failed to load.
+  const hasAllSpecs = loaded.errors.length === 0 && !isFile(request.spec ?? '');
+  const names = loaded.specs.map(({ name }) => name);
+  const guarantees = new Map(specs.flatMap(withGuarantees));
+  const changesNow = () => findChanges(guarantees, hasAllSpecs ? names : undefined, io.files);
+  const found = changesNow();
+  if (request.format === 'text' && found.length > 0) io.out.write(changeSections(found, colours));
+  const { rows, planned, width, isInterrupted } = await runChecks(specs, errors, request, context);
+  const results = rows.flatMap((row) => (isCheckError(row) ? [] : [row]));
+  const newResults = [...guarantees].flatMap((entry) => specResultsOf(...entry, results));
+  const summary = resultsFiles(names, hasAllSpecs, newResults, io.files);
+  const common = await compareFiles(summary.files, request.update, io.files, summary.isEquivalent);
+  const passing = results
+    .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
+    .map(({ report }) => report.result.spec);
+  const known = { hasAllSpecs: hasAllSpecs && request.spec === undefined, passing };
+  const obsolete = findObsoleteFiles(selected, known, io.files);
+  const removes = request.update && !isInterrupted;
+  if (removes) for (const path of obsolete) io.files.remove(path);
+  // An update records only the specs whose checks are all as expected.
+  const open = new Set(changesNow().map(({ spec }) => spec));
+  const changes = found.map((change) => ({ ...change, isAccepted: !open.has(change.spec) }));
+  const run = { rows, planned, sharedFiles: common, obsolete, changes };
+  const report = (format: Format, palette: Colours) =>
+    format === 'json'
+      ? formatJsonFile(jsonRegression(run))
+      : regressionSummary(run, palette) + obsoleteText(obsolete, removes);
+  io.out.write(report(request.format, colours));
+  const plain = createColours(false);
+  const lines = () =>
+    changeSections(found, plain) + rows.map((row) => regressionLines(row, width, plain)).join('');
+  const rowSuites = () => rows.map((row) => suiteOfRow(row, specs, io.files));
+  await writeOutputs(
+    request,
+    {
+      report: (format) => (format === 'text' ? lines() : '') + report(format, plain),
+      traces: [],
+      configurations: [],
+      results: results.map(({ report }) => report.result),
+      suites: () => [...suitesOfChanges(changes), ...rowSuites(), suiteOfFiles(common)],
+    },
+    io,
+  );
+  if (isInterrupted) return EXIT.interrupted;
+  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, run));
+}
+
+/** Runs the checks of some specs, and prints the row of each when it ends. */
+async function runChecks(
+  specs: readonly Spec[],
+  loadErrors: LoadedSpecs['errors'],
+  request: RegressionRequest,
+  context: CommandContext,
+) {
+  const { io } = context;
+  const plan = specs.flatMap(withVariants);
+  const width = maxLength([...loadErrors, ...plan].map(checkName));
   const rows: RegressionRow[] = [];
   const finish = (row: RegressionRow) => {
     rows.push(row);
-    if (request.format === 'text') io.out.write(regressionLines(row, width, colours));
+    if (request.format === 'text')
+      io.out.write(regressionLines(row, width, createColours(io.out.isTerminal)));
   };
   const isInterrupted = await interruptible(io, async (signal) => {
-    for (const loadError of errors) finish(loadError);
+    for (const loadError of loadErrors) finish(loadError);
     const start = (selection: Selection) => {
       const spec = specNamed(specs, selection.spec);
       // An error becomes the row of this check, so that the others still run.
@@ -87,39 +151,13 @@ export async function runRegression(
     for await (const row of runBatch(plan, start, signal)) finish(compareWithSpec(row, rows));
     return signal.aborted;
   });
-  const results = rows.flatMap((row) => (isCheckError(row) ? [] : [row]));
-  const newResults = specs.flatMap((spec) => specResultsOf(spec, results));
-  // Other specs may exist if only one file was loaded, or if a module failed to load.
-  const hasAllSpecs = loaded.errors.length === 0 && !isFile(request.spec ?? '');
-  const names = loaded.specs.map(({ name }) => name);
-  const summary = resultsFiles(names, hasAllSpecs, newResults, io.files);
-  const common = await compareFiles(summary.files, request.update, io.files, summary.isEquivalent);
-  const passing = results
-    .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
-    .map(({ report }) => report.result.spec);
-  const known = { hasAllSpecs: hasAllSpecs && request.spec === undefined, passing };
-  const obsolete = findObsoleteFiles(selected, known, io.files);
-  const removes = request.update && !isInterrupted;
-  if (removes) for (const path of obsolete) io.files.remove(path);
-  const report = (format: Format, palette: Colours) =>
-    format === 'json'
-      ? formatJsonFile(jsonRegression(rows, planned, common, obsolete))
-      : regressionSummary(rows, planned, common, palette) + obsoleteText(obsolete, removes);
-  io.out.write(report(request.format, colours));
-  const lines = () => rows.map((row) => regressionLines(row, width, createColours(false))).join('');
-  await writeOutputs(
-    request,
-    {
-      report: (format) => (format === 'text' ? lines() : '') + report(format, createColours(false)),
-      traces: [],
-      configurations: [],
-      results: results.map(({ report }) => report.result),
-      suites: () => [...rows.map((row) => suiteOfRow(row, specs, io.files)), suiteOfFiles(common)],
-    },
-    io,
-  );
-  if (isInterrupted) return EXIT.interrupted;
-  return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, common));
+  return { rows, planned: loadErrors.length + plan.length, width, isInterrupted };
+}
+
+/** A spec with its guarantees; none if it cannot be configured, which its check reports. */
+function withGuarantees(spec: Spec): readonly (readonly [Spec, Guarantees])[] {
+  const scopes = ignoringErrors(() => buildScopes(spec, {}, true));
+  return scopes === undefined ? [] : [[spec, guaranteesOf(spec, scopes)]];
 }
 
 const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
@@ -144,13 +182,19 @@ function compareWithSpec(row: RegressionRow, rows: readonly RegressionRow[]): Re
 }
 
 /** The results of a spec for `results.json`; none unless it and all its variants are as expected. */
-function specResultsOf(spec: Spec, rows: readonly Regression[]): readonly SpecResults[] {
+function specResultsOf(
+  spec: Spec,
+  guarantees: Guarantees,
+  rows: readonly Regression[],
+): readonly SpecResults[] {
   const [original, ...variants] = rows.filter(({ report }) => report.result.spec === spec.name);
   if (original === undefined || variants.length < Object.keys(spec.variants).length) return [];
   const reports = variants.map(({ report }) => report);
   const isComplete = [original.report, ...reports].every(isAsDeclared);
   const diagram = original.files.find(({ path }) => path.endsWith('.svg'))?.path ?? null;
-  return isComplete ? [collectSpecResults(spec, diagram, original.report, reports)] : [];
+  return isComplete
+    ? [collectSpecResults(spec, guarantees, diagram, original.report, reports)]
+    : [];
 }
 
 /** The spec itself, followed by each of its variants. */
@@ -215,8 +259,8 @@ function scopeOfTrace(configurations: readonly Configuration[], files: Files) {
   return scope === first ? undefined : scope;
 }
 
-function exitCode(rows: readonly Regression[], common: readonly ComparedFile[]): ExitCode {
+function exitCode(rows: readonly Regression[], run: RegressionRun): ExitCode {
   const states = rows.map(rowStatus);
-  if (states.includes('failed') || !common.every(isCurrent)) return EXIT.violated;
+  if (states.includes('failed') || !isOnFile(run)) return EXIT.violated;
   return states.includes('undecided') ? EXIT.inconclusive : EXIT.ok;
 }

@@ -18,7 +18,7 @@ import {
   type TextFile,
 } from './counterexample-files.ts';
 
-const RESULTS = `${COUNTEREXAMPLES}/results.json`;
+export const RESULTS = `${COUNTEREXAMPLES}/results.json`;
 const TABLE = 'docs/specs.md';
 
 /**
@@ -65,7 +65,7 @@ export function resultsFiles(
  */
 function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]): SpecResults {
   const earlier = saved.find(({ spec }) => spec === results.spec);
-  if (results.format === undefined || earlier === undefined) return results;
+  if (!results.isAsync || earlier === undefined) return results;
   const scopes = results.scopes.map((scope, index) => {
     const { states, transitions, depth } = earlier.scopes[index] ?? scope;
     return { ...scope, states, transitions, depth };
@@ -82,7 +82,7 @@ function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]):
   };
 }
 
-/** Whether two lists have the same results, in any order. */
+/** Whether two lists have the same results, in any order and in any format. */
 const isSameResults = (
   saved: readonly SpecResults[] = [],
   results: readonly SpecResults[],
@@ -90,7 +90,10 @@ const isSameResults = (
   saved.length === results.length &&
   results.every((result) => {
     const other = saved.find(({ spec }) => spec === result.spec);
-    return other !== undefined && haveSameSharedFields(jsonOf(result), jsonOf(other));
+    return (
+      other !== undefined &&
+      haveSameSharedFields(jsonOf({ ...result, format: undefined }), jsonOf(other))
+    );
   });
 
 // Results are JSON by their types. Only optional members keep TypeScript from accepting that.

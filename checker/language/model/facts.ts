@@ -8,6 +8,7 @@ import { a, aFunction, fields, optional, recordOf, validateArguments } from '../
 import { isPlain } from '../values/canonical-key.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import { value } from '../values/value.ts';
+import { definedBy } from '../values/wrappers.ts';
 import { addHistory } from './history.ts';
 import type { StepKind } from './instance.ts';
 import { aModel } from './model.ts';
@@ -80,7 +81,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
     // It is only called with local states of its own role.
     toEventFunction(getFacts as FactFunction),
   ]);
-  return addHistory<Locals, Parameters, F, readonly { kind: string; fact: unknown }[], R>(
+  const observed = addHistory<Locals, Parameters, F, readonly { kind: string; fact: unknown }[], R>(
     protocol,
     {
       initial: facts,
@@ -93,6 +94,7 @@ export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
       isMonotonic: true,
     },
   );
+  return definedBy(observed, definition);
 }
 
 const ARGUMENTS = {

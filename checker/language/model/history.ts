@@ -12,6 +12,7 @@ import {
   validateArguments,
 } from '../validators.ts';
 import type { ProcessId } from '../values/process-id.ts';
+import { definedBy } from '../values/wrappers.ts';
 import type { HistoryVariable, ProtocolInstance, StepKind } from './instance.ts';
 import { aModel } from './model.ts';
 import type { Protocol } from './protocol.ts';
@@ -58,7 +59,7 @@ export function observe<Locals, Parameters, History, Event, R extends Rules>(
   history: HistoryDefinition<Locals, History, Event>,
 ): Protocol<Locals, Parameters, History, R> {
   validateArguments('observe', ARGUMENTS, { protocol, history });
-  return addHistory(protocol, history);
+  return definedBy(addHistory(protocol, history), history);
 }
 
 /** Like `observe`, for a definition that the checker has made. */

@@ -4,6 +4,7 @@ import { describeValue } from '../errors.ts';
 import type { Subject } from '../model/subject.ts';
 import { aFunction, aNumber, aString, validateArguments } from '../validators.ts';
 import { isRising, Rising } from '../values/rising.ts';
+import { definedBy } from '../values/wrappers.ts';
 
 /**
  * A state constraint: transitions into states beyond its limit are pruned, and counted in the report. The limit is a
@@ -51,7 +52,7 @@ export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
   validateArguments('atMost', expected, { limit, role, measure });
   // A spec only accepts bounds of its own model, so the type of the local state can be erased.
   const compute = (local: unknown) => toNumber((measure as (local: unknown) => Size)(local));
-  return { limit, measure: { type: 'each', role, compute } };
+  return { limit, measure: { type: 'each', role, compute: definedBy(compute, measure) } };
 };
 
 /**
@@ -67,7 +68,7 @@ export const atMostOverall = <S extends Subject>(
   // As in `atMost`, the types can be erased.
   const compute = (state: unknown, world: unknown) =>
     toNumber((measure as (state: unknown, world: unknown) => Size)(state, world));
-  return { limit, measure: { type: 'state', compute } };
+  return { limit, measure: { type: 'state', compute: definedBy(compute, measure) } };
 };
 
 /** Bounds the number of messages that are sent and not yet received, in the whole network. */

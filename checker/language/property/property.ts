@@ -19,7 +19,7 @@ import {
   validateArguments,
 } from '../validators.ts';
 import type { ProcessId } from '../values/process-id.ts';
-import { markAsWrapper } from '../values/wrappers.ts';
+import { definedBy, markAsWrapper } from '../values/wrappers.ts';
 import { because, type Verdict, withResultCheck } from './because.ts';
 import type { CallsJson } from './calls-json.ts';
 import type { Fairness } from './fairness.ts';
@@ -249,7 +249,7 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
     return locals.some(isTrue) || because(`the condition is false for every ${role}`);
   };
   witnessPredicates.set(predicate, perProcess);
-  return markAsWrapper(predicate, holds);
+  return definedBy(markAsWrapper(predicate, holds), ['some', role, holds]);
 };
 
 /**

@@ -157,11 +157,14 @@ export const environmentChoices = ({
   partitions,
 });
 
+/** The fields that restrict a fault to some roles. */
+export const ROLE_FIELDS = ['crashing', 'pausing', 'jumping', 'partitioning', 'lying'] as const;
+
 /** The roles that an environment names, each with the field that names it. */
 export const rolesNamed = (
   environment: Environment,
 ): readonly { readonly what: string; readonly role: string }[] =>
-  (['crashing', 'pausing', 'jumping', 'partitioning', 'lying'] as const).flatMap((what) => {
+  ROLE_FIELDS.flatMap((what) => {
     const roles: NamesOrAll = environment[what];
     return roles === 'all' ? [] : roles.map((role) => ({ what, role }));
   });

@@ -20,3 +20,20 @@ export function unwrapFunction(wrapper: object): object {
   const original = originals.get(wrapper);
   return original === undefined ? wrapper : unwrapFunction(original);
 }
+
+const definitions = new WeakMap<object, object>();
+
+/**
+ * Records the user's arguments from which the checker has made an object, and returns the object. They stand for it in the digests of
+ * `results.json`, which must not depend on the checker's code. A change to their arrangement would change those digests.
+ */
+export function definedBy<Made extends object>(made: Made, definition: object): Made {
+  definitions.set(made, definition);
+  return made;
+}
+
+/** The definition of an object that the checker has made, or the function behind a wrapper. Any other object is returned as it is. */
+export function userDefinitionOf(made: object): object {
+  const source = definitions.get(made) ?? originals.get(made);
+  return source === undefined ? made : userDefinitionOf(source);
+}

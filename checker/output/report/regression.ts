@@ -8,6 +8,7 @@ import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
 import type { Colours } from './colours.ts';
 import { diagnosticText } from './diagnostics.ts';
+import { changeCounts, type GuaranteeChange } from './guarantees/changes.ts';
 import { wrapAfter } from './layout.ts';
 import { duration, pluralise, rounded } from './numbers.ts';
 import {
@@ -42,6 +43,21 @@ export interface Regression {
 
 /** A row of the report: a check, or the error that prevented it. */
 export type RegressionRow = Regression | CheckError;
+
+/** The outcome of a regression run. */
+export interface RegressionRun {
+  readonly rows: readonly RegressionRow[];
+  /** The number of checks, some of which may not have run after an interruption. */
+  readonly planned: number;
+  /** The generated files that belong to no single check. */
+  readonly sharedFiles: readonly ComparedFile[];
+  readonly obsolete: readonly string[];
+  readonly changes: readonly GuaranteeChange[];
+}
+
+/** Whether the shared files are current, and all changes to guarantees are accepted. */
+export const isOnFile = ({ sharedFiles, changes }: RegressionRun): boolean =>
+  sharedFiles.every(isCurrent) && changes.every(({ isAccepted }) => isAccepted);
 
 /** Whether a check has the result and the counterexample files that its spec declares. */
 export function rowStatus(row: RegressionRow): 'passed' | 'failed' | 'undecided' {
@@ -121,17 +137,9 @@ export const fileProblems = (files: readonly ComparedFile[]): readonly string[] 
         : `${path} is ${state === 'missing' ? 'missing' : 'out of date'}.`,
     );
 
-/**
- * The summary: the number of passed checks, and how to update outdated files.
- * @param planned the number of checks, some of which may not have run after an interruption
- * @param sharedFiles the generated files that cover all specs
- */
-export function regressionSummary(
-  rows: readonly RegressionRow[],
-  planned: number,
-  sharedFiles: readonly ComparedFile[],
-  ansi: Colours,
-): string {
+/** The summary: the number of passed checks, and how to update outdated files. */
+export function regressionSummary(run: RegressionRun, ansi: Colours): string {
+  const { rows, planned, sharedFiles, changes } = run;
   const problems = fileProblems(sharedFiles);
   const passed = rows.filter((row) => rowStatus(row) === 'passed').length;
   const files = [...sharedFiles, ...rows.flatMap((row) => (isCheckError(row) ? [] : row.files))];
@@ -140,6 +148,7 @@ export function regressionSummary(
   return [
     '',
     ansi.bold(passed === planned ? ansi.green(line) : ansi.red(line)),
+    ...changeCounts(changes, ansi),
     ...problems.map((problem) => ansi.red(problem)),
     ...(files.every(isCurrent)
       ? []
@@ -170,21 +179,12 @@ export const obsoleteText = (paths: readonly string[], isRemoved: boolean): stri
       ].join('\n');
 
 /** The regression run for `--format json`. */
-export const jsonRegression = (
-  rows: readonly RegressionRow[],
-  planned: number,
-  sharedFiles: readonly ComparedFile[],
-  obsolete: readonly string[],
-): object => ({
-  passed:
-    rows.length === planned &&
-    rows.every((row) => rowStatus(row) === 'passed') &&
-    sharedFiles.every(isCurrent),
-  planned,
-  files: sharedFiles,
-  obsolete,
-  checks: rows.map(jsonRow),
-});
+export function jsonRegression(run: RegressionRun): object {
+  const { rows, planned, sharedFiles: files, obsolete, changes: guarantees } = run;
+  const isEachPassed = rows.length === planned && rows.every((row) => rowStatus(row) === 'passed');
+  const passed = isEachPassed && isOnFile(run);
+  return { passed, planned, guarantees, files, obsolete, checks: rows.map(jsonRow) };
+}
 
 function jsonRow(row: RegressionRow): object {
   const state = rowStatus(row);

@@ -3,11 +3,27 @@ import type { Spec } from '../../language/spec/spec.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
 import type { CheckReport } from './outcome.ts';
 
+/** What a spec promises, and under which conditions. `--all` reports every change to it that may hide a bug. */
+export interface Guarantees {
+  readonly scopes: readonly Pick<SpecResults['scopes'][number], 'name' | 'parameters'>[];
+  readonly properties: readonly Omit<SpecResults['properties'][number], 'status'>[];
+  readonly variants: readonly { readonly name: string }[];
+  /** Of a protocol: the choices about its network that all scopes share. */
+  readonly network?: ParameterValues | undefined;
+  /** The digests of the other functions that decide what is checked: `bounds.NAME`, `rules` and `history`. */
+  readonly definitions: readonly { readonly name: string; readonly digest: string }[];
+  /** The warnings, mutants, actions, paths and roles that are excused from a check, each as `FIELD: NAME`. */
+  readonly exemptions: readonly string[];
+}
+
+type Conditions = Pick<Guarantees, 'network' | 'definitions' | 'exemptions'>;
+
 /** The contents of a spec's `results.json`, which users commit and `--all` compares. It has only figures that are the same in every run. */
-export interface SpecResults {
+export interface SpecResults extends Partial<Conditions> {
   readonly spec: string;
-  /** Results of async code have format 2. Earlier versions wrote no format, and counted states and steps differently. */
-  readonly format?: 2 | undefined;
+  /** Format 3 has added the guarantees. Before format 2, which only async code had, its states and steps were counted differently. */
+  readonly format?: 2 | 3 | undefined;
+  readonly isAsync?: true | undefined;
   /** Present for a search by re-execution, in which the figures named `states` count executions. */
   readonly isReexecuted?: true | undefined;
   readonly about: string;
@@ -25,7 +41,10 @@ export interface SpecResults {
     /** Present if `states` counts covering states. */
     readonly isCovering?: true | undefined;
   }[];
-  readonly properties: readonly Pick<PropertyResult, 'name' | 'kind' | 'status'>[];
+  readonly properties: readonly (Pick<PropertyResult, 'name' | 'kind' | 'status'> & {
+    /** The digest of its meaning; several, separated by spaces, if that differs between scopes. A built-in property has none. */
+    readonly digest?: string | undefined;
+  })[];
   /** Each variant, the property it violates, and the length of its counterexample; null for a missing witness. */
   readonly variants: readonly {
     readonly name: string;
@@ -34,6 +53,10 @@ export interface SpecResults {
   }[];
 }
 
+/** Whether results record the guarantees of their spec. */
+export const hasGuarantees = (results: SpecResults): results is SpecResults & Guarantees =>
+  results.format === 3 && [results.definitions, results.exemptions].every(Array.isArray);
+
 /** The unit of the figures named `states`. */
 export const savedUnitOf = ({ isReexecuted }: SpecResults) =>
   isReexecuted ? 'execution' : 'state';
@@ -41,6 +64,7 @@ export const savedUnitOf = ({ isReexecuted }: SpecResults) =>
 /** Collects the results from the checks of a spec and its variants, which must all have ended as expected. */
 export function collectSpecResults(
   { about, section, model }: Pick<Spec, 'about' | 'section' | 'model'>,
+  { properties: declared, network, definitions, exemptions }: Guarantees,
   diagram: string | null,
   { result }: CheckReport,
   variants: readonly CheckReport[],
@@ -48,7 +72,8 @@ export function collectSpecResults(
   const { spec, properties } = result;
   return {
     spec,
-    format: model.isAsync ? 2 : undefined,
+    format: 3,
+    isAsync: model.isAsync,
     isReexecuted: result.reexecution && true,
     about,
     section,
@@ -63,7 +88,12 @@ export function collectSpecResults(
         isCovering,
       }),
     ),
-    properties: properties.map(({ name, kind, status }) => ({ name, kind, status })),
+    network,
+    properties: properties.map(({ name, kind, status }) => {
+      return { name, kind, status, digest: declared.find((other) => other.name === name)?.digest };
+    }),
+    definitions,
+    exemptions,
     variants: variants.map(({ result: variantResult, violates = '' }) => ({
       name: variantResult.variant ?? '',
       violates,

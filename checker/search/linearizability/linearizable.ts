@@ -4,6 +4,7 @@ import { ModelError } from '../../language/errors.ts';
 import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import { aString, createdWith, validateArguments } from '../../language/validators.ts';
+import { definedBy } from '../../language/values/wrappers.ts';
 import type { CallHistory } from './call-history.ts';
 import { type CallsConfig, extractCalls, initialClients, type ProtocolWithCalls } from './calls.ts';
 import { explainNonLinearizable, serializeCalls } from './explanation.ts';
@@ -63,7 +64,10 @@ function consistencyInvariant<Locals>(
       // The predicate needs no purity check by the engine: it runs only the object's code, which `MemoisedObject` checks.
       isBuiltIn: true,
       // The world of a protocol with calls includes their history.
-      holds: (_, world) => holds((world as { readonly history: unknown }).history),
+      holds: definedBy(
+        (_, world) => holds((world as { readonly history: unknown }).history),
+        [order, object, config.clients],
+      ),
       explain: (execution) => {
         const clients = initialClients(config, execution).map(([client]) => client);
         return explainNonLinearizable(extractCalls(config, execution), clients, object, order);

@@ -24,6 +24,7 @@ import {
   optional,
   validateArguments,
 } from '../../language/validators.ts';
+import { definedBy } from '../../language/values/wrappers.ts';
 import { validateFairnessTerms } from '../semantics/fairness-class.ts';
 import { abstractFairnessFormula } from './abstract-fairness.ts';
 
@@ -90,7 +91,11 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
         return {
           kind: 'formula',
           name: fairnessName,
-          predicate: { type: 'formula', formula, refinement },
+          predicate: {
+            type: 'formula',
+            formula: definedBy(formula, preservedFairness),
+            refinement,
+          },
           fairness: assumedFairness,
         };
       },

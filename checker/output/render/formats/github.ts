@@ -77,8 +77,11 @@ export const MAX_SUMMARY_BYTES = 2 ** 20;
  */
 export function toSummary(suites: readonly Suite[], maxBytes = MAX_SUMMARY_BYTES): string {
   const listed = suites.filter(
-    ({ cases, warnings = [] }) =>
-      suites.length === 1 || warnings.length > 0 || cases.some(({ state }) => state !== 'passed'),
+    ({ cases, warnings = [], isListed }) =>
+      isListed ||
+      suites.length === 1 ||
+      warnings.length > 0 ||
+      cases.some(({ state }) => state !== 'passed'),
   );
   const passCount = suites.length - listed.length;
   let remaining = maxBytes - OVERFLOW_NOTE.length - 100;
@@ -108,8 +111,7 @@ const formatSuite = (
   [
     `### ${verdict} ${escapeMarkdown(name)}`,
     '',
-    `${pluralise(states, unit)}, ${duration(seconds)}`,
-    '',
+    ...(states + seconds === 0 ? [] : [`${pluralise(states, unit)}, ${duration(seconds)}`, '']),
     ...cases.map(({ name, state, message }) => {
       const lines = escapeMarkdown(message === '' ? name : `${name}\n${message}`);
       return `- ${MARKS[state]} ${lines.replaceAll('\n', '<br>')}`;

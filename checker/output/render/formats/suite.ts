@@ -5,6 +5,7 @@ import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnos
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import type { CheckError } from '../../report/check-error.ts';
+import { CHANGE_HEADINGS, type GuaranteeChange } from '../../report/guarantees/changes.ts';
 import { type CheckReport, failureToShow, isFailed, unitOf } from '../../report/outcome.ts';
 import {
   type ComparedFile,
@@ -33,6 +34,8 @@ export interface Suite {
   readonly notes?: readonly string[];
   /** The command that reproduces the failures, if checking the spec by its name does not. */
   readonly command?: string;
+  /** Whether a summary lists it even if all its cases pass. */
+  readonly isListed?: boolean;
   /** Whether the warnings fail the check. */
   readonly isStrict?: boolean | undefined;
   /** Finds source lines; undefined if the spec's file is unknown. */
@@ -134,6 +137,19 @@ export const suiteOfError = ({ file, message, ...subject }: CheckError): Suite =
     },
   ],
 });
+
+/** The suite of the changes to guarantees, with a case for each; none if there are no changes. */
+export function suitesOfChanges(changes: readonly GuaranteeChange[]): readonly Suite[] {
+  const command = 'npm run check -- --all';
+  const cases = changes.map(({ spec, kind, text, location, isAccepted }) => ({
+    name: escapeInvisible(`${spec}: ${text}`),
+    state: isAccepted ? ('passed' as const) : ('failed' as const),
+    message: `${CHANGE_HEADINGS[kind]}. ${isAccepted ? 'Accepted by' : 'To accept:'} ${command} --update`,
+    location,
+  }));
+  const header = { name: 'guarantees', verdict: 'CHANGED', seconds: 0, states: 0, isListed: true };
+  return cases.length === 0 ? [] : [{ ...header, command, locator: undefined, cases }];
+}
 
 /** The suite of the generated files that cover all specs, with a case for each file. */
 export const suiteOfFiles = (files: readonly ComparedFile[]): Suite => ({

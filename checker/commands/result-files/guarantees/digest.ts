@@ -1,0 +1,134 @@
+/**
+ * Computes a digest of a value and of all that it reaches: data by its contents, and the user's functions by their syntax and the values of
+ * their outer variables. Working on values covers factories, loops and imports alike. The code of Holds and of packages does not count.
+ */
+
+import { createHash } from 'node:crypto';
+import type { Node } from 'estree';
+import { isImmutable } from 'immutable';
+import { getOrCreate } from '../../../language/collections.ts';
+import { ignoringErrors } from '../../../language/errors.ts';
+import { isUserModule } from '../../../language/findings/stack.ts';
+import { because } from '../../../language/property/because.ts';
+import { everyPair, neverFalls, noTwo, onePer } from '../../../language/property/predicates.ts';
+import { canonicalKey, isPlain } from '../../../language/values/canonical-key.ts';
+import { allMaps, allOrders, allSubsets } from '../../../language/values/combinations.ts';
+import { ProcessId } from '../../../language/values/process-id.ts';
+import { isRising } from '../../../language/values/rising.ts';
+import { userDefinitionOf } from '../../../language/values/wrappers.ts';
+import {
+  isBundleScope,
+  scriptUrlOf,
+  withScopes,
+} from '../../../search/diagnostics/hidden-state/closure-inspection.ts';
+import { isObjectOrFunction } from '../../../search/diagnostics/hidden-state/constants-in-scope.ts';
+import {
+  hiddenContents,
+  isProxy,
+} from '../../../search/diagnostics/hidden-state/hidden-contents.ts';
+import { isBundled } from '../../../search/diagnostics/hidden-state/readable-variables.ts';
+import { childrenOf, syntaxOf } from '../../../search/engine/function-syntax.ts';
+import { type Known, PROBE, shapeOf } from './function-shape.ts';
+
+export function digestOf(root: unknown): string {
+  // Objects are numbered as they are found, so that a cycle ends.
+  const numbers = new Map<object, number>();
+  const referenceTo = (value: unknown): string | number =>
+    isObjectOrFunction(value)
+      ? getOrCreate(numbers, userDefinitionOf(value), () => numbers.size)
+      : `${typeof value} ${String(value).replace(SERVER_URL, 'a server')}`;
+  const hash = createHash('sha256').update(String(referenceTo(root)));
+  for (const object of numbers.keys())
+    hash.update(JSON.stringify(partsOf(object).map(referenceTo)));
+  return hash.digest('hex').slice(0, 12);
+}
+
+/** The address of a test database differs between machines. */
+const SERVER_URL = /^(postgres|postgresql|rediss?):\/\/.*/;
+
+function partsOf(object: object): readonly unknown[] {
+  // A proxy can return anything.
+  if (isProxy(object)) return [];
+  if (Array.isArray(object)) return ['array', ...object];
+  if (object instanceof RegExp) return ['pattern', String(object)];
+  if (typeof object === 'function')
+    return getOrCreate(functionParts, object, () => partsOfFunction(object));
+  const userClass = isUserFunction(object.constructor) ? object.constructor : undefined;
+  if (isImmutable(object) || object instanceof ProcessId || isRising(object))
+    return [userClass, ignoringErrors(() => canonicalKey(object)) ?? entriesOf(object)];
+  if (userClass) return [userClass, fieldsOf(object), hiddenContents(object), scopesOf(object)];
+  // The instances of other classes, such as database clients, have no fields that belong to a spec.
+  const hasFields = isPlain(object) || Object.getPrototypeOf(object) === null;
+  return hasFields ? fieldsOf(object) : [hiddenContents(object)];
+}
+
+/** The first entries of a collection that is not a state value. A lazy one may be endless. */
+const entriesOf = (object: object): unknown =>
+  isImmutable(object) && object.toSeq().entrySeq().take(10_000).toArray();
+
+/** The fields of an object in alphabetical order. A getter counts as a function. */
+const fieldsOf = (object: object): readonly unknown[] =>
+  Object.keys(object)
+    .toSorted()
+    .flatMap((key) => {
+      const { get, value = get } = Object.getOwnPropertyDescriptor(object, key) ?? {};
+      return [key, value];
+    });
+
+const functionParts = new WeakMap<object, readonly unknown[]>();
+
+/** The functions of Holds that predicates call. They lose their names in the command's bundle. */
+const HELPERS = { allMaps, allOrders, allSubsets, because, everyPair, neverFalls, noTwo, onePer };
+
+function partsOfFunction(fn: { readonly name: string }): readonly unknown[] {
+  const helper = Object.entries(HELPERS).find(([, known]) => known === fn);
+  if (helper) return ['helper', helper[0]];
+  const syntax = syntaxOf(fn);
+  const variable = variablesOf(fn);
+  if (syntax && isUserFunction(fn))
+    return [shapeOf(syntax, { variable, member }), Object.getPrototypeOf(fn), ...fieldsOf(fn)];
+  // A function of a package, such as `memoize`, may wrap those of the user. So does a bound function.
+  const held = syntax?.freeNames.map((name) => variable(name)?.value);
+  const wrapped = (held ?? scopesOf(fn).flatMap(Object.values)).filter(isUserFunction);
+  return wrapped.length > 0 ? wrapped : ['function', fn.name];
+}
+
+/** In the command's bundle, exactly the user's functions have probes. */
+const isUserFunction = (value: unknown): boolean =>
+  typeof value === 'function' &&
+  syntaxOf(value) !== undefined &&
+  (isBundled()
+    ? syntaxOf(value)?.freeNames.includes(PROBE) === true
+    : isUserModule(scriptUrlOf(value)));
+
+const scopesOf = (owner: object): readonly object[] => withScopes((inspect) => inspect(owner));
+
+/** The top level of the bundle. No other variable has one of its names, so a function that uses only these needs no inspection. */
+let bundleScope: object = {};
+
+/** Returns a function that looks up an outer variable of a function. Globals are not found, apart from `undefined`. */
+function variablesOf(fn: object): (name: string) => Known {
+  let scopes: readonly object[] | undefined;
+  return (name) => {
+    if (name === 'undefined') return { value: undefined };
+    if (Object.hasOwn(bundleScope, name)) return { value: Reflect.get(bundleScope, name) };
+    scopes ??= scopesOf(fn);
+    bundleScope = scopes.find(isBundleScope) ?? bundleScope;
+    const scope = scopes.find((candidate) => Object.hasOwn(candidate, name));
+    return scope && { value: Reflect.get(scope, name) };
+  };
+}
+
+/** Reads `LIMITS.max` or `rules.isQuorum`, so that the other members of the owner do not count. A method needs its owner. */
+function member(owner: unknown, key: string): Known {
+  if (!isObjectOrFunction(owner) || !Object.hasOwn(owner, key)) return undefined;
+  const known = ignoringErrors(() => ({ value: Reflect.get(owner, key) }));
+  if (typeof known?.value !== 'function') return known;
+  const node = isUserFunction(known.value) ? syntaxOf(known.value)?.node : undefined;
+  const isMethod =
+    typeof owner === 'function' || (node?.type === 'FunctionExpression' && usesThis(node));
+  return isMethod ? undefined : known;
+}
+
+const usesThis = (node: Node): boolean =>
+  node.type === 'ThisExpression' || childrenOf(node).some(usesThis);
