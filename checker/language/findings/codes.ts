@@ -30,6 +30,8 @@ export const CODES = {
   ),
   'constant-rule': warning('every scope', 'A rule always returns the same value'),
   'rule-never-called': warning('every scope', 'A rule is never called'),
+  'rule-in-property': warning('every scope', 'A rule is not replaced inside a property'),
+  'no-properties': warning('one scope', 'A spec has no property or witness'),
   'vacuous-property': warning('every scope', 'A property holds vacuously'),
   'variant-not-caught': warning('one scope', 'A variant does not violate its property'),
   'one-per-cannot-fail': warning('no scope refutes it', 'A onePer cannot fail'),

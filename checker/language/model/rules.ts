@@ -31,7 +31,7 @@ interface RuleContext {
   readonly onCall?: ((rule: Rule, result: unknown, input: readonly unknown[]) => void) | undefined;
 }
 
-/** Undefined while no function of a model runs, as in properties. Then rules are not replaced. */
+/** Only a function of a model runs with replacements. A property has none. */
 let context: RuleContext | undefined;
 
 /**
@@ -102,6 +102,10 @@ function withContext<Result>(next: RuleContext | undefined, run: () => Result): 
     context = previous;
   }
 }
+
+/** Runs a function with the original rules, and reports each call of one. */
+export const withRuleListener = <Result>(onCall: (rule: Rule) => void, run: () => Result): Result =>
+  withContext({ replaced: new Map(), onCall }, run);
 
 /** Binds a function to the replacements that apply now. */
 export function bindCurrentRules<Argument, Result>(

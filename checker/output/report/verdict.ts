@@ -146,6 +146,7 @@ function explainPass(report: CheckReport): readonly string[] {
   if (report.result.properties.length === 0 && unit === 'state')
     return [
       'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
+      ...warningAdvice(report),
     ];
   return [
     `Every ${unit} within these bounds was ${report.result.isCovering ? 'covered' : 'explored'}, and no property is violated.${modelBoundsText(report.result)}`,
@@ -339,10 +340,12 @@ const UNUSED_CHANGE =
 
 function unexpectedResult(report: CheckReport): readonly string[] {
   const expected = `The variant ${report.result.variant} must violate "${report.violates}"`;
+  const ruleCall = report.result.diagnostics?.find(({ code }) => code === 'rule-in-property');
   switch (expectationOf(report)) {
     case 'another violated':
       return [`${expected}, but only other violations were found.`];
     case 'not violated':
+      if (ruleCall) return [`${expected}, but it does not. ${ruleCall.message}`];
       return [`${expected}, but within these bounds it does not.`];
     case 'original fails':
       return [

@@ -9,7 +9,7 @@ import { coverageFindings } from './coverage/findings.ts';
 import type { Diagnostic } from './diagnostic.ts';
 import { confirmedFindings, type DiagnosticEvidence, mergeEvidence } from './evidence.ts';
 import { findUnusedDefinitions } from './model/unused-definitions.ts';
-import { vacuousProperties } from './properties/vacuity.ts';
+import { missingProperties, vacuousProperties } from './properties/vacuity.ts';
 import { reductionFindings } from './reductions.ts';
 
 /**
@@ -33,7 +33,7 @@ export function diagnose(
   const findings = [
     ...confirmedFindings(hasAllCalls ? results : conclusiveEvidence(results)),
     ...(isExhaustive ? findUnusedDefinitions(configurations, results) : []),
-    ...(isExhaustive ? vacuousProperties(combined) : []),
+    ...(isExhaustive ? [...missingProperties(configuration), ...vacuousProperties(combined)] : []),
     ...(isExhaustive ? coverageFindings(configuration, results) : []),
     ...reductionFindings(results),
   ];

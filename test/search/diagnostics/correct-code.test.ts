@@ -20,6 +20,12 @@ import {
 } from '../../../checker/index.ts';
 import { warningsOf } from '../../../checker/search/diagnostics/diagnostic.ts';
 
+const WITHOUT_PROPERTIES = {
+  about: '',
+  properties: [],
+  accept: { 'no-properties': 'only the model is examined' },
+};
+
 const warningsIn = async (one: Spec) => {
   const result = await check(one);
   expect(result.outcome).toBe('holds');
@@ -39,7 +45,7 @@ const machine = <Data>(data: Data, change: (data: Data) => Data): Spec =>
           { go: ({ data, isDone }) => !isDone && { data: change(data), isDone: true } },
         ),
     }),
-    { about: '', properties: [] },
+    WITHOUT_PROPERTIES,
   );
 
 /** A protocol whose handler changes a local state once. */
@@ -48,10 +54,10 @@ function handler<Data>(data: Data, change: (data: Data) => Data): Spec {
     initial: ({ self }) => step(data, send(self, { kind: 'go' })),
     on: { go: (local) => step(change(local)) },
   });
-  return spec(protocol({ name: 'handler', roles: () => ({ node: { count: 1, role: node } }) }), {
-    about: '',
-    properties: [],
-  });
+  return spec(
+    protocol({ name: 'handler', roles: () => ({ node: { count: 1, role: node } }) }),
+    WITHOUT_PROPERTIES,
+  );
 }
 
 interface Promised {

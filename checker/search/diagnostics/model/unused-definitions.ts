@@ -2,11 +2,12 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
-import { mergeRuleCoverage, uniqueJson } from '../../../language/model/rules.ts';
+import { mergeRuleCoverage, type Rule, uniqueJson } from '../../../language/model/rules.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { CheckResult } from '../../engine/result.ts';
 import { nameOfAction } from '../../semantics/transition-text.ts';
 import { functionLocation } from '../function-location.ts';
+import { ruleInProperty } from '../properties/rule-calls.ts';
 
 /** The actions, handlers, faults and rules that played no part in any scope. Every search must be complete. */
 export const findUnusedDefinitions = (
@@ -60,22 +61,28 @@ function constantRules(
   results: readonly CheckResult[],
 ): readonly Finding[] {
   const calls = mergeRuleCoverage(results.map((result) => result.rules ?? {}));
-  return Object.entries(calls).flatMap(([name, callers]): readonly Finding[] => {
-    const values = uniqueJson(Object.values(callers).flatMap(({ results: returned }) => returned));
-    if (values.length > 1 || replacedRules.includes(name)) return [];
-    const rule = rules[name];
+  const inProperties = new Map(results.flatMap((result) => result.rulesInProperties ?? []));
+  return Object.entries(rules).flatMap(([name, rule]): readonly Finding[] => {
+    const values = uniqueJson(Object.values(calls[name] ?? {}).flatMap((caller) => caller.results));
     const isCalled = values.length > 0;
+    // Calls of a rule without parameters are not recorded.
+    const isRecorded = Object.hasOwn(calls, name);
+    const property = inProperties.get(name);
+    // A property may share a rule with the model. That matters only in a variant that replaces it.
+    if (property !== undefined && ((isRecorded && !isCalled) || replacedRules.includes(name)))
+      return [ruleInProperty(name, property)];
+    if (!isRecorded || values.length > 1 || replacedRules.includes(name)) return [];
     // The variant must violate a property with another result, so it tests the decision.
     if (isCalled && variedRules.includes(name)) return [];
-    return [
-      {
-        code: isCalled ? 'constant-rule' : 'rule-never-called',
-        subject: name,
-        location: rule && functionLocation(rule),
-        seen: `Rule ${name} ${isCalled ? 'always returned the same value' : 'was never called'}.`,
-        why: 'The decision that it makes is untested.',
-        remedy: 'Check the rule and its callers, or add a scope in which it matters.',
-      },
-    ];
+    return [constantRule(name, rule, isCalled)];
   });
 }
+
+const constantRule = (name: string, rule: Rule, isCalled: boolean): Finding => ({
+  code: isCalled ? 'constant-rule' : 'rule-never-called',
+  subject: name,
+  location: functionLocation(rule),
+  seen: `Rule ${name} ${isCalled ? 'always returned the same value' : 'was never called'}.`,
+  why: 'The decision that it makes is untested.',
+  remedy: 'Check the rule and its callers, or add a scope in which it matters.',
+});

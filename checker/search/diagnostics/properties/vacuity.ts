@@ -1,6 +1,7 @@
 /** The warnings about properties that pass without testing anything: vacuous invariants, and witnesses that are true initially. */
 
 import type { Finding } from '../../../language/findings/finding.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { CheckResult, PropertyResult } from '../../engine/result.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
 
@@ -16,6 +17,22 @@ export const vacuousProperties = ({ properties }: CheckResult): readonly Finding
       why: 'The search could not have violated it.',
       remedy: 'Check what it reads, or add a scope in which it can fail.',
     }));
+
+/** The finding for a spec that checks nothing. Async code is exempt, because the assertions of its tasks are checked. */
+export const missingProperties = ({
+  spec,
+  model,
+  properties,
+}: Configuration): readonly Finding[] =>
+  properties.length > 0 || (model.kind === 'system' && model.isAsync)
+    ? []
+    : [{ ...NO_PROPERTIES, code: 'no-properties', subject: spec }];
+
+const NO_PROPERTIES = {
+  seen: 'The spec has no property or witness.',
+  why: 'Any model that throws no exception would pass.',
+  remedy: 'Add an invariant for what must never happen, and reachable for what must be possible.',
+};
 
 /** Finds the witnesses that need no step. */
 export const trivialWitnesses = (properties: readonly PropertyResult[]): DiagnosticEvidence =>
