@@ -15,7 +15,7 @@ export const CASES: Readonly<Record<string, string>> = {
   'two-phase commit, 12 managers, symmetry': `${MODELS}/two-phase-commit.ts --set managers=12`,
   'two-phase commit, liveness': 'two-phase-commit --scope deep',
   'lock server, start-up': 'lock-server',
-  'raft, all scopes': 'raft',
+  'raft, default scopes': 'raft',
   'raft, no symmetry': 'raft --scope deep --symmetry off',
   'raft, any network, 3 terms': `raft ${ANY_NETWORK} --set maxTerm=3`,
   'raft, any network, 5 servers': `raft ${ANY_NETWORK} --set servers=5 --set maxLog=1`,

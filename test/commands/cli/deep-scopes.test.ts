@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { behaviour, integer, invariant, spec, system } from '../../../checker/index.ts';
+import { configure } from '../../../checker/language/spec/configuration.ts';
+import { raftSpec } from '../../../specs/raft.ts';
 import { run } from './fake-io.ts';
 
 const stairs = system({
@@ -45,4 +47,13 @@ test('deepScopes must name scopes, and leave one', () => {
   expect(() => stairsSpec(['low', 'deep water', 'tower'])).toThrow(
     'stairs: deepScopes leaves no scope for an ordinary check.',
   );
+});
+
+test.each(raftSpec.deepScopes)("Raft's scope 'any network' covers '%s'", (scope) => {
+  const { parameters } = configure(raftSpec, { scope });
+  const covering = configure(raftSpec, { scope: 'any network' }).parameters;
+  for (const name of ['servers', 'commands', 'heartbeats'])
+    expect(parameters[name]).toBe(covering[name]);
+  for (const name of ['maxTerm', 'maxLog'])
+    expect(parameters[name]).toBeLessThanOrEqual(Number(covering[name]));
 });
