@@ -31,3 +31,9 @@ export function parseJsonLine(text: string): unknown {
     trimmed.startsWith('{') && trimmed.endsWith(']') ? trimmed.slice(0, -1) : trimmed,
   );
 }
+
+/** Whether parsed data has more than this many levels of arrays and objects. Recursive code would overflow the stack on extreme nesting. */
+export function isDeeperThan(data: unknown, depth: number): boolean {
+  if (typeof data !== 'object' || data === null) return false;
+  return depth === 0 || Object.values(data).some((part) => isDeeperThan(part, depth - 1));
+}

@@ -4,6 +4,7 @@
  */
 
 import { UsageError } from '../../language/errors.ts';
+import { isDeeperThan } from '../../language/exact-json.ts';
 import {
   a,
   aBoolean,
@@ -66,12 +67,6 @@ function parse(text: string): Json {
 }
 
 const MAX_DEPTH = 200;
-
-const isDeeperThan = (json: Json, depth: number): boolean => {
-  if (typeof json !== 'object' || json === null) return false;
-  const parts: readonly Json[] = Object.values(json);
-  return depth === 0 || parts.some((part) => isDeeperThan(part, depth - 1));
-};
 
 const malformed = (problem: string): UsageError =>
   new UsageError(`This is not a trace file: ${problem.replace(/\.$/, '')}.`);

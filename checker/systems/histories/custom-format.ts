@@ -1,7 +1,7 @@
 /** Reads a history in a system's own log format, through the `line` function that the user's module exports for `holds history`. */
 
 import { parseJsonLine } from '../../language/exact-json.ts';
-import { splitEntries } from '../log/entries.ts';
+import { DAMAGED_LINE, splitEntries } from '../log/entries.ts';
 import {
   type HistoryEntry,
   type HistoryLine,
@@ -26,7 +26,8 @@ export function parseCustomEntries(
   const entries: HistoryEntry[] = [];
   let truncatedLine: number | undefined;
   for (const { text, line: number, isLast } of splitEntries(lines, true)) {
-    if (text.trim() === '') continue;
+    if (text === DAMAGED_LINE) truncatedLine = number;
+    if (text === DAMAGED_LINE || text.trim() === '') continue;
     const entry = withLocation(number, () => {
       const parsedLine = line(jsonOrString(text));
       return parsedLine && validateEntry(parsedLine, true);

@@ -2,9 +2,15 @@
 
 import type { SyntaxNode } from '@lezer/common';
 import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
-import { parseExactJson, parseExactNumber, parseJsonLine } from '../../language/exact-json.ts';
+import {
+  isDeeperThan,
+  parseExactJson,
+  parseExactNumber,
+  parseJsonLine,
+} from '../../language/exact-json.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
+import { DAMAGED_LINE, MAX_NESTING, withoutColours } from '../log/entries.ts';
 import { childNodes, isUnclosed, mapEntries, nodeToValue, parseNodes } from './edn.ts';
 
 const TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -19,6 +25,8 @@ export interface HistoryLine {
   readonly f: string;
   readonly key?: unknown;
   readonly value?: unknown;
+  /** A number or a date. A file is rejected if its times contradict the order of its lines, and the verdict depends on that. */
+  readonly time?: unknown;
 }
 
 /** A history line with its position in the file. */
@@ -27,7 +35,6 @@ export interface HistoryEntry extends HistoryLine {
   readonly line: number;
   /** False for Jepsen's nemesis, which stops servers and partitions networks. */
   readonly isClient: boolean;
-  readonly time?: unknown;
   readonly index?: unknown;
 }
 
@@ -44,10 +51,11 @@ export interface ParsedEntries {
  * @throws UsageError with the position and text of an unreadable entry
  */
 export function parseEntries(file: string, rawLines: readonly string[]): ParsedEntries {
-  const lines = unquoteSpreadsheet(rawLines);
+  const isDamaged = rawLines.at(-1) === DAMAGED_LINE;
+  const lines = unquoteSpreadsheet(rawLines.map(withoutColours));
   const withLocation = locateErrors(file, lines);
   const entries: HistoryEntry[] = [];
-  let truncatedLine: number | undefined;
+  let truncatedLine = isDamaged ? lines.length : undefined;
   for (const { line, read, mayBeTruncated } of locateEntries(lines)) {
     const entry = withLocation(line, read);
     if (entry !== undefined) entries.push({ ...entry, line });
@@ -128,7 +136,7 @@ function locateJsonEntries(lines: readonly string[]): readonly LocatedEntry[] | 
     if (/^\s*[[\]]?\s*$/.test(line)) continue;
     const entries = parseJsonObjects(line);
     if (entries !== undefined)
-      found.push(...entries.map((fields) => ({ line: index + 1, read: () => jsonEntry(fields) })));
+      for (const fields of entries) found.push({ line: index + 1, read: () => jsonEntry(fields) });
     else if (found.length > 0 && index === lines.length - 1)
       found.push(...locateMaps(line, index + 1, true));
     else return undefined;
@@ -227,8 +235,9 @@ function parseLogLine(line: string, isLast: boolean): Omit<HistoryEntry, 'line'>
   );
 }
 
-/** @throws Error if a field is missing */
+/** @throws Error if a field is missing, or nested too deeply */
 export function validateEntry(fields: Fields, isClient: boolean): Omit<HistoryEntry, 'line'> {
+  if (isDeeperThan(fields, MAX_NESTING)) throw new Error('it is nested too deeply');
   const { process, value } = fields;
   // Logs of transactions may leave f out: their value is a list of operations.
   const f = fields.f ?? (Array.isArray(value) && Array.isArray(value[0]) ? 'txn' : undefined);

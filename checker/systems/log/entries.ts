@@ -1,7 +1,23 @@
 /** Splits a log file into entries, whether it has one per line, is a JSON array, or is pretty-printed. */
 
+import { stripVTControlCharacters } from 'node:util';
+
 /** The line ends of Unix, Windows and old Macs. */
 export const LINE_END = /\r*\n|\r/;
+
+/** Stands for the last line of a file that has only damaged bytes after its last line end. */
+export const DAMAGED_LINE = '\0';
+
+/** The maximum nesting of the values in an entry. */
+export const MAX_NESTING = 1000;
+
+/** Removes the colour codes of a terminal, except within strings, where they are data. */
+export const withoutColours = (line: string): string =>
+  line.includes('\x1b')
+    ? line.replace(/"(?:[^"\\]|\\.)*"|[^"]+/g, (part) =>
+        part.startsWith('"') ? part : stripVTControlCharacters(part),
+      )
+    : line;
 
 /** The text of one entry of a log: a line, or a JSON value that may span several. */
 export interface RawEntry {

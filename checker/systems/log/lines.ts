@@ -1,7 +1,16 @@
 import { ModelError, thrownMessage, UsageError } from '../../language/errors.ts';
-import { parseJsonLine } from '../../language/exact-json.ts';
-import { type RawEntry, splitEntries } from './entries.ts';
+import { isDeeperThan, parseJsonLine } from '../../language/exact-json.ts';
+import {
+  DAMAGED_LINE,
+  MAX_NESTING,
+  type RawEntry,
+  splitEntries,
+  withoutColours,
+} from './entries.ts';
 import type { LogMapping } from './mapping.ts';
+
+/** The default parser. A user's own parser gets the lines as they are. */
+const parseUncoloured = (text: string): unknown => parseJsonLine(withoutColours(text));
 
 /**
  * Streams the parsed entries of log files for trace validation, one file after another, and keeps the location of each for reports. Blank
@@ -17,7 +26,7 @@ export class LogLines implements Iterable<unknown> {
   readonly #nonJsonLines: string[] = [];
 
   constructor({ parse }: LogMapping, files: Readonly<Record<string, Iterable<string>>>) {
-    this.#parse = parse;
+    this.#parse = parse === parseJsonLine ? parseUncoloured : parse;
     this.#files = files;
   }
 
@@ -26,12 +35,17 @@ export class LogLines implements Iterable<unknown> {
     for (const [file, lines] of Object.entries(this.#files)) {
       const [before, locations] = [number, new Map<number, string>()];
       this.#openedFiles.push({ file, before, locations });
-      for (const entry of splitEntries(lines, this.#parse === parseJsonLine)) {
+      for (const entry of splitEntries(lines, this.#parse === parseUncoloured)) {
         const { line, index } = entry;
         number++;
         if (index !== undefined) locations.set(number, `${line} (entry ${index})`);
         else if (line !== number - before) locations.set(number, `${line}`);
-        yield this.#read(entry, number);
+        const parsed = this.#read(entry, number);
+        if (entry.text.length > MAX_NESTING && isDeeperThan(parsed, MAX_NESTING))
+          throw new UsageError(
+            `${this.locationOf(number)} cannot be read: it is nested too deeply.`,
+          );
+        yield parsed;
       }
     }
   }
@@ -53,6 +67,7 @@ export class LogLines implements Iterable<unknown> {
 
   #read({ text, isLast }: RawEntry, number: number): unknown {
     if (text.trim() === '') return undefined;
+    if (text === DAMAGED_LINE) return this.#skipIncomplete(number);
     try {
       const line = this.#parse(text);
       if (isLast && !/[\])}"]\s*$/.test(text))
@@ -62,20 +77,21 @@ export class LogLines implements Iterable<unknown> {
       return line;
     } catch (error) {
       if (error instanceof ModelError) throw error;
-      if (this.#parse === parseJsonLine && !/[{}]/.test(text)) {
+      if (this.#parse === parseUncoloured && !/[{}]/.test(text)) {
         // The brackets of an array are not worth a note.
         if (!/^\s*[[\]]\s*$/.test(text)) this.#nonJsonLines.push(this.locationOf(number));
         return undefined;
       }
-      if (isLast) {
-        this.#truncationNotes.push(
-          `${this.locationOf(number)} is incomplete and was skipped. The complete line might change the verdict.`,
-        );
-        return undefined;
-      }
+      if (isLast) return this.#skipIncomplete(number);
       throw new UsageError(
         `${this.locationOf(number)} cannot be read: ${thrownMessage(error)}. If the lines are not JSON, give logOf a parser: parse: (text) => ….`,
       );
     }
+  }
+
+  #skipIncomplete(number: number): undefined {
+    this.#truncationNotes.push(
+      `${this.locationOf(number)} is incomplete and was skipped. The complete line might change the verdict.`,
+    );
   }
 }

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { casRegister, keyValueMap, lock, register } from '../../../checker/index.ts';
 import { checkHistoryFile } from '../../../checker/systems/histories/check-file.ts';
 import type { HistoryModule } from '../../../checker/systems/histories/read-history.ts';
+import { DAMAGED_LINE } from '../../../checker/systems/log/entries.ts';
 
 /** The outcome for the lines of a file, each with its end. */
 function checked(module: unknown, ...lines: readonly string[]) {
@@ -108,4 +109,14 @@ test('a module reads custom entries from one JSON array, and may skip them with 
 test('a key that is null is absent', () => {
   const keyed = lines(['write', null, ['x', 1], ['x', 1]], ['read', null, ['x', null], ['x', 1]]);
   expect(checked(REGISTER, ...keyed)).toMatch(/^holds/);
+});
+
+test.each([
+  ['JSON', REGISTER],
+  ['a custom format', { ...REGISTER, line: (line: unknown) => line }],
+])('a damaged last line is ignored with a note, in %s', (_, module) => {
+  const all = [...lines(['write', 'x', 1, 1]), DAMAGED_LINE];
+  expect(checkHistoryFile('one.log', all, module as HistoryModule).text).toBe(
+    'linearizable, with 1 completed operation.\n  Line 3 is not terminated. If the file was truncated there, the verdict may be wrong.',
+  );
 });

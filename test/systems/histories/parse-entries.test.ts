@@ -41,6 +41,15 @@ test.each([
     [1, 2],
   ],
   [
+    'lines in JSON, after coloured text',
+    [
+      '\x1b[32mINFO\x1b[0m {"process":1,"type":"invoke","f":"write","value":3}',
+      '\x1b[1;36mapp-1 |\x1b[0m {"process":1,"type":"ok","f":"read","value":[4,"a",null]}\x1b[0m',
+      '',
+    ],
+    [1, 2],
+  ],
+  [
     'lines in the quotes of a spreadsheet, which may split them at commas',
     [
       'Calls',
@@ -162,9 +171,22 @@ test.each([
   expect(() => read(text)).toThrow(reason);
 });
 
-test('a value that is nested too deeply is rejected', () => {
-  const text = `1 :ok :read ${'['.repeat(1e5)}${']'.repeat(1e5)}\n`;
-  expect(() => read(text)).toThrow('one.log:1 cannot be read: it is nested too deeply.');
+test.each(['1 :ok :read VALUE', '{"process": 1, "type": "ok", "f": "read", "value": VALUE}'])(
+  'a value that is nested too deeply is rejected: %s',
+  (line) => {
+    const text = `${line.replace('VALUE', '['.repeat(1e5) + ']'.repeat(1e5))}\n`;
+    expect(() => read(text)).toThrow('one.log:1 cannot be read: it is nested too deeply.');
+  },
+);
+
+test('a colour code in a string is data', () => {
+  const [entry] = entries('{:process 1 :type :ok :f :read :value "\x1b[32ma"}\n');
+  expect(entry?.value).toBe('\x1b[32ma');
+});
+
+test('one line may have more entries than a function can have arguments', () => {
+  const entry = '{"process":1,"type":"ok","f":"r"}';
+  expect(entries(`[${Array(150_000).fill(entry)}]\n`).length).toBe(150_000);
 });
 
 /** Characters with a meaning in EDN or JSON, and any others. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { logOf } from '../../../checker/index.ts';
+import { DAMAGED_LINE } from '../../../checker/systems/log/entries.ts';
 import { LogLines } from '../../../checker/systems/log/lines.ts';
 import type { LogMapping } from '../../../checker/systems/log/mapping.ts';
 import { validateLog } from '../../../checker/systems/log/validate-log.ts';
@@ -30,6 +31,12 @@ test.each<readonly [string, string, readonly string[]]>([
     'by a spreadsheet with more columns',
     `${TEXTS.map((text) => `${cell(text)};;`).join('\n')}\n`,
     [],
+  ],
+  ['in colour', `${TEXTS.map((text) => `\x1b[1;32m${text}\x1b[0m`).join('\n')}\n`, []],
+  [
+    'with a damaged end',
+    WHOLE + DAMAGED_LINE,
+    ['a.log:9 is incomplete and was skipped. The complete line might change the verdict.'],
   ],
   ['without a last line end', TEXTS.join('\n'), []],
   ['as a list', `[${TEXTS.join(',\n')}]\n`, []],
@@ -119,4 +126,10 @@ test('two ids of 64 bits are two processes', () => {
   });
   const text = ids.map((id) => `{"process": ${id}, "act": "ask", "after": {"phase": "waiting"}}\n`);
   expect(read(text.join(''), mapping)).toEqual({ matched: 2, mismatches: 0, notes: [] });
+});
+
+test('a value that is nested too deeply is rejected with its line', () => {
+  const value = `${'['.repeat(1e5)}${']'.repeat(1e5)}`;
+  const line = `{"process": "client-1", "act": "ask", "after": {"phase": ${value}}}`;
+  expect(() => read(WHOLE + line)).toThrow('a.log:9 cannot be read: it is nested too deeply.');
 });
