@@ -38,6 +38,8 @@ export class LinearizationSearch {
   /** The index of the next candidate for the next position. Each thread is a candidate twice. */
   #candidate = 0;
   #backtracks = 0;
+  /** The number of configurations that `forget` has removed from `#visited`. */
+  #forgotten = 0;
 
   constructor(
     threads: readonly (readonly ThreadOperation[])[],
@@ -57,7 +59,7 @@ export class LinearizationSearch {
   }
 
   /**
-   * Returns whether the operations are linearizable, or undefined if that is still unknown after `limit` configurations in total. Another
+   * Returns whether the operations are linearizable, or undefined if that is still unknown once `limit` configurations are stored. Another
    * call resumes the search.
    * @param onDeadEnd called whenever no operation can come next
    */
@@ -69,6 +71,12 @@ export class LinearizationSearch {
       if (!this.#backtrack()) return false;
     }
     return true;
+  }
+
+  /** Frees the stored configurations. The search stays correct, but may visit some of them again. */
+  forget(): void {
+    this.#forgotten += this.#visited.size;
+    this.#visited.clear();
   }
 
   /**
@@ -114,7 +122,7 @@ export class LinearizationSearch {
       return true;
     }
     // Each configuration is left once per candidate. Without this check, a bug here would make the search run forever.
-    if (this.#backtracks++ > 2 * this.#threads.length * this.#visited.size)
+    if (this.#backtracks++ > 2 * this.#threads.length * (this.#visited.size + this.#forgotten))
       throw new Error('the linearization search backtracked over the same step twice');
     const changed = this.#states.pop() !== this.#states.at(-1);
     const { length } = this.#threads;

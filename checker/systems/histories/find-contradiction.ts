@@ -9,13 +9,13 @@ import { LinearizationSearch } from '../../search/linearizability/linearization-
 import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { AnyObject, TimedCall } from '../../search/linearizability/sequential-object.ts';
 import { ContradictionFinder } from './contradiction-finder.ts';
-import { findFirstNonLinearizable } from './just-in-time.ts';
+import { CONFIGURATIONS_PER_CALL, findFirstNonLinearizable } from './just-in-time.ts';
 import { clientId, type RecordedCall, validateKeyFunction } from './recorded-call.ts';
 import { buildThreads, completionTime, packIntoChains } from './timeline.ts';
 
 /**
  * Searches for a linearization of a recorded history.
- * @param limit the maximum number of nodes in each search
+ * @param limit the maximum number of nodes that each search stores at a time
  * @returns a few calls whose responses contradict one another; none if the history is linearizable; undefined if it is undecided
  */
 export function findContradiction(
@@ -61,21 +61,34 @@ const partitionByKey = (calls: Iterable<KeyedCall>, { key }: AnyObject): readonl
   ...groupBy(calls, (call) => `${keyOf(call.key)} ${keyOf(key?.(call.call))}`).values(),
 ];
 
-/** Like `findContradiction`, for one partition, by backtracking. */
+/** A round of backtracking that linearizes fewer calls is the last, however low its limit is. */
+const MIN_CALLS_PER_ROUND = 100;
+
+/**
+ * Like `findContradiction`, for one partition, by backtracking. It runs in rounds of `limit` nodes for as long as it advances through the
+ * history, so a long history needs more rounds but no more nodes at a time.
+ */
 function searchByBacktracking(calls: Calls, object: MemoisedObject, limit: number) {
   const chains = packIntoChains(calls.filter(({ to }) => to !== undefined));
   const pending = calls.filter(({ to }) => to === undefined);
   const search = new LinearizationSearch(buildThreads(chains, pending, object, false), object);
   /** The earliest call, by completion time, that cannot be linearized. */
   let last: TimedCall | undefined;
-  const found = search.succeeds(limit, () => {
+  const onDeadEnd = () => {
     let next: TimedCall | undefined;
     for (const [index, chain] of chains.entries()) {
       const call = chain[search.counts[index]!];
       if (completionTime(call) < completionTime(next)) next = call;
     }
     if (last === undefined || completionTime(next) > completionTime(last)) last = next;
-  });
-  if (found === undefined) return undefined;
-  return found || last === undefined ? [] : new ContradictionFinder(calls, object).endingWith(last);
+  };
+  const minProgress = Math.max(MIN_CALLS_PER_ROUND, limit / CONFIGURATIONS_PER_CALL);
+  for (;;) {
+    const { remaining } = search;
+    const found = search.succeeds(limit, onDeadEnd);
+    if (found !== undefined)
+      return found || !last ? [] : new ContradictionFinder(calls, object).endingWith(last);
+    if (remaining - search.remaining < minProgress) return undefined;
+    search.forget();
+  }
 }

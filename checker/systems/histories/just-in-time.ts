@@ -23,8 +23,8 @@ interface RunningCall {
 /** A bit set of the running calls that have taken effect, and the state of the object, packed into one number. */
 type Config = number;
 
-/** The average number of configurations per call that a history may need. */
-const CONFIGURATIONS_PER_CALL = 100;
+/** Each linearized call raises the limit on configurations by this number, so that a history is not undecided merely because it is long. */
+export const CONFIGURATIONS_PER_CALL = 1000;
 
 /**
  * Finds the earliest call, by completion time, that cannot be linearized. A call takes effect only when a response requires it.
@@ -39,7 +39,7 @@ export function findFirstNonLinearizable(
 ): readonly TimedCall[] | undefined {
   let running: readonly RunningCall[] = [];
   let nextIndex = 0;
-  let budget = limit + CONFIGURATIONS_PER_CALL * calls.length;
+  let budget = limit;
   let configs: readonly Config[] = [object.initial * STATE_UNIT];
   const completed = calls
     .filter(({ to }) => to !== undefined)
@@ -57,7 +57,7 @@ export function findFirstNonLinearizable(
     if (all === undefined) return undefined;
     configs = all.filter((config) => isLinearized(config, bit)).map((config) => config - bit);
     if (configs.length === 0) return [call];
-    budget -= all.length;
+    budget += CONFIGURATIONS_PER_CALL - all.length;
     running = running.filter((other) => other.call !== call);
   }
   return [];

@@ -107,6 +107,19 @@ function recordedRegister(count: number): RecordedCall[] {
   return history;
 }
 
+test('a correct history holds, although it needs many times more states than the limit', () => {
+  // A read that never gets a response keeps running, and the just-in-time search gives up on so many.
+  const pending = Array.from({ length: 40 }, (_, client) => ({
+    client: `lost ${client}`,
+    call: { kind: 'read' },
+    from: 0,
+  }));
+  const history = [...pending, ...recordedRegister(2000)];
+  const outcome = (states: number) =>
+    checkHistory(history, some(object), { limits: { states } }).outcome;
+  expect([outcome(100), outcome(5000)]).toEqual(['inconclusive', 'holds']);
+});
+
 test('one wrong response in a long history is found, although the linearizations before it exceed the state limit', () => {
   const history = recordedRegister(20_000);
   const isRead = ({ call }: RecordedCall) => call.kind === 'read';
