@@ -17,13 +17,18 @@ import { createColours } from '../../output/report/colours.ts';
 import { duration } from '../../output/report/numbers.ts';
 import { expectationOf } from '../../output/report/outcome.ts';
 import { findStartingPoint, withTraceName } from '../../search/continuation/starting-point.ts';
+import { recordingBehaviour } from '../../search/diagnostics/hidden-state/program-inputs.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { combineScopeResults, rejectOptionsForAnyNetwork } from '../../search/scope-results.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { withEarlyStop } from '../../search/widening/early-stop.ts';
 import { nextSeed } from '../../search/widening/guided-plan.ts';
-import { readSavedSearches, SavedSearches } from '../../search/widening/saved-searches.ts';
+import {
+  readSavedSearches,
+  SavedSearches,
+  sampleSavedSettings,
+} from '../../search/widening/saved-searches.ts';
 import { type ScopeProgress, widen } from '../../search/widening/widen.ts';
 import type { Io } from '../io/io.ts';
 import { checkVariants } from './check-variants.ts';
@@ -224,7 +229,7 @@ async function spendRemainingBudget(
   context: CommandContext,
   secondsLeft: () => number,
 ): Promise<FinishedCheck> {
-  const { io, runSearch, concurrency } = context;
+  const { io, concurrency } = context;
   const { spec, report } = checked;
   const { keep, variant, engine, symmetry } = request;
   const { strategy } = report.result;
@@ -232,7 +237,9 @@ async function spendRemainingBudget(
   const seed = strategy === 'guided' ? nextSeed(report.seed) : report.seed;
   const { program, holds } = io.diskOptions('');
   const version = `${program} ${holds}`;
+  if (keep) await sampleSavedSettings(readSavedSearches(keep, io.files), spec, variant);
   const progressFile = keep ? new SavedSearches(keep, report.result, version, io.files) : undefined;
+  const runSearch = keep ? recordingBehaviour(context.runSearch) : context.runSearch;
   const line = new ProgressLine(io.err);
   const elapsed = startStopwatch();
   const activity = scopes.unfinished.length === 0 ? 'larger searches' : 'guided search';

@@ -6,6 +6,7 @@ import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/es
 import { errorText } from '../../output/report/check-error.ts';
 import { jsonSpecList, specList } from '../../output/report/spec-list.ts';
 import { checkConfiguration } from '../../search/check.ts';
+import { recordValues } from '../../search/diagnostics/hidden-state/program-inputs.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { startStopwatch } from '../../search/engine/limits/stopwatch.ts';
 import type { SearchRunner } from '../../search/search-runner.ts';
@@ -24,6 +25,7 @@ import {
   type LoadedSpecs,
   loadSpecs,
   type SpecSource,
+  selectSpecs,
   soleSpecOf,
   specNamed,
 } from './load-specs.ts';
@@ -56,6 +58,9 @@ export async function main(
     if ('limits' in request) io.setTimeLimit(request.limits.seconds);
     const loaded = await loadSpecs(specs, soleSpecOf(request));
     recordNameCollisions(loaded.specs);
+    // These options use the results of other runs of the program.
+    if (('queue' in request && request.queue) || ('keep' in request && request.keep))
+      recordValues(selectSpecs(loaded, request.spec).specs);
     if ('queue' in request && request.queue !== undefined)
       return await withQueue(request, request.queue, io, (context) =>
         dispatch(request, loaded, context),

@@ -5,16 +5,27 @@
 
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
 import type { Selection } from '../../language/spec/selection.ts';
+import {
+  findDifferentInput,
+  type InputDigests,
+} from '../../search/diagnostics/hidden-state/external-inputs.ts';
+import { inputsOf } from '../../search/diagnostics/hidden-state/program-inputs.ts';
 import type { CheckResult, SearchOptions } from '../../search/engine/result.ts';
 
 /** The spec, variant and settings to search, and the options of the search. */
 export interface SearchRequest extends Selection {
   readonly options: Omit<SearchOptions, 'signal' | 'onProgress'>;
+  /** For a worker of a queue: the id of the command, the specs that it may submit, and the inputs that this spec has there. */
+  readonly origin?: {
+    readonly command: string;
+    readonly specs: readonly string[];
+    readonly inputs: InputDigests;
+  };
 }
 
-/** The result of a search, or the error that it threw. */
+/** The result of a search with the inputs on which it depends, or the error that it threw. */
 export type SearchResponse =
-  | { readonly result: CheckResult }
+  | { readonly result: CheckResult; readonly inputs: InputDigests }
   | {
       readonly failure: 'ModelError' | 'UsageError' | 'LimitReached' | 'Error';
       readonly message: string;
@@ -24,4 +35,13 @@ export type SearchResponse =
 export function unwrapResponse(response: SearchResponse): CheckResult {
   if ('result' in response) return response.result;
   throw new { ModelError, UsageError, LimitReached, Error }[response.failure](response.message);
+}
+
+/** @throws UsageError if the other side of a queue has different inputs for a spec, so that the two would check different models */
+export function requireSameInputs(spec: string, theirs: InputDigests): void {
+  const input = findDifferentInput(theirs, inputsOf(spec));
+  if (input !== undefined)
+    throw new UsageError(
+      `--queue cannot be used: ${input} is different on a worker. Give the workers the same environment variables and files as this command, or move the value into the model or a file that it imports.`,
+    );
 }

@@ -4,6 +4,7 @@ import { setMaxListeners } from 'node:events';
 import { supports } from '../../language/model/capabilities.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
+import { findDifferentInput } from '../../search/diagnostics/hidden-state/external-inputs.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
@@ -121,7 +122,7 @@ export class SearchPool {
     this.#assign();
   }
 
-  /** Runs a search in a child process, and again in this thread if the process had too little memory or was killed. */
+  /** Runs a search in a child process, and again in this thread if the process had too little memory, was killed or read other inputs. */
   readonly #searchInChild: SearchRunner = async (configuration, options) => {
     const { signal, onProgress: _, ...otherOptions } = options;
     // A child process would miss a signal that was aborted before. In this thread the search ends at once.
@@ -138,7 +139,8 @@ export class SearchPool {
       .catch(() => undefined);
     const response: SearchResponse | undefined = json && JSON.parse(json);
     const result = response && unwrapResponse(response);
-    if (result !== undefined && result.stopped !== 'memory') return result;
+    const inputs = response && 'inputs' in response ? response.inputs : {};
+    if (result && result.stopped !== 'memory' && !findDifferentInput(inputs)) return result;
     if (isCancelled(options)) throw new Error('the result is no longer needed');
     return this.#searchInThread(configuration, options);
   };

@@ -66,10 +66,15 @@ export class SearchProcesses {
     onProgress: (progress: SearchProgress) => void = () => {},
   ): Promise<string> {
     if (this.#isClosed) throw new Error(KILLED);
-    const index = this.#idle.findIndex((idle) => idle.script === script && idle.isRunning);
+    // A file that the program read when it was loaded may have changed since an earlier command.
+    const command = request.origin?.command;
+    const index = this.#idle.findIndex(
+      (idle) => idle.script === script && idle.command === command && idle.isRunning,
+    );
     const [reusable] = index < 0 ? [] : this.#idle.splice(index, 1);
     if (reusable === undefined) this.#idle.shift()?.end();
     const child = reusable ?? new SearchProcess(script, this.#args, this.#onOutput);
+    child.command = command;
     const stop = () => (signal?.reason === RESULT_NOT_NEEDED ? child.end() : child.interrupt());
     signal?.addEventListener('abort', stop);
     this.#busy.add(child);
@@ -104,6 +109,8 @@ export const ranOutOfMemory = (response: string): boolean =>
 /** One child process. */
 class SearchProcess {
   readonly script: string;
+  /** The id of the command whose searches it runs, if they come from a queue. */
+  command: string | undefined;
   readonly #process: ChildProcess;
   #errorOutput = '';
 

@@ -5,9 +5,14 @@ import { LimitReached, ModelError, messageWithStack, UsageError } from '../../la
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { checkConfiguration } from '../../search/check.ts';
+import {
+  inputsOf,
+  recordingBehaviour,
+  recordValues,
+} from '../../search/diagnostics/hidden-state/program-inputs.ts';
 import type { SearchProgress } from '../../search/engine/result.ts';
 import type { Io } from '../io/io.ts';
-import type { SearchRequest, SearchResponse } from './messages.ts';
+import { requireSameInputs, type SearchRequest, type SearchResponse } from './messages.ts';
 
 /** Runs the searches that another process sends to this thread. */
 export function serveSearches(specs: readonly Spec[], io: Io): void {
@@ -37,14 +42,20 @@ async function handleRequest(
     parentPort?.postMessage({ progress });
   };
   try {
+    const { origin } = request;
+    recordValues(specs.filter(({ name }) => origin?.specs.includes(name)));
+    // This comes first, because a spec fails to load if a file is missing.
+    requireSameInputs(request.spec, origin?.inputs ?? {});
     const spec = specs.find(({ name }) => name === request.spec);
     if (spec === undefined)
-      throw new Error(`the submitted program has no spec named ${request.spec}`);
+      throw new UsageError(
+        `The spec ${request.spec} could not be loaded in the process that was to search it. Does it need a file or a service that is missing there?`,
+      );
     const configuration = configure(spec, request);
     const { signal } = controller;
-    return {
-      result: await checkConfiguration(configuration, { ...request.options, onProgress, signal }),
-    };
+    const runSearch = origin ? recordingBehaviour(checkConfiguration) : checkConfiguration;
+    const result = await runSearch(configuration, { ...request.options, onProgress, signal });
+    return { result, inputs: inputsOf(spec.name) };
   } catch (error) {
     return toFailure(error);
   } finally {

@@ -9,6 +9,11 @@ import { setTimeout } from 'node:timers/promises';
 import type { Queue, QueueEvents } from 'bullmq';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
+import {
+  inputsOf,
+  recordBehaviour,
+  recordedSpecs,
+} from '../../search/diagnostics/hidden-state/program-inputs.ts';
 import type {
   CheckResult,
   SearchOptions,
@@ -17,7 +22,7 @@ import type {
 } from '../../search/engine/result.ts';
 import type { SearchRunner } from '../../search/search-runner.ts';
 import { holdsVersion } from '../io/version.ts';
-import { type SearchResponse, unwrapResponse } from '../processes/messages.ts';
+import { requireSameInputs, type SearchResponse, unwrapResponse } from '../processes/messages.ts';
 import { connect, type QueueConnection } from './connection.ts';
 import { commandKey, MAX_ATTEMPTS, programKey, QUEUE, SEARCH_JOB, type SearchJob } from './job.ts';
 
@@ -101,7 +106,10 @@ export class Submission {
     this.#server = server;
     this.#script = script;
     this.#program = digestOf(script);
-    this.#commandId = resumeKey === undefined ? randomUUID() : digestOf(resumeKey + script);
+    this.#commandId =
+      resumeKey === undefined
+        ? randomUUID()
+        : digestOf(JSON.stringify([resumeKey, script, recordedSpecs().map(inputsOf)]));
     this.#onChange = onChange;
     const { bullmq, options } = server;
     this.#queue = new bullmq.Queue(QUEUE, {
@@ -131,12 +139,17 @@ export class Submission {
   /** Submits a search, and returns its result, which is inconclusive if the search was interrupted or abandoned. */
   readonly run: SearchRunner = async (configuration, { signal, onProgress, ...options }) => {
     const id = this.#idOf(++this.#submitted);
+    const origin = {
+      command: this.#commandId,
+      specs: recordedSpecs(),
+      inputs: inputsOf(configuration.spec),
+    };
     // The job format calls the command's id `run`, and the request `question`.
     const job: SearchJob = {
       version: this.#version,
       run: this.#commandId,
       program: this.#program,
-      question: { ...selectionOf(configuration), options },
+      question: { ...selectionOf(configuration), options, origin },
     };
     const response = await new Promise<SearchResponse | Stop>((settle) => {
       this.#pending.set(id, { job, settle, onProgress });
@@ -149,9 +162,13 @@ export class Submission {
       else if (this.#failure) settle(this.#failure);
       else this.#submit(id, job).catch(() => {});
     });
-    return typeof response === 'string'
-      ? inconclusiveResult(configuration, options.strategy, response)
-      : unwrapResponse(response);
+    if (typeof response === 'string')
+      return inconclusiveResult(configuration, options.strategy, response);
+    if ('result' in response) {
+      if (response.result.outcome === 'holds') await recordBehaviour(configuration);
+      requireSameInputs(configuration.spec, response.inputs);
+    }
+    return unwrapResponse(response);
   };
 
   /** The number of searches that workers run now. */

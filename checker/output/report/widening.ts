@@ -144,7 +144,7 @@ const DEFAULT_SCOPE = 'own settings';
 const PARTIAL = 'A partial search can find a violation, but cannot show that there is none.';
 
 const OUTDATED_NOTE =
-  '  Started from scratch: the --keep file is from another version of the model or of Holds.';
+  '  Started from scratch: the --keep file is from another version of the model, of its inputs or of Holds.';
 
 /** A cell: the scope's value, the largest one that was fully searched, and the symbols that the table's legend explains. */
 const extentCell = (

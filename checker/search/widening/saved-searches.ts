@@ -2,15 +2,22 @@
 
 import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Selection } from '../../language/spec/selection.ts';
+import type { Spec } from '../../language/spec/spec.ts';
 import { isObject } from '../../language/validators.ts';
-import { inputDigests } from '../diagnostics/hidden-state/external-inputs.ts';
+import {
+  changedInputs,
+  findDifferentInput,
+  type InputDigests,
+} from '../diagnostics/hidden-state/external-inputs.ts';
+import { inputsOf, recordBehaviour } from '../diagnostics/hidden-state/program-inputs.ts';
 import { type GuidedProgress, initialProgress } from './guided-plan.ts';
+import { tryConfigure } from './planned-search.ts';
 import { type ExhaustiveSummary, isUnfinished, parametersKey } from './summaries.ts';
 
-const FORMAT = 'holds-searches/2';
+const FORMAT = 'holds-searches/3';
 
-/** This format has neither variants nor guided search. */
-const FIRST_FORMAT = 'holds-searches/1';
+/** The searches in these formats start from scratch, because their inputs are not fully known. The first has no guided searches. */
+const OUTDATED_FORMATS: readonly unknown[] = ['holds-searches/1', 'holds-searches/2'];
 
 /** The spec and variant that an entry belongs to. One file can serve several. */
 type Owner = Pick<Selection, 'spec' | 'variant'>;
@@ -25,8 +32,9 @@ interface Entries {
 /** The file of `--keep`. */
 interface KeepFile extends Entries {
   readonly format: typeof FORMAT;
-  /** Identifies the program with its models, the version of Holds, and the external inputs that the models have read. */
-  readonly program: string;
+  /** Identifies the program with its models, and the version of Holds. Undefined if no run may resume the searches. */
+  readonly program: string | undefined;
+  readonly inputs: InputDigests;
 }
 
 interface Files {
@@ -40,6 +48,8 @@ export class SavedSearches {
   readonly #files: Files;
   readonly #owner: Owner;
   readonly #program: string;
+  /** The inputs of the saved searches, including those of other specs. */
+  readonly #inputs: InputDigests;
   /** The entries of other specs and variants. */
   readonly #others: Entries;
   /** The exhaustive searches of this program that found no violation. */
@@ -47,7 +57,7 @@ export class SavedSearches {
   /** The exhaustive searches of other programs, and those that found a violation. They are all repeated. */
   readonly earlier: readonly ExhaustiveSummary[];
   readonly guided: readonly GuidedProgress[];
-  /** Whether the searches start from scratch, because another program wrote the file. */
+  /** Whether the searches start from scratch, because the program or its inputs have changed. */
   readonly isOutdated: boolean;
   /** Why the last attempt to write the file failed. */
   failure: string | undefined;
@@ -60,9 +70,12 @@ export class SavedSearches {
     this.#path = path;
     this.#owner = { spec, variant };
     this.#files = files;
-    this.#program = JSON.stringify([program, inputDigests()]);
+    this.#program = program;
     const content = readSavedSearches(path, files);
-    const isSame = content.program === this.#program;
+    const isSame =
+      content.program === program &&
+      findDifferentInput(content.inputs, inputsOf(spec)) === undefined;
+    this.#inputs = isSame ? content.inputs : {};
     const { searches, earlier, guided } = isSame ? content : asOutdated(content);
     const matchesOwner = (entry: Owner) => entry.spec === spec && entry.variant === variant;
     const isOther = (entry: Owner) => !matchesOwner(entry);
@@ -91,7 +104,9 @@ export class SavedSearches {
       Array.from(all, (entry) => ({ ...entry, ...this.#owner }));
     const content: KeepFile = {
       format: FORMAT,
-      program: this.#program,
+      // If an input has changed during this run, it is unknown which value each search had.
+      program: changedInputs().length === 0 ? this.#program : undefined,
+      inputs: { ...inputsOf(this.#owner.spec), ...this.#inputs },
       searches: [
         ...this.#others.searches,
         // Rejected settings cost no time, and are reported by every run.
@@ -109,6 +124,15 @@ export class SavedSearches {
   }
 }
 
+/** Records how a model behaves now with the settings of its saved searches, so that `SavedSearches` can compare it. */
+export async function sampleSavedSettings({ searches }: Entries, spec: Spec, variant?: string) {
+  for (const { parameters, end, ...owner } of searches) {
+    if (owner.spec !== spec.name || owner.variant !== variant || end !== 'complete') continue;
+    const configuration = tryConfigure({ spec, variant, breaksAssumption: true }, { parameters });
+    if (configuration !== undefined) await recordBehaviour(configuration);
+  }
+}
+
 /** The entries of another program that are still useful. Of its guided searches, these are only the rounds that found a violation. */
 const asOutdated = ({ searches, earlier, guided }: Entries): Entries => ({
   searches: [],
@@ -123,11 +147,11 @@ const asOutdated = ({ searches, earlier, guided }: Entries): Entries => ({
 /** Reads the file of `--keep`, which may be empty or missing. @throws UsageError if it contains anything else */
 export function readSavedSearches(path: string, files: Pick<Files, 'read'>): KeepFile {
   const text = files.read(path) ?? '';
-  if (text.trim() === '')
-    return { format: FORMAT, program: '', searches: [], earlier: [], guided: [] };
+  const unknownProgram = { format: FORMAT, program: undefined, inputs: {} } as const;
+  if (text.trim() === '') return { ...unknownProgram, searches: [], earlier: [], guided: [] };
   let content: unknown = ignoringErrors(() => JSON.parse(text));
-  if (isObject(content) && content['format'] === FIRST_FORMAT)
-    content = { ...content, format: FORMAT, guided: [] };
+  if (isObject(content) && OUTDATED_FORMATS.includes(content['format']))
+    content = { guided: [], ...content, ...unknownProgram };
   if (isKeepFile(content)) return content;
   throw new UsageError(
     `--keep ${path} would overwrite a file that does not contain saved searches. Choose another file, or delete this one.`,

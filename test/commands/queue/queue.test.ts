@@ -1,8 +1,9 @@
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { endServers, missingRedis, type RedisServer, redisServer } from '../../servers.ts';
+import { counterUpTo } from '../cli/counter-up-to.ts';
 import { folder, started } from '../cli/started.ts';
 import { begun, jobsIn, until, worker } from './workers.ts';
 
@@ -89,5 +90,40 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
     expect(code).toBe(0);
     expect(out).toMatch(/Beyond the scopes: \d+ larger searches in, \d+ complete, no violation/);
     expect(out).toMatch(/two buyers +2 → 3/);
+  });
+});
+
+describe.skipIf(missingRedis)('the inputs of a worker', { timeout: 120_000 }, () => {
+  afterAll(endServers);
+
+  let redis: RedisServer;
+  beforeAll(async () => {
+    redis = await redisServer();
+    await worker(redis.url);
+  }, 60_000);
+
+  test.each([
+    ['Number(process.env.LIMIT ?? 9)', 'limit', 'the environment variable LIMIT'],
+    ['0', 'Number(process.env.LIMIT ?? 9)', 'the environment variable LIMIT'],
+    ['process.cwd().endsWith("here") ? 2 : 9', 'limit', 'the value of limit in'],
+    ['0', '(process.cwd().endsWith("here") ? 2 : 9)', 'the behaviour of counter'],
+  ])('a worker with other inputs is rejected: %s, %s', async (loaded, used, input) => {
+    const args = [counterUpTo(loaded, used), '--set', 'size=4', '--queue', redis.url];
+    const cwd = join(folder, 'here');
+    mkdirSync(cwd, { recursive: true });
+    const { code, err } = await started(args, 'check', { LIMIT: '2' }, cwd);
+    expect(err).toMatch(new RegExp(`--queue cannot be used: ${input}.* is different on a worker`));
+    expect(code).toBe(2);
+  });
+
+  test('a worker reads a file again for each command', async () => {
+    const file = join(folder, 'limit');
+    const program = counterUpTo(`Number(await readFile(${JSON.stringify(file)}, 'utf8'))`);
+    const codes = [];
+    for (const limit of ['9', '1']) {
+      writeFileSync(file, limit);
+      codes.push((await started([program, '--queue', redis.url], 'check', {}, folder)).code);
+    }
+    expect(codes).toEqual([0, 1]);
   });
 });

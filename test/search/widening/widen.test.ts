@@ -244,17 +244,17 @@ test('the round that found a violation goes first in later runs, until it finds 
   expect(await firstOf({ program: 'fixed' })).toBeUndefined();
 });
 
-test('a file in the first format is resumed, and rewritten in the second', async () => {
+test.each([1, 2])('a file in format %d starts from scratch, and says so', async (format) => {
   const files = new Map<string, string>();
   const outcome: Setup['outcome'] = ({ strategy, parameters }) =>
     strategy === 'bfs' && parameters['servers'] === 4 && { outcome: 'holds', complete: true };
-  const first = await spend(100, { files, outcome });
-  const { guided: _, ...content } = JSON.parse(files.get('kept.json') ?? '');
-  files.set('kept.json', JSON.stringify({ ...content, format: 'holds-searches/1' }));
+  await spend(100, { files, outcome });
+  const { guided, inputs: _, ...content } = JSON.parse(files.get('kept.json') ?? '');
+  const old = { ...content, format: `holds-searches/${format}`, ...(format > 1 && { guided }) };
+  files.set('kept.json', JSON.stringify(old));
   const second = await spend(100, { files, outcome });
-  expect(second.resumed).toEqual({ searches: first.exhaustive.searched.length, rounds: 0 });
-  expect(second.calls.map(inShort)).not.toContain(inShort(first.calls[0]!));
-  expect(JSON.parse(files.get('kept.json') ?? '').format).toBe('holds-searches/2');
+  expect(second).toMatchObject({ isOutdated: true, resumed: { searches: 0, rounds: 0 } });
+  expect(JSON.parse(files.get('kept.json') ?? '').format).toBe('holds-searches/3');
 });
 
 /** Simulates the search of a scope within a budget of 100 seconds. It finishes when its frontier is empty. */

@@ -1,11 +1,17 @@
 /** Records the environment variables and files that models and specs read. They are hidden inputs: if one changes, results may too. */
 
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { crc32 } from 'node:zlib';
-import { ModelError } from '../../../language/errors.ts';
+import { ignoringErrors, ModelError } from '../../../language/errors.ts';
+import { isObject } from '../../../language/validators.ts';
 import { describeEncodingError } from '../../../loading/encoding.mjs';
 import { isCalling } from '../../engine/limits/running-call.ts';
 
-/** A digest of each external input that was read, by its description. */
+/** The digests of the inputs of a program, by descriptions such as `the file limits.json`. */
+export type InputDigests = Readonly<Record<string, string>>;
+
+/** A digest of each external input that was read. */
 const digests = new Map<string, string>();
 
 /** The inputs whose value had changed when they were read again. */
@@ -13,15 +19,41 @@ const changed: string[] = [];
 
 export const changedInputs = (): readonly string[] => [...changed];
 
-export const inputDigests = (): Readonly<Record<string, string>> => Object.fromEntries(digests);
+export const inputDigests = (): InputDigests => Object.fromEntries(digests);
 
-/** The functions of `node:fs` that a module can call while it loads, and what each one reads. */
+/** The environment and the functions of `node:fs` from before they were observed. */
+const unobserved = { env: process.env, existsSync, readdirSync, readFileSync };
+
+/** How each kind of input is read, given its name. A pipe is not, because that would take its data from the model. */
+const READERS = {
+  'the environment variable': (name: string) => unobserved.env[name],
+  'the file': (path: string) => statSync(path).isFile() && unobserved.readFileSync(path),
+  'the folder': (path: string) => unobserved.readdirSync(path),
+  'the tree of the folder': (path: string) => unobserved.readdirSync(path, { recursive: true }),
+  'the path': (path: string) => unobserved.existsSync(path),
+};
+
+/** The functions of `node:fs` that are observed, and what each one reads. */
 const FS_READERS = { readFileSync: 'the file', readdirSync: 'the folder', existsSync: 'the path' };
+
+/**
+ * Describes the first input of another run that is different here. External inputs that this program has not read are read now, and so
+ * become its inputs, too.
+ */
+export const findDifferentInput = (
+  theirs: InputDigests,
+  ours: InputDigests = inputDigests(),
+): string | undefined =>
+  Object.entries(theirs).find(
+    ([input, digest]) => (ours[input] ?? recordInput(input) ?? digest) !== digest,
+  )?.[0];
 
 /** Records which environment variables, files and folders models and specs read from now on. */
 export function observeExternalInputs(process: { env: NodeJS.ProcessEnv }, fs: object): void {
-  const read = (env: NodeJS.ProcessEnv, name: string | symbol): unknown =>
-    recordRead(`the environment variable ${String(name)}`, () => Reflect.get(env, name));
+  const read = (env: NodeJS.ProcessEnv, name: string | symbol): unknown => {
+    if (isCalling()) recordInput(`the environment variable ${String(name)}`);
+    return Reflect.get(env, name);
+  };
   process.env = new Proxy(process.env, {
     get: read,
     has: (env, name) => read(env, name) !== undefined,
@@ -30,15 +62,19 @@ export function observeExternalInputs(process: { env: NodeJS.ProcessEnv }, fs: o
   });
   for (const [name, kind] of Object.entries(FS_READERS)) {
     const original = Reflect.get(fs, name);
-    Reflect.set(fs, name, (...args: readonly unknown[]) =>
-      recordRead(`${kind} ${args[0]}`, () => {
-        const value: unknown = Reflect.apply(original, fs, args);
-        if (typeof value === 'string' && value.includes(REPLACEMENT))
-          validateEncoding(args[0], Reflect.apply(original, fs, [args[0]]));
-        return value instanceof Uint8Array ? withCheckedToString(args[0], value) : value;
-      }),
-    );
+    Reflect.set(fs, name, (path: unknown, options: unknown) => {
+      if (isCalling()) recordInput(describePath(kind, path, options));
+      const value: unknown = Reflect.apply(original, fs, [path, options]);
+      if (typeof value === 'string' && value.includes(REPLACEMENT))
+        validateEncoding(path, Reflect.apply(original, fs, [path]));
+      return value instanceof Uint8Array ? withCheckedToString(path, value) : value;
+    });
   }
+}
+
+function describePath(kind: string, path: unknown, options: unknown): string {
+  const tree = isObject(options) && options['recursive'] ? 'the tree of ' : '';
+  return `${tree}${kind} ${path instanceof URL ? fileURLToPath(path) : path}`;
 }
 
 /** Node.js substitutes this character for invalid UTF-8, so different files could decode to the same string. */
@@ -61,16 +97,15 @@ const withCheckedToString = (file: unknown, bytes: Uint8Array): Uint8Array =>
     },
   });
 
-function recordRead<Value>(name: string, read: () => Value): Value {
-  if (!isCalling()) return read();
-  const before = digests.get(name);
-  digests.set(name, 'nothing');
-  const value = read();
-  const digest = digestOf(value);
-  digests.set(name, digest);
-  if (before !== undefined && before !== digest) changed.push(name);
-  return value;
+/** Reads an input and returns its digest; undefined if the description is not that of an external input. */
+function recordInput(input: string): string | undefined {
+  const [kind, read] = Object.entries(READERS).find(([kind]) => input.startsWith(kind)) ?? [];
+  if (kind === undefined || read === undefined) return undefined;
+  const digest = digestOf(ignoringErrors(() => read(input.slice(kind.length + 1))));
+  if ((digests.get(input) ?? digest) !== digest) changed.push(input);
+  digests.set(input, digest);
+  return digest;
 }
 
-const digestOf = (value: unknown): string =>
+export const digestOf = (value: unknown): string =>
   String(crc32(value instanceof Uint8Array ? value : (JSON.stringify(value) ?? 'nothing')));

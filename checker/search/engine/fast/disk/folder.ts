@@ -20,7 +20,10 @@ import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { fromKeys, getOrCreate, sumOf } from '../../../../language/collections.ts';
 import { UsageError } from '../../../../language/errors.ts';
-import { inputDigests } from '../../../diagnostics/hidden-state/external-inputs.ts';
+import {
+  findDifferentInput,
+  inputDigests,
+} from '../../../diagnostics/hidden-state/external-inputs.ts';
 import type { DiskOptions } from '../../result.ts';
 import type { IndexPath } from '../search/parent-pointers.ts';
 import type { SlotLayout } from '../slots/slots.ts';
@@ -144,13 +147,10 @@ export class Folder {
 
   /** @throws UsageError if an environment variable or file that the model reads has changed since the checkpoint */
   requireSameInputs(): void {
-    const digests = inputDigests();
-    const changedInput = Object.entries(this.#inputDigests).find(
-      ([name, digest]) => (digests[name] ?? digest) !== digest,
-    );
+    const changedInput = findDifferentInput(this.#inputDigests);
     if (changedInput !== undefined)
       throw this.#unusable(
-        `the model reads ${changedInput[0]}, which has changed since the search started. Change it back, choose another folder, or delete this one`,
+        `the model reads ${changedInput}, which has changed since the search started. Change it back, choose another folder, or delete this one`,
       );
   }
 
