@@ -5,10 +5,9 @@ import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
 import { checkHistoryFile } from '../../systems/histories/check-file.ts';
 import type { CheckedHistory } from '../../systems/histories/check-history.ts';
 import { validateHistoryModule } from '../../systems/histories/read-history.ts';
-import { checkTransactions } from '../../systems/transactions/check-transactions.ts';
 import {
+  checkTransactionFile,
   exportedIsolationLevel,
-  readTransactions,
 } from '../../systems/transactions/read-transactions.ts';
 import type { Io } from '../io/io.ts';
 import { folderOf, saveFiles } from '../result-files/counterexample-files.ts';
@@ -52,8 +51,7 @@ type FileCheck = (
 /** The exports of the user's module determine the check: an isolation level, or a sequential specification. */
 function createFileCheck(path: string, exported: object | undefined, states?: number): FileCheck {
   const isolation = exportedIsolationLevel(path, exported);
-  if (isolation !== undefined)
-    return (file, lines) => checkTransactions(readTransactions(file, lines), isolation);
+  if (isolation !== undefined) return (file, lines) => checkTransactionFile(file, lines, isolation);
   const module = validateHistoryModule(path, exported);
   return (file, lines) => checkHistoryFile(file, lines, module, { limits: { states } });
 }

@@ -3,6 +3,7 @@ import { keyOf } from '../../search/linearizability/equality.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';
 import { type FileHistory, type HistoryModule, readHistory } from './read-history.ts';
 import type { RecordedCall } from './recorded-call.ts';
+import { checkInBothOrders } from './time-order.ts';
 
 /** Checks a history file for linearizability, for `holds history`. The result includes notes on its keys, ignored lines and truncation. */
 export function checkHistoryFile(
@@ -20,7 +21,7 @@ export function checkHistoryFile(
           text: 'no operation completed, so the history is trivially linearizable.',
           contradiction: [],
         };
-  const result = check(history.calls);
+  const result = checkInBothOrders(file, history.entries, history.calls, check);
   const notes = [
     ...keyNotes(history, module),
     ...nonClientNotes(history),

@@ -3,7 +3,7 @@
 import type { HistoryEntry, WithLocation } from './parse-entries.ts';
 
 /** An entry with its logical time: its line number, or its entry number if lines have several entries. */
-interface TimedEntry extends HistoryEntry {
+export interface TimedEntry extends HistoryEntry {
   readonly logicalTime: number;
 }
 

@@ -7,7 +7,12 @@ import type { AnyObject, Call } from '../../search/linearizability/sequential-ob
 import { parseCustomEntries, type ReadLine } from './custom-format.ts';
 import { isInvocation, parseCall, parseResponse, withKeys } from './jepsen-conventions.ts';
 import { returnsOk } from './normalize-responses.ts';
-import { type PairedEntries, pairEntries, withLogicalTimes } from './paired-entries.ts';
+import {
+  type PairedEntries,
+  pairEntries,
+  type TimedEntry,
+  withLogicalTimes,
+} from './paired-entries.ts';
 import {
   type HistoryEntry,
   type HistoryLine,
@@ -49,6 +54,7 @@ export function validateHistoryModule(path: string, exported: object = {}): Hist
 export interface FileHistory {
   /** Their times are line numbers, or entry numbers if a line has several entries. */
   readonly calls: readonly RecordedCall[];
+  readonly entries: readonly TimedEntry[];
   /** The entries that are not calls of a client, such as those of the nemesis. */
   readonly nonClientEntries: readonly HistoryEntry[];
   /** The last line, if a response in it may be truncated, and the time of that response if it was readable. */
@@ -102,6 +108,7 @@ export function readHistory(
   const isResponse = truncatedLine !== undefined && (last === undefined || last.type === 'ok');
   return {
     calls: pairs.flatMap(toRecordedCall),
+    entries,
     nonClientEntries: [
       ...entries.filter(({ isClient }) => !isClient),
       ...pairs.flatMap(({ invocation }) => (invocation.type === 'info' ? invocation : [])),

@@ -1,10 +1,11 @@
-/** Reads a Jepsen list-append history from a file, for `holds history`. */
+/** Reads a Jepsen list-append history from a file and checks it, for `holds history`. */
 
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
 import { pairEntries, withLogicalTimes } from '../histories/paired-entries.ts';
 import { type HistoryEntry, locateErrors, parseEntries } from '../histories/parse-entries.ts';
-import { aLevel } from './check-transactions.ts';
+import { checkInBothOrders } from '../histories/time-order.ts';
+import { aLevel, type CheckedTransactions, checkTransactions } from './check-transactions.ts';
 import { LEVELS, type Level } from './levels.ts';
 import type { Answer, Operation, RecordedTransaction } from './transaction.ts';
 
@@ -17,18 +18,18 @@ export function exportedIsolationLevel(path: string, exported: object = {}): Lev
 }
 
 /**
- * Reads the transactions in a file. Their times are the positions of their entries.
+ * Checks whether the transactions in a file satisfy an isolation level.
  * @throws UsageError with the position and text of an unreadable entry
  */
-export function readTransactions(
+export function checkTransactionFile(
   file: string,
   lines: readonly string[],
-): readonly RecordedTransaction[] {
+  level: Level,
+): CheckedTransactions {
+  const entries = withLogicalTimes(parseEntries(file, lines).entries);
   const withLocation = locateErrors(file, lines);
-  const history = pairEntries(
-    withLogicalTimes(parseEntries(file, lines).entries),
-    withLocation,
-  ).map(({ invocation, completion }): RecordedTransaction => {
+  const pairs = pairEntries(entries, withLocation);
+  const history = pairs.map(({ invocation, completion }): RecordedTransaction => {
     const { process, line, logicalTime: from } = invocation;
     const client = typeof process === 'number' ? `process ${process}` : process;
     const operations = withLocation(line, () => microOperations(invocation).map(parseOperation));
@@ -45,7 +46,7 @@ export function readTransactions(
     throw new UsageError(
       `${file} contains no transactions. Expected lines such as {"process": 1, "type": "invoke", "f": "txn", "value": [["append", "x", 1], ["r", "y", null]]}. See docs/transactions.md.`,
     );
-  return history;
+  return checkInBothOrders(file, entries, history, (all) => checkTransactions(all, level));
 }
 
 /** `["append", key, value]`, or `["r", key, list]`. */

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { checkTransactions } from '../../../checker/systems/transactions/check-transactions.ts';
-import { readTransactions } from '../../../checker/systems/transactions/read-transactions.ts';
+import { checkTransactionFile } from '../../../checker/systems/transactions/read-transactions.ts';
 
 /** Histories that others recorded; not part of the project. */
 const { HOLDS_REAL_LOGS = '' } = process.env;
@@ -12,8 +11,8 @@ const STRONGEST = { 'si-without-g-single': 'snapshot isolation', 'huge-scc': 'se
 describe.skipIf(HOLDS_REAL_LOGS === '')('histories of Elle', () => {
   test.each(Object.entries(STRONGEST))('%s', { timeout: 120_000 }, (name, strongest) => {
     const file = `${HOLDS_REAL_LOGS}/elle/${name}.edn`;
-    const history = readTransactions(file, readFileSync(file, 'utf8').split('\n'));
-    const checked = checkTransactions(history, 'strictly serializable');
+    const lines = readFileSync(file, 'utf8').split('\n');
+    const checked = checkTransactionFile(file, lines, 'strictly serializable');
     expect(checked).toMatchObject({ outcome: 'violated', strongest });
     expect(checked.contradiction).toHaveLength(2);
   });
