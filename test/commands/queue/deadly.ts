@@ -1,13 +1,14 @@
 import { behaviour, type Spec, spec, system } from '../../../checker/index.ts';
 
-const { pid } = process;
+// A model may not read the id, and a variable with it would differ between the command and the worker.
+Reflect.set(globalThis, 'deadlyPid', process.pid);
 
 const deadly = system({
   name: 'deadly',
   define: () =>
     behaviour<{ readonly at: number }>(
       { at: 0 },
-      { kill: () => process.kill(pid, 'SIGKILL') && { at: 1 } },
+      { kill: () => process.kill(Reflect.get(globalThis, 'deadlyPid'), 'SIGKILL') && { at: 1 } },
     ),
 });
 
