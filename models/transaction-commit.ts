@@ -27,6 +27,9 @@ export interface Transaction {
 type Participants = Transaction['participants'];
 
 const rules = rulebook({
+  /** A participant may prepare only while it is still working. */
+  canPrepare: (standing: Standing | undefined): boolean => standing === 'working',
+
   /** A participant may commit only when all participants are prepared or committed. */
   canCommit: (participants: Participants) =>
     participants.every((standing) => standing === 'prepared' || standing === 'committed'),
@@ -42,7 +45,7 @@ const participantsOf = (ids: readonly ProcessId[]) =>
       prepare: forEach(
         ids,
         ({ participants }, self) =>
-          participants.get(self) === 'working' && {
+          rules.canPrepare(participants.get(self)) && {
             participants: participants.set(self, 'prepared'),
           },
       ),

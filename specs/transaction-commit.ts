@@ -73,5 +73,13 @@ export const transactionCommitSpec: Spec = spec(transactionCommit, {
       set: { canAbort: true },
       violates: 'all participants reach the same decision',
     },
+    'takes-silence-for-consent': {
+      set: { canCommit: (participants) => !participants.includes('aborted') },
+      violates: 'a participant commits only when all are prepared',
+    },
+    'prepares-after-aborting': {
+      set: { canPrepare: (standing) => standing === 'working' || standing === 'aborted' },
+      violates: 'a decision never changes',
+    },
   },
 });
