@@ -1,5 +1,6 @@
 /** Converts live fakes and the contents of real servers to canonical JSON, for traces and for comparing the outcomes of executions. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { detailsOf, type KeyDetails } from '../servers/server-data.ts';
 import { messageOf } from '../tasks/status.ts';
@@ -32,12 +33,11 @@ export const serialiseLiveValue = (value: unknown): Json =>
 export function serialiseServer(data: unknown, previous?: Json): Json {
   const { exact = {} } = detailsOf(data);
   const entries = Object.entries(Object.getOwnPropertyDescriptors(data)).flatMap(
-    ([name, { value }]) => {
+    ([name, descriptor]) => {
+      const value: unknown = Object.hasOwn(exact, name) ? exact[name] : descriptor.value;
       // A locked table has no value, and keeps the rows that it last had.
       const json: Json | undefined =
-        value === undefined
-          ? Object(previous)[name]
-          : serialiseEntry(Object.hasOwn(exact, name) ? exact[name] : value);
+        value === undefined ? Object(previous)[name] : serialiseEntry(value);
       return json === undefined ? [] : [[name, json] as const];
     },
   );
@@ -59,7 +59,10 @@ export function withKeyMetadata(json: Json, data: unknown): Json {
   };
 }
 
+/** A table that has not changed has the same array of rows as before, and so gets the same JSON object. */
+const serialisedTables = new WeakMap<object, Json>();
+
 const serialiseEntry = (value: unknown): Json =>
   Array.isArray(value) && value.every((row) => typeof row === 'object')
-    ? { '#set': value.map(canonicalJson) }
+    ? getOrCreate(serialisedTables, value, () => ({ '#set': value.map(canonicalJson) }))
     : canonicalJson(value);

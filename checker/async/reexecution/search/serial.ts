@@ -14,6 +14,7 @@ import { diff, type FinalData, formatDiff, Mask } from './final-data.ts';
 import { Divergence, type Policy, PrefixPolicy, ReplayPolicy } from './policies.ts';
 import { ATTEMPTS, notRepeatable, takeStep } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
+import { UntouchedTables } from './untouched-tables.ts';
 
 /** The outcome after some of the tasks have run one after another. */
 interface SerialPrefix {
@@ -40,7 +41,10 @@ export class SerialOutcomes {
   readonly #settings: TaskSettings;
   readonly #ignore: readonly string[];
   readonly #mask: Mask;
-  /** The masked outcomes, by their JSON string. It is empty until `collect` has finished. */
+  readonly #untouched = new UntouchedTables();
+  /** Those of all serial executions. It is empty until `collect` has finished. */
+  #prefixes: readonly SerialPrefix[] = [];
+  /** Their masked outcomes, by their JSON string. */
   readonly #outcomes = new Map<
     string,
     { readonly order: readonly string[]; readonly json: Json }
@@ -77,18 +81,24 @@ export class SerialOutcomes {
       if (mustStop()) return;
       executions.push(await this.#explore(schedules.take(), schedules));
     }
-    const hasSeconds = executions.some(({ prefixes }) =>
-      WHOLE_SECOND.test(JSON.stringify(prefixes)),
-    );
+    const { omit } = this.#untouched;
+    const all = executions.flatMap(({ prefixes }) => prefixes);
+    const hasSeconds = all.some(({ outcome }) => WHOLE_SECOND.test(JSON.stringify(omit(outcome))));
     await sleep(hasSeconds && this.#session.hasServers ? 1001 : 2);
     for (const { schedule, prefixes } of executions) {
       if (mustStop()) return;
       const repeated = await this.#run(new ReplayPolicy(schedule), true);
       for (const [index, { outcome }] of prefixes.entries())
-        this.#mask.learn(outcome, repeated.prefixes[index]?.outcome ?? outcome);
+        this.#mask.learn(omit(outcome), omit(repeated.prefixes[index]?.outcome ?? outcome));
     }
-    for (const { order, outcome } of executions.flatMap(({ prefixes }) => prefixes)) {
-      const json = this.#mask.apply(outcome);
+    this.#prefixes = all;
+    this.#maskOutcomes();
+  }
+
+  #maskOutcomes(): void {
+    this.#outcomes.clear();
+    for (const { order, outcome } of this.#prefixes) {
+      const json = this.#mask.apply(this.#untouched.omit(outcome));
       const text = stringifyJson(json);
       if (!this.#outcomes.has(text)) this.#outcomes.set(text, { order, json });
     }
@@ -96,7 +106,9 @@ export class SerialOutcomes {
 
   /** Returns why the end of an execution is not serializable. */
   evaluate(execution: Execution, state: ExecutionState): PropertyEvidence | undefined {
-    const actual = this.#mask.apply(outcomeOf(execution, state));
+    const outcome = outcomeOf(execution, state);
+    if (this.#untouched.note(outcome)) this.#maskOutcomes();
+    const actual = this.#mask.apply(this.#untouched.omit(outcome));
     if (this.#outcomes.has(stringifyJson(actual))) return undefined;
     const names = (json: Json) => Object.keys(Object(json)).sort().join();
     const [nearest] = Array.from(this.#outcomes.values(), ({ order, json }) => ({
@@ -141,7 +153,9 @@ export class SerialOutcomes {
       if (step === undefined || isStart(step)) {
         const state = await ExecutionState.capture(execution);
         this.#rejectUnknown(Object.keys(state.byName));
-        prefixes.push({ order: [...order], outcome: outcomeOf(execution, state) });
+        const outcome = outcomeOf(execution, state);
+        this.#untouched.note(outcome);
+        prefixes.push({ order: [...order], outcome });
         if (step === undefined) return { schedule, prefixes };
         order.push(actorNameOf(step));
       }

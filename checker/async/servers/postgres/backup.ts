@@ -15,8 +15,15 @@ import { literal } from './sql.ts';
 /** A table or sequence with its checksum at the start of the check. */
 type Checksummed = SavedRelation & { readonly originalChecksum: string | undefined };
 
+type Probes = readonly (string | null)[];
+
 const arrayOf = (queries: readonly string[]) =>
   `ARRAY[${queries.map((query) => `(${query})`)}]::text[]`;
+
+/** Autovacuum may change the statistics of a table that no task writes to, so they count too. */
+const probeQuery = (relations: readonly SavedRelation[]) => `SELECT to_json(array(
+  SELECT probe || ':' || (SELECT reltuples FROM pg_class WHERE oid = id)
+  FROM unnest(${arrayOf(relations.map(({ probe }) => probe))}, ARRAY[${relations.map(({ id }) => literal(id))}]::regclass[]) parts (probe, id)))`;
 
 const vacuum = (tables: readonly SavedRelation[]) =>
   tables.length > 0
@@ -30,8 +37,8 @@ export class Backup {
   readonly file: BackupFile;
   readonly #client: PostgresClient;
   readonly #relations: readonly Checksummed[];
-  /** The results of the probes after the last restoration. */
-  #restored: readonly string[] = [];
+  /** The result of each relation's probe after its last restoration. */
+  readonly #restored = new Map<string, string | null | undefined>();
 
   private constructor(client: PostgresClient, relations: readonly Checksummed[], file: BackupFile) {
     this.#client = client;
@@ -53,11 +60,7 @@ export class Backup {
     });
     const relations = await Promise.all((await Promise.all(saving)).map(withChecksum));
     await tryRestoration(client, endpoint, relations);
-    const probes = arrayOf(relations.map(({ probe }) => probe));
-    // Autovacuum may change the statistics of a table that no task writes to.
-    await client.run(`PREPARE holds_probe AS SELECT to_json(array(
-      SELECT probe || ':' || (SELECT reltuples FROM pg_class WHERE oid = id)
-      FROM unnest(${probes}, ARRAY[${relations.map(({ id }) => literal(id))}]::regclass[]) parts (probe, id)))`);
+    await client.run(`PREPARE holds_probe AS ${probeQuery(relations)}`);
     const digest = `SELECT md5(${arrayOf(relations.map(({ checksum }) => checksum))}::text)`;
     const confirmation = String(await client.run(digest));
     const dump = [await client.run(DUMP_SETTINGS), ...relations.map(({ dump }) => dump), ''];
@@ -69,8 +72,10 @@ export class Backup {
 
   /** Restores the relations that have changed. The first call rewrites everything, so that all executions begin with the same pages. */
   async restore(): Promise<void> {
-    const current = await this.#client.json<readonly string[]>('EXECUTE holds_probe');
-    const changed = this.#relations.filter((_, index) => current[index] !== this.#restored[index]);
+    const current = await this.#client.json<Probes>('EXECUTE holds_probe');
+    const changed = this.#relations.filter(
+      ({ id }, index) => current[index] === null || current[index] !== this.#restored.get(id),
+    );
     if (changed.length === 0) return;
     const truncated = new Set(changed.flatMap(({ truncates = [] }) => truncates));
     const stale = this.#relations.filter(
@@ -79,13 +84,14 @@ export class Backup {
     const emptied = stale.filter(({ id, deleteSql }) => deleteSql && !truncated.has(id));
     const truncation = truncated.size > 0 ? `TRUNCATE ONLY ${[...truncated].join(', ONLY ')}` : '';
     // Without VACUUM, rows would land at other positions each time, and a query without ORDER BY would not repeat its result.
-    this.#restored = await this.#client.json(
+    const restored = await this.#client.json<Probes>(
       emptied.map(({ deleteSql }) => deleteSql).join(';'),
       ...vacuum(emptied),
       [truncation, ...stale.map(({ restoreSql }) => restoreSql)].join(';'),
       ...vacuum(stale.filter(({ needsRecount }) => needsRecount)),
-      'EXECUTE holds_probe',
+      probeQuery(stale),
     );
+    for (const [index, { id }] of stale.entries()) this.#restored.set(id, restored[index]);
   }
 
   /** Does not wait for the server. The watchdog process, which restores the data if this one dies, stays to see whether it has worked. */

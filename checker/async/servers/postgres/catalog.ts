@@ -60,6 +60,16 @@ export const RELATIONS_CHECKSUM = `SELECT sum(oid::bigint + relnatts) FROM pg_cl
 export const checksumQuery = (id: string, columns: string): string =>
   `SELECT count(*) || ':' || coalesce(sum(hashtextextended(ROW(${columns})::text COLLATE "C", 0)), 0) FROM ONLY ${id}`;
 
+/**
+ * A cheap query that names the rows of a table if one transaction has written all of them, as after a restoration, and otherwise has no
+ * result. It looks at the rows themselves, so it does not matter who changes them or how: a new version of a row has another `xmin`, and
+ * the rows with the old one can only become fewer.
+ */
+export function versionQuery(table: string): string {
+  const writer = `(SELECT xmin FROM ${table} LIMIT 1)`;
+  return `SELECT concat(count(*), ':', ${writer}) FROM ${table} HAVING bool_and(xmin = ${writer}) IS NOT FALSE`;
+}
+
 export const queryTables = (client: PostgresClient) => client.rows<PostgresTable>(TABLES);
 
 /** Properties see the rows of a partition in its parent. */

@@ -22,7 +22,7 @@ import { watchUnsaved } from './inventory.ts';
 import { awaitedLock, PREPARE_WAITS, queryLockWaits } from './lock-waits.ts';
 import { requestedDatabase } from './messages.ts';
 import * as preflight from './preflight.ts';
-import { readCurrentTables, readRows, rowsQuery } from './read-rows.ts';
+import { RowReader, rowsQuery } from './read-rows.ts';
 import { literal, type Sql } from './sql.ts';
 import { SqlDependencies } from './statement-dependencies.ts';
 
@@ -39,6 +39,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
   readonly dependencies = new SqlDependencies();
   readonly #proxy: ProxyState<Task>;
   readonly #reset: (() => unknown) | undefined;
+  readonly #rows = new RowReader();
   #connections: readonly PostgresConnection<Task>[] = [];
   #controlClient: PostgresClient | undefined;
   #tables: readonly PostgresTable[] = [];
@@ -101,7 +102,7 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
     await this.dependencies.load(this.#client);
     await this.#client.run(PREPARE_WAITS);
     if (this.#reset !== undefined) return;
-    await this.#client.run(`PREPARE holds_rows AS ${rowsQuery(this.#tables)}`);
+    await this.#client.run(`PREPARE holds_rows (text[]) AS ${rowsQuery(this.#tables, '$1')}`);
     this.#changedObjects = await watchUnsaved(this.#client);
     this.#relations = await this.#client.run(
       `PREPARE holds_relations AS ${RELATIONS_CHECKSUM}`,
@@ -185,8 +186,9 @@ export class PostgresDatabase<Task extends TaskRef> implements ServerDatabase<Ta
   }
 
   readData(): Promise<unknown> {
-    if (this.#reset || this.#mayHaveOtherSchema) return readCurrentTables(this.#client, this.name);
-    return readRows(this.#client, this.#tables, 'EXECUTE holds_rows');
+    if (this.#reset || this.#mayHaveOtherSchema)
+      return this.#rows.readCurrent(this.#client, this.name);
+    return this.#rows.readPrepared(this.#client, this.#tables);
   }
 
   footprintOf = (source: string) => queryFootprint(this.#client, this.name, source);

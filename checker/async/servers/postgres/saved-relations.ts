@@ -1,12 +1,12 @@
 /** Builds the SQL with which `Backup` saves, compares and restores one PostgreSQL table or sequence between executions. */
 
-import { checksumQuery, type PostgresTable, type Sequence } from './catalog.ts';
+import { checksumQuery, type PostgresTable, type Sequence, versionQuery } from './catalog.ts';
 import type { PostgresClient } from './client.ts';
 import { literal } from './sql.ts';
 
 export interface SavedRelation {
   readonly id: string;
-  /** A cheap query whose result changes whenever the relation does. */
+  /** A cheap query whose result changes whenever the relation does. Without a result, the relation counts as changed. */
   readonly probe: string;
   /** A query whose result depends only on the contents. */
   readonly checksum: string;
@@ -61,7 +61,7 @@ export async function saveTable(
   const insert = `INSERT INTO ${id} ${columns.length > 0 ? `(${columns})` : ''} OVERRIDING SYSTEM VALUE`;
   return {
     id,
-    probe: `SELECT count(*) || ':' || coalesce(sum(xmin::text::bigint), 0) FROM ONLY ${id}`,
+    probe: versionQuery(`ONLY ${id}`),
     checksum: checksumQuery(id, [...columns, ...table.generatedColumns].join()),
     deleteSql: withoutTriggers(remove),
     restoreSql: withoutTriggers(remove, `${insert} TABLE ${copy}`, statistics ?? ''),
