@@ -1,8 +1,8 @@
 /** Converts live fakes and the contents of real servers to canonical JSON, for traces and for comparing the outcomes of executions. */
 
-import { getOrCreate } from '../../language/collections.ts';
+import { fromKeys, getOrCreate } from '../../language/collections.ts';
 import { canonicalJson, type Json } from '../../language/values/canonical.ts';
-import { detailsOf, type KeyDetails } from '../servers/server-data.ts';
+import { detailsOf } from '../servers/server-data.ts';
 import { messageOf } from '../tasks/status.ts';
 import { formatValue } from '../tasks/values/format-value.ts';
 import { dataOf } from '../tasks/values/snapshot.ts';
@@ -50,12 +50,12 @@ export function serialiseServer(data: unknown, previous?: Json): Json {
 export function withKeyMetadata(json: Json, data: unknown): Json {
   const { keys } = detailsOf(data);
   if (keys === undefined) return json;
-  const annotate = (text: string, has: (details: KeyDetails) => boolean) =>
-    Object.fromEntries([...keys].flatMap(([key, details]) => (has(details) ? [[key, text]] : [])));
+  const expiring = [...keys.keys()].filter((key) => keys.get(key)?.expires);
+  const sets = [...keys.keys()].filter((key) => keys.get(key)?.type === 'set');
   return {
     ...Object(json),
-    '#expiry': annotate('a time to live', ({ expires }) => expires),
-    '#type': annotate('a set', ({ type }) => type === 'set'),
+    ...fromKeys(sets, (key) => ({ '#set': Object(json)[key]['#array'] })),
+    '#expiry': fromKeys(expiring, () => 'a time to live'),
   };
 }
 

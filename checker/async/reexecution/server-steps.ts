@@ -9,6 +9,7 @@ import type { BlockedRequests } from './blocked-requests.ts';
 import {
   byLabel,
   type EnabledStep,
+  nameOf,
   RESPONSE_FAULT_TEXTS,
   RESPONSE_FAULTS,
   type ResponseFault,
@@ -24,6 +25,8 @@ import type { Task } from './task.ts';
 const RECONNECT = 250;
 
 export class ServerSteps {
+  /** The errors with which servers have responded. Each text begins with the code. */
+  readonly errors: Readonly<Record<'actor' | 'code' | 'text', string>>[] = [];
   readonly #context: StepContext;
   readonly #requests: RequestTracker;
   readonly #blocked: BlockedRequests;
@@ -154,6 +157,8 @@ export class ServerSteps {
     const response = pending?.response;
     const outcome = pending && !response ? waitText(pending.blockers) : (response?.text ?? '');
     this.#context.observe(response?.signature ?? 'waits');
+    const [, error = '', code] = /^✗ ((\S+).*)/.exec(outcome) ?? [];
+    if (code) this.errors.push({ actor: nameOf(actor), code, text: error });
     const line = `${text} ${response?.rows ? outcome : truncateLine(outcome, 120)}`.trim();
     this.#context.log(actor, () => line + (fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault]));
     const lines = [

@@ -34,6 +34,7 @@ export const ASYNC_CODES = {
     'A long timer never fires while others make requests',
   ),
   'clock-stands-still': warning('no scope refutes it', 'A task depends on time that never passes'),
+  'all-changes-ignored': warning('one scope', 'serializable ignores all that the tasks write'),
   'constant-result': warning('every scope', 'A task always returns the same result'),
   'random-not-explored': warning('one scope', 'Only one sequence of random numbers was explored'),
   'initial-data-in-real-time': warning(

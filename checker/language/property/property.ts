@@ -110,8 +110,8 @@ export interface Property<S extends Subject> extends TypedBy<S> {
   readonly fairness?: readonly Fairness[];
   /** Of `atEnd`: the function that checks the end of an execution. */
   readonly atEnd?: (state: unknown) => unknown;
-  /** Of `serializable`, which the search decides itself: the paths that may differ from a serial execution. */
-  readonly serial?: { readonly ignore: readonly string[] };
+  /** Of `serializable`, which the search decides itself. */
+  readonly serial?: SerialOptions;
   readonly declaration?: Declaration;
 }
 
@@ -433,3 +433,13 @@ function createProperty(
 
 /** Erases the types of a model: a spec only accepts properties of its own model. */
 const erase = <Typed, Erased>(typed: Typed): Erased => typed as unknown as Erased;
+
+/** The differences from a serial execution that `serializable` accepts. */
+export interface SerialOptions {
+  /** The data that may differ, such as `db.jobs.attempts`, `db.audit` or `ann.result`. */
+  readonly ignore: readonly string[];
+  /** Other errors of a server that mean that a task has not run, by the code of the server or the ORM, such as `55P03` or `P2002`. */
+  readonly excusedErrors: readonly string[];
+  /** The results that mean that a task has not run, such as `'busy'`. */
+  readonly excusedResults: readonly unknown[];
+}

@@ -30,14 +30,18 @@ class Store {
 type Client = Pick<Store, 'get' | 'replace' | 'set' | 'insert' | 'push'>;
 type Task = (store: Client, name: string) => unknown;
 
-const twice = (task: Task, ignore: readonly string[] = []) =>
+const twice = (
+  task: Task,
+  ignore: readonly string[] = [],
+  excusedResults: readonly unknown[] = [],
+) =>
   spec(
     inEveryOrder({
       name: 'store',
       world: () => ({ store: new Store() }),
       runs: { ann: ({ store }) => task(store, 'ann'), bob: ({ store }) => task(store, 'bob') },
     }),
-    { about: 'two tasks', properties: [serializable({ ignore })] },
+    { about: 'two tasks', properties: [serializable({ ignore, excusedResults })] },
   );
 
 const outcomeOf = async (task: Task, ignore?: readonly string[]) =>
@@ -87,6 +91,28 @@ test('random values and times are ignored and named, but the rest of their rows 
     await store.insert({ ...stamp(), number });
   };
   expect(await outcomeOf(numbering)).toBe('violated');
+});
+
+test('a warning says if everything that the tasks write is masked', async () => {
+  const codesOf = async (task: Task, ignore?: readonly string[]) =>
+    (await check(twice(task, ignore))).diagnostics.map(({ code }) => code);
+  const stamp: Task = (store) => store.set(Date.now());
+  expect(await codesOf(stamp)).toEqual(['all-changes-ignored']);
+  expect(await codesOf(increment, ['store.value', 'store.reads'])).toEqual(['all-changes-ignored']);
+  expect(await codesOf((store, name) => store.push(`${name} ${Date.now()}`))).toEqual([]);
+  expect(await codesOf((store) => store.set(0))).toEqual([]);
+});
+
+test('an excused result means that the task has not run, if it has changed nothing', async () => {
+  const tryAdd: Task = (store) => optimistic(store).catch(() => ({ status: 'busy' }));
+  const outcomeWith = async (task: Task, status: string) =>
+    (await check(twice(task, ['store.reads'], [{ status }]))).outcome;
+  expect(await outcomeWith(tryAdd, 'busy')).toBe('holds');
+  expect(await outcomeWith(tryAdd, 'closed')).toBe('violated');
+  const halfDone: Task = (store, name) => store.insert({}).then(() => tryAdd(store, name));
+  expect(await outcomeWith(halfDone, 'busy')).toBe('violated');
+  expect(() => serializable({ excusedResults: [() => true] })).toThrow('that a task returns');
+  expect(() => serializable({ excusedErrors: [23505 as never] })).toThrow('a string');
 });
 
 test('rows have no order, but lists have', async () => {

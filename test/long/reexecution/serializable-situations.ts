@@ -1,3 +1,5 @@
+import { sql } from 'drizzle-orm';
+import { drizzle } from 'drizzle-orm/node-postgres';
 import { expect, test } from 'vitest';
 import { serializable } from '../../../checker/index.ts';
 import {
@@ -68,4 +70,103 @@ export function serialOutcomes({ db, cache, io, rows, transaction }: Setup): voi
   });
   violates(property.name, 'two generated keys', logIn(false), 'cache.* has 2 instead of 1');
   holds('one generated key', logIn(true));
+
+  const setField = each('cart theme', async (field) => {
+    const session = JSON.parse((await io[0].get('session')) ?? '{}');
+    await io[0].set('session', JSON.stringify({ ...session, [field]: true, seen: Date.now() }));
+  });
+  violates(
+    property.name,
+    'a lost field of JSON that also has a time',
+    { ...common, world: { cache }, runs: setField },
+    'has nothing instead of true',
+  );
+}
+
+const FIND = "SELECT FROM events WHERE key = 'x'";
+const CREATE = "INSERT INTO events (key) VALUES ('x')";
+
+async function findOrCreate(rows: Query, create = (): Promise<unknown> => rows(CREATE)) {
+  if ((await rows(FIND)).length === 0) await create();
+}
+
+export function serialErrors({ db, pool, rows, transaction, newPool }: Setup): void {
+  const twice = (run: () => unknown) => ({ ...common, world: { db }, runs: each('ann bob', run) });
+  const FAILS = 'fails with 23505 duplicate key value violates unique constraint "events_key_key"';
+
+  violates(
+    property.name,
+    'a unique violation in find-or-create',
+    twice(() => findOrCreate(rows)),
+    FAILS,
+  );
+  violates(
+    property.name,
+    'a unique violation that an ORM wraps',
+    twice(() => findOrCreate(rows, () => drizzle(pool).execute(sql.raw(CREATE)))),
+    FAILS,
+  );
+  const wrap = (cause: unknown) =>
+    Promise.reject(Object.assign(new Error('P2002'), { meta: { adapterError: { cause } } }));
+  violates(
+    property.name,
+    "a unique violation that a client among the user's files wraps",
+    twice(() => findOrCreate(rows, () => rows(CREATE).catch(wrap))),
+    FAILS,
+  );
+  const carryOn = (query: Query) => query(CREATE).catch(() => query(FIND));
+  violates(
+    property.name,
+    'a unique violation that aborts the rest of its transaction',
+    twice(() => findOrCreate(rows, () => transaction(carryOn))),
+    FAILS,
+  );
+  violates(
+    property.name,
+    'a unique violation that only the other task gets in a serial order',
+    { ...common, world: { db }, runs: { ann: () => findOrCreate(rows), bob: () => rows(CREATE) } },
+    `ann ${FAILS}`,
+  );
+  test('is violated: a unique violation of a statement that has queued in a pool', async () => {
+    const single = newPool({ max: 1 });
+    const { counterexample } = await checkSituation(
+      twice(async () => {
+        if ((await single.query(FIND)).rowCount === 0) await single.query(CREATE);
+      }),
+    ).finally(() => single.end());
+    expect(counterexample?.text).toContain(FAILS);
+  });
+}
+
+export function serialExcuses({ db, rows }: Setup): void {
+  const twice = (run: () => unknown) => ({ ...common, world: { db }, runs: each('ann bob', run) });
+  holds(
+    'a unique violation that a serial order has too',
+    twice(() => rows(CREATE)),
+  );
+  holds('a unique violation that the user excuses', {
+    ...twice(() => findOrCreate(rows)),
+    properties: [serializable({ excusedErrors: ['23505'] })],
+  });
+  test('an error of the application stays excused, with a warning', async () => {
+    const reject = (cause: unknown) => Promise.reject(new Error('it exists', { cause }));
+    const { outcome, diagnostics } = await checkSituation(
+      twice(() => findOrCreate(rows, () => rows(CREATE).catch(reject))),
+    );
+    expect(outcome).toBe('holds');
+    expect(diagnostics.map(({ code }) => code)).toContain('task-throws');
+  });
+}
+
+export function serialErrorsOfRedis({ cache, io }: Setup): void {
+  const rename = each('ann bob', async (_, at) => {
+    if (at === 0) await io[0].set('draft', 1).then(() => io[0].rename('draft', 'post'));
+    else await io[1].del('draft');
+  });
+  violates(
+    property.name,
+    'an error of Redis',
+    { ...common, world: { cache }, runs: rename },
+    'ann fails with ERR no such key',
+  );
 }

@@ -4,9 +4,15 @@
  */
 
 import { addTo } from '../../../language/collections.ts';
+import { parseExactJson } from '../../../language/exact-json.ts';
 import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
-import { areEqualJson, type Json, stringifyJson } from '../../../language/values/canonical.ts';
+import {
+  areEqualJson,
+  canonicalJson,
+  type Json,
+  stringifyJson,
+} from '../../../language/values/canonical.ts';
 
 /** The data of the world, and the results of the tasks that have succeeded, by name. */
 export type FinalData = Readonly<Record<string, Json>>;
@@ -18,23 +24,60 @@ const ANY = '*';
 const childPath = (path: string, key: string): string =>
   key.startsWith('#') ? path : path === '' ? key : `${path}.${key}`;
 
-/** Rows have no order, and share the path of their table. The items of any other array have their index. */
-const areRows = (json: Json): json is Json[] => Array.isArray(json) && json.every(isObject);
+/** Rows and the members of a set have no order, and share one path. The items of any other array have their index. */
+const areRows = (json: Json, isSet = false): json is Json[] =>
+  Array.isArray(json) && (isSet || json.every(isObject));
+
+/** The contents of a string with a JSON object or array, and any other value as it is. A number that a double might round stays a string. */
+function decode(json: Json): Json {
+  if (typeof json !== 'string' || !/^\s*[[{]/.test(json)) return json;
+  try {
+    return { '#json': canonicalJson(parseExactJson(json, (number) => number.length <= 15)) };
+  } catch {
+    return json;
+  }
+}
+
+/** A UUID, or a time in milliseconds or in ISO format. It is a word of its own, even after a hyphen. */
+const STAMP = String.raw`(?<![a-z\d.])(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{13}|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[.\d]*(?:Z|\+\d\d:\d\d)?)(?![a-z\d])`;
+
+/**
+ * A word must contain the whole of a generated value, because one repetition does not change all of it: the minute of a time stays, and
+ * Base64 has its signs in other places each time.
+ */
+const WORD = new RegExp(String.raw`(${STAMP}|(?:\d:\d\d:\d\d|(?!${STAMP})[\w+/.%-])+)`, 'i');
+
+/** The words of a string and the text between them. Binary data has no words. */
+const partsOf = (text: string) => (text.includes('\ufffd') ? [text] : text.split(WORD));
+
+/** Strings with equally many parts share the path of each part. The position `count` has that number. */
+const partPath = (path: string, position: string) => `${path}\0${position}`;
+
+const withoutPart = (path: string) => path.replace(/\0.*/, '');
 
 type ByPath = Map<string, string[]>;
 
+function addPrimitive(values: ByPath, path: string, json: Json): void {
+  const parts = partsOf(String(json));
+  addTo(values, path, stringifyJson(json));
+  addTo(values, partPath(path, 'count'), String(parts.length));
+  for (const [index, part] of parts.entries())
+    addTo(values, partPath(path, `${index}/${parts.length}`), part);
+}
+
 /** The primitive values and the keys of the objects at each path. */
-function contentsOf(outcome: FinalData) {
+function contentsOf(outcome: Json) {
   const values: ByPath = new Map();
   const keys: ByPath = new Map();
 
-  function visit(json: Json, path: string): void {
-    if (!isObject(json)) addTo(values, path, stringifyJson(json));
-    else if (areRows(json)) for (const row of json) visit(row, path);
+  function visit(value: Json, path: string, isSet = false): void {
+    const json = decode(value);
+    if (!isObject(json)) addPrimitive(values, path, json);
+    else if (areRows(json, isSet)) for (const row of json) visit(row, path);
     else
       for (const [key, child] of Object.entries<Json>(json)) {
         addTo(keys, path, key);
-        visit(child, childPath(path, key));
+        visit(child, childPath(path, key), key === '#set');
       }
   }
   visit(outcome, '');
@@ -58,7 +101,7 @@ export class Mask {
   /** The paths that are ignored in whole or in part. */
   get paths(): readonly string[] {
     const keys = Array.from(this.#withGeneratedKeys, (path) => childPath(path, ANY));
-    return [...new Set([...this.#ignored, ...this.#generated, ...keys])].sort();
+    return [...new Set([...this.#ignored, ...this.#generated, ...keys].map(withoutPart))].sort();
   }
 
   /** Compares two outcomes of the same schedule. Whatever differs is generated. */
@@ -89,14 +132,12 @@ export class Mask {
 
   /**
    * Returns JSON that is equal for outcomes that differ only in ignored values and in the order of rows.
-   * @param container inside a row of a table, such as in a JSON column, an array has an order
+   * @param container inside a row of a table or a JSON string, an array has an order
    */
-  apply(json: Json, path = '', container?: 'table' | 'row'): Json {
-    if (!isObject(json)) {
-      const isGenerated = json !== null && this.#generated.has(path);
-      return isGenerated && !this.#stableValues.has(`${path} ${stringifyJson(json)}`) ? ANY : json;
-    }
-    if (areRows(json)) {
+  apply(value: Json, path = '', container?: 'table' | 'row'): Json {
+    const json = decode(value);
+    if (!isObject(json)) return this.#applyToPrimitive(json, path);
+    if (areRows(json, container === 'table')) {
       const rows = json.map((row) => stringifyJson(this.apply(row, path, container && 'row')));
       return (container === 'row' ? rows : rows.sort()).map((text) => JSON.parse(text));
     }
@@ -105,13 +146,37 @@ export class Mask {
     );
     const isStable = (key: string) =>
       !this.#withGeneratedKeys.has(path) || this.#stableKeys.has(`${path} ${key}`);
+    const inner = '#json' in json ? 'row' : container;
     const mask = (key: string, child: Json) =>
-      this.apply(child, childPath(path, key), key === '#set' ? 'table' : container);
+      this.apply(child, childPath(path, key), key === '#set' ? 'table' : inner);
     const remaining = entries
       .filter(([key]) => isStable(key))
       .map(([key, child]) => [key, mask(key, child)] as const);
     if (remaining.length < entries.length) remaining.push([ANY, entries.length - remaining.length]);
     return Array.isArray(json) ? remaining.map(([, item]) => item) : Object.fromEntries(remaining);
+  }
+
+  #applyToPrimitive(json: Json, path: string): Json {
+    if (json === null || !this.#generated.has(path)) return json;
+    if (this.#stableValues.has(`${path} ${stringifyJson(json)}`)) return json;
+    const isGenerated = (position: string) => this.#generated.has(partPath(path, position));
+    if (typeof json !== 'string' || isGenerated('count')) return ANY;
+    return partsOf(json)
+      .map((part, index, { length }) => (isGenerated(`${index}/${length}`) ? ANY : part))
+      .join('');
+  }
+
+  /** Whether each path is either the same in both outcomes, or masked in the later one. */
+  hidesChanges(before: FinalData, after: FinalData): boolean {
+    const first = contentsOf(this.apply(before)).values;
+    const last = contentsOf(this.apply(after)).values;
+    const isMasked = (path: string) =>
+      path.endsWith(`.${ANY}`) || last.get(path)?.includes(stringifyJson(ANY));
+    return [...first.keys(), ...last.keys()]
+      .map(withoutPart)
+      .every(
+        (path) => isMasked(path) || areEqualJson(first.get(path)?.sort(), last.get(path)?.sort()),
+      );
   }
 }
 
@@ -126,8 +191,10 @@ interface DiffEntry {
 export function diff(actual?: Json, serial?: Json, path = ''): readonly DiffEntry[] {
   if (areEqualJson(actual, serial)) return [];
   if (actual === undefined || serial === undefined) return [{ path, actual, serial }];
-  if (areRows(actual) && areRows(serial))
-    return [{ path, actual: without(actual, serial), serial: without(serial, actual) }];
+  if (areRows(actual) && areRows(serial)) {
+    const [extra, missing] = [without(actual, serial), without(serial, actual)];
+    if (extra.length + missing.length > 0) return [{ path, actual: extra, serial: missing }];
+  }
   if (!isRecord(actual) || !isRecord(serial)) return [{ path, actual, serial }];
   return Object.keys({ ...actual, ...serial }).flatMap((key) =>
     diff(actual[key], serial[key], childPath(path, key)),

@@ -62,8 +62,8 @@ export class ScheduleSearch {
     options: SearchOptions,
   ) {
     const { preemptions, maxSteps } = settings;
-    const ignore = configuration.properties.find(({ serial }) => serial)?.serial?.ignore;
-    this.serial = ignore && new SerialOutcomes(session, settings, ignore);
+    const serial = configuration.properties.find(({ serial }) => serial)?.serial;
+    this.serial = serial && new SerialOutcomes(session, settings, serial);
     this.evaluator = new PropertyEvaluator(configuration.properties, this.serial);
     this.runner = new Runner(session, this.evaluator, maxSteps);
     this.schedules = new Schedules(preemptions);
@@ -130,6 +130,8 @@ export class ScheduleSearch {
       this.stopped = this.#limitAfter(seconds());
       return this.stopped !== undefined;
     });
+    const finding = this.serial?.finding;
+    if (finding) this.runner.findings.set(finding.code, finding);
   }
 
   /** Modules load, pools connect and drivers fill their caches in an execution that does not count. */

@@ -1,7 +1,10 @@
 /** Implements the property `serializable`: every interleaving must end with the same data as some serial execution of the tasks. */
 
+import { filterEntries } from '../../../language/collections.ts';
 import { ModelError } from '../../../language/errors.ts';
-import { type Json, stringifyJson } from '../../../language/values/canonical.ts';
+import type { Finding } from '../../../language/findings/finding.ts';
+import type { SerialOptions } from '../../../language/property/property.ts';
+import { areEqualJson, type Json, stringifyJson } from '../../../language/values/canonical.ts';
 import { sleep } from '../../servers/waiting.ts';
 import { LIVE_FAULTS, type TaskSettings } from '../../tasks/settings.ts';
 import { actorNameOf, isStart } from '../enabled-step.ts';
@@ -9,6 +12,7 @@ import type { Execution } from '../execution.ts';
 import { withKeyMetadata } from '../serialise.ts';
 import type { CheckSession } from '../session.ts';
 import { describeHang } from './built-in-checks.ts';
+import { Excuses } from './excuses.ts';
 import { ExecutionState, type PropertyEvidence } from './execution-state.ts';
 import { diff, type FinalData, formatDiff, Mask } from './final-data.ts';
 import { Divergence, type Policy, PrefixPolicy, ReplayPolicy } from './policies.ts';
@@ -29,7 +33,7 @@ interface SerialExecution {
 }
 
 /** A server's timestamp without fractions, which only a repetition in a later second shows to be generated. */
-const WHOLE_SECOND = /\dT\d\d:\d\d:\d\d["+-]/;
+const WHOLE_SECOND = /\d[T ]\d\d:\d\d:\d\d(?!\.)/;
 
 /**
  * Decides `serializable`. It runs every schedule in which no two tasks overlap, and then repeats each with other random numbers, at a later
@@ -41,6 +45,7 @@ export class SerialOutcomes {
   readonly #settings: TaskSettings;
   readonly #ignore: readonly string[];
   readonly #mask: Mask;
+  readonly #excuses: Excuses;
   readonly #untouched = new UntouchedTables();
   /** Those of all serial executions. It is empty until `collect` has finished. */
   #prefixes: readonly SerialPrefix[] = [];
@@ -51,7 +56,7 @@ export class SerialOutcomes {
   >();
   #fakes: readonly string[] = [];
 
-  constructor(session: CheckSession, settings: TaskSettings, ignore: readonly string[]) {
+  constructor(session: CheckSession, settings: TaskSettings, options: SerialOptions) {
     const fault = LIVE_FAULTS.find((name) => name !== 'delay' && settings[name] > 0);
     if (fault !== undefined)
       throw new ModelError(
@@ -59,8 +64,9 @@ export class SerialOutcomes {
       );
     this.#session = session;
     this.#settings = settings;
-    this.#ignore = ignore;
-    this.#mask = new Mask(ignore);
+    this.#ignore = options.ignore;
+    this.#mask = new Mask(options.ignore);
+    this.#excuses = new Excuses(options);
   }
 
   /** The limitations of the comparison, which the verdict must state. */
@@ -72,6 +78,26 @@ export class SerialOutcomes {
       `The comparison with serial executions ignored ${ignored}.`,
       ...(fakes ? [`It saw no private fields or closures of ${fakes}.`] : []),
     ];
+  }
+
+  /** The warning if the serial executions change data, but nothing that the comparison sees. */
+  get finding(): Finding | undefined {
+    const [initial = {}, ...later] = this.#prefixes.map(({ outcome }) =>
+      this.#untouched.omit(outcome),
+    );
+    const changed = later
+      .map((outcome) => filterEntries(outcome, ([name]) => name in initial))
+      .filter((data) => !areEqualJson(data, initial));
+    const isHidden = (data: FinalData) => this.#mask.hidesChanges(initial, data);
+    if (changed.length === 0 || !changed.every(isHidden)) return undefined;
+    return {
+      code: 'all-changes-ignored',
+      subject: 'serializable',
+      seen: `Everything that the tasks write is generated or ignored: ${this.#mask.paths.join(', ')}.`,
+      why: 'The comparison with serial executions can therefore miss a lost update.',
+      remedy:
+        'Check this data with atEnd. If only the results of the tasks matter, accept this warning.',
+    };
   }
 
   async collect(mustStop: () => boolean): Promise<void> {
@@ -106,7 +132,9 @@ export class SerialOutcomes {
 
   /** Returns why the end of an execution is not serializable. */
   evaluate(execution: Execution, state: ExecutionState): PropertyEvidence | undefined {
-    const outcome = outcomeOf(execution, state);
+    const reason = this.#excuses.describeUnexcused(execution);
+    if (reason !== undefined) return { reason };
+    const outcome = outcomeOf(execution, state, this.#excuses);
     if (this.#untouched.note(outcome)) this.#maskOutcomes();
     const actual = this.#mask.apply(this.#untouched.omit(outcome));
     if (this.#outcomes.has(stringifyJson(actual))) return undefined;
@@ -153,7 +181,8 @@ export class SerialOutcomes {
       if (step === undefined || isStart(step)) {
         const state = await ExecutionState.capture(execution);
         this.#rejectUnknown(Object.keys(state.byName));
-        const outcome = outcomeOf(execution, state);
+        const outcome = outcomeOf(execution, state, this.#excuses);
+        this.#excuses.noteSerial(execution);
         this.#untouched.note(outcome);
         prefixes.push({ order: [...order], outcome });
         if (step === undefined) return { schedule, prefixes };
@@ -177,15 +206,16 @@ export class SerialOutcomes {
   }
 }
 
-/** A task that has failed is absent, like one that has not run. */
-function outcomeOf({ tasks }: Execution, state: ExecutionState): FinalData {
+/** A task that has failed or has an excused result is absent, like one that has not run. */
+function outcomeOf({ tasks }: Execution, state: ExecutionState, excuses: Excuses): FinalData {
   const world = Object.keys(state.byName).filter(
     (name) => !tasks.some((task) => task.name === name),
   );
   const results = tasks.flatMap(({ name, succeeded }) =>
-    succeeded.map(([call]) => {
+    succeeded.flatMap(([call, { result }]) => {
+      if (excuses.hasResult(result)) return [];
       const status: Json = Object(state.serialise([name])[name]);
-      return call === '' ? [name, status] : [`${name}.${call}`, Object(status)[call]];
+      return [call === '' ? [name, status] : [`${name}.${call}`, Object(status)[call]]];
     }),
   );
   const data = Object.entries(state.serialise(world)).map(([name, json]) => [
