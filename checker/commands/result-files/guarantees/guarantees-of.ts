@@ -1,5 +1,6 @@
 /** Collects what a spec guarantees from its declaration alone, so that a change is reported even if the checks fail. */
 
+import { inspect } from 'node:util';
 import { fromKeys, getOrCreate } from '../../../language/collections.ts';
 import type { SystemAction } from '../../../language/model/instance.ts';
 import { UNLIMITED } from '../../../language/model/parameters.ts';
@@ -87,11 +88,14 @@ function definitionsOf({ model, bounds, replaces }: Spec): Guarantees['definitio
 /** All that the spec excuses from its checks, under the field that does so. */
 function exemptionsOf(spec: Spec, scopes: readonly Configuration[]): Guarantees['exemptions'] {
   const roles = Object.keys(scopes[0]?.model.roles ?? {});
+  const serial = scopes[0]?.properties.find((property) => property.serial)?.serial;
   const byField = {
     accept: Object.keys(spec.accept),
     spare: Object.keys(spec.spare),
     without: spec.without,
-    ignore: scopes[0]?.properties.flatMap(({ serial }) => serial?.ignore ?? []) ?? [],
+    ignore: serial?.ignore ?? [],
+    excusedErrors: serial?.excusedErrors ?? [],
+    excusedResults: serial?.excusedResults.map((result) => inspect(result, { depth: null })) ?? [],
     ...fromKeys(ROLE_FIELDS, (field) =>
       roles.filter((role) => !isAmong(role, spec.choices[field])),
     ),
