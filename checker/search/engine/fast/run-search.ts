@@ -193,7 +193,10 @@ function coveragePaths(search: Search): Exploration['coveragePaths'] {
 function modelCallStatistics({ compiled: { calls }, states }: Search) {
   const { runs, mostCalled, sampled: sampledCalls } = calls;
   const isHot = mostCalled !== undefined && states > 10_000 && mostCalled.calls > states / 2;
-  return { modelRuns: runs, sampledCalls, ...(isHot && { hotFunction: mostCalled.location }) };
+  if (!isHot) return { modelRuns: runs, sampledCalls };
+  const { count, explain } = calls.countsOf(mostCalled.location).wholeReads;
+  const hotReason = count > states / 2 ? explain?.() : undefined;
+  return { modelRuns: runs, sampledCalls, hotFunction: mostCalled.location, hotReason };
 }
 
 /** The trace to the state in which a model function threw. @throws the original error if the failure cannot be reproduced */

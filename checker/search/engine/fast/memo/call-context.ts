@@ -4,19 +4,29 @@
  */
 
 import type { Cloner } from '../../../../language/values/clones.ts';
+import type { Speculation, WholeReads } from './whole-reads.ts';
 
 let cloner: Cloner | undefined;
 
 /** Clones the inputs of a model function during a purity test. Undefined during the real call, which gets read-tracking proxies. */
 export const currentCloner = (): Cloner | undefined => cloner;
 
-let isSpeculationAllowed = false;
+let speculation: Speculation | undefined;
+let wholeReads: WholeReads | undefined;
 
-/** Whether the running function's callbacks may be called speculatively, on members that a set lacks: see `allowsSpeculation`. */
-export const canSpeculate = (): boolean => isSpeculationAllowed;
+/** Announces the function that is about to run. */
+export function enterFunction(itsSpeculation: Speculation | undefined, itsReads: WholeReads): void {
+  speculation = itsSpeculation;
+  wholeReads = itsReads;
+}
 
-export function allowSpeculation(isAllowed: boolean): void {
-  isSpeculationAllowed = isAllowed;
+/** Whether the running function's callbacks may be called speculatively, on members that a set lacks: see `speculationIn`. */
+export const canSpeculate = (): boolean => speculation === 'allowed';
+
+/** Notes that an operation reads all of a split collection. @param isAvoidable whether it would not with speculation */
+export function recordWholeRead(collection: string, operation: string, isAvoidable = false): void {
+  if (cloner === undefined)
+    wholeReads?.record(collection, operation, isAvoidable ? speculation : undefined);
 }
 
 let isImage = false;

@@ -9,14 +9,15 @@ import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import { MemoisedPredicate, type PredicateReaders } from '../memo/memoised-predicate.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
+import type { Speculation } from '../memo/whole-reads.ts';
 import { SymmetryCheck, type TransformedStates } from '../reduction/symmetry-check.ts';
 import { BeforeAndAfter } from './before-and-after.ts';
 
 /** Decodes a state vector into the arguments of predicates. Protocols and state-machine models both implement it. */
 export interface StateDecoder {
   readonly components: Components;
-  /** Whether a function of the state may safely be evaluated on inputs that the search has not reached: see `allowsSpeculation`. */
-  readonly canSpeculate?: (run: object) => boolean;
+  /** Whether a function of the state may safely be evaluated on inputs that the search has not reached: see `speculationIn`. */
+  readonly speculationOf?: (run: object) => Speculation | undefined;
   /** The two arguments of a predicate: the model's own state, and its `world`. */
   state(reader: Reader): unknown;
   world(reader: Reader): unknown;
@@ -55,8 +56,8 @@ export function memoisedPredicate(
   components: Components = decoder.components,
 ): MemoisedPredicate {
   const isBuiltIn = predicate.type === 'state' && predicate.isBuiltIn;
-  const canSpeculate = 'holds' in predicate && decoder.canSpeculate?.(predicate.holds);
-  const fn: ModelFunction<boolean> = { location, keyOf: String, isBuiltIn, canSpeculate };
+  const speculation = 'holds' in predicate ? decoder.speculationOf?.(predicate.holds) : undefined;
+  const fn: ModelFunction<boolean> = { location, keyOf: String, isBuiltIn, speculation };
   return new MemoisedPredicate(
     components,
     processTuplesOf(predicate, decoder)[0] ?? [],

@@ -33,7 +33,7 @@ export class RefinementChecker {
     this.#states = new AbstractStates(abstract, calls);
     const modelFunction: ModelFunction<number> = {
       location,
-      canSpeculate: decoder.canSpeculate?.(map),
+      speculation: decoder.speculationOf?.(map),
       keyOf: (id) => this.#states.serialise(id),
     };
     this.#map = new Memo(decoder.components, (read) =>

@@ -14,7 +14,9 @@ import { type ScopesOf, withScopes } from '../../../diagnostics/hidden-state/clo
 import { isObjectOrFunction } from '../../../diagnostics/hidden-state/constants-in-scope.ts';
 import { isProxy } from '../../../diagnostics/hidden-state/hidden-contents.ts';
 import { childrenOf, type FunctionSyntax, syntaxOf } from '../../function-syntax.ts';
+import type { Speculation } from '../memo/whole-reads.ts';
 import * as allowed from './allow-list.ts';
+import { constructOf, type Obstacle } from './obstacle.ts';
 
 /**
  * Whether the callbacks that some functions pass to `some`, `filter` and the like may be called speculatively: nothing but its return value
@@ -22,13 +24,14 @@ import * as allowed from './allow-list.ts';
  * @param roots the functions that the engine calls, with the state as their first argument
  * @param extraValues values that the roots may receive or call without naming them
  */
-export const allowsSpeculation = (roots: readonly object[], extraValues: readonly unknown[] = []) =>
-  withScopes((scopesOf) => {
+export const speculationIn = (roots: readonly object[], extraValues: readonly unknown[] = []) =>
+  withScopes((scopesOf): Speculation => {
     const analysis = new Analysis(scopesOf);
-    return (
+    const isSafe =
       roots.every((root) => analysis.isSafeFunction(unwrapFunction(root), ROOT)) &&
-      extraValues.every((value) => analysis.isSafe(value))
-    );
+      extraValues.every((value) => analysis.isSafe(value));
+    const { obstacles } = analysis;
+    return isSafe ? 'allowed' : () => constructOf(obstacles);
   });
 
 /** What is known about the way in which a function is called. */
@@ -44,6 +47,8 @@ const ANY_CALL: Call = { isRoot: false, stateArguments: [] };
 
 /** Follows the values that functions can reach. */
 class Analysis {
+  /** The nodes that have been refused, the innermost first. */
+  readonly obstacles: Obstacle[] = [];
   readonly #scopesOf: ScopesOf;
   readonly #visited = new Set<object>();
   /** For each helper, the lists of `stateArguments` with which it has been analysed. */
@@ -90,13 +95,14 @@ class Analysis {
     // The factory of a Record, or a collection of another copy of Immutable.js. A subclass may have methods of its own.
     if (isImmutable(Reflect.get(fn, 'prototype'))) return syntax?.node.type !== 'ClassExpression';
     return (
-      syntax !== undefined && new FunctionChecker(syntax, this.#scopesOf(fn), this, call).isSafe
+      syntax !== undefined && new FunctionChecker(fn, syntax, this.#scopesOf(fn), this, call).isSafe
     );
   }
 }
 
 /** Checks the syntax tree of one function against the allow-list. */
 class FunctionChecker {
+  readonly #fn: object;
   readonly #node: Node;
   readonly #references: ReadonlyMap<Node, Reference>;
   /** The variables of the closure, the innermost scope first. */
@@ -107,12 +113,14 @@ class FunctionChecker {
   readonly #stateArguments: Call['stateArguments'];
 
   constructor(
+    fn: object,
     { node, scopes }: FunctionSyntax,
     closure: readonly object[],
     analysis: Analysis,
     { isRoot, stateArguments }: Call,
   ) {
     const references = scopes.scopes.flatMap((scope) => scope.references);
+    this.#fn = fn;
     this.#node = node;
     this.#references = new Map(references.map((reference) => [reference.identifier, reference]));
     this.#closure = closure;
@@ -133,6 +141,12 @@ class FunctionChecker {
 
   /** @param owner the innermost function that encloses the node */
   #isSafe(node: Node, owner: Node): boolean {
+    const isSafe = this.#followsRules(node, owner);
+    if (!isSafe) this.#analysis.obstacles.push({ fn: this.#fn, node });
+    return isSafe;
+  }
+
+  #followsRules(node: Node, owner: Node): boolean {
     const areSafe = (nodes: readonly Node[], within = owner) =>
       nodes.every((child) => this.#isSafe(child, within));
     switch (node.type) {

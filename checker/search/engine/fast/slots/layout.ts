@@ -5,7 +5,7 @@
 
 import { Set as ImmutableSet } from 'immutable';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
-import { canonicalKey } from '../../../../language/values/canonical-key.ts';
+import { canonicalKey, isPlain } from '../../../../language/values/canonical-key.ts';
 import { uniqueBy } from '../../../../language/values/sort-by-key.ts';
 import type { SearchOptions } from '../../result.ts';
 import type { CompiledModel } from '../compiled-model.ts';
@@ -14,13 +14,7 @@ import { familiesOf } from '../reduction/rising/range-bounds.ts';
 import { groupSizeOf } from '../reduction/symmetry/symmetry.ts';
 import { sizeLimits } from '../size-limits.ts';
 import { entriesOf, kindOf } from './key-slots.ts';
-import {
-  DEFAULT_LAYOUT,
-  LayoutChange,
-  processMapKeys,
-  type SlotLayout,
-  type Slots,
-} from './slots.ts';
+import { DEFAULT_LAYOUT, LayoutChange, type SlotLayout, type Slots } from './slots.ts';
 
 /** A collection is split only if it has a distinct value for every this many states. */
 const STATES_PER_VALUE = 64;
@@ -36,37 +30,37 @@ const canSplit = (configuration: Configuration, options: SearchOptions): boolean
   (symmetryObstacle(configuration, options) !== undefined ||
     groupSizeOf(configuration.model) <= MAX_GROUP);
 
-/** The layout with which a search starts. `--engine plain` at once splits every collection that has no slot per process. */
-export function initialLayout(configuration: Configuration, options: SearchOptions): SlotLayout {
-  const { model } = configuration;
-  if (model.kind !== 'system' || !canSplit(configuration, options)) return DEFAULT_LAYOUT;
-  if (options.engine === 'auto') return { whole: [], split: varyingCollections(model.initial) };
-  const fields = options.engine === 'plain' ? Object.entries(model.initial[0] ?? {}) : [];
-  const split = fields.flatMap(([name, value]) =>
-    kindOf(value) && !processMapKeys(value) ? [[name, sizeLimits.minCapacity]] : [],
-  );
-  return { whole: [], split: Object.fromEntries(split) };
+/** A part of the state, with the distinct values that it takes. */
+interface Candidate {
+  readonly name: string;
+  readonly values: readonly unknown[];
 }
 
 /**
- * The collections that differ in most of a sample of many initial states. With so many, a search would pass its thresholds before it had
- * called the model.
+ * The layout with which a search starts. `--engine plain` at once splits every collection. With many initial states, a search would pass its
+ * thresholds before it had called the model, so the collections that differ in most of a sample of them are split.
  */
-function varyingCollections(initial: readonly object[]): SlotLayout['split'] {
+export function initialLayout(configuration: Configuration, options: SearchOptions): SlotLayout {
+  const { model } = configuration;
+  if (model.kind !== 'system' || !canSplit(configuration, options)) return DEFAULT_LAYOUT;
+  const { initial, isAsync } = model;
+  // The objects in a state of async code belong to its executor and fakes, which are not written for tracked ones.
+  const whole = Object.entries(initial[0] ?? {}).flatMap(([name, value]) =>
+    isAsync && isPlain(value) ? [name] : [],
+  );
+  if (options.engine === 'plain') {
+    const all = collectionsAmong(fieldsOf('', initial.slice(0, 1)), 0, whole);
+    return {
+      whole,
+      split: Object.fromEntries(all.map(({ name }) => [name, sizeLimits.minCapacity])),
+    };
+  }
   const stride = Math.floor(initial.length / (sizeLimits.splitThresholds[0] ?? Infinity));
-  const sample = stride === 0 ? [] : initial.filter((_, index) => index % stride === 0);
-  const split = Object.entries(sample[0] ?? {}).flatMap(([name, value]) =>
-    processMapKeys(value) ? [] : capacitiesOf(name, valuesIn(sample, name), sample.length / 2),
-  );
-  return Object.fromEntries(split);
+  const isSampled = options.engine === 'auto' && stride > 0;
+  const sample = isSampled ? initial.filter((_, index) => index % stride === 0) : [];
+  const varying = collectionsAmong(fieldsOf('', sample), sample.length / 2, whole);
+  return { whole, split: Object.fromEntries(varying.flatMap(capacityOf)) };
 }
-
-/** The distinct values of a field of some objects. */
-const valuesIn = (objects: readonly object[], name: string): readonly unknown[] =>
-  uniqueBy(
-    objects.map((object) => Reflect.get(object, name)),
-    canonicalKey,
-  );
 
 /**
  * Returns a function that a search calls with its number of states, and that reconsiders the layout at certain counts. That function throws
@@ -92,18 +86,35 @@ export function layoutChecker(
   };
 }
 
-const worthSplitting = ({ fields, layout }: Slots, minValues: number) =>
-  fields.flatMap(({ name, keys, split, values }) =>
-    keys || split || layout.whole.includes(name) ? [] : capacitiesOf(name, values.all, minValues),
+function worthSplitting({ fields, layout }: Slots, minValues: number) {
+  const candidates = fields.flatMap(({ name, keys, split, values }) =>
+    keys || split ? [] : { name, values: values.all },
   );
+  return collectionsAmong(candidates, minValues, layout.whole).flatMap(capacityOf);
+}
 
-/** If a field is a collection with many values and few keys: its name, and a capacity that leaves space for more keys. */
-function capacitiesOf(
-  name: string,
-  values: readonly unknown[],
+/** The collections with at least `minValues` values, also those within plain objects. @param whole the names of the parts to skip */
+const collectionsAmong = (
+  candidates: readonly Candidate[],
   minValues: number,
-): readonly (readonly [name: string, capacity: number])[] {
-  if (values.length < minValues || !values.every(kindOf)) return [];
+  whole: readonly string[],
+): readonly Candidate[] =>
+  candidates.flatMap(({ name, values }) => {
+    if (values.length < minValues || whole.includes(name)) return [];
+    if (values.every(isPlain))
+      return collectionsAmong(fieldsOf(`${name}.`, values), minValues, whole);
+    return values.every(kindOf) ? [{ name, values }] : [];
+  });
+
+/** The fields of the first of some objects, with their values in all of them. */
+const fieldsOf = (prefix: string, objects: readonly object[]): readonly Candidate[] =>
+  Object.keys(objects[0] ?? {}).map((key) => {
+    const values: readonly unknown[] = objects.map((object) => Reflect.get(object, key));
+    return { name: prefix + key, values: uniqueBy(values, canonicalKey) };
+  });
+
+/** If a collection has few keys: its name, and a capacity that leaves space for more. */
+function capacityOf({ name, values }: Candidate): readonly (readonly [string, number])[] {
   const { size } = ImmutableSet(values.flatMap((value) => entriesOf(value).map(([key]) => key)));
   if (size > sizeLimits.maxCapacity / 2 || size > values.length / 2) return [];
   return [[name, size <= sizeLimits.minCapacity ? size : 2 ** Math.ceil(Math.log2(1.5 * size))]];

@@ -1,6 +1,6 @@
 import type { SystemAction } from '../../../../language/model/instance.ts';
 import { SET } from './key-slots.ts';
-import type { Field, Slots } from './slots.ts';
+import type { Field, Parts, Slots } from './slots.ts';
 import { trackedCollectionOf } from './tracked-collection.ts';
 
 type Act = SystemAction['act'];
@@ -15,7 +15,7 @@ export function splitAction({ act, each }: SystemAction, slots: Slots): readonly
   if (each === undefined || field?.split?.kind !== SET) return [act];
   const { keys, capacity } = field.split;
   return Array.from({ length: capacity }, (_, index) => (state: never) => {
-    const members: ReadonlySet<unknown> = Reflect.get(state, field.name);
+    const members: ReadonlySet<unknown> = Object(each.arguments(state));
     if (index >= keys.length || !members.has(keys[index])) return false;
     return each.act(state, trackedCollectionOf(members)?.keyAt(index));
   });
@@ -25,17 +25,20 @@ export function splitAction({ act, each }: SystemAction, slots: Slots): readonly
 function fieldSelectedBy(members: (state: never) => unknown, slots: Slots): Field | undefined {
   const { proxy: sentinel, revoke } = Proxy.revocable({}, {});
   revoke();
-  const readFields = new Set<string>();
-  const state = {};
-  for (const { name } of slots.fields)
-    Object.defineProperty(state, name, {
-      enumerable: true,
-      get: () => readFields.add(name) && sentinel,
-    });
+  const readFields = new Set<Field>();
+  const objectWith = (parts: Parts): object => {
+    const object = {};
+    for (const [name, part] of parts)
+      Object.defineProperty(object, name, {
+        enumerable: true,
+        get: () => ('parts' in part ? objectWith(part.parts) : readFields.add(part) && sentinel),
+      });
+    return object;
+  };
   try {
     // The cast is safe because the state has the fields of the function's own system.
-    const isSelected = members(state as never) === sentinel && readFields.size === 1;
-    return isSelected ? slots.fields.find(({ name }) => readFields.has(name)) : undefined;
+    const isSelected = members(objectWith(slots.parts) as never) === sentinel;
+    return isSelected && readFields.size === 1 ? [...readFields][0] : undefined;
   } catch {
     return undefined;
   }

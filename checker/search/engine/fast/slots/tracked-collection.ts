@@ -8,7 +8,7 @@ import { is, List, Map, Set } from 'immutable';
 import { runSpeculatively } from '../../../../language/model/rules.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { syntaxOf } from '../../function-syntax.ts';
-import { canSpeculate, currentCloner } from '../memo/call-context.ts';
+import { canSpeculate, currentCloner, recordWholeRead } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Interner } from '../memo/interner.ts';
 import { ABSENT, ARRAY, type CollectionEntry, type KeySlots, LIST, MAP, SET } from './key-slots.ts';
@@ -21,8 +21,9 @@ const HANDLER = Symbol('handler');
 export const trackedCollectionOf = (value: unknown): TrackedCollection | undefined =>
   typeof value === 'object' && value !== null ? Reflect.get(value, HANDLER) : undefined;
 
-/** A split field: its first slot, its keys and its items. */
+/** A split field: its name, its first slot, its keys and its items. */
 interface Source {
+  readonly name: string;
   readonly slot: number;
   readonly split: KeySlots;
   readonly values: Interner;
@@ -86,11 +87,11 @@ class TrackedCollection implements ProxyHandler<object> {
 
   get(target: object, name: string | symbol): unknown {
     if (name === HANDLER) return this;
-    if (name === PROXY_TARGET) return this.#materialise();
+    if (name === PROXY_TARGET) return this.#materialise(name);
     const { kind } = this.split;
     // Building a real Set would hash every member.
-    if (name === Symbol.iterator && kind === SET) return () => this.#members().values();
-    if (name === 'size') return this.#entries().length;
+    if (name === Symbol.iterator && kind === SET) return () => this.#members(name).values();
+    if (name === 'size') return this.#entries(name).length;
     // Probing for a property that no collection has must not read the state.
     if (!(name in target)) return undefined;
     if (typeof name !== 'string') return this.#delegatedMember(name);
@@ -163,9 +164,9 @@ class TrackedCollection implements ProxyHandler<object> {
 
   /** The members as an array that is filled only when something other than a speculative method needs it. */
   #lazyArray(): unknown[] {
-    if (!canSpeculate()) return this.#members();
+    if (!canSpeculate()) return this.#members('toArray');
     const handler = new LazyArray(
-      () => this.#members(),
+      () => this.#members('toArray'),
       (name, fallback) => this.#speculative(name, (subset) => subset, fallback),
     );
     return new Proxy(handler.array, handler);
@@ -188,6 +189,7 @@ class TrackedCollection implements ProxyHandler<object> {
     return (...args) => {
       const [callback] = args;
       if (args.length !== 1 || !takesOnlyMember(callback)) return fallback(args);
+      if (!canSpeculate()) this.#recordWholeRead(name);
       const stopsAtFirst = name === 'some' || name === 'every';
       const matches = this.#findRelevant(callback, IS_RELEVANT[name]!, stopsAtFirst);
       const results = new globalThis.Map(matches);
@@ -283,7 +285,17 @@ class TrackedCollection implements ProxyHandler<object> {
     return members.reduce((set: TrackedCollection, member) => set.#with(member, item), this).proxy;
   }
 
-  #entries(): readonly CollectionEntry[] {
+  /** @param property the property or method of the collection that the model uses */
+  #recordWholeRead(property: string | symbol): void {
+    const { name, split } = this.#source;
+    const isPublic = typeof property === 'string' && !property.startsWith('_');
+    const other = split.kind === ARRAY ? 'the use of an array' : 'an iteration over it';
+    const isAvoidable = property === 'toArray' || Object.hasOwn(IS_RELEVANT, property);
+    recordWholeRead(name, isPublic ? `"${property}"` : other, split.kind === SET && isAvoidable);
+  }
+
+  #entries(property: string | symbol): readonly CollectionEntry[] {
+    this.#recordWholeRead(property);
     const entries: CollectionEntry[] = [];
     for (const [key, index] of this.#candidates()) {
       const item = this.#itemAt(key, index);
@@ -292,23 +304,23 @@ class TrackedCollection implements ProxyHandler<object> {
     return entries;
   }
 
-  #members(): unknown[] {
-    return this.#entries().map(([member]) => member);
+  #members(property: string | symbol): unknown[] {
+    return this.#entries(property).map(([member]) => member);
   }
 
-  #materialise(): object {
-    this.#materialised ??= this.split.kind.make(this.#entries());
+  #materialise(property: string | symbol): object {
+    this.#materialised ??= this.split.kind.make(this.#entries(property));
     return this.#materialised;
   }
 
   #delegate(name: string | symbol, ...args: readonly unknown[]): unknown {
-    const collection = this.#materialise();
+    const collection = this.#materialise(name);
     const result: unknown = Reflect.get(collection, name).apply(collection, args);
     return result === collection ? this.proxy : result;
   }
 
   #delegatedMember(name: string | symbol): unknown {
-    const member: unknown = Reflect.get(this.#materialise(), name);
+    const member: unknown = Reflect.get(this.#materialise(name), name);
     return typeof member === 'function'
       ? (...args: readonly unknown[]) => this.#delegate(name, ...args)
       : member;

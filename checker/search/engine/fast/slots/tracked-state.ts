@@ -2,7 +2,7 @@ import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { currentCloner } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
-import type { Slots } from './slots.ts';
+import type { NestedObject, Parts, Slots } from './slots.ts';
 import { trackedCollection } from './tracked-collection.ts';
 import { TrackedProcessMap } from './tracked-process-map.ts';
 
@@ -13,38 +13,42 @@ import { TrackedProcessMap } from './tracked-process-map.ts';
  * @param isForProperties whether equal Maps may be one object, which is not allowed for actions because writes must know a Map's field
  */
 export const trackedState = (slots: Slots, reader: Reader, isForProperties = false): object =>
-  new Proxy({}, new TrackedState(slots, reader, isForProperties));
+  new Proxy({}, new TrackedState(slots.parts, reader, isForProperties));
 
 class TrackedState extends TrackedObject {
-  readonly #slots: Slots;
+  readonly #parts: Parts;
   readonly #reader: Reader;
   readonly #isForProperties: boolean;
 
-  constructor(slots: Slots, reader: Reader, isForProperties: boolean) {
+  constructor(parts: Parts, reader: Reader, isForProperties: boolean) {
     super();
     this.#isForProperties = isForProperties;
-    this.#slots = slots;
+    this.#parts = parts;
     this.#reader = reader;
   }
 
   protected override get names(): readonly string[] {
-    return this.#slots.fieldNames;
+    return [...this.#parts.keys()];
   }
 
   protected override hasField(name: string): boolean {
-    return this.#slots.fieldNamed(name) !== undefined;
+    return this.#parts.has(name);
   }
 
   protected override valueOf(name: string): unknown {
     const reader = this.#reader;
     // `TrackedObject` only asks for fields that exist.
-    const field = this.#slots.fieldNamed(name)!;
+    const field = this.#parts.get(name)!;
+    if ('parts' in field)
+      return this.cached(name, () =>
+        reader.objectOf(name, field.slot, field.width, () => this.#nestedObject(field)),
+      );
     const { keys, slot, values, split } = field;
     if (split)
       return this.cached(name, () => {
         reader.recordSplit();
         return reader.objectOf(name, slot, split.capacity, () =>
-          trackedCollection({ slot, split, values }, reader),
+          trackedCollection({ name: field.name, slot, split, values }, reader),
         );
       });
     const cloner = currentCloner();
@@ -61,5 +65,14 @@ class TrackedState extends TrackedObject {
         ? cloner.cloneObject(map, () => Reflect.get(map, PROXY_TARGET))
         : map;
     });
+  }
+
+  /** This has getters, because a model may freeze or clone a part of its state, which fails for a proxy. */
+  #nestedObject({ parts }: NestedObject): object {
+    const inner = new TrackedState(parts, this.#reader, this.#isForProperties);
+    const object = {};
+    for (const name of currentCloner()?.reorder(inner.names, true) ?? inner.names)
+      Object.defineProperty(object, name, { enumerable: true, get: () => inner.valueOf(name) });
+    return Object.freeze(object);
   }
 }

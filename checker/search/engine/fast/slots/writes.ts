@@ -5,8 +5,9 @@
  */
 
 import { canonicalJson } from '../../../../language/values/canonical.ts';
+import { recordWholeRead } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
-import { type Field, type Slots, writeOf } from './slots.ts';
+import { assignmentsTo, type Field, type Slots, writeOf, writesOfValue } from './slots.ts';
 import { trackedCollectionOf } from './tracked-collection.ts';
 import { trackedProcessMapOf } from './tracked-process-map.ts';
 
@@ -20,38 +21,32 @@ export type Writes = readonly number[];
 export function writesOf(slots: Slots, location: string, changes: object, reader?: Reader): Writes {
   let writes: Writes = [];
   for (const name of Object.keys(changes)) {
-    const field = slots.fieldNamed(name);
-    const value: unknown = Reflect.get(changes, name);
-    const fieldWrites =
-      field?.split && reader
-        ? writesOfSplit(slots, location, field, value, reader)
-        : writesOfField(slots, location, name, value);
-    writes = writes.length === 0 ? fieldWrites : writes.concat(fieldWrites);
+    const part = slots.partNamed(location, name);
+    for (const [field, value] of assignmentsTo(location, part, Reflect.get(changes, name))) {
+      const fieldWrites =
+        field.split && reader
+          ? writesOfSplit(location, field, value, reader)
+          : writesOfField(location, field, value);
+      writes = writes.length === 0 ? fieldWrites : writes.concat(fieldWrites);
+    }
   }
   return writes;
 }
 
-function writesOfField(slots: Slots, location: string, name: string, value: unknown): Writes {
+function writesOfField(location: string, field: Field, value: unknown): Writes {
   const handler = trackedProcessMapOf(value);
   // A Map that comes from another field is written as a whole.
-  return handler === undefined || handler.field !== slots.fieldNamed(name)
-    ? slots.writes(location, name, value)
-    : handler.writes();
+  return handler?.field === field ? handler.writes() : writesOfValue(location, field, value);
 }
 
 /** Writes only the slots that change. A collection that does not derive from the field therefore reads all its slots. */
-function writesOfSplit(
-  slots: Slots,
-  location: string,
-  field: Field,
-  value: unknown,
-  reader: Reader,
-) {
+function writesOfSplit(location: string, field: Field, value: unknown, reader: Reader) {
   const handler = trackedCollectionOf(value);
-  const pairs =
-    handler !== undefined && handler.split === field.split
-      ? handler.changes.map(([key, item]) => writeOf(location, field, [key, item]))
-      : pairsOf(slots.writes(location, field.name, value)).slice(0, field.split!.keys.length);
+  const isDerived = handler !== undefined && handler.split === field.split;
+  if (!isDerived) recordWholeRead(field.name, 'a new collection in its place');
+  const pairs = isDerived
+    ? handler.changes.map(([key, item]) => writeOf(location, field, [key, item]))
+    : pairsOf(writesOfValue(location, field, value)).slice(0, field.split!.keys.length);
   return pairs
     .filter(([slot, id]) => reader.read(slot) !== id)
     .sort(([a], [b]) => a - b)

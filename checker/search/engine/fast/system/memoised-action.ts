@@ -12,7 +12,7 @@ import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';
 import { Memo, type ReadListener } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
-import { allowsSpeculation } from '../slots/effect-analysis.ts';
+import { speculationIn } from '../slots/effect-analysis.ts';
 import type { Slots } from '../slots/slots.ts';
 import { splitAction } from '../slots/split-action.ts';
 import { trackedState } from '../slots/tracked-state.ts';
@@ -95,7 +95,7 @@ function memoisedSubactions(
   const fn: ModelFunction<Alternatives> = {
     location,
     isBuiltIn,
-    canSpeculate: slots.hasSplitSet && allowsSpeculation(roots, [argument, ...replacements]),
+    speculation: slots.hasSplitSet ? speculationIn(roots, [argument, ...replacements]) : undefined,
     keyOf: (alternatives) => [alternatives.length, ...alternatives.map(String).sort()].join(';'),
     textOf: (alternatives) =>
       alternatives

@@ -1,7 +1,7 @@
 import { List, Map, Record, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { rulebook, value } from '../../../../../checker/index.ts';
-import { allowsSpeculation } from '../../../../../checker/search/engine/fast/slots/effect-analysis.ts';
+import { speculationIn } from '../../../../../checker/search/engine/fast/slots/effect-analysis.ts';
 
 interface State {
   readonly sent: Set<number>;
@@ -148,12 +148,25 @@ const WITH_EFFECTS: { readonly [name: string]: (state: State) => unknown } = {
   'an unknown global': ({ sent }) => sent.some((n) => Math.random() > n),
 };
 
+const allowsSpeculation = (...args: Parameters<typeof speculationIn>) =>
+  speculationIn(...args) === 'allowed';
+
 test.each(Object.entries(WITHOUT_EFFECTS))('speculation is allowed with %s', (_, action) => {
   expect(allowsSpeculation([action])).toBe(true);
 });
 
 test.each(Object.entries(WITH_EFFECTS))('speculation is not allowed with %s', (_, action) => {
   expect(allowsSpeculation([action])).toBe(false);
+});
+
+test.each([
+  ['a helper', '"push"'],
+  ['an outer variable', '"count"'],
+  ['a native Set of the module', '"seen"'],
+  ['a loop that may not end', 'the while statement'],
+])('the obstacle with %s is %s', (action, name) => {
+  const speculation = speculationIn([WITH_EFFECTS[action]!]);
+  expect(speculation !== 'allowed' && speculation().name).toBe(name);
 });
 
 test('a replacement of a rule, or a member of forEach, can rule out speculation', () => {
