@@ -1,7 +1,9 @@
 import type { Spec } from '../../checker/index.ts';
 import { anyNetworkSpec } from './any-network/protocols.ts';
 import { collections } from './families/collections.ts';
+import { helpers } from './families/helpers.ts';
 import { liveness } from './families/liveness.ts';
+import { nested } from './families/nested.ts';
 import { networks } from './families/networks.ts';
 import { numbers } from './families/numbers.ts';
 import { protocolLiveness } from './families/protocol-liveness.ts';
@@ -26,6 +28,8 @@ export interface Family {
 export const FAMILIES: readonly Family[] = [
   { name: 'numbers', draw: numbers, weight: 7, trials: 20 },
   { name: 'collections', draw: collections, weight: 3, trials: 6 },
+  { name: 'nested', draw: nested, weight: 3, trials: 5 },
+  { name: 'helpers', draw: helpers, weight: 2, trials: 3 },
   { name: 'structured-values', draw: structuredValues, weight: 1, trials: 3 },
   { name: 'symmetric', draw: symmetric, weight: 2, trials: 6 },
   { name: 'protocols', draw: protocols, weight: 6, trials: 6 },
