@@ -26,6 +26,8 @@ export const CASES: Readonly<Record<string, string>> = {
   'Fast Paxos, 144 permutations': `${MODELS}/fast-paxos.ts`,
   'eight puzzle': `${MODELS}/eight-puzzle.ts`,
   'Paxos Commit, one set of messages': `${MODELS}/paxos-commit.ts`,
+  'flooding, a nested set of messages': `${MODELS}/flooding.ts`,
+  'token ring, every state initial': `${MODELS}/token-ring.ts`,
   'MongoDB reconfiguration, 3 servers': `${MODELS}/mongo-reconfig.ts`,
   'MongoDB reconfiguration, 4 servers': `${MODELS}/mongo-reconfig.ts --set servers=4 --set oplog=false`,
 };
