@@ -96,7 +96,7 @@ export function nested(random: RandomSource): Spec {
     const members = pick<(state: State) => Set<ProcessId>>(
       ({ net }) => net.sent,
       ({ net }) => net.store.seen,
-      ({ net }) => (net.n > 0 ? net.store.seen : net.sent),
+      ({ net }) => (net.n === 0 ? net.store.seen : net.sent),
     );
     return forEach<State, ProcessId>(
       index > 0 && oneIn(4) ? members : ids,
