@@ -237,6 +237,8 @@ function* clonersFor(call: number, cache: CloneCache): Generator<Cloner> {
   for (let choice = 0; choice < choices; choice++) yield cache.withConstants(choice);
   if (call >= FULLY_CHECKED_CALLS) return;
   yield cache;
+  // A cache returns the same clone for a value that the input contains twice, such as a part that a step leaves unchanged.
+  yield new Cloner((items) => permute(items, call % PERMUTATIONS));
   const orders = size > 3 ? PERMUTATIONS : 1;
-  for (let other = 0; other < orders; other++) yield cache.permuted((call + other) % PERMUTATIONS);
+  for (let other = 1; other < orders; other++) yield cache.permuted((call + other) % PERMUTATIONS);
 }
