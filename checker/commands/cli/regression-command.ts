@@ -30,6 +30,7 @@ import {
 } from '../../output/report/outcome.ts';
 import {
   checkName,
+  diagramOf,
   isOnFile,
   jsonRegression,
   obsoleteText,
@@ -56,6 +57,7 @@ import {
 } from '../result-files/counterexample-files.ts';
 import { findChanges } from '../result-files/guarantees/find-changes.ts';
 import { guaranteesOf } from '../result-files/guarantees/guarantees-of.ts';
+import { pageFiles } from '../result-files/page-files.ts';
 import { assertNoResultsLost, resultsFiles } from '../result-files/results-json.ts';
 import { originalAlsoFails } from './control-search.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
@@ -87,7 +89,12 @@ export async function runRegression(
   const results = rows.flatMap((row) => (isCheckError(row) ? [] : [row]));
   const newResults = [...guarantees].flatMap((entry) => specResultsOf(...entry, results));
   const summary = resultsFiles(names, hasAllSpecs, newResults, io.files);
-  const common = await compareFiles(summary.files, request.update, io.files, summary.isEquivalent);
+  // A page that differs is accepted if the results are, since only its wording can have changed.
+  const pages = newResults.flatMap((one) =>
+    pageFiles(specNamed(specs, one.spec), one, results, request.update, io),
+  );
+  const shared = [...summary.files, ...pages];
+  const common = await compareFiles(shared, request.update, io.files, summary.isEquivalent);
   const passing = results
     .filter(({ report }) => report.violates === undefined && isAsDeclared(report))
     .map(({ report }) => report.result.spec);
@@ -191,7 +198,7 @@ function specResultsOf(
   if (original === undefined || variants.length < Object.keys(spec.variants).length) return [];
   const reports = variants.map(({ report }) => report);
   const isComplete = [original.report, ...reports].every(isAsDeclared);
-  const diagram = original.files.find(({ path }) => path.endsWith('.svg'))?.path ?? null;
+  const diagram = diagramOf(original);
   return isComplete
     ? [collectSpecResults(spec, guarantees, diagram, original.report, reports)]
     : [];

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson, traceToJson } from '../../output/render/trace-json.ts';
+import { PAGE_MARK } from '../../output/report/guarantees/spec-page.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
 import { setActivity } from '../../search/engine/limits/running-call.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -96,9 +97,17 @@ export function readCommittedTrace(spec: string, variant: string, files: Files) 
   return ignoringErrors(() => traceFromJson(files.read(`${pathOf(spec, variant)}.json`) ?? ''));
 }
 
+/** The name of a spec's page in its folder. */
+export const PAGE = 'README.md';
+
+/** Whether a file is a page that Holds has written. */
+export const isOwnPage = (path: string, files: Files): boolean =>
+  path.endsWith(`/${PAGE}`) &&
+  ignoringErrors(() => files.read(path)?.startsWith(PAGE_MARK)) === true;
+
 /**
  * The counterexample files that no check writes any more: of removed or renamed variants, and of `--show`. Only files that Holds has
- * written are returned: traces whose content matches their path, and their diagrams.
+ * written are returned: traces whose content matches their path, their diagrams, and the pages of removed specs.
  * @param known `hasAllSpecs`: whether there are no other specs, so that the files of unknown specs are returned, too; `passing`: the names of the
  * specs that hold. The others need the diagrams of their violated properties
  */
@@ -119,7 +128,7 @@ export function findObsoleteFiles(
   );
   const all = listSavedFiles(files);
   const others = all.filter((path) => path.endsWith('.json') && !expected.has(path.slice(0, -5)));
-  return others.flatMap((path) => {
+  const traces = others.flatMap((path) => {
     try {
       const { spec, variant, property } = traceFromJson(files.read(path) ?? '');
       const basePath = pathOf(spec, variant ?? property.name);
@@ -135,6 +144,9 @@ export function findObsoleteFiles(
       throw error;
     }
   });
+  const pages = specs.map(({ name }) => `${folderOf(name)}/${PAGE}`);
+  const isStrayPage = (path: string) => !pages.includes(path) && isOwnPage(path, files);
+  return [...traces, ...(known.hasAllSpecs ? all.filter(isStrayPage) : [])];
 }
 
 const EXTENSIONS = ['json', 'dot', 'svg'];

@@ -1,6 +1,6 @@
-/** Markdown helpers for the tables that Holds generates inside documentation pages. */
+/** Markdown helpers for the tables, pages and summaries that Holds generates. */
 
-import { escapeInvisible } from '../../language/values/escape.ts';
+import { escapeInvisible, escapeInvisibleInLines } from '../../language/values/escape.ts';
 
 /** A table in Markdown, whose cells may have several lines. */
 export const markdownTable = (
@@ -31,3 +31,18 @@ export function replaceBetween(
   if (start < 0 || end < start) return undefined;
   return `${document.slice(0, start + first.length)}\n${text}\n${document.slice(end)}`;
 }
+
+/** A fenced code block. Its fence is longer than any in the text. */
+export function codeBlock(language: string, text: string): string {
+  const lengths = (text.match(/`+/g) ?? []).map(({ length }) => length + 1);
+  const fence = '`'.repeat(Math.max(3, ...lengths));
+  return `${fence}${language}\n${text.trimEnd()}\n${fence}\n`;
+}
+
+/** Escapes all that Markdown would format within a line. */
+export const literalLines = (text: string): string =>
+  escapeInvisibleInLines(text).replaceAll(/[\\`*_{}[\]<>#|~&$]/g, '\\$&');
+
+/** Escapes a string so that it is shown as it is, in one line, even at the start of a paragraph. */
+export const literalText = (text: string): string =>
+  literalLines(escapeInvisible(text).trim()).replace(/^(\d*)([-+.)])/, '$1\\$2');

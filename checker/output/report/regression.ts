@@ -41,6 +41,10 @@ export interface Regression {
   readonly files: readonly ComparedFile[];
 }
 
+/** The path of the diagram that a check has drawn, if there is one. */
+export const diagramOf = ({ files }: Regression): string | null =>
+  files.find(({ path }) => path.endsWith('.svg'))?.path ?? null;
+
 /** A row of the report: a check, or the error that prevented it. */
 export type RegressionRow = Regression | CheckError;
 

@@ -99,7 +99,7 @@ test('all checks are test cases of one file; an expected violation passes', asyn
   const text = files.get('a.xml')?.replaceAll(/(?<=time=")[\d.]+/g, '0');
   expect(text).toMatchInlineSnapshot(`
     "<?xml version="1.0" encoding="UTF-8"?>
-    <testsuites name="Holds" tests="3" failures="0" errors="0" time="0">
+    <testsuites name="Holds" tests="4" failures="0" errors="0" time="0">
     <testsuite name="room" tests="1" failures="0" errors="0" skipped="0" time="0">
     <properties>
     <property name="verdict" value="HOLDS"/>
@@ -114,12 +114,13 @@ test('all checks are test cases of one file; an expected violation passes', asyn
     </properties>
     <testcase name="is as declared" classname="room unlocked"/>
     </testsuite>
-    <testsuite name="generated files" tests="1" failures="0" errors="0" skipped="0" time="0">
+    <testsuite name="generated files" tests="2" failures="0" errors="0" skipped="0" time="0">
     <properties>
     <property name="verdict" value="CURRENT"/>
     <property name="states" value="0"/>
     </properties>
     <testcase name="counterexamples/results.json" classname="generated files"/>
+    <testcase name="counterexamples/room/README.md" classname="generated files"/>
     </testsuite>
     </testsuites>
     "

@@ -2,6 +2,7 @@
 
 import { escapeInvisibleInLines } from '../../../language/values/escape.ts';
 import { diagnosticText } from '../../report/diagnostics.ts';
+import { codeBlock, literalLines } from '../../report/markdown.ts';
 import { duration, pluralise } from '../../report/numbers.ts';
 import { traceToText } from '../trace-text.ts';
 import { traceToMermaid } from './mermaid.ts';
@@ -109,16 +110,16 @@ const formatSuite = (
   detailsOf: (testCase: SuiteCase) => readonly string[],
 ): string =>
   [
-    `### ${verdict} ${escapeMarkdown(name)}`,
+    `### ${verdict} ${literalLines(name)}`,
     '',
     ...(states + seconds === 0 ? [] : [`${pluralise(states, unit)}, ${duration(seconds)}`, '']),
     ...cases.map(({ name, state, message }) => {
-      const lines = escapeMarkdown(message === '' ? name : `${name}\n${message}`);
+      const lines = literalLines(message === '' ? name : `${name}\n${message}`);
       return `- ${MARKS[state]} ${lines.replaceAll('\n', '<br>')}`;
     }),
-    ...warnings.map((warning) => `- ⚠️ ${escapeMarkdown(diagnosticText(warning))}`),
+    ...warnings.map((warning) => `- ⚠️ ${literalLines(diagnosticText(warning))}`),
     '',
-    ...notes.flatMap((note) => [escapeMarkdown(note), '']),
+    ...notes.flatMap((note) => [literalLines(note), '']),
     ...cases.flatMap(detailsOf),
   ].join('\n');
 
@@ -138,13 +139,3 @@ const keepTail = (text: string): string =>
   text.length <= MAX_TRACE_LENGTH
     ? text
     : `… earlier steps are omitted\n${text.slice(text.indexOf('\n', text.length - MAX_TRACE_LENGTH) + 1)}`;
-
-/** A fenced code block. Its fence is longer than any in the text. */
-function codeBlock(language: string, text: string): string {
-  const lengths = (text.match(/`+/g) ?? []).map(({ length }) => length + 1);
-  const fence = '`'.repeat(Math.max(3, ...lengths));
-  return `${fence}${language}\n${text.trimEnd()}\n${fence}\n`;
-}
-
-const escapeMarkdown = (text: string): string =>
-  escapeInvisibleInLines(text).replaceAll(/[\\`*_{}[\]<>#|~&$]/g, '\\$&');
