@@ -61,6 +61,7 @@ class Entry { constructor(n) { this.n = n; } next() { return new Entry(double(th
 class Log { items = []; add() { this.items.push(this.items.at(-1)?.next() ?? new Entry(1)); } }
 const node = mutableRole({
   initial: () => new Log(),
+  view: 'object',
   durable: ['items'],
   actions: { add(log, { when }) { when(log.items.length < 3); log.add(); } },
 });`;
@@ -74,4 +75,14 @@ test.each([
   expect(code, err).toBe(0);
   expect(JSON.parse(out)).toMatchObject({ outcome: 'holds', states });
   expect(out).toContain('hidden-state');
+});
+
+test('a handle to WebAssembly memory is rejected in a few lines, with the advice to replay', async () => {
+  const { code, err } =
+    await checked(`const pointer = new WebAssembly.Global({ value: 'i32', mutable: true });
+const node = mutableRole({ initial: () => ({ items: [], handle: pointer.value++ }) });`);
+  expect(err.replaceAll(/\s+/g, ' ').trim()).toBe(
+    'one: initial of role node returned different results for the same input. Its object probably has state that a copy loses, such as a handle to WebAssembly memory. Give the role replay: true and a view function, so that Holds repeats its inputs instead of copying it.',
+  );
+  expect(code).toBe(2);
 });

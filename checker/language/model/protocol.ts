@@ -26,7 +26,7 @@ import { type Message, recordEffect, type Send, Step, type TimerChange } from '.
 import { type ProtocolInstance, rejectSharedIds } from './instance.ts';
 import type { Model } from './model.ts';
 import { ConstantRegistry } from './mutable/constants.ts';
-import type { Data, MutableContext, MutableRole } from './mutable/definition.ts';
+import type { Data, MutableContext, MutableRole, ObjectView } from './mutable/definition.ts';
 import { pureRole } from './mutable/pure-role.ts';
 import { hasIdentity } from './mutable/snapshot.ts';
 import type { ParameterDeclarations, ParameterValues, ValuesOf } from './parameters.ts';
@@ -108,6 +108,12 @@ export interface Vocabulary<
   role<Local>(
     role: Role<Local, M, RoleName, TimerName, ClockOf<Time>>,
   ): Role<Local, M, RoleName, TimerName, ClockOf<Time>>;
+  /** Declares a role whose handlers mutate an ordinary object, and send messages through their context. Properties see that object. */
+  mutableRole<State extends object>(
+    role: MutableRole<State, State, M, TimerName, MutableContext<M, RoleName, TimerName, Time>> & {
+      readonly view: 'object';
+    },
+  ): Role<ObjectView<State>, M, RoleName, TimerName, ClockOf<Time>>;
   /** Declares a role whose handlers mutate an ordinary object, and send messages through their context. Properties see its `view`. */
   mutableRole<State extends object, View extends object>(
     role: MutableRole<State, View, M, TimerName, MutableContext<M, RoleName, TimerName, Time>> & {
@@ -256,7 +262,9 @@ const MUTABLE_ROLE = fields({
   actions: FUNCTIONS,
   timers: FUNCTIONS,
   recover: optional(aFunction),
-  view: optional(aFunction),
+  view: optional(
+    a("'object' or a function", (view) => view === 'object' || typeof view === 'function'),
+  ),
   unordered: optional(aBoolean),
   replay: optional(aBoolean),
   constants: optional(listOf(a('a class, a function, an object or a symbol', hasIdentity))),

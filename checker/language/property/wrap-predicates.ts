@@ -6,7 +6,7 @@ import type { AnyFunction } from '../values/wrappers.ts';
 import type { Formula } from './formula.ts';
 import type { Predicate, Property } from './property.ts';
 
-type Wrap = <Run extends AnyFunction>(run: Run) => Run;
+type Wrap = <Run extends AnyFunction>(run: Run, predicate: Predicate) => Run;
 
 /**
  * A predicate with its function wrapped, unless that is the checker's. A temporal formula is unchanged.
@@ -16,9 +16,11 @@ export function wrapPredicate(predicate: Predicate, wrap: Wrap): Predicate {
     return predicate;
   const withHolds = <P extends { readonly holds: AnyFunction }>(original: P) => ({
     ...original,
-    holds: wrap(original.holds),
+    holds: wrap(original.holds, predicate),
   });
-  return 'map' in predicate ? { ...predicate, map: wrap(predicate.map) } : withHolds(predicate);
+  return 'map' in predicate
+    ? { ...predicate, map: wrap(predicate.map, predicate) }
+    : withHolds(predicate);
 }
 
 /** A formula with the functions of its predicates wrapped. @param cache keeps a predicate that occurs twice one object */
@@ -27,7 +29,7 @@ function wrapFormula(formula: Formula, wrap: Wrap, cache = new Map<object, objec
     const { predicate } = formula;
     const wrapped = getOrCreate(cache, predicate, () => ({
       ...predicate,
-      holds: wrap<AnyFunction>(predicate.holds),
+      holds: wrap<AnyFunction>(predicate.holds, predicate),
     }));
     // It has the type of `predicate`.
     return { ...formula, predicate: wrapped } as Formula;
@@ -41,11 +43,15 @@ function wrapFormula(formula: Formula, wrap: Wrap, cache = new Map<object, objec
 /** A property with the functions of all its predicates wrapped. */
 export function wrapProperty(property: Property<Subject>, wrap: Wrap): Property<Subject> {
   const { predicate, trigger } = property;
+  const refinement = predicate.type === 'formula' && predicate.refinement;
+  const mapping = refinement && {
+    refinement: { ...refinement, map: wrap(refinement.map, refinement) },
+  };
   return {
     ...property,
     predicate:
       predicate.type === 'formula'
-        ? { ...predicate, formula: wrapFormula(predicate.formula, wrap) }
+        ? { ...predicate, ...mapping, formula: wrapFormula(predicate.formula, wrap) }
         : wrapPredicate(predicate, wrap),
     ...(trigger && { trigger: wrapPredicate(trigger, wrap) }),
   };

@@ -17,6 +17,7 @@ import { validateAnyNetwork, withAnyNetwork } from './any-network.ts';
 import { checkAssumption } from './assumption.ts';
 import { DECLARATIONS } from './environment.ts';
 import type { Environment } from './faults.ts';
+import { withMutableViews } from './mutable-views.ts';
 import { toModelChange } from './mutants.ts';
 import { environmentOf, validateClocks } from './resolve-environment.ts';
 import { deepScopesOf, scopesOf } from './scopes.ts';
@@ -124,7 +125,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
   );
   if (model.kind === 'system') rejectRolePredicates(specName, properties);
   if (!supports(spec.model, 'atEnd')) rejectAtEnd(spec, properties);
-  return {
+  return withMutableViews<Configuration>({
     ...selectionOf({ ...selection, spec: specName, set: overrides }),
     violates: variant?.violates,
     search: variant?.search,
@@ -144,7 +145,7 @@ export function configure(spec: Spec, selection: Partial<Selection> = {}): Confi
     declaration: spec.declaration,
     storyboard: spec.storyboard,
     properties,
-  };
+  });
 }
 
 const defaultsOf = (spec: Spec) => mapValues(spec.parameters, (parameter) => parameter.default);

@@ -1,6 +1,7 @@
 /** A `map` over every kind of value that a state may contain. Cloning, normalisation and symmetry reduction are built on it. */
 
 import { List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
+import { withGuardOf } from '../model/mutable/class-copies.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { mapValueFields } from './value.ts';
 
@@ -50,7 +51,7 @@ function mapObject(value: object, transform: (child: unknown) => unknown, reorde
     if (name === '__proto__') copy = { ...copy, [name]: item };
     else copy[name] = item;
   }
-  return copy;
+  return withGuardOf(value, copy);
 }
 
 const mapRecord = (record: Record<object>, transform: (child: unknown) => unknown): object =>

@@ -12,6 +12,12 @@ import { isRising } from './rising.ts';
 export const PROXY_TARGET: unique symbol = Symbol('real');
 
 /**
+ * Like `PROXY_TARGET` for a local state, but counts only as a read of its class and of the names of its fields. The caller must repeat on
+ * the proxy each read of a field that it depends on.
+ */
+export const PEEK: unique symbol = Symbol('peek');
+
+/**
  * Converts a value to the representation in which states hold it. `-0` becomes 0, a getter becomes its value, an object without a prototype or from
  * another realm becomes a plain one, and a tracking proxy becomes its target. The result is deeply frozen, also inside Immutable.js
  * collections. A value that needs no change is returned as it is.

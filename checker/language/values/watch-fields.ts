@@ -10,7 +10,7 @@ import { mapChildren } from './map-children.ts';
 import { describeMisuse, MUST_BE_CALLED } from './misused-methods.ts';
 import { ProcessId } from './process-id.ts';
 import { isRising } from './rising.ts';
-import { PROXY_TARGET } from './state-value.ts';
+import { PEEK, PROXY_TARGET } from './state-value.ts';
 
 /** An access to a field that an object lacks, or a misuse of one that it has. */
 export interface UnknownField {
@@ -26,19 +26,6 @@ export interface UnknownField {
   /** If the field exists, describes how it was misused, or returns undefined. Call this after the function has returned. */
   readonly misuse?: () => string | undefined;
 }
-
-/** The prototype of the object behind each plain copy that properties see, so that a read of a getter or a method can be rejected. */
-export const originalPrototypes = new WeakMap<object, object | null>();
-
-/** What properties see in place of a value that has no plain copy. It must not be undefined, which would pass for an absent value. */
-export const OMITTED = Object.freeze({ omitted: true });
-
-/** Whether the original of a plain copy may have this member, although the copy does not. */
-export const isOmittedMember = (copy: object, name: string): boolean =>
-  copy === OMITTED || name in (originalPrototypes.get(copy) ?? {});
-
-const NO_CLASS =
-  "the class of an object, as instanceof does. Properties see only the fields of a mutable role, so expose it in the role's view.";
 
 /** Names that Immutable.js, the language and test libraries probe to find out what a value is. */
 const PROBED =
@@ -86,7 +73,7 @@ function createProxy<Value extends object>(
 ): Value {
   const get = (target: Value, name: string | symbol): unknown => {
     if (name in target || name === PROXY_TARGET) onRead?.(value, name);
-    if (name === PROXY_TARGET) return value;
+    if (name === PROXY_TARGET || name === PEEK) return value;
     if (name in target)
       return readMember(target, name, watch, (field) => report({ ...field, owner: value }));
     // Lists may be compared as strings, as `sort` does.
@@ -98,7 +85,7 @@ function createProxy<Value extends object>(
         return String(value);
       };
     if (typeof name !== 'string') return undefined;
-    if (isHarmless(target, name) && !isOmittedMember(value, name)) return undefined;
+    if (isHarmless(target, name)) return undefined;
     return report({ name, owner: value, isByUser: isCalledByUser(get) });
   };
   const has = (target: Value, name: string | symbol): boolean => {
@@ -107,19 +94,8 @@ function createProxy<Value extends object>(
       report({ name, owner: value, isExistenceTest: true, isByUser: isCalledByUser(has) });
     return false;
   };
-  const getPrototypeOf = (target: Value): object | null => {
-    const original = originalPrototypes.get(value);
-    if (original && original !== Object.prototype)
-      report({
-        name: 'prototype',
-        owner: value,
-        misuse: () => NO_CLASS,
-        isByUser: isCalledByUser(Function.prototype[Symbol.hasInstance]),
-      });
-    return Reflect.getPrototypeOf(target);
-  };
   // The parts are replaced with equal ones, so the value keeps its type.
-  return new Proxy(mapChildren(value, watch) as Value, { get, has, getPrototypeOf });
+  return new Proxy(mapChildren(value, watch) as Value, { get, has });
 }
 
 /** Reads a field or a method. Methods run on the target, because those of Immutable.js read internal fields. */

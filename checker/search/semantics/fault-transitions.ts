@@ -6,6 +6,7 @@ import { isImmutable, Record } from 'immutable';
 import { filterEntries, fromKeys, mapValues } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { type Message, Step } from '../../language/model/effects.ts';
+import { withGuardOf } from '../../language/model/mutable/class-copies.ts';
 import type { Durable } from '../../language/model/role.ts';
 import type { OverriddenCall } from '../../language/model/rules.ts';
 import type { Envelope } from '../../language/model/subject.ts';
@@ -233,7 +234,7 @@ export function afterCrash(local: unknown, initial: unknown, durable: Durable<un
     throw new ModelError(
       `the fields ${durable.join(', ')} are declared durable, but the local state has no fields.`,
     );
-  return { ...initial, ...preserved };
+  return withGuardOf(initial, { ...initial, ...preserved });
 }
 
 const hasFields = (local: unknown): local is object =>

@@ -9,6 +9,7 @@ import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { isObject } from '../../language/values/json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
+import { PEEK } from '../../language/values/state-value.ts';
 import type { StateView } from './state-view.ts';
 
 /** The maximum total length of the parts. Longer parts are truncated. */
@@ -115,6 +116,7 @@ const isRecord = (value: unknown): value is object => isPlain(value) || Record.i
 const recordReads = (value: object, readFields: Set<string>): unknown =>
   new Proxy(value, {
     get(target, name) {
+      if (name === PEEK) return target;
       const member: unknown = Reflect.get(target, name);
       if (name === 'get' && Record.isRecord(target))
         return (field: string) => Reflect.get(Object(recordReads(target, readFields)), field);

@@ -6,6 +6,7 @@
 import { UsageError } from '../../language/errors.ts';
 import type { ProtocolInstance, ProtocolProcess } from '../../language/model/instance.ts';
 import type { Envelope, World } from '../../language/model/subject.ts';
+import { withObjects } from '../../language/spec/mutable-views.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { stepsToText } from '../../output/render/trace-text.ts';
 import type { StateView } from '../../search/semantics/state-view.ts';
@@ -70,7 +71,8 @@ class DriverSession {
 
   constructor({ execution, protocol }: TestCase, driver: Driver) {
     this.#steps = execution.steps;
-    this.#views = statesOf(execution).map((state) => execution.system.view(state));
+    const views = statesOf(execution).map((state) => execution.system.view(state));
+    this.#views = views.map((state) => ({ ...state, view: withObjects(protocol, state.view) }));
     this.#driver = driver;
     this.#implemented = protocol.processes.filter(({ roleName }) =>
       Object.hasOwn(driver.roles, roleName),

@@ -3,6 +3,8 @@
 import { isCollection, Record } from 'immutable';
 import { getOrCreate } from '../../language/collections.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
+import { objectOf } from '../../language/model/mutable/object-view.ts';
+import { toPlainData } from '../../language/model/mutable/plain-data.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
@@ -25,13 +27,16 @@ interface FieldGoal {
  * that these send; and each change that they make to a string or boolean field, to the size of a collection, or to the user's projections.
  */
 export class Goals {
+  readonly #protocol: ProtocolInstance;
   readonly #projections: CoverProjections;
   readonly #idPattern: RegExp;
   /** The distinct values of each field of a role. */
   readonly #values = new Map<string, Set<string>>();
   readonly #fieldGoals = new Map<string, FieldGoal>();
 
-  constructor({ processes, symmetricValues }: ProtocolInstance, projections: CoverProjections) {
+  constructor(protocol: ProtocolInstance, projections: CoverProjections) {
+    const { processes, symmetricValues } = protocol;
+    this.#protocol = protocol;
     this.#projections = projections;
     const ids = [...processes.map(({ id }) => id), ...symmetricValues.flat()];
     const roles = [...new Set(ids.map(({ role }) => role.replace(/\W/g, '\\$&')))];
@@ -99,7 +104,9 @@ export class Goals {
     const projection = this.#projections[role];
     if (projection === undefined) return goals;
     // A role's projection is called only with that role's local states.
-    const [from, to] = [before, after].map((local) => this.#format(projection(local as never)));
+    const [from, to] = [before, after].map((local) =>
+      this.#format(toPlainData(projection(objectOf(this.#protocol, local) as never))),
+    );
     return from === to ? goals : [...goals, `${role}: ${from} → ${to} by ${cause}`];
   }
 

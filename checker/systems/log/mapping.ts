@@ -6,6 +6,7 @@ import { ModelError } from '../../language/errors.ts';
 import { parseJsonLine } from '../../language/exact-json.ts';
 import type { Message } from '../../language/model/effects.ts';
 import { aModel } from '../../language/model/model.ts';
+import type { Stored } from '../../language/model/mutable/definition.ts';
 import type { Protocol } from '../../language/model/protocol.ts';
 import type { Rules } from '../../language/model/rules.ts';
 import { isSpec } from '../../language/spec/exported-specs.ts';
@@ -64,7 +65,7 @@ export interface LogDefinition<Locals, M extends Message, Line> {
   readonly names?: { readonly [Role in keyof Locals]?: readonly (string | number)[] };
   /** The fields of a local state that the log may contain. Ids become names, and rising numbers become numbers. */
   readonly state: {
-    readonly [Role in keyof Locals]?: (local: Locals[Role], self: ProcessId) => object;
+    readonly [Role in keyof Locals]?: (local: Stored<Locals[Role]>, self: ProcessId) => object;
   };
   /** The logged fields of a message; undefined if this message is never logged. */
   readonly message: (
@@ -93,10 +94,10 @@ export interface LogDefinition<Locals, M extends Message, Line> {
    * so that later lines can be compared too. Default: they are not compared.
    */
   readonly resume?: (
-    state: Locals[keyof Locals],
+    state: Stored<Locals[keyof Locals]>,
     line: Line,
     self: ProcessId,
-  ) => Locals[keyof Locals] | undefined;
+  ) => Stored<Locals[keyof Locals]> | undefined;
   /** Actions that are never logged, and kinds of messages whose sending is never logged. */
   readonly unlogged?: readonly string[];
 }

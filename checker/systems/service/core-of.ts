@@ -7,6 +7,7 @@ import { isImmutable } from 'immutable';
 import { ModelError } from '../../language/errors.ts';
 import type { Message, TimerChange } from '../../language/model/effects.ts';
 import type { ModelInstance, ProtocolInstance } from '../../language/model/instance.ts';
+import type { Stored } from '../../language/model/mutable/definition.ts';
 import { activeCaller } from '../../language/model/mutable/pure-role.ts';
 import type { Protocol } from '../../language/model/protocol.ts';
 import type { Rules } from '../../language/model/rules.ts';
@@ -111,8 +112,8 @@ export function coreOf<
   spec: Spec,
   role: Role,
   { self, set, log, records = [], never = [] }: CoreOptions = {},
-): Core<Locals[Role], M> {
-  type Local = Locals[Role];
+): Core<Stored<Locals[Role]>, M> {
+  type Local = Stored<Locals[Role]>;
   if (spec.model.name !== model.name)
     throw new ModelError(
       `coreOf: ${spec.name} is a spec of ${spec.model.name}, not of ${model.name}.`,

@@ -11,6 +11,7 @@ import { ProcessId } from '../../values/process-id.ts';
 import { createdEffects, type Message, type Send, Step, type TimerChange } from '../effects.ts';
 import { asyncRejection } from '../rejections.ts';
 import type { AnyContext } from '../role.ts';
+import { guards } from './class-copies.ts';
 import type { Commands } from './definition.ts';
 import { processLists } from './plain-data.ts';
 import { reject } from './snapshot.ts';
@@ -71,6 +72,10 @@ export class HandlerCall {
 let activeCall: HandlerCall | undefined;
 const current = (): HandlerCall =>
   activeCall ?? reject('the context was used outside a step of its role.');
+
+/** Outside a step, a property must not take `self` and `peers` for absent, but a debugger or a logger may read them. */
+export const currentProcess = (): ProcessId | undefined =>
+  (guards.areOn ? current() : activeCall)?.setup.context.self;
 
 /** Calls a function of the user within the current call. If it returns a `step`, the effects of that are added. */
 export function invoke(handler: (...args: never[]) => unknown, ...args: unknown[]): unknown {
@@ -157,8 +162,8 @@ export const CONTEXT = Object.defineProperties(
     isRunning: (timer: string) => current().setup.context.isRunning(timer),
   },
   {
-    self: { get: () => activeCall?.setup.context.self, enumerable: true },
-    peers: { get: () => activeCall && processesOf(null), enumerable: true },
+    self: { get: currentProcess, enumerable: true },
+    peers: { get: () => currentProcess() && processesOf(null), enumerable: true },
     now: { get: () => current().setup.context.now },
   },
 );

@@ -127,7 +127,7 @@ function sharedBytesRemedy({ paths = new Map() }: ObjectSlot): string | undefine
     const inner = arrays.find((array) => array !== outer && startsWithin(array, outer));
     if (inner === undefined) continue;
     const names = [outer, inner].map((array) => `state${formatPath(paths.get(array)!)}`);
-    return `${names.join(' and ')} share a buffer, but their copies do not. Store an offset instead of a subarray, or give the role replay: true and a view.`;
+    return `${names.join(' and ')} share a buffer, but their copies do not. Store an offset instead of a subarray, or give the role replay: true and a view function.`;
   }
   return undefined;
 }

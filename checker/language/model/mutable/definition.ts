@@ -35,8 +35,11 @@ export interface MutableRole<State, View, M extends Message, TimerName extends s
   readonly initial: (context: C) => State;
   // The compiler checks this before it has inferred the type of the state.
   readonly durable?: NoInfer<object extends View ? Durable<Snapshot> : Durable<View>>;
-  /** Returns the data that properties, diagrams and `durable` see instead of the fields. It never merges states. */
-  readonly view?: (state: State) => View;
+  /**
+   * With `'object'`, properties see the object itself instead of a plain copy of its fields. A function returns the data that properties,
+   * diagrams and `durable` see instead of the fields. A view never merges states.
+   */
+  readonly view?: 'object' | ((state: State) => View);
   /** Ignores the order of insertion of Maps, Sets and fields, on which the code must then not depend. Symmetry usually needs this. */
   readonly unordered?: boolean;
   /** Stores the inputs of a process instead of its object, if that cannot be copied. Its states never repeat. */
@@ -52,9 +55,17 @@ export interface MutableRole<State, View, M extends Message, TimerName extends s
   };
   readonly actions?: { readonly [name: string]: (state: State, context: C) => unknown };
   readonly timers?: { readonly [Name in TimerName]?: (state: State, context: C) => unknown };
-  /** With a `view`, the object is a new one, and `saved` is the view with its `durable` fields. */
+  /** With a `view` function, the object is a new one, and `saved` is the view with its `durable` fields. */
   readonly recover?: (state: State, context: C, saved: NoInfer<View>) => unknown;
 }
+
+declare const IS_OBJECT: unique symbol;
+
+/** The object of a role with `view: 'object'`, as properties see it. */
+export type ObjectView<State> = State & { readonly [IS_OBJECT]?: true };
+
+/** A local state as logs and services see it, which is always data. */
+export type Stored<Local> = typeof IS_OBJECT extends keyof Local ? Data<Local> : Local;
 
 type Scalar = string | number | bigint | boolean | null | undefined | ProcessId | Rising;
 type Method = (...args: never[]) => unknown;

@@ -78,6 +78,7 @@ export class Deserialiser {
 
   #resolve(snapshot: Exclude<Tagged, ObjectSnapshot>): unknown {
     if (snapshot['~'] === 'immutable') return snapshot.value;
+    if (snapshot['~'] === '-0') return -0;
     if (snapshot['~'] === 'constant') return this.#constants.get(snapshot.key);
     if (snapshot['~'] === 'processes') return processesOf(snapshot.role);
     const path = formatPath(snapshot.path);

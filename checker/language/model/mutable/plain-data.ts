@@ -5,7 +5,7 @@
 
 import { Map as ImmutableMap, Set as ImmutableSet, isImmutable } from 'immutable';
 import { isHiddenField } from '../../values/json.ts';
-import { OMITTED, originalPrototypes } from '../../values/watch-fields.ts';
+import { asCopyOf, OMITTED } from './class-copies.ts';
 import { isScalar } from './snapshot.ts';
 
 /** The lists of processes that contexts have returned, with their roles; null for `peers`. Symmetry could not rename a copy of one. */
@@ -41,8 +41,7 @@ function contentsOf(object: object, convert: Convert): unknown {
   // A subclass may override any method, so it must not pass for the built-in object.
   if (builtIn !== undefined) record['super'] = builtIn;
   if (object instanceof Uint8Array) record['hex'] = hexOf(object);
-  originalPrototypes.set(record, Object.getPrototypeOf(object));
-  return record;
+  return asCopyOf(object, record);
 }
 
 /** The contents of a date or a built-in collection, whatever a subclass overrides; undefined for any other object. */

@@ -4,10 +4,13 @@ import { filterEntries } from '../../collections.ts';
 import { thrownMessage } from '../../errors.ts';
 import { VirtualSources } from '../../sources/sources.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
+import type { ProcessId } from '../../values/process-id.ts';
 import { toStateValue } from '../../values/state-value.ts';
-import { markAsWrapper, unwrapFunction } from '../../values/wrappers.ts';
+import { markAsWrapper } from '../../values/wrappers.ts';
 import { Step } from '../effects.ts';
-import type { AnyContext, Role } from '../role.ts';
+import type { ModelInstance } from '../instance.ts';
+import { idsOfRole } from '../lookup.ts';
+import { type AnyContext, NO_TIMERS, type Role } from '../role.ts';
 import { bindCurrentRules } from '../rules.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
@@ -22,20 +25,37 @@ const DRAWS = '~ draws';
 /** The caller of a role's functions: a search, whose `copyChecker` tests that copies lose no state, or a service in production. */
 export const activeCaller: { copyChecker?: CopyChecker | undefined; isService?: boolean } = {};
 
-const definitions = new WeakMap<object, AnyMutableRole>();
+/** The key of a role's `Storage`. A symbol survives the copies that wrap the role's functions, and is no field for validators. */
+const STORAGE = Symbol('storage');
+
+type StoredRole<Local> = Role<Local> & { readonly [STORAGE]?: Storage };
 
 /** The definition of a mutable role; undefined for a pure one. */
-export const definitionOf = (role: Role<unknown>) => definitions.get(unwrapFunction(role.initial));
+export const definitionOf = (role: StoredRole<unknown>) => role[STORAGE]?.role;
+
+/** The objects in the local state of a mutable role's process, with their paths, the root first. */
+export function restoreObjects(model: ModelInstance, self: ProcessId, local: Snapshot) {
+  const role: StoredRole<unknown> = model.roles[self.role]!;
+  const all = (name: string) => idsOfRole(model, name);
+  const context = { ...NO_TIMERS, self, all, peers: all(self.role).filter((id) => id !== self) };
+  const sourcesFor = (seed: string) => new VirtualSources({ time: () => 0, seed });
+  const { serialiseMessage } = role[STORAGE]!;
+  const setup = { context, picks: [], draws: 0, sourcesFor, serialiseMessage };
+  return new HandlerCall(setup).run(() => role[STORAGE]!.restore(local, setup).paths);
+}
 
 /** Each function of the result restores the object from the local state, runs the user's function on it, and stores it again. */
-export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): Role<Snapshot> {
-  const { view, replay, unordered, constants, durable = [], ...plain } = role;
+export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): StoredRole<Snapshot> {
+  const { view: _, replay, unordered, constants, durable = [], ...plain } = role;
   const { initial, recover, on = {}, actions = {}, timers, ...others } = plain;
-  if (replay && !view) reject('mutableRole: replay needs a view, which is what properties read.');
+  const storage = new Storage(role, registry);
+  const { view } = storage;
+  if (replay && !view)
+    reject(
+      'mutableRole: replay needs a view function, which returns the data that properties read.',
+    );
   if (view && durable !== 'everything' && durable.length > 0 && !recover)
     reject('mutableRole: with a view, add recover(object, context, saved) for the durable fields.');
-  definitions.set(initial, role);
-  const storage = new Storage(role, registry);
   const handler = (name: string) => (local: Snapshot, message: object, context: AnyContext) =>
     stepsOf(storage, context, local, ['on', name, { ...message }]);
   const action =
@@ -45,6 +65,7 @@ export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): Role
     stepsOf(storage, context, local, ['recover', 'recover', view && savedView(local)]);
   return {
     ...others,
+    [STORAGE]: storage,
     durable:
       durable === 'everything' ? durable : [...durable, ...durable.map(snapshotField), DRAWS],
     initial: markAsWrapper((context) => stepsOf(storage, context), initial),

@@ -8,7 +8,7 @@ import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { isHiddenField } from '../../values/json.ts';
 import { sortedBy } from '../../values/sort-by-key.ts';
-import { OMITTED, originalPrototypes } from '../../values/watch-fields.ts';
+import { asCopyOf, OMITTED } from './class-copies.ts';
 import type { ConstantRegistry } from './constants.ts';
 import { hexOf, processLists, toPlainData } from './plain-data.ts';
 import type { KeyPath, ObjectSnapshot, Snapshot, Tagged } from './snapshot.ts';
@@ -28,6 +28,8 @@ const MAX_UNORDERED = 8;
 /** The prototypes whose instances have nothing that reflection misses. */
 const inspectedPrototypes = new WeakSet<object>([Object.prototype]);
 
+type Options = { readonly unordered?: boolean; readonly view?: unknown };
+
 /** Takes the snapshot of one state, message or view (the data that a role shows to properties). Only a state can refer to constants. */
 export class Serialiser {
   /** Where each object was first met. */
@@ -37,13 +39,16 @@ export class Serialiser {
   readonly #root: 'state' | 'message' | 'view';
   readonly #constants: ConstantRegistry;
   readonly #isOrdered: boolean;
+  /** Otherwise -0 becomes 0, as in any state. */
+  readonly #keepsNegativeZero: boolean;
   /** Whether the snapshot of the current top-level field is also the value that properties see. */
   #isPlainData = true;
 
-  constructor(root: 'state' | 'message' | 'view', constants: ConstantRegistry, isOrdered: boolean) {
+  constructor(root: 'state' | 'message' | 'view', constants: ConstantRegistry, role: Options) {
     this.#root = root;
     this.#constants = constants;
-    this.#isOrdered = isOrdered;
+    this.#isOrdered = !role.unordered;
+    this.#keepsNegativeZero = role.view === 'object';
   }
 
   /**
@@ -63,8 +68,7 @@ export class Serialiser {
       if (durable === 'everything' || first.includes(name)) record[snapshotField(name)] = null;
       this.#store(record, root, name);
     }
-    originalPrototypes.set(record, Object.getPrototypeOf(root));
-    return record;
+    return asCopyOf(root, record);
   }
 
   #store(record: Record<string, unknown>, root: object, name: string): void {
@@ -78,6 +82,10 @@ export class Serialiser {
 
   /** @throws ModelError with the path of a value that cannot be copied */
   serialise(value: unknown, path: KeyPath): unknown {
+    if (this.#keepsNegativeZero && Object.is(value, -0)) {
+      this.#isPlainData = false;
+      return { '~': '-0' };
+    }
     if (!hasIdentity(value)) return value;
     const snapshot =
       typeof value === 'symbol'
@@ -191,7 +199,8 @@ export class Serialiser {
   }
 }
 
-function itemsOf(object: object): readonly unknown[] | undefined {
+/** The contents of a built-in object that are in no field; undefined for any other object. */
+export function itemsOf(object: object): readonly unknown[] | undefined {
   if (Array.isArray(object)) return [object.length];
   if (object instanceof Map) return [...Map.prototype.entries.call(object)].flat();
   if (object instanceof Set) return [...Set.prototype.values.call(object)];

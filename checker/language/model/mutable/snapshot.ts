@@ -21,6 +21,7 @@ export type Tagged =
   | { readonly '~': 'constant'; readonly key: string }
   // The result of `all(role)`; without a role, `peers`.
   | { readonly '~': 'processes'; readonly role: string | null }
+  | { readonly '~': '-0' }
   | { readonly '~': 'immutable'; readonly value: unknown };
 
 export interface ObjectSnapshot {
@@ -37,6 +38,9 @@ export interface ObjectSnapshot {
 
 /** The internal field of a state or message that holds a field's snapshot, in an array, if that differs from what properties see. */
 export const snapshotField = (name: string): string => `~ .${name}`;
+
+/** The internal field with the id of a process whose role has `view: 'object'`. A local state then suffices to restore its object. */
+export const SELF = '~ self';
 
 /** Whether a value has an identity that a snapshot must preserve. Every other value is a scalar, and is stored as it is. */
 export const hasIdentity = (value: unknown): value is object | symbol =>
@@ -61,7 +65,8 @@ export function defineField(object: object, key: string | symbol, value: unknown
 
 const FIELD = { writable: true, enumerable: true, configurable: true };
 
-export const USE_REPLAY = 'Keep that state in fields, or give the role replay: true and a view.';
+export const USE_REPLAY =
+  'Keep that state in fields, or give the role replay: true and a view function.';
 
 export function reject(message: string): never {
   throw new ModelError(message);

@@ -8,12 +8,12 @@ import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { toStateValue } from '../../values/state-value.ts';
 import type { Message } from '../effects.ts';
-import { type CallSetup, CONTEXT, HandlerCall, invoke } from './call.ts';
+import { type CallSetup, CONTEXT, currentProcess, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import type { MutableRole } from './definition.ts';
 import { byPath, Deserialiser, type ObjectsByPath, snapshotOf } from './deserialise.ts';
 import { Serialiser } from './serialise.ts';
-import { type KeyPath, reject, type Snapshot, USE_REPLAY } from './snapshot.ts';
+import { type KeyPath, reject, SELF, type Snapshot, USE_REPLAY } from './snapshot.ts';
 
 export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
 
@@ -58,6 +58,8 @@ const CALLS = '~ calls';
 /** Its methods must be called inside `HandlerCall.run`. A call without a local state is a call of `initial`. */
 export class Storage {
   readonly role: AnyMutableRole;
+  /** The role's `view`, if it is a function. */
+  readonly view: ((state: object) => object) | undefined;
   /** The constants of messages and views, which all roles share. */
   readonly #shared: ConstantRegistry;
   readonly #constants = new ConstantRegistry();
@@ -66,6 +68,7 @@ export class Storage {
 
   constructor(role: AnyMutableRole, shared: ConstantRegistry) {
     this.role = role;
+    this.view = role.view === 'object' ? undefined : role.view;
     this.#shared = shared;
     shared.add(role);
     this.#constants.add(role);
@@ -73,7 +76,7 @@ export class Storage {
   }
 
   readonly serialiseMessage = (live: object): Message => {
-    const fields = new Serialiser('message', this.#shared, !this.role.unordered).record(live);
+    const fields = new Serialiser('message', this.#shared, this.role).record(live);
     // It keeps the fields of the message, including `kind`.
     return toStateValue(fields) as Snapshot & Message;
   };
@@ -82,7 +85,7 @@ export class Storage {
   callOnCopy(call: HandlerCall, local?: Snapshot, input?: HandlerInput): Snapshot | undefined {
     if (this.role.replay) return this.#callAfterReplay(call, local, input);
     if (!local || !input) return this.callInPlace({}, call);
-    const { instance, paths: before } = this.#restore(local, call.setup);
+    const { instance, paths: before } = this.restore(local, call.setup);
     const inputObjects = this.#apply(instance.live, input);
     if (call.isAbandoned) return undefined;
     try {
@@ -94,7 +97,7 @@ export class Storage {
       if (!(error instanceof ModelError)) throw error;
     }
     // The call has added objects. Those that a second call adds too belong to a module.
-    const { live } = this.#restore(local, call.setup).instance;
+    const { live } = this.restore(local, call.setup).instance;
     new HandlerCall(call.setup).run(() => this.#apply(live, input));
     this.#constants.discover(instance.live, live);
     return this.#serialise(instance).local;
@@ -109,7 +112,7 @@ export class Storage {
       slot.instance = initial.instance;
       return initial.local;
     }
-    slot.instance ??= this.#restore(local, call.setup).instance;
+    slot.instance ??= this.restore(local, call.setup).instance;
     this.#apply(slot.instance.live, input);
     if (call.isAbandoned) return undefined;
     const stored = this.#serialise(slot.instance);
@@ -158,20 +161,21 @@ export class Storage {
   }
 
   #serialiseView(live: object): Snapshot {
-    const { unordered, view, durable } = this.role;
-    return new Serialiser('view', this.#shared, !unordered).record(toObject(view?.(live)), durable);
+    const view = toObject(this.view?.(live));
+    return new Serialiser('view', this.#shared, this.role).record(view, this.role.durable);
   }
 
   /** @param isNew whether `initial` has just returned the object, so that it has created all functions in it */
   #serialise({ live, closures, picks }: Instance, isNew = false) {
-    const serialiser = new Serialiser('state', this.#constants, !this.role.unordered);
+    const serialiser = new Serialiser('state', this.#constants, this.role);
     serialiser.closureAt = (closure, path) => {
       if (isNew && !closures.has(closure)) closures.set(closure, path);
       return closures.get(closure);
     };
-    const local = this.role.view
+    const local = this.view
       ? { [OBJECT]: serialiser.serialise(live, []), ...this.#serialiseView(live) }
       : serialiser.record(live, this.role.durable);
+    if (this.role.view === 'object') Object.assign(local, { [SELF]: currentProcess() });
     if (closures.size > 0) Object.assign(local, { [PICKS]: picks });
     return { local, paths: serialiser.paths };
   }
@@ -195,12 +199,13 @@ export class Storage {
     return first;
   }
 
-  #restore(local: Snapshot, setup: CallSetup) {
+  /** A new object in a local state, and the paths of the objects in it, the root first. */
+  restore(local: Snapshot, setup: CallSetup) {
     const picks = local[PICKS];
     const start = Array.isArray(picks) ? new HandlerCall({ ...setup, picks, draws: 0 }) : undefined;
     const template = start?.run(() => this.#register(start.setup, this.#create()));
     const deserialiser = new Deserialiser(this.#constants, !this.role.unordered, template?.objects);
-    const paths = deserialiser.deserialise(this.role.view ? local[OBJECT] : snapshotOf(local));
+    const paths = deserialiser.deserialise(this.view ? local[OBJECT] : snapshotOf(local));
     const [live = {}] = paths.keys();
     return { instance: { closures: new Map(), picks: [], ...template?.instance, live }, paths };
   }

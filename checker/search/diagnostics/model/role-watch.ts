@@ -1,4 +1,10 @@
-import { Asymmetry, IMPURE_OR_BUG, InputMutated, ModelError } from '../../../language/errors.ts';
+import {
+  Asymmetry,
+  IMPURE_CALL_REMEDY,
+  IMPURE_OR_BUG,
+  InputMutated,
+  ModelError,
+} from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
@@ -19,6 +25,12 @@ const MODULE_STATE_HINT =
 
 const INSERTION_ORDER_HINT =
   'A mutable role keeps the order of insertion, unless it has unordered: true.';
+
+/** Matches the first line of the error for an impure function of a role. */
+const IMPURE_FUNCTION = /^(?!.*: history note ).* of role (.+) returned different results .*/;
+
+const UNCOPIED_STATE_HINT =
+  'Its object probably has state that a copy loses, such as a handle to WebAssembly memory. Give the role replay: true and a view function, so that Holds repeats its inputs instead of copying it.';
 
 /** `outcome` is absent if the function threw an exception. */
 type PureCall = { readonly name: string; readonly fn: object; outcome?: unknown };
@@ -60,6 +72,11 @@ export function watchRoles(model: ModelInstance) {
       if (!(error instanceof ModelError)) return error;
       if (error instanceof Asymmetry)
         return isUnordered ? error : withHint(error, INSERTION_ORDER_HINT);
+      const [firstLine, role = ''] = IMPURE_FUNCTION.exec(error.message) ?? [];
+      const isCopied = cloneChecks.has(role) && !definitionOf(model.roles[role]!)?.replay;
+      // The rest of the message shows snapshots, which are long and mean nothing to the user.
+      if (isCopied && error.message.endsWith(IMPURE_CALL_REMEDY))
+        return new ModelError(`${firstLine} ${UNCOPIED_STATE_HINT}`);
       // A variable that a step has set back to its first value cannot be named.
       error.message = error.message.replace(IMPURE_OR_BUG, causes);
       return last === undefined ? error : explainPureCall(model, last, error);

@@ -5,7 +5,6 @@ import { ModelError } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import { formatLocation, type SourceLocation } from '../../../language/findings/source-location.ts';
 import { callerLocation } from '../../../language/findings/stack.ts';
-import { definitionOf } from '../../../language/model/mutable/pure-role.ts';
 import type { Wrap } from '../../../language/model/transform.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { intendedName } from '../../../language/suggestions.ts';
@@ -13,21 +12,13 @@ import { isObject } from '../../../language/validators.ts';
 import { fieldInKey, isPlain } from '../../../language/values/canonical-key.ts';
 import { recordTypeOf } from '../../../language/values/record-fields.ts';
 import { ownFieldCount } from '../../../language/values/value.ts';
-import {
-  createFieldWatcher,
-  isOmittedMember,
-  OMITTED,
-  type UnknownField,
-} from '../../../language/values/watch-fields.ts';
+import { createFieldWatcher, type UnknownField } from '../../../language/values/watch-fields.ts';
 import type { ModelState } from '../../semantics/transition-system.ts';
 import { callFunctions } from '../call-functions.ts';
 import { misspeltWriteFinding } from './misspelt-writes.ts';
 
 /** The maximum number of states in which the functions are called. */
 const MAX_STATES = 6;
-
-/** The same if properties see the fields of classes. The compiler takes a getter for a field, so nothing else finds a read of one. */
-const MAX_STATES_WITH_CLASSES = 200;
 
 const SIZES: readonly unknown[] = ['size', 'length'];
 
@@ -57,10 +48,7 @@ export function findUnknownFields(
   hasKeyWith: KeySearch,
 ): readonly Finding[] {
   const findings = new Map<string, Finding | undefined>();
-  const definitions = Object.values(configuration.model.roles).map(definitionOf);
-  const hasClasses = definitions.some((definition) => definition && !definition.view);
-  const sample = states.slice(0, hasClasses ? MAX_STATES_WITH_CLASSES : MAX_STATES);
-  for (const read of collectReads(configuration, sample)) {
+  for (const read of collectReads(configuration, states.slice(0, MAX_STATES))) {
     const { property, field, ownerKind: of } = read;
     rejectImpossibleRead(configuration.spec, read);
     const subject = `${field.name} in ${property ?? read.name}`;
@@ -132,10 +120,6 @@ function explainImpossibleRead({
   ownerKind: kind,
 }: Read): string | undefined {
   if (isExistenceTest) return undefined;
-  if (of === OMITTED)
-    return `"${name}" of a function, a stored list of processes or a reference to an enclosing object. Properties do not see these, so expose what they need in the role's view.`;
-  if (isOmittedMember(of, name))
-    return `"${name}", which is a getter or a method. Properties see only the fields of a mutable role, so expose it in the role's view.`;
   if (kind === 'envelope')
     return `"${name}" of a message in flight, which has from, to and message. Write message.${name}.`;
   if (Array.isArray(of) && name === 'size')

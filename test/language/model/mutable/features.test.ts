@@ -20,7 +20,7 @@ import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { coreOf } from '../../../../checker/systems/service/core-of.ts';
 import { run } from '../../../commands/cli/fake-io.ts';
 import { searching } from '../../../reference/agreement.ts';
-import { mutableRaft, pureRaft } from './examples/raft-spec.ts';
+import { mutableRaft, objectRaft, pureRaft } from './examples/raft-spec.ts';
 import { syncCursor } from './examples/sync-cursor.ts';
 import { checked, verdictOn } from './probe.ts';
 
@@ -37,6 +37,7 @@ test('Raft as a class has the states of the pure one, with symmetry and crashes'
   const options = { scope: 'each fault once', set: { maxTerm: 1, loss: 0, duplication: 0 } };
   const { states } = await check(pureRaft, options);
   expect(await check(mutableRaft, options)).toMatchObject({ outcome: 'holds', states });
+  expect(await check(objectRaft, options)).toMatchObject({ outcome: 'holds', states });
 });
 
 type Message = { kind: 'ask'; payload: { z: number; a: number } } | { kind: 'grant' };

@@ -497,7 +497,7 @@ describe('a property sees', () => {
   // Specs also run without type checking.
   test('no built-in method in place of one that a subclass overrides', async () => {
     // @ts-expect-error The type has no methods either.
-    expect(await outcomeOf(({ set }) => !set.has('x'))).toContain('set.has is not a function');
+    await expect(outcomeOf(({ set }) => !set.has('x'))).rejects.toThrow('reads "has", which is');
   });
 
   test('no built-in size, which a subclass may not maintain', async () => {
@@ -549,7 +549,7 @@ describe('a value that properties see in another form', () => {
     ['an item of a subclass of Array', VIOLATED, ({ stack }) => stack[0] !== 1],
     ['a back reference', 'reads "isClosed" of a', ({ job }) => !job.owner?.isClosed],
     ['the peers', 'reads "length" of a', ({ members }) => !members?.length],
-    ['a class', 'reads the class of an object', ({ status }) => !(status instanceof Failed)],
+    ['a class', 'reads the class of a plain copy', ({ status }) => !(status instanceof Failed)],
     // @ts-expect-error Specs also run without type checking.
     ['a byte array', 'reads "length", which is', ({ bytes }) => !(bytes.length > 0)],
   ])('%s does not pass for an absent one', async (_, expected, holds) => {

@@ -4,9 +4,11 @@
  */
 
 import { Record } from 'immutable';
+import { snapshotField } from '../../../../language/model/mutable/snapshot.ts';
+import { HIDDEN_FIELD } from '../../../../language/values/json.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { isRising } from '../../../../language/values/rising.ts';
-import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
+import { PEEK, PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { currentCloner } from './call-context.ts';
 import { MAX_FIELDS } from './decision-tree.ts';
 import { ensureLength, type GrowingInts, growingInts } from './growing-ints.ts';
@@ -48,13 +50,22 @@ export class FieldIds {
     const values = this.#values[field - 1]!;
     const table = this.#tables[field - 1]!;
     ensureLength(table, local + 1);
-    table.data[local] =
-      1 + (name === KIND ? values.idOf(kindOf(state)) : fieldOf(state, name, values));
+    table.data[local] = 1 + fieldOf(state, name, values);
   }
 }
 
-const fieldOf = (state: unknown, name: string, values: Interner): number =>
-  hasField(state, name) ? values.idOf(Reflect.get(state, name)) : NO_FIELD;
+function fieldOf(state: unknown, name: string, values: Interner): number {
+  if (name === KIND) return values.idOf(kindOf(state));
+  const fields = Object(state);
+  if (name === OUTLINE) return values.idOf([Object.keys(fields).sort(), fields[HIDDEN_FIELD]]);
+  if (!hasField(state, name)) return NO_FIELD;
+  // In a mutable role, equal fields may differ in their classes, orders and shared references, which their snapshots have.
+  const snapshot = fields[snapshotField(name)];
+  return values.idOf(snapshot ? { [HIDDEN_FIELD]: [fields[name], snapshot] } : fields[name]);
+}
+
+/** The pseudo-field that `PEEK` reads. */
+const OUTLINE = '#outline';
 
 /** A pseudo-field that every value has. It holds the result of `kindOf`. */
 const KIND = '#shape';
@@ -104,8 +115,8 @@ class FieldTracker implements ProxyHandler<object> {
       this.#onRead(name);
       return Reflect.get(target, name);
     }
-    this.#onRead();
-    if (name === PROXY_TARGET) return target;
+    this.#onRead(name === PEEK ? OUTLINE : undefined);
+    if (name === PROXY_TARGET || name === PEEK) return target;
     const member: unknown = Reflect.get(target, name);
     // Binding a class would hide its static members.
     const isMethod = typeof member === 'function' && name !== 'constructor';

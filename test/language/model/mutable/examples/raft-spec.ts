@@ -7,7 +7,7 @@ import {
   spec,
 } from '../../../../../checker/index.ts';
 import { raft as pure } from '../../../../../models/raft.ts';
-import { raft as mutable, type Term } from './raft.ts';
+import { raft as mutable, raftWithObjects, type Term } from './raft.ts';
 
 interface Server {
   readonly role: string;
@@ -49,6 +49,20 @@ export const pureRaft = spec(pure, {
 });
 
 export const mutableRaft = spec(mutable, {
+  ...common,
+  properties: [
+    invariant('one leader in a term', eachPair('server', hasOneLeader)),
+    invariant('committed entries agree', eachPair('server', agree)),
+    reachable('an entry is committed', ({ server }) => server.some((one) => one.commitIndex > 0)),
+  ],
+  bounds: {
+    maxTerm: atMost(2, 'server', ({ term }) => term),
+    maxLog: atMost(1, 'server', ({ log }) => [...log].length),
+    inFlight: messagesInFlight(2),
+  },
+});
+
+export const objectRaft = spec(raftWithObjects, {
   ...common,
   properties: [
     invariant('one leader in a term', eachPair('server', hasOneLeader)),

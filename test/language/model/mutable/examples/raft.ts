@@ -2,6 +2,8 @@
 import {
   input,
   integer,
+  type MutableContext,
+  type MutableRole,
   type ProcessId,
   type Rising,
   rising,
@@ -28,6 +30,8 @@ type Message =
   | AppendEntries
   | { kind: 'voteReply'; term: Term; granted: boolean }
   | { kind: 'appendReply'; term: Term; success: boolean; index: number };
+
+type Context = MutableContext<Message, 'server', never, never>;
 
 const { mutableRole, protocol } = vocabulary<Message, 'server'>();
 
@@ -111,7 +115,7 @@ class Server {
 }
 
 const server = (commands: readonly string[], heartbeats: boolean) =>
-  mutableRole({
+  ({
     initial: () => new Server(),
     unordered: true,
     durable: ['term', 'votedFor', 'log'],
@@ -177,20 +181,35 @@ const server = (commands: readonly string[], heartbeats: boolean) =>
         else if (isNew && index + 1 === s.nextIndex.get(from)) s.nextIndex.set(from, index);
       },
     },
-  });
+  }) satisfies MutableRole<Server, Server, Message, never, Context>;
+
+const parameters = {
+  servers: integer(3, { from: 1, to: 5 }),
+  commands: integer(1, { from: 1, to: 2 }),
+  heartbeats: false,
+};
 
 export const raft = protocol({
   name: 'mutable-raft',
-  parameters: {
-    servers: integer(3, { from: 1, to: 5 }),
-    commands: integer(1, { from: 1, to: 2 }),
-    heartbeats: false,
-  },
+  parameters,
   roles: ({ servers, commands, heartbeats }) => ({
     server: {
       count: servers,
       symmetric: true,
-      role: server(['x', 'y'].slice(0, commands), heartbeats),
+      role: mutableRole(server(['x', 'y'].slice(0, commands), heartbeats)),
+    },
+  }),
+});
+
+/** The same, but properties see the servers themselves. */
+export const raftWithObjects = protocol({
+  name: 'object-raft',
+  parameters,
+  roles: ({ servers, commands, heartbeats }) => ({
+    server: {
+      count: servers,
+      symmetric: true,
+      role: mutableRole({ ...server(['x', 'y'].slice(0, commands), heartbeats), view: 'object' }),
     },
   }),
 });

@@ -1,0 +1,95 @@
+/**
+ * Adapts the functions of a spec to a protocol with mutable roles. They receive the real objects of roles with `view: 'object'`, and are
+ * rejected if they use a member that a plain copy lacks.
+ */
+
+import { isMap } from 'immutable';
+import { getOrCreate, mapValues } from '../collections.ts';
+import type { ModelInstance } from '../model/instance.ts';
+import { withGuards } from '../model/mutable/class-copies.ts';
+import { objectOf, readingObjects } from '../model/mutable/object-view.ts';
+import { definitionOf } from '../model/mutable/pure-role.ts';
+import type { Subject } from '../model/subject.ts';
+import { wrapModelFunctions } from '../model/transform.ts';
+import type { Measure } from '../property/bound.ts';
+import type { Predicate, ProcessTrace, Property } from '../property/property.ts';
+import { wrapPredicate, wrapProperty } from '../property/wrap-predicates.ts';
+import { type AnyFunction, asWrapperOf } from '../values/wrappers.ts';
+import type { Storyboard } from './storyboard.ts';
+
+/** The parts of a configuration that have functions of local states. */
+interface SpecFunctions {
+  readonly model: ModelInstance;
+  readonly properties: readonly Property<Subject>[];
+  readonly bounds: readonly { readonly measure: Measure }[];
+  readonly storyboard?: Storyboard | undefined;
+}
+
+/** A whole state with the objects of its roles. Each map is converted when it is first read, so that no other role counts as read. */
+export function withObjects(model: ModelInstance, state: unknown): object {
+  const maps = new Map<string | symbol, unknown>();
+  const convert = (locals: unknown) =>
+    isMap(locals) ? locals.map((local) => objectOf(model, local)) : locals;
+  // The guards would only slow down the engine's own reads.
+  const get = (target: object, role: string | symbol) =>
+    getOrCreate(maps, role, () => withGuards(false, () => convert(Reflect.get(target, role))));
+  return new Proxy(Object(state), { get });
+}
+
+/** Adapts the functions with which a predicate over the calls of a shared object finds those in a trace. */
+function withObjectsInTraces(model: ModelInstance, predicate: Predicate): Predicate {
+  if (predicate.type !== 'state' || !predicate.explain || !predicate.calls) return predicate;
+  const { explain, calls } = predicate;
+  const toObject = (local: unknown) => objectOf(model, local);
+  const convert = ({ start, steps }: ProcessTrace): ProcessTrace => ({
+    start: (role) => start(role).map(([id, local]) => [id, toObject(local)]),
+    steps: steps.map((at) => ({ ...at, before: toObject(at.before), after: toObject(at.after) })),
+  });
+  return { ...predicate, explain: (t) => explain(convert(t)), calls: (t) => calls(convert(t)) };
+}
+
+export function withMutableViews<All extends SpecFunctions>(configuration: All): All {
+  const { model, properties, bounds, storyboard } = configuration;
+  const { roles, history } = model;
+  if (!Object.values(roles).some(definitionOf)) return configuration;
+  const toObjects = (args: unknown[]) => args.map((local) => objectOf(model, local));
+  // One or two whole states come first, and then their worlds.
+  const toStates = (args: unknown[]) =>
+    args.map((state, index) => (index < args.length / 2 ? withObjects(model, state) : state));
+  const wrap = <Fn extends AnyFunction>(fn: Fn, convert = toObjects): Fn =>
+    asWrapperOf(fn, (...args) =>
+      readingObjects(() => withGuards(true, () => Reflect.apply(fn, undefined, convert(args)))),
+    );
+  const wrapFor = <Fn extends AnyFunction>(fn: Fn, owner: object) =>
+    wrap(fn, 'role' in owner ? toObjects : toStates);
+  return {
+    ...configuration,
+    model: {
+      // A pure role may receive the messages of a mutable one.
+      ...wrapModelFunctions(model, (_, fn, isHandler, role = '') =>
+        isHandler && !definitionOf(roles[role]!) ? wrap(fn, (args) => args) : fn,
+      ),
+      history: history && {
+        ...history,
+        initial: wrap(history.initial, ([locals]) => [toObjects(Object(locals))]),
+        observers: mapValues(history.observers, (fn) => fn && wrap(fn)),
+        record: wrap(history.record, (args) => args),
+      },
+    },
+    properties: properties.map((property) =>
+      wrapProperty(
+        { ...property, predicate: withObjectsInTraces(model, property.predicate) },
+        wrapFor,
+      ),
+    ),
+    bounds: bounds.map(({ measure, ...bound }) => ({
+      ...bound,
+      measure:
+        'compute' in measure ? { ...measure, compute: wrapFor(measure.compute, measure) } : measure,
+    })),
+    storyboard: storyboard && {
+      milestones: storyboard.milestones.map(([name, test]) => [name, wrapPredicate(test, wrapFor)]),
+      shows: mapValues(storyboard.shows, (fn) => fn && wrap(fn)),
+    },
+  };
+}
