@@ -10,7 +10,7 @@ export interface Guarantees {
   readonly variants: readonly { readonly name: string }[];
   /** Of a protocol: the choices about its network that all scopes share. */
   readonly network?: ParameterValues | undefined;
-  /** The digests of the other functions that decide what is checked: `bounds.NAME`, `rules` and `history`. */
+  /** The digests of the other functions that decide what is checked: `bounds.NAME`, `rules`, `history`, `ROLE.view` and `variants.NAME`. */
   readonly definitions: readonly { readonly name: string; readonly digest: string }[];
   /** The warnings, mutants, actions, paths and roles that are excused from a check, each as `FIELD: NAME`. */
   readonly exemptions: readonly string[];

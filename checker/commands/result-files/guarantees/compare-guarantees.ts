@@ -33,7 +33,7 @@ export const compareGuarantees = (
       ({ name }): Difference => [
         'changed',
         `the definition of ${name} has changed`,
-        name.replace('bounds.', ''),
+        name.slice(name.indexOf('.') + 1),
       ],
     ),
   ...now.exemptions

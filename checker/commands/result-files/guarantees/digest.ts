@@ -16,6 +16,7 @@ import { allMaps, allOrders, allSubsets } from '../../../language/values/combina
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 import { userDefinitionOf } from '../../../language/values/wrappers.ts';
+import { functionLocation } from '../../../search/diagnostics/function-location.ts';
 import {
   isBundleScope,
   scriptUrlOf,
@@ -93,13 +94,18 @@ function partsOfFunction(fn: { readonly name: string }): readonly unknown[] {
   return wrapped.length > 0 ? wrapped : ['function', fn.name];
 }
 
-/** In the command's bundle, exactly the user's functions have probes. */
-const isUserFunction = (value: unknown): boolean =>
-  typeof value === 'function' &&
-  syntaxOf(value) !== undefined &&
-  (isBundled()
-    ? syntaxOf(value)?.freeNames.includes(PROBE) === true
-    : isUserModule(scriptUrlOf(value)));
+const userClasses = new WeakMap<object, boolean>();
+
+/** In the command's bundle, exactly the user's functions have probes. A class without methods has none, so its location decides. */
+function isUserFunction(value: unknown): boolean {
+  if (typeof value !== 'function') return false;
+  const syntax = syntaxOf(value);
+  if (syntax === undefined) return false;
+  if (!isBundled()) return isUserModule(scriptUrlOf(value));
+  if (syntax.freeNames.includes(PROBE)) return true;
+  const isClass = syntax.node.type === 'ClassExpression';
+  return isClass && getOrCreate(userClasses, value, () => functionLocation(value) !== undefined);
+}
 
 const scopesOf = (owner: object): readonly object[] => withScopes((inspect) => inspect(owner));
 

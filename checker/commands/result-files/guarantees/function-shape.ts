@@ -72,6 +72,7 @@ export function shapeOf({ node: root, scopes }: FunctionSyntax, outer: Surroundi
     if (local) return ['local', getOrCreate(numbers, local, () => numbers.size)];
     if ('params' in node) return functionShape(node);
     if (node.type === 'TemplateElement') return node.value.cooked;
+    if (node.type === 'ClassBody') return shape(node.body);
     if (node.type === 'ObjectPattern')
       return fieldsShape({ ...node, properties: [...sortedBy(nameInPattern, node.properties)] });
     if (node.type !== 'CallExpression') return fieldsShape(node);

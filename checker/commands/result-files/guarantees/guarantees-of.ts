@@ -3,6 +3,7 @@
 import { inspect } from 'node:util';
 import { fromKeys, getOrCreate } from '../../../language/collections.ts';
 import type { SystemAction } from '../../../language/model/instance.ts';
+import { definitionOf } from '../../../language/model/mutable/pure-role.ts';
 import { UNLIMITED } from '../../../language/model/parameters.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Fairness } from '../../../language/property/fairness.ts';
@@ -33,7 +34,7 @@ export function guaranteesOf(spec: Spec, scopes: readonly Configuration[]): Guar
       return { name, kind, digest: [...new Set(digests)].sort().join(' ') };
     }),
     variants: Object.keys(spec.variants).map((name) => ({ name })),
-    definitions: definitionsOf(spec),
+    definitions: definitionsOf(spec, scopes),
     exemptions: exemptionsOf(spec, scopes),
   };
 }
@@ -74,7 +75,8 @@ function formulaParts(formula: Formula): unknown {
 }
 
 /** The functions beside the properties that decide what is checked. */
-function definitionsOf({ model, bounds, replaces }: Spec): Guarantees['definitions'] {
+function definitionsOf(spec: Spec, scopes: readonly Configuration[]): Guarantees['definitions'] {
+  const { model, bounds, replaces, variants } = spec;
   const history = userDefinitionOf(model);
   return [
     ...Object.entries(bounds)
@@ -82,6 +84,14 @@ function definitionsOf({ model, bounds, replaces }: Spec): Guarantees['definitio
       .map(([name, { measure }]) => ({ name: `bounds.${name}`, digest: digestOf(measure) })),
     { name: 'rules', digest: digestOf(replaces) },
     ...(history === model ? [] : [{ name: 'history', digest: digestOf(history) }]),
+    ...Object.entries(scopes[0]?.model.roles ?? {}).flatMap(([name, role]) => {
+      const view = definitionOf(role)?.view;
+      return view === undefined ? [] : [{ name: `${name}.view`, digest: digestOf(view) }];
+    }),
+    ...Object.entries(variants).map(([name, { violates, set, replaces, lostFields }]) => ({
+      name: `variants.${name}`,
+      digest: digestOf([violates, set, replaces, lostFields]),
+    })),
   ];
 }
 
@@ -93,6 +103,7 @@ function exemptionsOf(spec: Spec, scopes: readonly Configuration[]): Guarantees[
     accept: Object.keys(spec.accept),
     spare: Object.keys(spec.spare),
     without: spec.without,
+    deepScopes: spec.deepScopes,
     ignore: serial?.ignore ?? [],
     excusedErrors: serial?.excusedErrors ?? [],
     excusedResults: serial?.excusedResults.map((result) => inspect(result, { depth: null })) ?? [],

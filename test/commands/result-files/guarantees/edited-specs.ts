@@ -37,7 +37,10 @@ class Range {
   constructor(top: number) { this.#top = top; }
   has(count: number) { return count <= this.#top; }
 }
-const range = new Range(4);
+class Inherited extends Range {}
+class Margin { extra = 0; }
+const range = new Inherited(4);
+const margins = [new Margin()];
 const allSent = ({ sender }) => sender.every((sent) => sent === 1);
 const observed = holds.observe(pings, { initial: 0, note: { receiver: (before, after) => after - before || undefined }, record: (sum, more) => sum + more });
 export const pingsSpec = holds.spec(observed, {
@@ -45,7 +48,7 @@ export const pingsSpec = holds.spec(observed, {
   about: 'senders ping a receiver',
   properties: ({ slack }) => [
     invariant('few arrive', each('receiver', (count) => isSmall(count) || because('too many'))),
-    invariant('in range', ({ receiver, sender }) => receiver.every((count) => range.has(count) && count <= sender.size + slack)),
+    invariant('in range', ({ receiver, sender }) => receiver.every((count) => range.has(count) && count <= sender.size + slack + margins.at(0).extra)),
     [5, 10].map(below),
     reachable('one arrives', some('receiver', (count) => rules.isEnough(count))),
     reachable('all are sent', allSent),
@@ -75,8 +78,9 @@ export const WEAKENINGS: Readonly<Record<string, readonly [string, ...Edit]>> = 
   ],
   'a constant that a helper reads': [changed('few arrive'), 'count: 2', 'count: 200'],
   'an argument of a factory': [changed('below ten'), '[5, 10]', '[5, 1000]'],
-  'a private field': [changed('in range'), 'Range(4)', 'Range(40)'],
-  'a method': [changed('in range'), 'count <= this.#top', 'count <= this.#top + 1'],
+  'a private field': [changed('in range'), 'Inherited(4)', 'Inherited(40)'],
+  'a field of a class without methods': [changed('in range'), 'extra = 0', 'extra = 9'],
+  'an inherited method': [changed('in range'), 'count <= this.#top', 'count <= this.#top + 1'],
   'a parameter that a property reads': [changed('in range'), 'integer(0,', 'integer(9,'],
   'a rule that a witness calls': [changed('one arrives'), 'count >= 1', 'count >= 0'],
   'more fairness': [
@@ -102,6 +106,16 @@ export const WEAKENINGS: Readonly<Record<string, readonly [string, ...Edit]>> = 
     'changed: the definition of rules has changed',
     'faults:',
     'rules: { isNew: false }, faults:',
+  ],
+  'the property of a variant': [
+    'changed: the definition of variants.twice has changed',
+    "violates: 'few arrive'",
+    "violates: 'in range'",
+  ],
+  'a scope that has become deep': [
+    'weaker: a new exemption in deepScopes: lossy',
+    'faults:',
+    "deepScopes: ['lossy'], faults:",
   ],
   'a lower bound': ['weaker: most went from 6 to 5 in 2 scopes', 'atMost(6', 'atMost(5'],
   'a new bound': [

@@ -76,7 +76,7 @@ test('digests stay the same between versions, because users have committed them'
   expect(all.map(({ name, digest }) => `${digest} ${name}`)).toMatchInlineSnapshot(`
     [
       "4e90ddaae65f few arrive",
-      "bf77dfcc5d94 in range",
+      "7eabe1b1f47f in range",
       "963604638e30 below five",
       "9a77480ebff0 below ten",
       "1a56c1afeb05 one arrives",
@@ -87,6 +87,7 @@ test('digests stay the same between versions, because users have committed them'
       "13d4822b9e3d bounds.most",
       "431bf5c814e3 rules",
       "24b35de9010e history",
+      "198eb273280c variants.twice",
     ]
   `);
 });
