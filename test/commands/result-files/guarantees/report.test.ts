@@ -89,6 +89,7 @@ test('annotations, the job summary and JSON show the changes', async () => {
     ### OUTDATED generated files
 
     - ❌ counterexamples/results.json<br>counterexamples/results.json is out of date.
+    - ✅ counterexamples/counter/README.md
 
     1 check passed.
     "
