@@ -14,7 +14,7 @@ type Verdict = Pick<CheckedHistory, 'outcome' | 'text'>;
 /**
  * Checks calls in the order of their lines and, if `time` contradicts that order, again in the order of `time`.
  * @param entries the entries whose logical times the calls have
- * @throws UsageError if the two verdicts differ
+ * @throws UsageError if the two verdicts differ, or a time is unreadable
  */
 export function checkInBothOrders<Call extends Interval, Result extends Verdict>(
   file: string,
@@ -22,21 +22,22 @@ export function checkInBothOrders<Call extends Interval, Result extends Verdict>
   calls: readonly Call[],
   check: (calls: readonly Call[]) => Result,
 ): Result {
+  const events = withParsedTimes(
+    file,
+    entries.filter(({ isClient }) => isClient),
+  );
   const result = check(calls);
-  const events = withParsedTimes(entries.filter(({ isClient }) => isClient));
-  const unreadable = events.find(({ time }) => Number.isNaN(time));
-  if (unreadable !== undefined) {
-    const note = `Only the order of the lines was used, because the time in line ${unreadable.line} is neither a number nor a date.`;
-    return { ...result, text: `${result.text}\n  ${note}` };
-  }
   const early = events.find(({ time }, index) => time < (events[index - 1]?.time ?? time));
   if (early === undefined || result.outcome === 'inconclusive') return result;
   // Equal times get the less favourable reading: they keep the order of their lines to confirm a pass, and overlap to confirm a violation.
   const isPass = result.outcome === 'holds';
-  const sorted = events.toSorted((a, b) => a.time - b.time);
-  const times = new Map(
-    sorted.map(({ logicalTime, time }, rank) => [logicalTime, isPass ? rank : time]),
-  );
+  const sorted = events.toSorted((a, b) => Number(a.time > b.time) - Number(a.time < b.time));
+  const times = new Map<number, number>();
+  let rank = 0;
+  for (const [index, { logicalTime, time }] of sorted.entries()) {
+    if (isPass || time > (sorted[index - 1]?.time ?? time)) rank++;
+    times.set(logicalTime, rank);
+  }
   const { outcome } = check(calls.map((call) => retime(call, times)));
   if (outcome !== result.outcome)
     throw new UsageError(
@@ -48,20 +49,35 @@ export function checkInBothOrders<Call extends Interval, Result extends Verdict>
 }
 
 /** An entry without a time gets that of the entry before it. */
-function withParsedTimes(entries: readonly TimedEntry[]) {
-  let last = Number.NEGATIVE_INFINITY;
+function withParsedTimes(file: string, entries: readonly TimedEntry[]) {
+  let last: Time = Number.NEGATIVE_INFINITY;
   return entries.map(({ line, logicalTime, time }) => {
     if (time != null) last = parseTime(time);
+    if (Number.isNaN(last))
+      throw new UsageError(
+        `${file}:${line} has the time ${JSON.stringify(time)}, which Holds cannot compare with the order of the lines. Use a number or an ISO date, or remove the time field if the lines were logged in one place as the events happened.`,
+      );
     return { line, logicalTime, time: last };
   });
 }
 
-/** A number in any unit, or else a date or a time of day in milliseconds; NaN for anything else. */
-function parseTime(time: unknown): number {
+/** A double would round nanoseconds since 1970. */
+type Time = number | bigint;
+
+/** A number in any unit; a date, a time of day or a pair from `process.hrtime` in nanoseconds; NaN for anything else. */
+function parseTime(time: unknown): Time {
+  if (Array.isArray(time) && time.length === 2 && time.every(Number.isInteger))
+    return BigInt(time[0]) * 1_000_000_000n + BigInt(time[1]);
+  if (typeof time === 'number') return time;
+  if (typeof time !== 'string') return Number.NaN;
+  if (/^\d+$/.test(time)) return BigInt(time);
   if (!Number.isNaN(Number(time))) return Number(time);
-  const text = String(time).replace(/^(?=\d\d:)/, '1970-01-01T');
-  // `Date.parse` drops the fraction of a millisecond.
-  return Date.parse(text) + Number(`0.${/\.\d{3}(\d+)/.exec(text)?.[1] ?? 0}`);
+  // `Date.parse` needs a day, and accepts neither a decimal comma, nor nanoseconds, nor the name of a zone after its offset.
+  const [fraction = '', digits = ''] = /(?<=:\d\d)[.,](\d+)/.exec(time) ?? [];
+  const whole = time.replace(fraction, '').replace(/\[.*\]$/, '');
+  const milliseconds = Date.parse(whole.replace(/^(?=\d\d:)/, '1970-01-01T'));
+  if (Number.isNaN(milliseconds)) return Number.NaN;
+  return BigInt(milliseconds) * 1_000_000n + BigInt(digits.padEnd(9, '0').slice(0, 9));
 }
 
 /** Replaces the logical times of a call. It never ends before it begins. */

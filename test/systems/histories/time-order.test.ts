@@ -25,6 +25,11 @@ test.each<readonly [string, (second: number) => unknown]>([
   ['nanoseconds in strings', (second) => `176000000${second}000000000`],
   ['dates', (second) => `2026-01-01T10:00:0${second}Z`],
   ['dates that differ by microseconds', (second) => `2026-01-01T10:00:00.00000${second}+01:00`],
+  ['dates that differ by nanoseconds', (tick) => `2026-01-01T10:00:00.00000000${tick}Z`],
+  ['dates with a decimal comma', (tick) => `2026-01-01 10:00:03,12${tick}`],
+  ['dates with the name of a zone', (second) => `2026-01-01T10:00:0${second}+01:00[Europe/Paris]`],
+  ['nanoseconds that a double would round', (tick) => `176000000000000000${tick}`],
+  ['pairs of seconds and nanoseconds', (tick) => [100, tick]],
   ['times of day', (second) => `10:00:0${second}.000`],
 ])('concatenated logs that hide a stale read are rejected: %s', (_, time) => {
   expect(() =>
@@ -67,12 +72,12 @@ test.each([
   });
 });
 
-test('times that agree with the lines get no note, and unreadable ones do', () => {
+test('times that agree with the lines get no note, and unreadable ones are rejected', () => {
   expect(check(['a', 'write', 1, 0, 0], ['b', 'read', 1, undefined, 1]).text).toBe(
     'linearizable, with 2 completed operations.',
   );
-  expect(check(['a', 'write', 1, 0, 'noon']).text).toContain(
-    'Only the order of the lines was used, because the time in line 2 is neither a number nor a date.',
+  expect(() => check(['a', 'write', 1, 0, 'noon'])).toThrow(
+    ':2 has the time "noon", which Holds cannot compare with the order of the lines.',
   );
 });
 
