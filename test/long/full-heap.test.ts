@@ -2,17 +2,18 @@ import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { programOf, started } from '../commands/cli/started.ts';
 
-/** A program with a model whose every state has a new list. The heap has to keep these, since a list inside an object is not split. */
+/** A program with a model whose every state has a new list. The heap has to keep these, since a list inside a Record is not split. */
 const program = () =>
   programOf(
-    `import { List } from 'immutable';
+    `import { List, Record } from 'immutable';
     import { runHere } from '${resolve('checker/commands/cli/node.ts')}';
     import { behaviour, forEach, invariant, spec, system } from '${resolve('checker/index.ts')}';
+    const Log = Record({ all: List<number>() });
     const lists = system({
       name: 'lists',
       define: () =>
-        behaviour({ log: { all: List<number>() } }, {
-          add: forEach([1, 2, 3], ({ log }, one) => ({ log: { all: log.all.push(one) } })),
+        behaviour({ log: Log() }, {
+          add: forEach([1, 2, 3], ({ log }, one) => ({ log: Log({ all: log.all.push(one) }) })),
         }),
     });
     const properties = [invariant('no list is endless', ({ log }) => log.all.size < 1e6)];
