@@ -2,7 +2,7 @@ import { BitSet } from '../../../liveness/bit-set.ts';
 import type { Graph } from '../../../liveness/graph.ts';
 import type { Valuation } from '../../../liveness/product.ts';
 import type { FormulaPredicates } from '../properties/formula-predicates.ts';
-import { PREDICATE_SLICE, type Search } from '../search/search.ts';
+import type { Search } from '../search/search.ts';
 
 /**
  * Evaluates the predicates of a temporal formula once for each state and each transition of the graph, yielding regularly. The truth values
@@ -25,7 +25,8 @@ export function* evaluatePredicates(
   const { width } = search.compiled;
   const statePair = new Int32Array(2 * width);
   for (let state = 0; state < graph.size; state++) {
-    if (state % PREDICATE_SLICE === 0) yield;
+    // The purity tests repeat the first calls many times, so even a few states of a slow predicate can take seconds.
+    yield;
     const vector = search.moveTo(state, graph.size - state);
     evaluate('state', state, vector);
     statePair.set(vector);
