@@ -143,7 +143,7 @@ function keys({ cache, io }: Setup): void {
     property.name,
     'a time to live that no serial order leaves',
     expiring,
-    'cache.lock has "a time to live" instead of nothing',
+    'cache.lock has an extra value: "a time to live"',
   );
   holds('a time to live of a key that is ignored', {
     ...expiring,

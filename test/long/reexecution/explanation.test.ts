@@ -276,3 +276,15 @@ withServers('hides the password in statements, results, changed rows and marks',
   expect(text).toContain('db.secrets["…"].uses 0 → 1');
   expect(text + traceToJson(trace)).not.toContain('hush');
 });
+
+withServers('a row that is inserted twice is called an extra row', async () => {
+  const { rows, db } = setup;
+  const runs = each('ann bob', async () => {
+    if ((await rows("SELECT FROM events WHERE note = 'x'")).length === 0)
+      await rows("INSERT INTO events (note) VALUES ('x')");
+  });
+  const { text } = await counterexampleOf({ world: { db }, runs, properties: [serializable()] });
+  expect(text).toContain(
+    'db.events has an extra row: [{at "*", id "*", key none, note x}]. "*" stands for generated values',
+  );
+});

@@ -79,7 +79,7 @@ export function serialOutcomes({ db, cache, io, rows, transaction }: Setup): voi
     property.name,
     'a lost field of JSON that also has a time',
     { ...common, world: { cache }, runs: setField },
-    'has nothing instead of true',
+    'lacks a value: true',
   );
 }
 

@@ -224,14 +224,18 @@ function byColumn(entry: DiffEntry): readonly DiffEntry[] {
   return actual && serial ? diff(actual, serial, entry.path) : [entry];
 }
 
+function formatEntry({ path, actual = [], serial = [] }: DiffEntry): string {
+  const [has, expected] = [actual, serial].map((json) => formatAbbreviated(json, 120));
+  const noun = (json: Json) => (!areRows(json) ? 'value' : json[1] ? 'set of rows' : 'row');
+  if (areEqualJson(serial, [])) return `${path} has an extra ${noun(actual)}: ${has}`;
+  if (areEqualJson(actual, [])) return `${path} lacks a ${noun(serial)}: ${expected}`;
+  return `${path} has ${has} instead of ${expected}`;
+}
+
 export function formatDiff(all: readonly DiffEntry[]): string {
-  const format = (json: Json | undefined) =>
-    json === undefined || areEqualJson(json, []) ? 'nothing' : formatAbbreviated(json, 120);
-  const lines = all
-    .flatMap(byColumn)
-    .map(
-      ({ path, actual, serial }) => `${path} has ${format(actual)} instead of ${format(serial)}`,
-    );
+  const lines = all.flatMap(byColumn).map(formatEntry);
   const more = lines.length > MAX_LISTED ? [`and ${lines.length - MAX_LISTED} more`] : [];
-  return [...lines.slice(0, MAX_LISTED), ...more].join('; ');
+  const text = [...lines.slice(0, MAX_LISTED), ...more].join('; ');
+  const legend = `"${ANY}" stands for generated values, such as ids and times, which are not compared`;
+  return text.includes(ANY) ? `${text}. ${legend}` : text;
 }
