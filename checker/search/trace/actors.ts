@@ -52,15 +52,13 @@ export function actorsOf({ processes, initial, steps }: Trace): Actors {
 }
 
 /**
- * The keys of a field's values throughout a trace, where null means unchanged. The indices of a list count only if its length is constant.
+ * The keys of a field's values throughout a trace, where null means unchanged. A collection that gains or loses keys has none, so that its
+ * changes are shown with their keys.
  */
 function keysOf(jsons: readonly Json[]): ReadonlySet<string> {
-  const lengths = jsons
-    .map(decodeJson)
-    .flatMap((shape) => (shape.kind === 'list' ? shape.items.length : []));
-  return new Set(
-    new Set(lengths).size > 1 ? [] : jsons.flatMap((json) => [...entriesByName(json).keys()]),
-  );
+  const all = jsons.flatMap((json) => (json === null ? [] : [[...entriesByName(json).keys()]]));
+  const keys = new Set(all.flat());
+  return all.every(({ length }) => length === keys.size) ? keys : new Set();
 }
 
 /** The actor that takes a step; undefined if none does. */
