@@ -40,6 +40,10 @@ export interface Probe {
   readonly predecessor: number;
   /** Undefined for code that the bundler generated. */
   span(): Span | undefined;
+  /** The name of a function's parameter; undefined unless that is a plain identifier. */
+  parameter(index: number): string | undefined;
+  /** Whether the code is a statement or a result of an action or a handler, or of a helper to which one delegates. */
+  isEffect(): boolean;
   /** Undefined if the code is not expected to run: it is a default, reports a failure, or is a function other than a callback. */
   condition(): BranchCondition | undefined;
 }

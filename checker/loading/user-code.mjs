@@ -1,4 +1,5 @@
 import { conditionOf } from './coverage/conditions.mjs';
+import { isEffect } from './coverage/effects.mjs';
 import { Probes } from './coverage/probes.mjs';
 import { Syntax } from './coverage/syntax.mjs';
 import { UserModule } from './user-module.mjs';
@@ -38,6 +39,7 @@ export class UserCode {
     );
     const probesByEntry = entries.map((entry) => this.#probesOf(entry));
     let syntax;
+    const analysis = () => (syntax ??= new Syntax(probesByEntry.flatMap((all) => all.statements)));
     return entries.flatMap((entry, index) => {
       const module = this.#moduleOf(entry);
       const spanOf = (code) => module.spanOf([code].flat()[0].start, [code].flat().at(-1).end);
@@ -50,11 +52,12 @@ export class UserCode {
         parent: probe.parent?.id ?? -1,
         predecessor: probe.predecessor?.id ?? -1,
         span: () => spanOf(probe.code),
+        parameter: (index) => nameOf(probe.fn?.params[index], spanOf),
+        isEffect: () => isEffect(probe, analysis()),
         condition: () => {
           if (probe.condition === undefined) return undefined;
-          syntax ??= new Syntax(probesByEntry.flatMap(({ statements }) => statements));
           const idOf = (fn) => probesByEntry.map((probes) => probes.idOf(fn)).find((id) => id >= 0);
-          return conditionOf(probe, { syntax, idOf, spanOf, path, bundledNames });
+          return conditionOf(probe, { syntax: analysis(), idOf, spanOf, path, bundledNames });
         },
       }));
     });
@@ -77,3 +80,10 @@ export class UserCode {
     return this.#probes.get(entry);
   }
 }
+
+/** The bundler may have renamed a parameter, so its name comes from the source, without the underscore that marks it as unused. */
+const nameOf = (node, spanOf) =>
+  node?.name &&
+  spanOf(node)
+    ?.text(true)
+    .replace(/^_(?=.)/, '');

@@ -3,6 +3,7 @@ import { supports } from '../../language/model/capabilities.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { suggestion } from '../../language/suggestions.ts';
+import { blockedToText } from '../../output/render/blocked-text.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
@@ -43,7 +44,7 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
   const text =
     trace === undefined
       ? `${spec.name}: the schedule of ${file}`
-      : traceToText(trace, { isWhole: true });
+      : traceToText(trace, { isWhole: true }) + blockedToText(trace, { isWhole: true });
   io.out.write(replayReport(text, replayed, createColours(io.out.isTerminal)));
   return replayed.verdict === 'confirmed' ? EXIT.ok : EXIT.violated;
 }

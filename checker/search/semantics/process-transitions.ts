@@ -20,7 +20,7 @@ export function actions(context: TransitionContext): Successors {
   const { processState, process, protocol, index, state } = context;
   if (processState.status !== 'up') return [];
   return Object.entries(process.role.actions ?? {}).flatMap(([action, act]) => {
-    const invoke = () => act(processState.local, contextOf(protocol, index, processState));
+    const invoke = (local: unknown) => act(local, contextOf(protocol, index, processState));
     const transition: Transition = { kind: 'act', process: String(process.id), action };
     return takeSteps(context, transition, 'act', state, invoke);
   });
@@ -33,8 +33,8 @@ export function dueTimers(context: TransitionContext): Successors {
   return Object.entries(process.role.timers ?? {}).flatMap(([timer, handler]) => {
     if (processState.timers[timer] !== 0) return [];
     const { [timer]: _, ...timers } = processState.timers;
-    const invoke = () =>
-      handler?.(processState.local, contextOf(protocol, index, { ...processState, timers }));
+    const invoke = (local: unknown) =>
+      handler?.(local, contextOf(protocol, index, { ...processState, timers }));
     const transition: Transition = { kind: 'timer', process: String(process.id), timer };
     return takeStepsOrStay(context, transition, 'timer', withProcess(context, { timers }), invoke);
   });
@@ -57,8 +57,8 @@ function delivery(context: TransitionContext, consumed: Envelope): Successors {
     ];
   const { from, message } = consumed;
   const handler = process.role.on?.[message.kind];
-  const invoke = () =>
-    handler?.(processState.local, { ...message, from }, contextOf(protocol, index, processState));
+  const invoke = (local: unknown) =>
+    handler?.(local, { ...message, from }, contextOf(protocol, index, processState));
   const transition = messageTransition('deliver', consumed);
   return takeStepsOrStay(context, transition, 'deliver', rest, invoke)
     .filter(

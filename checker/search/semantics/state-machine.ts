@@ -11,6 +11,7 @@ import { formatModelValue } from '../../language/values/format.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { checkDeadline } from '../engine/limits/deadline.ts';
 import { cloneFields } from './clone-fields.ts';
+import { noteCall } from './model-calls.ts';
 import type { StateJson, Transition } from './transition.ts';
 import type { Successor, SystemState, TransitionSystem } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
@@ -52,6 +53,7 @@ function successorsByAction(
   checkDeadline();
   // The parameter type of an action is the state type of its own system.
   const typedState = state as never;
+  noteCall({ transition: transitionOf(action), input: typedState, run: action.act });
   const [choices, overriddenCalls] = callNamed(
     () => descriptionOf(transitionOf(action)),
     () =>

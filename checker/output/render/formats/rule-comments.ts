@@ -19,21 +19,14 @@ export function withRuleComments(trace: Trace, file: string | undefined, read: R
 /** Matches the source of a `rulebook({…})` call. */
 const RULEBOOK = /\brulebook\(\{$.*?^\}\)/gms;
 
-/** A comment, the name of the rule after it, and its parameters. */
-const DOCUMENTED_RULE = /\/\*\*((?:(?!\*\/).)*)\*\/\s*(\w+)(?:: \(([^)]*)\))?/gs;
+/** A comment, and the name of the rule after it. */
+const DOCUMENTED_RULE = /\/\*\*((?:(?!\*\/).)*)\*\/\s*(\w+)/gs;
 
-/** The documented rules in a source file, each with its parameters: `mayBeCounted(entry, term): Only entries of …`. */
+/** The documented rules in a source file: `mayBeCounted: Only entries of …`. Steps show the parameters of a call. */
 function ruleComments(source: string): readonly { readonly name: string; readonly text: string }[] {
-  const rulebooks = source.match(RULEBOOK) ?? [];
-  return rulebooks.flatMap((rules) =>
-    Array.from(rules.matchAll(DOCUMENTED_RULE), ([, comment = '', name = '', parameters = '']) => {
-      const names = Array.from(
-        parameters.matchAll(/\b_?([a-z]\w*)\??:/g),
-        ([, parameter]) => parameter,
-      );
-      const call =
-        parameters === '' || parameters.includes('{') ? name : `${name}(${names.join(', ')})`;
-      return { name, text: `${call}: ${comment.replaceAll(/\s+(\* )?/g, ' ').trim()}` };
-    }),
-  );
+  const rulebooks = (source.match(RULEBOOK) ?? []).join('\n');
+  return Array.from(rulebooks.matchAll(DOCUMENTED_RULE), ([, comment = '', name = '']) => ({
+    name,
+    text: `${name}: ${comment.replaceAll(/\s+(\* )?/g, ' ').trim()}`,
+  }));
 }

@@ -86,7 +86,8 @@ function notMeasured(results: readonly CheckResult[]): Finding {
   };
 }
 
-function causeOf({ kind, text }: BranchCondition): string {
+/** Why a branch did not run. */
+export function causeOf({ kind, text }: BranchCondition): string {
   const quoted = `\`${truncateGuard(text)}\``;
   switch (kind) {
     case 'true':

@@ -73,6 +73,13 @@ export class CoverageRecorder {
       }
   }
 
+  /** The probes that a single call reaches, apart from any search. */
+  probesReachedBy(call: () => unknown): number[] {
+    const hits = new Uint8Array(this.#model.length);
+    this.#recordHits(hits, call)();
+    return idsIn(hits);
+  }
+
   get coverage(): Coverage {
     const properties = Array.from(this.#properties, ([name, hits]) => [name, idsIn(hits)]);
     return { model: idsIn(this.#model), properties: Object.fromEntries(properties) };
@@ -126,7 +133,7 @@ function onFirstHit(this: ProbeSink, id: number): void {
   this.hits[id] = 1;
 }
 
-function idsIn(hits: Uint8Array): readonly number[] {
+function idsIn(hits: Uint8Array): number[] {
   const ids: number[] = [];
   for (let id = hits.indexOf(1); id >= 0; id = hits.indexOf(1, id + 1)) ids.push(id);
   return ids;

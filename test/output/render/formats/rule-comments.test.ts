@@ -25,8 +25,7 @@ test('a counterexample quotes the rules that its variant breaks, and replays', a
   ]);
   const { out } = await run('check tickets --variant sells-twice'.split(' '), specs, { files });
   expect(out).toContain(`tickets, variant sells-twice: 6 steps
-  This variant breaks the rule isFree in step 5. Correct rule: isFree(sold, ticket): The office has
-  one ticket.
+  This variant breaks the rule isFree in step 5. Correct rule: isFree: The office has one ticket.
 `);
   const file = 'counterexamples/tickets/sells-twice.json';
   expect((await run(['replay', file], specs, { files })).out).toContain('confirmed');

@@ -1,0 +1,13 @@
+import type { Trace } from '../../search/trace/trace.ts';
+import { WIDTH, wrapAfter } from '../report/layout.ts';
+
+/** The number of sentences that fit on a screen beside the verdict. */
+const MAX_SHOWN = 5;
+
+/** The paragraph that says why the actions and handlers of a trace make no progress; empty if the trace does not say. */
+export function blockedToText({ blocked = [] }: Trace, { isWhole = false } = {}): string {
+  const shown = isWhole ? blocked : blocked.slice(0, MAX_SHOWN);
+  const share = shown.length < blocked.length ? ` (${shown.length} of ${blocked.length})` : '';
+  const lines = shown.flatMap((sentence) => wrapAfter('- ', sentence, WIDTH - 2));
+  return lines.length === 0 ? '' : `\nBlocked steps${share}:\n${lines.join('\n')}\n`;
+}

@@ -1,0 +1,30 @@
+/** Finds the conditions that kept a single call from an effect, from the coverage probes that it reached. */
+
+import { formatLocation } from '../../../language/findings/source-location.ts';
+import type { BranchCondition, Probe } from '../../../loading/user-code.mjs';
+import { causeOf } from './findings.ts';
+
+/**
+ * Quotes the conditions at which a call turned away from an effect, each with its line.
+ * @param reached the probes that the call reached
+ * @param excused those and any other probes whose effects need no explanation
+ */
+export function obstaclesOf(probes: readonly Probe[], reached: number[], excused: number[]) {
+  // In `a && b && effect`, the first operand that was skipped has the condition that failed.
+  const firstSkipped = (probe: Probe): Probe => {
+    const earlier = probes.find(({ id }) => id === probe.predecessor && !reached.includes(id));
+    return earlier ? firstSkipped(earlier) : probe;
+  };
+  const skipped = probes.filter(
+    ({ id, parent }) => reached.includes(parent) && !excused.includes(id),
+  );
+  const guarded = new Set(skipped.filter((probe) => probe.isEffect()).map(firstSkipped));
+  return [...guarded].flatMap((probe) => probe.condition() ?? []).map(quote);
+}
+
+function quote(condition: BranchCondition): string {
+  const { kind, text, location } = condition;
+  const isTest = kind === 'true' || kind === 'false';
+  const cause = isTest ? `\`${text}\` is ${kind === 'false'}` : causeOf(condition);
+  return `${cause} (${formatLocation(location)})`;
+}

@@ -1,0 +1,30 @@
+/** Describes the calls of rules in which a variant differs from the original model. */
+
+import type { OverriddenCall } from '../../../language/model/rules.ts';
+import { jsonOfAnything, stringifyJson } from '../../../language/values/canonical.ts';
+import { formatJson } from '../../../language/values/format.ts';
+import { decodeJson } from '../../../language/values/json.ts';
+import { uniqueBy } from '../../../language/values/sort-by-key.ts';
+import { probesOfModules } from '../../diagnostics/coverage/branches.ts';
+import type { OverrideJson } from '../trace.ts';
+
+/** The distinct calls of rules that a variant overrides, with both results. Short arguments follow the rule, with their names if its source is known. */
+export function overrideJsons(all: readonly OverriddenCall[]): readonly OverrideJson[] {
+  const jsons = all.map(({ rule, input, result, replacement, original }) => {
+    const argumentJsons = input.map((argument) => jsonOfAnything(argument));
+    const isShort =
+      argumentJsons.length > 0 &&
+      input.every((argument) => argument !== undefined) &&
+      argumentJsons.every((json) => decodeJson(json).kind === 'scalar');
+    // A function begins with its probe.
+    const id = Number(/\$holdsRan\((\d+)/.exec(String(original))?.[1]);
+    const probe = probesOfModules([id]).find((candidate) => candidate.id === id);
+    const texts = argumentJsons.map((json, at) => [probe?.parameter(at) ?? [], formatJson(json)]);
+    return {
+      rule: isShort ? `${rule}(${texts.map((text) => text.flat().join(': ')).join(', ')})` : rule,
+      answer: jsonOfAnything(result),
+      instead: jsonOfAnything(replacement),
+    };
+  });
+  return uniqueBy(jsons, (json) => stringifyJson(json));
+}
