@@ -263,7 +263,10 @@ test('a replay rejects an execution that stops where a bound prunes a transition
   };
   expect(replayTrace(trace, bounded)).toMatchObject({ verdict: 'differs', location: 'property' });
   const freely = { ...bounded, bounds: [] };
-  expect(replayTrace(trace, freely)).toEqual({ verdict: 'confirmed', trace });
+  expect(replayTrace(trace, freely)).toEqual({
+    verdict: 'confirmed',
+    trace: { ...trace, blocked: [] },
+  });
 });
 
 test('predicates of different processes cannot lead to one another', async () => {
