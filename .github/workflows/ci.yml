@@ -22,3 +22,9 @@ jobs:
       - uses: actions/setup-node@v6
         with: { node-version: 20, cache: npm }
       - run: .ci/run ${{ matrix.part }}
+      - uses: actions/upload-artifact@v4
+        if: ${{ !cancelled() }}
+        with:
+          name: test-times-${{ matrix.part }}
+          path: node_modules/.cache/test-times
+          include-hidden-files: true

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { test } from 'vitest';
 import { consensusSpec } from '../../specs/consensus.ts';
 import { multiPaxosSpec } from '../../specs/multi-paxos.ts';

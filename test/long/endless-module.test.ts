@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { expect, test } from 'vitest';
 import { started } from '../commands/cli/started.ts';
 import { door, projectWith } from '../loading/door.ts';

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';

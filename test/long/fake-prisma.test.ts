@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FakeTable } from '../../checker/index.ts';

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 // The cache of bundles in a project that has Holds as a package. Each test makes sure that the bundle is cached, and then changes a source.
 import { spawnSync } from 'node:child_process';
 import {

@@ -15,9 +15,6 @@ import { isCycleIn } from '../systems/transactions/cycle-in-lists.ts';
 
 const PAGE = pages.get('docs/transactions.md') ?? '';
 
-/** How often the example of the page runs at each level. */
-const RUNS = 10;
-
 /** The strongest level that its test names when it fails, for each level of PostgreSQL. */
 const STRONGEST = {
   'READ COMMITTED': 'is read committed.',
@@ -38,7 +35,7 @@ const folder = join('test', `.docs-transactions-${process.pid}`);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Writes the files of the page for a level of PostgreSQL, and its test several times. The test also writes what it has recorded. */
-function written(level: string, runs = RUNS, name = level.replace(' ', '-')): string {
+function written(level: string, runs: number, name = `${level.replace(' ', '-')}-${runs}`): string {
   const files = [...follow(PAGE).files].flatMap(([path, code]) => {
     const text = code
       .replace('ISOLATION LEVEL SERIALIZABLE', `ISOLATION LEVEL ${level}`)
@@ -125,6 +122,15 @@ const expectFaultOfDatabase = async (history: readonly RecordedTransaction[]) =>
   expect(isCycleIn(lists, contradiction)).toBe(true);
 };
 
+async function expectStrongest(level: string, strongest: string | undefined, runs: number) {
+  const ends = await endsIn(written(level, runs), server.host);
+  expect(ends).toHaveLength(runs);
+  for (const { failure, history } of ends)
+    if (strongest !== undefined)
+      expect(failure).toContain(`The strongest level that the history satisfies ${strongest}`);
+    else if (failure !== '') await expectFaultOfDatabase(history);
+}
+
 async function restartWhileRunning(): Promise<void> {
   const root = written('SERIALIZABLE', 1, 'restart');
   const before = await rowsOf('lists');
@@ -182,16 +188,16 @@ describe.skipIf(missingPostgres)('PostgreSQL', { timeout: 900_000 }, () => {
     await server.stop();
   }, 60_000);
 
-  test.each(Object.entries(STRONGEST))(
-    'the example of the page at %s',
-    async (level, strongest) => {
-      const ends = await endsIn(written(level), server.host);
-      expect(ends).toHaveLength(RUNS);
-      for (const { failure, history } of ends)
-        if (strongest !== undefined)
-          expect(failure).toContain(`The strongest level that the history satisfies ${strongest}`);
-        else if (failure !== '') await expectFaultOfDatabase(history);
-    },
+  const LEVELS = Object.entries(STRONGEST);
+
+  test.each(LEVELS)('the example of the page at %s', (level, strongest) =>
+    expectStrongest(level, strongest, 1),
+  );
+
+  test.each(LEVELS)(
+    'the example gives the same result in ten runs at %s',
+    { tags: ['nightly'] },
+    (level, strongest) => expectStrongest(level, strongest, 10),
   );
 
   test('the example of the page while the server stops and starts again', restartWhileRunning);

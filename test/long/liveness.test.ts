@@ -31,7 +31,9 @@ interface Commit {
   readonly rm: { every(is: (at: string) => boolean): boolean };
 }
 
-test('two-phase commit of seven managers, of 296,448 states, ends under fairness', async () => {
+test('two-phase commit of seven managers, of 296,448 states, ends under fairness', {
+  tags: ['nightly'],
+}, async () => {
   const isDone = ({ rm }: Commit) => rm.every((at) => at === 'committed' || at === 'aborted');
   const messages = weak('receivesCommit', 'receivesAbort');
   const result = await checkConfiguration(

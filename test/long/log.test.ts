@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { expect, test } from 'vitest';
 import { validateLog } from '../../checker/systems/log/validate-log.ts';
 import { longRaftLog, raftLog } from '../systems/log/long-raft-log.ts';

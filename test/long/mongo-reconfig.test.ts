@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { expect, test } from 'vitest';
 import { atMostOverall, invariant, spec } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';

@@ -132,10 +132,9 @@ const WAYS = [
   },
 ];
 
-test.each(WAYS)(
-  'the first model is checked, tested and compiled: $way',
-  { timeout: 600_000 },
-  ({ name, files, add, install }) => {
+for (const { way, name, files, add, install } of WAYS) {
+  const options = { timeout: 600_000, tags: name === 'packed' ? [] : ['nightly'] };
+  test(`the first model is checked, tested and compiled: ${way}`, options, () => {
     const project = written(name, files);
     done(project, `${add} ${TOOLS}`, 'npx tsc --init', 'npx holds init', install);
     expect(done(project, 'npx holds check lock-server')).toContain('HOLDS  lock-server');
@@ -143,10 +142,11 @@ test.each(WAYS)(
     written(name, { 'test/lock.test.mts': TEST });
     expect(done(project, 'npx vitest run')).toContain('1 passed');
     expect(done(project, `${TSC} --strict`)).toBe('');
-  },
-);
+  });
+}
 
 test('with Yarn 4, which makes no node_modules, commands begin with yarn', {
+  tags: ['nightly'],
   timeout: 600_000,
 }, () => {
   // Yarn 4 does not read the settings of npm. The registry may be a mirror, with a certificate of its own.
@@ -314,7 +314,7 @@ test.each([[{ store }], [() => ({ store })]])('an unhandled rejection is found',
 
 test.skipIf(missingPostgres)(
   'plain Jest with CommonJS finds a race on a real server, in the oldest supported Node.js',
-  { timeout: 600_000 },
+  { tags: ['nightly'], timeout: 600_000 },
   async () => {
     const database = await testPostgres();
     onTestFinished(database.stop);
@@ -348,6 +348,7 @@ const RACES = {
 };
 
 test('the races of published packages are found, and their corrections hold', {
+  tags: ['nightly'],
   timeout: 240_000,
 }, () => {
   const specs = readdirSync('test/long/packages').map((name) => [

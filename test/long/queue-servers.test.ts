@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { afterAll, describe, expect, test } from 'vitest';

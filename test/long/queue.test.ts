@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { type Ended, started } from '../commands/cli/started.ts';
 import { jobsIn, until, worker } from '../commands/queue/workers.ts';

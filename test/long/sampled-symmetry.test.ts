@@ -64,6 +64,7 @@ test('a rare asymmetric action is rejected late in a large search', async () => 
 });
 
 test('prove finds an asymmetry that the sample misses, and --all uses it', {
+  tags: ['nightly'],
   timeout: 120_000,
 }, async () => {
   const isOdd = (laps: Laps) => laps.valueSeq().sort().join() === '3,5,7,20';

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { expect, test } from 'vitest';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';

@@ -22,6 +22,12 @@ export function folderWithSpecs(): string {
   return created;
 }
 
+/** The environment of a command that needs no registry. Node.js would read extra certificates at each start, which takes 0.1 s. */
+export const offlineEnv = (): NodeJS.ProcessEnv => ({
+  ...process.env,
+  NODE_EXTRA_CA_CERTS: undefined,
+});
+
 /** How a program ended, and what it printed. */
 export interface Ended {
   readonly code: number | null;
@@ -61,7 +67,7 @@ export function started(
     cwd,
     stdio: ['ignore', 'pipe', 'pipe'],
     // npm writes to standard error, too.
-    env: { ...process.env, npm_config_loglevel: 'silent', ...env },
+    env: { ...offlineEnv(), npm_config_loglevel: 'silent', ...env },
   });
   return ended(child, meanwhile);
 }

@@ -40,6 +40,7 @@ export function deadlocks({ db, rows, transaction, pool }: Setup): void {
     properties: [total, ...victims('ann', 'bob')],
   });
   holds('each of three can be the victim', {
+    tags: ['nightly'],
     world,
     runs: each('ann bob cem', (_, at) => transaction(transfer(at + 1, ((at + 1) % 3) + 1))),
     properties: [total, ...victims('ann', 'bob', 'cem')],
@@ -111,6 +112,7 @@ export function locks({ db, rows, transaction }: Setup): void {
   const raise = () =>
     transaction((query) => query('UPDATE accounts SET balance = balance + 1 WHERE id = 1'));
   holds('four want one row', {
+    tags: ['nightly'],
     world,
     runs: each('ann bob cem dan', raise),
     end: added(4),

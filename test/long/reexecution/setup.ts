@@ -101,6 +101,8 @@ export interface Situation {
   readonly properties?: readonly ViewProperty[];
   /** By default, there are no faults and no preemption bound. */
   readonly set?: Readonly<Record<string, number>>;
+  /** The tags of the test, if the situation holds. */
+  readonly tags?: string[];
 }
 
 /** The name of the property that `end` stands for. */
@@ -117,7 +119,7 @@ export function checkSituation({ world, runs, end = () => true, properties = [],
 }
 
 export function holds(name: string, situation: Situation): void {
-  test(`holds: ${name}`, async () => {
+  test(`holds: ${name}`, { tags: situation.tags ?? [] }, async () => {
     const { outcome, unreached, counterexample, properties } = await checkSituation(situation);
     expect(counterexample?.text).toBeUndefined();
     expect({ outcome, unreached }).toEqual({ outcome: 'holds', unreached: [] });

@@ -7,6 +7,7 @@ import * as redis from './redis-situations.ts';
 import * as serial from './serializable-situations.ts';
 import { startServers } from './setup.ts';
 
+// The largest situations have the tag 'nightly'.
 const missing = missingPostgres ?? missingRedis;
 
 if (missing === undefined) {

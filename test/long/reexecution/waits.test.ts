@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 // Each of these checks would wait for much longer, or forever, if it were not interrupted.
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { atEnd, inEveryOrder, postgres, spec } from '../../../checker/index.ts';

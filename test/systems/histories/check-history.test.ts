@@ -120,7 +120,9 @@ test('a correct history holds, although it needs many times more states than the
   expect([outcome(100), outcome(5000)]).toEqual(['inconclusive', 'holds']);
 });
 
-test('one wrong response in a long history is found, although the linearizations before it exceed the state limit', () => {
+test('one wrong response in a long history is found, although the linearizations before it exceed the state limit', {
+  tags: ['nightly'],
+}, () => {
   const history = recordedRegister(20_000);
   const isRead = ({ call }: RecordedCall) => call.kind === 'read';
   const old = history.find((one, at) => at > 11_000 && isRead(one));

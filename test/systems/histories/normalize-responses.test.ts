@@ -88,9 +88,9 @@ test('a contradiction points out a string in place of a number', async () => {
   `);
 });
 
-test('a value of 30 MB is compared', async () => {
+test('a value of 30 MB is compared', { tags: ['nightly'], timeout: 120_000 }, async () => {
   const large = 'x"\n'.repeat(1e7);
   const { text } = await checked(register(''), [write(large), 0], [READ, `${large}y`]);
   expect(text).toContain('ann  read: "x');
   expect(text.length).toBeLessThan(300);
-}, 120_000);
+});
