@@ -1,7 +1,24 @@
 import { spawn } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, symlinkSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Ended, ended, folder } from '../commands/cli/started.ts';
+import { type Ended, ended, folder, offlineEnv } from '../commands/cli/started.ts';
+
+/** Makes the present checker available in a folder. A program that imports through a link is not cached, so the index is a real file. */
+function linkChecker(target: string): void {
+  mkdirSync(target);
+  for (const name of readdirSync('checker'))
+    if (name !== 'index.ts') symlinkSync(resolve('checker', name), join(target, name));
+  const index = JSON.stringify(resolve('checker/index.ts'));
+  writeFileSync(join(target, 'index.ts'), `export * from ${index};\n`);
+}
 
 /** A copy of a project that was written for an earlier version, in a folder of its own, with the present checker. */
 export function projectOf(version: string): string {
@@ -10,7 +27,7 @@ export function projectOf(version: string): string {
   // What the project has under this name serves the type check alone.
   const checker = join(original, 'checker');
   cpSync(original, project, { recursive: true, filter: (path) => path !== checker });
-  symlinkSync(resolve('checker'), join(project, 'checker'));
+  linkChecker(join(project, 'checker'));
   mkdirSync(join(project, 'node_modules'));
   for (const name of ['immutable', 'ioredis', 'pg'])
     symlinkSync(resolve('node_modules', name), join(project, 'node_modules', name));
@@ -23,7 +40,7 @@ export function runScript(project: string, line: string): Promise<Ended> {
   const [name = '', ...args] = words.filter((word) => word !== '--');
   const { scripts } = JSON.parse(readFileSync(join(project, 'package.json'), 'utf8'));
   const [program, ...start] = scripts[name].split(' ');
-  return ended(spawn(program, [...start, ...args], { cwd: project }));
+  return ended(spawn(program, [...start, ...args], { cwd: project, env: offlineEnv() }));
 }
 
 /** Runs a script of a project through npm. */
