@@ -16,9 +16,6 @@ const SELF_LOOP_WIDTH = 10;
 /** The distance between a marker and its text. */
 const MARKER_OFFSET = 15;
 
-/** The range of heights above the first row where initial messages start; each lane has its own height. */
-const INITIAL_OFFSETS = [8, 1] as const;
-
 export function drawArrows(layout: ChartLayout, colourOf: (kind: string) => string): Diagram {
   const { rows } = layout;
   const allIncoming = rows.flatMap(({ incoming }) => incoming ?? []);
@@ -29,9 +26,9 @@ export function drawArrows(layout: ChartLayout, colourOf: (kind: string) => stri
     name: `message_${arrow.fromStep}_${to}`,
     points,
     colour: colourOf(arrow.lifetime.message.kind),
-    style: arrow.lifetime.isCopy ? 'dashed' : 'solid',
+    style: arrow.lifetime.isCopy || arrow.endsAt === 'missing' ? 'dashed' : 'solid',
     thickness: 1.3,
-    arrow: arrow.endsAt === 'box' || arrow.endsAt === 'next iteration',
+    arrow: !endsAtMarker(arrow),
   });
   return {
     lines: [
@@ -45,14 +42,15 @@ export function drawArrows(layout: ChartLayout, colourOf: (kind: string) => stri
   };
 }
 
+const endsAtMarker = ({ endsAt }: Arrow): boolean => endsAt === 'loss' || endsAt === 'duplication';
+
 /** The route of an arrow: horizontally to the gutter before the receiver's lane, diagonally through it, and horizontally into the lane. */
 function routeArrow(arrow: Arrow, layout: ChartLayout): readonly Point[] {
-  const { fromStep, toStep, fromMarker, endsAt } = arrow;
+  const { fromStep, toStep, fromMarker } = arrow;
   const tip = endOf(arrow, layout);
-  const end =
-    endsAt === 'box'
-      ? [{ x: slantOf(arrow, layout).to, y: tip.y }, tip]
-      : [markerAt(arrow, toStep, layout)];
+  const end = endsAtMarker(arrow)
+    ? [markerAt(arrow, toStep, layout)]
+    : [{ x: slantOf(arrow, layout).to, y: tip.y }, tip];
   if (fromMarker) {
     const marker = markerAt(arrow, fromStep, layout);
     return [{ x: marker.x, y: marker.y + HALF_MARKER }, ...end];
@@ -72,17 +70,11 @@ function routeToCycleEnd(arrow: Arrow, layout: ChartLayout, fraction: number): r
   return [start, { x, y: start.y }, { x, y: layout.bottom }];
 }
 
-function startOf(arrow: Arrow, { rows, lanes, tops }: ChartLayout): Point {
+function startOf(arrow: Arrow, { rows, lanes, tops, starts }: ChartLayout): Point {
   const { fromStep, fromLane, toLane } = arrow;
   const row = rows[fromStep - 1];
   const { left, right } = lanes[fromLane]!;
-  if (row === undefined) {
-    const [above, below] = INITIAL_OFFSETS;
-    return {
-      x: (left + right) / 2,
-      y: tops[0]! - above + ((above - below) * (fromLane + 1)) / (lanes.length + 1),
-    };
-  }
+  if (row === undefined) return { x: (left + right) / 2, y: starts.get(arrow)! };
   const { offset } = row.outgoing.find((candidate) => candidate.arrow === arrow)!;
   return { x: toLane < fromLane ? left : right, y: tops[fromStep - 1]! + offset };
 }
@@ -121,15 +113,20 @@ function markerAt(arrow: Arrow, step: number, layout: ChartLayout): Point {
 function drawLabels(incoming: IncomingArrow, layout: ChartLayout): readonly Box[] {
   const { arrow, text, width, side } = incoming;
   const { x, y } = endOf(arrow, layout);
-  const space = isToSelf(arrow) && arrow.endsAt !== 'box' ? SELF_ARROW_WIDTH : ARROW_HEAD;
+  const space = isToSelf(arrow) && endsAtMarker(arrow) ? SELF_ARROW_WIDTH : ARROW_HEAD;
   const left = (side === 'left' ? x - space - width : x + space) - PADDING;
   const boxes = (['above', 'below'] as const).map((name) => {
     const height = heightOf(text[name]);
     const top = name === 'above' ? y - 2 - height : y + 2;
     const rect = { left, top, width: width + 2 * PADDING, height };
-    return boxAt(`${name}_${arrow.toStep}`, rect, text[name]);
+    // Only the boxes of a step have names that end in its number.
+    return boxAt(
+      `${name}_${arrow.toStep}${arrow.endsAt === 'missing' ? '_missing' : ''}`,
+      rect,
+      text[name],
+    );
   });
-  return arrow.endsAt === 'box' ? boxes : [...boxes, drawMarker(arrow, layout)];
+  return endsAtMarker(arrow) ? [...boxes, drawMarker(arrow, layout)] : boxes;
 }
 
 /** A cross for a loss, `×2` for a duplication. */

@@ -9,6 +9,7 @@ import type { StateJson } from '../../search/semantics/transition.ts';
 import { actorFields, actorsOf, sharedFields } from '../../search/trace/actors.ts';
 import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
+import { missingMessages } from '../../search/trace/missing-messages.ts';
 import { reasonTokens } from '../../search/trace/phrases.ts';
 import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -37,7 +38,8 @@ export function lanesToDraw(
   const active = new Set(
     visibleSteps.flatMap(({ lane = globalLane, received }) => [lane, received?.from]),
   );
-  const mentioned = new Set([...varyingFields, ...reasonTokens(trace)]);
+  const missing = missingMessages(trace).flatMap(({ from, to }) => [from, to]);
+  const mentioned = new Set([...varyingFields, ...reasonTokens(trace), ...missing]);
   const lanes = all.filter((name) => isInteractive || active.has(name) || mentioned.has(name));
   const hasGlobalLane =
     active.has(globalLane) ||

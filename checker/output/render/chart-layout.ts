@@ -1,8 +1,8 @@
 /** Computes the coordinates of the lanes and rows of a message sequence chart from the sizes of their labels. */
 
-import type { ChartRow } from './chart-rows.ts';
+import { ARROW_SPACING, type ChartRow } from './chart-rows.ts';
 import { PADDING } from './diagram.ts';
-import { isToSelf, type Side } from './message-arrows.ts';
+import { type Arrow, farthestFirst, isToSelf, type Side } from './message-arrows.ts';
 import { type Paragraph, widthOfAll } from './text.ts';
 
 /** The horizontal extent of a lane. */
@@ -27,6 +27,8 @@ export interface ChartLayout {
   readonly gutters: readonly Gutter[];
   /** The upper edge of each row. */
   readonly tops: readonly number[];
+  /** The height at which the arrow of each initial message starts, above the first row. */
+  readonly starts: ReadonlyMap<Arrow, number>;
   readonly bottom: number;
   readonly right: number;
 }
@@ -66,13 +68,19 @@ export function layOutChart(
     gutters.push({ slantLeft, slantRight });
   }
   const tops: number[] = [];
-  let bottom = top;
+  const starts = new Map(
+    rows
+      .flatMap(({ incoming }) => (incoming?.arrow.fromStep === 0 ? incoming.arrow : []))
+      .toSorted((a, b) => a.fromLane - b.fromLane || farthestFirst(a, b))
+      .map((arrow, index) => [arrow, top + index * ARROW_SPACING]),
+  );
+  let bottom = top + starts.size * ARROW_SPACING;
   for (const [index, { height }] of rows.entries()) {
     if (index === gapBefore?.row) bottom += gapBefore.height;
     tops.push(bottom);
     if (height > 0) bottom += height + ROW_GAP;
   }
-  return { rows, lanes, gutters, tops, bottom, right: x };
+  return { rows, lanes, gutters, tops, starts, bottom, right: x };
 }
 
 function laneWidth(header: readonly Paragraph[], lane: number, rows: readonly ChartRow[]): number {

@@ -1,15 +1,15 @@
 /** Builds and measures the rows of a message sequence chart, one for each step, so that the layout can position them. */
 
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
-import { abstractStyle, CHANGE, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
+import { abstractStyle, CHANGE, MISSING, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
 import { type BoxStyle, INSET, outerHeight } from './diagram.ts';
-import { type Arrow, type Side, sideIn, sideOut } from './message-arrows.ts';
-import { type ArrowText, arrowText, stepText } from './step-text.ts';
+import { type Arrow, farthestFirst, type Side, sideIn, sideOut } from './message-arrows.ts';
+import { type ArrowText, arrowText, missingText, stepText } from './step-text.ts';
 import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
 
-/** One step: its boxes, its arrows and its height. */
+/** One step, or a message that never arrives: its boxes, its arrows and its height. */
 export interface ChartRow {
-  readonly step: DisplayStep;
+  readonly step?: DisplayStep;
   readonly lane: number;
   /** Empty for a step without an effect, and for a loss or a duplication, which is drawn as a small marker. */
   readonly cells: readonly Cell[];
@@ -21,9 +21,9 @@ export interface ChartRow {
   readonly height: number;
 }
 
-/** A box in one lane: the step itself, its accesses to shared fields, or the matching step of a refinement's abstract system. */
+/** A box in one lane: the step itself, its accesses to shared fields, the step of a refinement's abstract system, or a missing message. */
 interface Cell {
-  readonly name: 'step' | 'shared' | 'abstract';
+  readonly name: 'step' | 'shared' | 'abstract' | 'missing';
   readonly lane: number;
   readonly text: readonly Paragraph[];
   readonly style: BoxStyle;
@@ -41,7 +41,7 @@ export interface IncomingArrow {
 const MIN_ARROW_Y = 16;
 
 /** Space between two arrows that leave a box. */
-const ARROW_SPACING = 9;
+export const ARROW_SPACING = 9;
 
 /** The maximum widths of the labels in boxes and beside arrows. */
 export interface LabelWidths {
@@ -58,28 +58,39 @@ interface Chart {
   readonly colourOf: (kind: string) => string;
 }
 
-export function buildRow(
-  step: DisplayStep,
+export function buildStepRow(step: DisplayStep, lane: number, chart: Chart): Required<ChartRow> {
+  const cells = buildCells(step, lane, chart.lanes, chart.widths.box);
+  return { step, ...buildRow(step, lane, cells, chart) };
+}
+
+export function buildMissingRow(arrow: Arrow, chart: Chart): ChartRow {
+  const { toLane: lane, toStep: number } = arrow;
+  const text = missingText(arrow, chart.widths.box);
+  const cell: Cell = { name: 'missing', lane, text, style: MISSING };
+  return buildRow({ number, sends: [] }, lane, [cell], { ...chart, arrows: [arrow] });
+}
+
+function buildRow(
+  { number, sends }: Pick<DisplayStep, 'number' | 'sends'>,
   lane: number,
-  { lanes, arrows, widths, colourOf }: Chart,
+  cells: readonly Cell[],
+  { arrows, widths, colourOf }: Chart,
 ): ChartRow {
-  const { number } = step;
   const received = arrows.find(({ toStep }) => toStep === number);
-  const incoming = received && buildIncoming(received, step, widths.arrow, colourOf);
+  const incoming = received && buildIncoming(received, sends, widths.arrow, colourOf);
   const incomingY = Math.max(MIN_ARROW_Y, 4 + heightOf(incoming?.text.above ?? []));
   const outgoing = placeOutgoing(
     arrows.filter(({ fromStep, fromMarker }) => fromStep === number && !fromMarker),
     incomingY,
     incoming,
   );
-  const cells = buildCells(step, lane, lanes, widths.box);
   const height = Math.max(
     0,
     ...cells.map(({ text }) => outerHeight(text)),
     incoming === undefined ? 0 : belowIncoming(incomingY, incoming),
     ...outgoing.map(({ offset }) => offset + ARROW_SPACING),
   );
-  return { step, lane, cells, incoming, incomingY, outgoing, height };
+  return { lane, cells, incoming, incomingY, outgoing, height };
 }
 
 function buildCells(step: DisplayStep, lane: number, last: number, width: number): readonly Cell[] {
@@ -102,11 +113,11 @@ function buildCells(step: DisplayStep, lane: number, last: number, width: number
 
 function buildIncoming(
   arrow: Arrow,
-  step: DisplayStep,
+  sends: DisplayStep['sends'],
   width: number,
   colourOf: (kind: string) => string,
 ): IncomingArrow {
-  const text = arrowText(arrow, step, colourOf(arrow.lifetime.message.kind), width);
+  const text = arrowText(arrow, sends, colourOf(arrow.lifetime.message.kind), width);
   return { arrow, text, width: widthOfAll([...text.above, ...text.below]), side: sideIn(arrow) };
 }
 
@@ -120,12 +131,11 @@ function placeOutgoing(
   incomingY: number,
   incoming: IncomingArrow | undefined,
 ): ChartRow['outgoing'] {
-  const distance = ({ fromLane, toLane }: Arrow) => Math.abs(toLane - fromLane);
   return (['left', 'right'] as const).flatMap((side) => {
     const first = incoming?.side === side ? belowIncoming(incomingY, incoming) + 2 : MIN_ARROW_Y;
     return arrows
       .filter((arrow) => sideOut(arrow) === side)
-      .toSorted((a, b) => distance(b) - distance(a) || b.toStep - a.toStep)
+      .toSorted(farthestFirst)
       .map((arrow, index) => ({ arrow, offset: first + index * ARROW_SPACING }));
   });
 }

@@ -14,20 +14,21 @@ export interface Arrow {
   readonly toStep: number;
   /** Whether it starts at the marker of a duplication, not at the box of its sender. */
   readonly fromMarker: boolean;
-  /** Its receiver's box, the marker of a loss or a duplication, or the end of a cycle if it arrives in the next iteration. */
-  readonly endsAt: 'box' | 'loss' | 'duplication' | 'next iteration';
+  /** Its receiver's box, the marker of a loss or a duplication, the end of a cycle, or the box of a message that never arrives. */
+  readonly endsAt: 'box' | 'loss' | 'duplication' | 'next iteration' | 'missing';
 }
 
 /** The side of a lane. */
 export type Side = 'left' | 'right';
 
 /**
- * One arrow to each step that consumes a message, and one for each message that leaves a cycle. Other messages that stay in flight have
- * none.
+ * One arrow to each step that consumes a message, and one for each message that leaves a cycle or is `missing`. Each missing message ends
+ * in its own row below the last step. Other messages that stay in flight have no arrow.
  */
 export const collectArrows = (
   steps: readonly DisplayStep[],
   processes: readonly string[],
+  missing: readonly MessageLifetime[],
 ): readonly Arrow[] => {
   const arrowTo = (toStep: number, lifetime: MessageLifetime, endsAt: Arrow['endsAt']): Arrow => {
     const { from, to, start, duplicatedAt, isCopy } = lifetime;
@@ -42,7 +43,7 @@ export const collectArrows = (
       fromMarker: isCopy || lastDuplication !== undefined,
     };
   };
-  return steps.flatMap(({ number, transition: { kind }, received, sends }) => [
+  const arrows = steps.flatMap(({ number, transition: { kind }, received, sends }) => [
     ...(received === undefined
       ? []
       : [arrowTo(number, received, kind === 'loss' || kind === 'duplication' ? kind : 'box')]),
@@ -50,6 +51,10 @@ export const collectArrows = (
       .filter(({ arrivesNextIteration }) => arrivesNextIteration)
       .map((send) => arrowTo(steps.length + 1, send, 'next iteration')),
   ]);
+  return [
+    ...arrows,
+    ...missing.map((sent, index) => arrowTo(steps.length + 1 + index, sent, 'missing')),
+  ];
 };
 
 /** The side on which an arrow leaves its sender. A self-addressed message leaves and arrives on the right. */
@@ -58,5 +63,11 @@ export const sideOut = ({ fromLane, toLane }: Arrow): Side =>
 
 /** The side on which an arrow reaches its receiver. */
 export const sideIn = ({ fromLane, toLane }: Arrow): Side => (fromLane < toLane ? 'left' : 'right');
+
+const distance = ({ fromLane, toLane }: Arrow): number => Math.abs(toLane - fromLane);
+
+/** The order in which arrows can leave a lane, from the top, without crossing each other. */
+export const farthestFirst = (a: Arrow, b: Arrow): number =>
+  distance(b) - distance(a) || b.toStep - a.toStep;
 
 export const isToSelf = ({ fromLane, toLane }: Arrow): boolean => fromLane === toLane;

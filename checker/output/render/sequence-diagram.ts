@@ -1,12 +1,13 @@
 /** Draws a trace as a message sequence chart: a lane for each process, time running downward, and an arrow for each message. */
 
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
+import { missingMessages } from '../../search/trace/missing-messages.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { drawCalls } from './call-history.ts';
 import { drawArrows } from './chart-arrows.ts';
 import { laneHeaders, lanesToDraw } from './chart-lanes.ts';
 import { type ChartLayout, layOutChart } from './chart-layout.ts';
-import { buildRow, type ChartRow, type LabelWidths } from './chart-rows.ts';
+import { buildMissingRow, buildStepRow, type ChartRow, type LabelWidths } from './chart-rows.ts';
 import {
   LANE_HEADER,
   LIFELINE,
@@ -47,20 +48,22 @@ export function drawSequenceDiagram(
   );
   const lanes = lanesToDraw(trace, steps, isInteractive);
   const isDrawn = ({ toStep }: Arrow) => !steps[toStep - 1]?.isNoOp;
-  const messages = collectArrows(steps, lanes).filter(isDrawn);
+  const messages = collectArrows(steps, lanes, missingMessages(trace)).filter(isDrawn);
   const widths =
     lanesOf(trace).length === 0 ? SINGLE_LANE : (explorerWidths ?? widthsFor(lanes.length));
   const colourOf = messageColours(trace);
   const context = { lanes: lanes.length, arrows: messages, widths, colourOf };
-  const rows = steps.map((step) => buildRow(step, laneIndex(lanes, step), context));
-  const cells = rows.flatMap((row) => row.cells);
+  const rows = steps.map((step) => buildStepRow(step, laneIndex(lanes, step), context));
+  const missingArrows = messages.filter(({ endsAt }) => endsAt === 'missing');
+  const allRows = [...rows, ...missingArrows.map((arrow) => buildMissingRow(arrow, context))];
+  const cells = allRows.flatMap((row) => row.cells);
   const usedWidths = lanes.map((_, index) =>
     widthOfAll(cells.flatMap(({ lane, text }) => (lane === index ? text : []))),
   );
   const headers = laneHeaders(trace, lanes, widths.box, usedWidths);
   const header = Math.max(HEADER_HEIGHT, ...headers.map(outerHeight));
   const gap = trace.loop === undefined ? undefined : { row: trace.loop, height: LOOP_GAP };
-  const layout = layOutChart(headers, rows, top + header + 10, gap);
+  const layout = layOutChart(headers, allRows, top + header + 10, gap);
   const calls = drawCalls(trace, {
     top,
     header,
@@ -89,7 +92,7 @@ export function drawSequenceDiagram(
     boxes: [
       ...loop.boxes,
       ...drawLaneNames(trace, 'lane', layout, headers, { top, height: header }),
-      ...rows.flatMap((row, index) => drawStep(trace, row, index, layout)),
+      ...allRows.flatMap((row, index) => drawStep(trace, row, index, layout)),
       ...arrows.boxes,
       ...(footer === 0
         ? []
@@ -107,7 +110,7 @@ const laneIndex = (lanes: readonly string[], { lane }: DisplayStep): number =>
 
 /** A line across all lanes, for an environment transition that affects every process. */
 function drawGlobalLine(
-  { step, height }: ChartRow,
+  { step, height }: Required<ChartRow>,
   index: number,
   { lanes, tops }: ChartLayout,
 ): readonly Polyline[] {
@@ -157,16 +160,16 @@ const drawStep = (
 ): readonly Box[] =>
   row.cells.map(({ name, lane, text, style }) => {
     const { left, right } = layout.lanes[lane]!;
-    const height = name === 'step' ? row.height : outerHeight(text);
+    const height = lane === row.lane ? row.height : outerHeight(text);
     const rect = { left, top: layout.tops[index]!, width: right - left, height };
     const isLast = name === 'step' && index === trace.steps.length - 1;
     const boxStyle = isLast ? lastStepStyle(trace, style) : style;
-    return boxAt(`${name}_${row.step.number}`, rect, text, boxStyle);
+    return boxAt(`${name}_${index + 1}`, rect, text, boxStyle);
   });
 
 /** The arrow from a step to the shared fields that it writes; dashed if it only reads them. */
 const drawAccesses = (
-  { step, lane, cells }: ChartRow,
+  { step, lane, cells }: Required<ChartRow>,
   index: number,
   layout: ChartLayout,
 ): readonly Polyline[] =>
@@ -187,7 +190,7 @@ const drawAccesses = (
 
 /** The lifelines of all processes: a grey bar while down, a dashed bar while paused, and red while Byzantine. */
 function drawLifelines(
-  rows: readonly ChartRow[],
+  rows: readonly Required<ChartRow>[],
   layout: ChartLayout,
   top: number,
 ): readonly Polyline[] {

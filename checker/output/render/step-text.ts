@@ -3,6 +3,7 @@
 import { describeEvent } from '../../search/semantics/transition-text.ts';
 import {
   type DisplayStep,
+  deliveryStatus,
   describeUndelivered,
   isIgnored,
 } from '../../search/trace/display-steps.ts';
@@ -20,6 +21,12 @@ export function stepText(step: DisplayStep, width: number): readonly Paragraph[]
     ...notesOf(step).map((line) => paragraph(line, NOTE, width)),
   ];
 }
+
+/** The label of the box of a message that never arrives. */
+export const missingText = ({ lifetime }: Arrow, width: number): readonly Paragraph[] => [
+  paragraph(`never receives ${lifetime.message.kind}`, TITLE, width),
+  paragraph(deliveryStatus([lifetime]), CHANGE, width),
+];
 
 /** The title of a step: `receives vote`. A `lie` is a Byzantine process's arbitrary message. */
 export const stepTitle = ({ transition, isByzantine }: DisplayStep): string =>
@@ -42,7 +49,7 @@ export interface ArrowText {
 
 export function arrowText(
   { lifetime, endsAt, toStep }: Arrow,
-  { sends }: DisplayStep,
+  sends: DisplayStep['sends'],
   colour: string,
   width: number,
 ): ArrowText {
@@ -54,6 +61,7 @@ export function arrowText(
     loss: `${toStep}. lost`,
     duplication: `${toStep}. duplicated`,
     'next iteration': '',
+    missing: '',
   }[endsAt];
   return {
     above: [...paragraphs(caption, TITLE, width), paragraph(name, messageName(colour), width)],

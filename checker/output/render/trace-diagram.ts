@@ -3,7 +3,7 @@
  * verdict. A trace against a real database, which has `primaryKeys`, is drawn as a list of statements instead.
  */
 
-import { displayStepsOf } from '../../search/trace/display-steps.ts';
+import { displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeFairness, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
@@ -52,14 +52,18 @@ export function traceToDiagram(trace: Trace): Diagram {
   const hasFrames = trace.frames?.some(({ shows }) => Object.keys(shows).length > 0);
   const chartWidth = Math.max(MIN_WIDTH, chart.right);
   const top = heightOf(titleText(trace, chartWidth, 1));
+  // The chart of a state-machine model without actors would be one column of boxes, so a table of all its steps replaces it.
+  const isTableOnly =
+    lanesOf(trace).length === 0 && trace.steps.length > 0 && !trace.abstract && !trace.primaryKeys;
   const hasTable =
     !hasFrames &&
     trace.frames?.length !== 0 &&
     !trace.primaryKeys &&
     trace.steps.length > FEW_STEPS &&
     top + chart.bottom > SCREEN.height;
-  const width = hasTable ? SCREEN.width : chartWidth;
-  const scale = hasTable ? 1 : Math.min(MAX_SCALE, Math.max(1, width / UNSCALED_WIDTH));
+  const width = hasTable || isTableOnly ? SCREEN.width : chartWidth;
+  const scale =
+    hasTable || isTableOnly ? 1 : Math.min(MAX_SCALE, Math.max(1, width / UNSCALED_WIDTH));
   const title = titleText(trace, width, scale);
   const verdict = verdictText(trace, width, scale);
   const height = heightOf(verdict) + 2 * INSET;
@@ -71,6 +75,11 @@ export function traceToDiagram(trace: Trace): Diagram {
   if (trace.primaryKeys) {
     const { boxes } = drawStatements(trace, start + height + 6);
     return { lines: [], boxes: [heading, verdictAt(start - 4), ...boxes] };
+  }
+  if (isTableOnly) {
+    const { boxes, right, bottom } = drawStoryboardTable(trace, start, width, Infinity);
+    const edge = Math.max(right, widthOfAll(verdict) + 2 * PADDING);
+    return { lines: [], boxes: [heading, ...boxes, verdictAt(bottom, edge)] };
   }
   if (!hasFrames && !hasTable) {
     const { lines, boxes, bottom } = drawSequenceDiagram(trace, start);

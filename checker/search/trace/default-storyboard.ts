@@ -8,6 +8,7 @@ import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import { actorFields, actorsOf, sharedFields } from './actors.ts';
 import type { DisplayStep } from './display-steps.ts';
+import { missingMessages } from './missing-messages.ts';
 import { decodeProcess } from './process-json.ts';
 import type { Trace } from './trace.ts';
 
@@ -27,7 +28,7 @@ export interface FieldHistory {
   readonly changes: ReadonlySet<number>;
 }
 
-/** The fields that the property reads, followed by the others that change. `meanwhile` has the changes of omitted steps. */
+/** The fields that the property reads, followed by the others that change or await a missing message. `meanwhile` has the changes of omitted steps. */
 export function fieldHistories(trace: Trace): readonly FieldHistory[] {
   const states = [trace.initial];
   for (const { meanwhile, changed } of trace.steps)
@@ -42,9 +43,20 @@ export function fieldHistories(trace: Trace): readonly FieldHistory[] {
       return { owner, field, ownerIndex, isRead: isRead(field), values, changes: new Set(steps) };
     });
   });
+  const missing = missingMessages(trace);
+  // A field awaits a message that its owner never receives if messages of that kind change the same field elsewhere in the trace.
+  const isAwaiting = ({ owner, field }: FieldHistory) =>
+    histories
+      .flatMap((other) => (other.field === field ? [...other.changes] : []))
+      .map((number) => trace.steps[number - 1]!.transition)
+      .some(
+        (step) =>
+          step.kind === 'deliver' &&
+          missing.some(({ to, message }) => to === owner && message.kind === step.message.kind),
+      );
   return [
     ...histories.filter(({ isRead }) => isRead),
-    ...histories.filter(({ isRead, changes }) => !isRead && changes.size > 0),
+    ...histories.filter((one) => !one.isRead && (one.changes.size > 0 || isAwaiting(one))),
   ];
 }
 
@@ -125,9 +137,9 @@ function runtimeFields(json: Json | undefined): JsonObject {
 }
 
 /**
- * The steps that have an effect, the most important first: the last step and the first wrong result of a variant's rule; then
- * faults, the spec's own key steps (`frames`), the last wrong result, and the last change of each field that the property reads; then the
- * causes of those, the nearest first.
+ * The steps that have an effect, the most important first: the last step, the first wrong result of a variant's rule and
+ * the first dropped message; then faults, the spec's own key steps (`frames`), the last wrong result, and the last change of each field
+ * that the property reads; then the causes of those, the nearest first.
  */
 export function stepsByImportance(
   { loop = Infinity, frames = [] }: Trace,
@@ -143,8 +155,9 @@ export function stepsByImportance(
     ...frames.map(({ step }) => step),
     ...readChanges.map((changes) => [...changes].at(-1)),
   ]);
+  const drop = steps.find(({ transition: { kind } }) => kind === 'loss' || kind === 'discard');
   const ranks = steps.map(({ number, transition }) => {
-    if (number === steps.length || number === faultySteps[0]) return 0;
+    if ([steps.length, faultySteps[0], drop?.number].includes(number)) return 0;
     if (decisive.has(number) || isFault(transition)) return 1;
     return number > loop || readChanges.some((changes) => changes.has(number))
       ? 3

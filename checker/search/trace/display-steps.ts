@@ -13,7 +13,8 @@ import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { actorsOf } from './actors.ts';
 import { localChanges } from './local-changes.ts';
 import { type MessageLifetime, messageLifetimes } from './message-lifetimes.ts';
-import { describeOverride } from './phrases.ts';
+import { dependsOnNetwork, missingMessages } from './missing-messages.ts';
+import { briefMessage, describeOverride } from './phrases.ts';
 import { decodeProcess, timerChanges } from './process-json.ts';
 import { describeSystemStep } from './system-step.ts';
 import type { Trace, TraceStep } from './trace.ts';
@@ -42,6 +43,8 @@ export interface DisplayStep {
   readonly wrongResults: readonly string[];
   /** The messages that the step sent or duplicated. */
   readonly sends: readonly MessageLifetime[];
+  /** Those of `sends` that never arrive and matter to the violation. They are shown after the last step. */
+  readonly missing: readonly MessageLifetime[];
   /** The message that the step removed from the network or duplicated. */
   readonly received: MessageLifetime | undefined;
   /** In the trace of a refinement: the step of the abstract system. */
@@ -69,6 +72,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const { reads = [] } = trace.property;
   const actors = actorsOf(trace);
   const lifetimes = messageLifetimes(trace);
+  const missing = missingMessages(trace, lifetimes);
   const abstractSteps = abstractDisplaySteps(trace);
   const sentIn = groupBy(lifetimes, ({ start }) => start);
   const receivedIn = new Map(
@@ -105,6 +109,7 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
           : [],
       wrongResults: overrides.map((override) => describeOverride(override, transition)),
       sends,
+      missing: missing.filter(({ start }) => start === number),
       received,
       abstract: abstractSteps[index],
     };
@@ -126,19 +131,19 @@ const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
 const hasChanges = (step: Omit<DisplayStep, 'isNoOp'>): boolean =>
   [step.changes, step.historyChanges, step.wrongResults].some(({ length }) => length > 0);
 
-/** The numbers of the steps that have no effect. In a cycle, and at the end, every step counts. */
+/** The numbers of the steps that have no effect. The last step always counts, and so does every step if the verdict depends on the network. */
 function noOpSteps(
   displaySteps: readonly Omit<DisplayStep, 'isNoOp'>[],
-  { loop, calls }: Trace,
+  trace: Trace,
 ): ReadonlySet<number> {
   const noOps = new Set<number>();
-  if (loop !== undefined) return noOps;
-  const callSteps = new Set(calls?.calls.flatMap(({ from, to }) => [from, to]));
+  if (dependsOnNetwork(trace)) return noOps;
+  const callSteps = new Set(trace.calls?.calls.flatMap(({ from, to }) => [from, to]));
   for (const step of displaySteps.slice(0, -1).toReversed()) {
     const { number, transition, sends, abstract } = step;
     const changesNothing = !hasChanges(step) && !callSteps.has(number);
-    const sendsNothingEffective = sends.every(
-      ({ end }) => end === undefined || noOps.has(end.step),
+    const sendsNothingEffective = sends.every((sent) =>
+      sent.end === undefined ? !step.missing.includes(sent) : noOps.has(sent.end.step),
     );
     const isStuttering = abstract === undefined || abstract.kind === 'stutters';
     if (transition.kind === 'deliver' && changesNothing && sendsNothingEffective && isStuttering)
@@ -151,16 +156,29 @@ function noOpSteps(
 export const isIgnored = (step: DisplayStep): boolean =>
   step.transition.kind === 'deliver' && !hasChanges(step) && step.sends.length === 0;
 
-/** Describes each kind of message that a step sends and that never arrives: `ack → coordinator: still in flight`. */
-export function describeUndelivered({ sends }: DisplayStep): readonly string[] {
-  return [...groupBy(sends, ({ message }) => message.kind)].flatMap(([kind, messages]) =>
+/** Describes each kind of message that a step sends and that never arrives, except the `missing`: `ack → coordinator: still in flight`. */
+export function describeUndelivered({ sends, missing }: DisplayStep): readonly string[] {
+  const others = sends.filter((sent) => !missing.includes(sent));
+  return [...groupBy(others, ({ message }) => message.kind)].flatMap(([kind, messages]) =>
     messages.every(({ end, isCopy }) => end === undefined && !isCopy)
       ? [`${kind} → ${messages.map(({ to }) => to).join(', ')}: ${deliveryStatus(messages)}`]
       : [],
   );
 }
 
-function deliveryStatus(messages: readonly MessageLifetime[]): string {
+/** A longer message is named by its kind, so that its description fits on one line. */
+const MAX_MESSAGE_LENGTH = 28;
+
+/** A message that never arrives, without its receiver: `never receives fence from recoverer (step 2): still in flight`. */
+export function describeMissing(lifetime: MessageLifetime): string {
+  const { from, message, start } = lifetime;
+  const origin = start === 0 ? 'sent at the start' : `step ${start}`;
+  const text = briefMessage(message);
+  return `never receives ${text.length > MAX_MESSAGE_LENGTH ? message.kind : text} from ${from} (${origin}): ${deliveryStatus([lifetime])}`;
+}
+
+/** What becomes of messages that are not delivered. */
+export function deliveryStatus(messages: readonly MessageLifetime[]): string {
   if (messages.every(({ arrivesNextIteration }) => arrivesNextIteration))
     return 'arrives in the next iteration';
   const lostAt = new Set(messages.map((message) => message.lostAt));

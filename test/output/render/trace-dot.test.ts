@@ -73,6 +73,13 @@ test('four steps that do not fit on the first screen get a storyboard', () => {
   expect(boxes.find(({ name }) => name === 'verdict')?.centre.y).toBeLessThan(550);
 });
 
+test('a state-machine model without actors gets a table of all its steps instead of a chart', () => {
+  const names = committedDiagram('consensus/two-choices').boxes.map(({ name }) => name);
+  expect(names.filter((name) => /^(frame|step)_\d+$/.test(name))).toEqual(
+    [0, 1, 2, 3, 4].map((step) => `frame_${step}`),
+  );
+});
+
 const traces: fc.Arbitrary<Trace> = fc
   .tuple(
     fc.integer({ min: 1, max: 7 }),

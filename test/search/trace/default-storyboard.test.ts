@@ -60,12 +60,14 @@ test('the columns of a state machine are what the property reads, then what chan
   ]);
 });
 
-test('the faults, of which one is the last step, are the most important steps', () => {
+test('the last step, the first dropped message and the faults are the most important steps', () => {
   const faults = everyFault.steps.flatMap(({ transition: { kind } }, at) =>
     ['loss', 'duplication', 'crash', 'restart'].includes(kind) ? at + 1 : [],
   );
   expect(faults).toHaveLength(4);
-  expect(ranked(everyFault).slice(0, 4)).toEqual(faults.toReversed());
+  const [last, ...earlier] = faults.toReversed();
+  const discard = everyFault.steps.findIndex(({ transition }) => transition.kind === 'discard') + 1;
+  expect(ranked(everyFault).slice(0, 5)).toEqual([last, discard, ...earlier]);
 });
 
 test('a milestone of the spec comes next after the last step', () => {

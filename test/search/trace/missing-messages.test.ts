@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import { deadlockFree, invariant, reachable, spec, vocabulary } from '../../../checker/index.ts';
+import { configure } from '../../../checker/language/spec/configuration.ts';
+import { drawSequenceDiagram } from '../../../checker/output/render/sequence-diagram.ts';
+import { executionToText } from '../../../checker/output/render/trace-text.ts';
+import { missingMessages } from '../../../checker/search/trace/missing-messages.ts';
+import type { Trace } from '../../../checker/search/trace/trace.ts';
+import { findTrace } from './search.ts';
+
+type Message = { kind: 'ask' | 'no' | 'finish' };
+const { role, protocol, step, send, sendAll } = vocabulary<Message, 'client' | 'server'>();
+
+const client = role<'asked'>({
+  initial: ({ all }) =>
+    step(
+      'asked',
+      sendAll(all('server'), { kind: 'ask' }),
+      sendAll(all('server'), { kind: 'finish' }),
+    ),
+  on: { no: (at) => step(at) },
+});
+const server = role<'up' | 'done'>({
+  initial: () => 'up',
+  on: { ask: (at, { from }) => step(at, send(from, { kind: 'no' })), finish: () => step('done') },
+});
+const roles = () => ({ client: { count: 1, role: client }, server: { count: 1, role: server } });
+
+const refusal = spec(protocol({ name: 'refusal', roles }), {
+  about: 'a refusal is binding',
+  network: 'fifo',
+  properties: [
+    invariant(
+      'not done while refusing',
+      ({ server }, { inFlight }) =>
+        !server.includes('done') || !inFlight.some(({ message }) => message.kind === 'no'),
+    ),
+    invariant('not done', ({ server }) => !server.includes('done')),
+    invariant(
+      'not done while asked',
+      ({ client, server }) => !server.includes('done') || !client.includes('asked'),
+    ),
+    reachable('done', ({ client, server }) => server.includes('done') && client.includes('asked')),
+    deadlockFree('no deadlock'),
+  ],
+});
+
+const traceOf = (property: string, set = {}) => findTrace(configure(refusal, { set }), property);
+
+const missingIn = (trace: Trace) =>
+  missingMessages(trace).map(({ to, message }) => `${message.kind} → ${to}`);
+
+describe('a step that only sends a message', () => {
+  test('is shown if the property reads the network', () => {
+    expect(executionToText(traceOf('not done while refusing'))).toMatchInlineSnapshot(`
+      "refusal: 2 steps
+
+         1  server  receives ask from client
+         2  server  receives finish from client (in flight from the start): up → done
+         …  client  never receives no from server (step 1): still in flight
+      "
+    `);
+  });
+
+  test('is shown if the property reads the receiver', () => {
+    expect(executionToText(traceOf('not done while asked'))).toContain('1  server  receives ask');
+  });
+
+  test('is omitted if the property reads neither', () => {
+    expect(executionToText(traceOf('not done'))).toMatchInlineSnapshot(`
+      "refusal: 2 steps
+
+         2  server  receives finish from client (in flight from the start): up → done
+            Step 1 has no effect and is omitted.
+      "
+    `);
+  });
+});
+
+test('a deadlock shows the steps that empty the network', () => {
+  expect(executionToText(traceOf('no deadlock'))).toMatchInlineSnapshot(`
+    "refusal: 3 steps
+
+       1  server  receives ask from client
+       2  client  receives no from server: no effect
+       3  server  receives finish from client (in flight from the start): up → done
+    "
+  `);
+});
+
+test('a message is missing if its receiver proceeds without it', () => {
+  expect(missingIn(traceOf('not done', { network: 'unordered' }))).toEqual(['ask → server']);
+});
+
+test('a message is missing if its receiver has crashed', () => {
+  const trace = traceOf('not done');
+  const crash = {
+    transition: { kind: 'crash', process: 'client' },
+    changed: {},
+    sent: [],
+  } as const;
+  expect(missingIn(trace)).toEqual([]);
+  expect(missingIn({ ...trace, steps: [...trace.steps, crash] })).toEqual(['no → client']);
+});
+
+test('a message is not missing if an equal one arrives', () => {
+  const trace = traceOf('not done');
+  const ask = { from: 'client', to: 'server', message: { kind: 'ask' } };
+  const network = [ask, ask, { ...ask, message: { kind: 'finish' } }];
+  expect(missingIn({ ...trace, initial: { ...trace.initial, network } })).toEqual([]);
+});
+
+test('a witness has no missing messages', () => {
+  expect(missingIn(traceOf('done'))).toEqual([]);
+});
+
+test('the receiver of a missing message has a lane, even if it takes no step', () => {
+  const { boxes, lines } = drawSequenceDiagram(traceOf('not done while refusing'), 0);
+  const boxNamed = (name: string) => boxes.find((box) => box.name === name);
+  expect(boxNamed('lane_1')?.text[0]?.lines).toEqual(['client']);
+  expect(boxNamed('missing_3')?.centre.x).toBe(boxNamed('lane_1')?.centre.x);
+  expect(lines.find(({ name }) => name === 'message_1_3')?.style).toBe('dashed');
+});
