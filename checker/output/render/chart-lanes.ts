@@ -9,7 +9,7 @@ import type { StateJson } from '../../search/semantics/transition.ts';
 import { actorFields, actorsOf, sharedFields } from '../../search/trace/actors.ts';
 import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
-import { missingMessages } from '../../search/trace/missing-messages.ts';
+import { missingMessages } from '../../search/trace/message-lifetimes.ts';
 import { reasonTokens } from '../../search/trace/phrases.ts';
 import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
 import type { Trace } from '../../search/trace/trace.ts';

@@ -1,7 +1,7 @@
 /** Draws a trace as a message sequence chart: a lane for each process, time running downward, and an arrow for each message. */
 
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
-import { missingMessages } from '../../search/trace/missing-messages.ts';
+import { missingMessages } from '../../search/trace/message-lifetimes.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { drawCalls } from './call-history.ts';
 import { drawArrows } from './chart-arrows.ts';

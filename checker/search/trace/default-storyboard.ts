@@ -8,7 +8,7 @@ import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import { actorFields, actorsOf, sharedFields } from './actors.ts';
 import type { DisplayStep } from './display-steps.ts';
-import { missingMessages } from './missing-messages.ts';
+import { missingMessages } from './message-lifetimes.ts';
 import { decodeProcess } from './process-json.ts';
 import type { Trace } from './trace.ts';
 

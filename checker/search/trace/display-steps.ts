@@ -12,8 +12,12 @@ import type { StateJson, Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { actorsOf } from './actors.ts';
 import { localChanges } from './local-changes.ts';
-import { type MessageLifetime, messageLifetimes } from './message-lifetimes.ts';
-import { dependsOnNetwork, missingMessages } from './missing-messages.ts';
+import {
+  dependsOnNetwork,
+  type MessageLifetime,
+  messageLifetimes,
+  missingMessages,
+} from './message-lifetimes.ts';
 import { briefMessage, describeOverride } from './phrases.ts';
 import { decodeProcess, timerChanges } from './process-json.ts';
 import { describeSystemStep } from './system-step.ts';

@@ -3,7 +3,7 @@ import { deadlockFree, invariant, reachable, spec, vocabulary } from '../../../c
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { drawSequenceDiagram } from '../../../checker/output/render/sequence-diagram.ts';
 import { executionToText } from '../../../checker/output/render/trace-text.ts';
-import { missingMessages } from '../../../checker/search/trace/missing-messages.ts';
+import { missingMessages } from '../../../checker/search/trace/message-lifetimes.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { findTrace } from './search.ts';
 
