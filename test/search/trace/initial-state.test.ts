@@ -41,7 +41,7 @@ test('a trace of a state-machine model says in which of several initial states i
   expect(trace.starts).toEqual(['mode']);
   expect(traceToText(trace)).toContain('\n   0  begins with mode lax\n   1  pay');
   expect(traceToMermaid(trace)).toContain('  Note over p0: begins with mode lax\n');
-  expect(traceToDot(trace)).toContain('label="one of several initial states\\n"');
+  expect(traceToDot(trace)).toMatch(/initially.*label="mode lax\\l"/s);
 });
 
 const { role, protocol, step, sendAll } = vocabulary<
