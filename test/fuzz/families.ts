@@ -1,5 +1,5 @@
 import type { Spec } from '../../checker/index.ts';
-import { anyNetworkSpec } from './any-network/protocols.ts';
+import { anyNetworkSpec, anyNetworkSpecWithTimers } from './any-network/protocols.ts';
 import { collections } from './families/collections.ts';
 import { helpers } from './families/helpers.ts';
 import { liveness } from './families/liveness.ts';
@@ -40,4 +40,5 @@ export const FAMILIES: readonly Family[] = [
   { name: 'rising-numbers', draw: risingNumbers, weight: 3, trials: 1 },
   { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 1 },
   { name: 'any-network', draw: anyNetworkSpec, weight: 1, trials: 1 },
+  { name: 'any-network-timers', draw: anyNetworkSpecWithTimers, weight: 1, trials: 1 },
 ];

@@ -196,10 +196,10 @@ describe('one message and exit code 2', () => {
     [
       spec(
         payments(() => 1, { tick: () => false }),
-        definition,
+        { ...definition, synchronous: true },
       ),
       '',
-      'role client has timers',
+      'the timers of role client would no longer wait',
     ],
     [spec(idempotent, { ...definition, faults: { byzantine: 1 } }), '', 'Byzantine'],
     [spec(idempotent, { ...definition, bounds: sent }), '', 'bound "sent" reads inFlight'],

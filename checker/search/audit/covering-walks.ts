@@ -37,7 +37,7 @@ export function auditCoveringSearch(
       ({ transition: { kind }, step, sent = [] }) =>
         step !== undefined ||
         sent.some((envelope) => !inFlight.has(canonicalKey(envelope))) ||
-        kind === 'restart' ||
+        ['restart', 'tick', 'timer'].includes(kind) ||
         ((kind === 'duplication' || kind === 'crash') && random(4) === 0),
     );
     // Crashes and timeouts are always possible, and would keep a random walk from making progress.

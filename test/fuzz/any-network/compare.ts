@@ -63,11 +63,12 @@ export function differencesFrom(
   for (const _ of search.run());
   if (!search.isComplete) return ['The covering search does not end.'];
   const views = viewsOf(search, compiled);
+  const expectedViews = search.graph.keepsDownNodes ? expected.viewsWithStatus : expected.views;
   const exploration = buildExploration(search, compiled, configuration, options, 0, false);
   const results = confirmDecisions(configuration, exploration, new Deadline());
   return [
-    ...[...expected.views].flatMap((view) => (views.has(view) ? [] : `It misses ${view}`)),
-    ...[...views].flatMap((view) => (expected.views.has(view) ? [] : `It invents ${view}`)),
+    ...[...expectedViews].flatMap((view) => (views.has(view) ? [] : `It misses ${view}`)),
+    ...[...views].flatMap((view) => (expectedViews.has(view) ? [] : `It invents ${view}`)),
     ...results.flatMap(({ name, status, path }) =>
       status !== 'undecided' && (path !== undefined) === expected.decided.has(name)
         ? []
@@ -89,10 +90,11 @@ function viewsOf(
       const localsOf = (process: number) =>
         sets
           .nodesOf(product![process]!)
-          .map((node) => values.local(graph.localOf(group.nodes.imageOf(node, permutation))));
+          .map((node) => graph.localOf(group.nodes.imageOf(node, permutation)))
+          .map((local) => ({ local: values.local(local), ...values.runtimeOf(local) }));
       const seen = slots.fields[0]?.values.valueOf(image.at(-1)!);
       for (const locals of combinationsOf(from.map(localsOf)))
-        views.add(viewOf(locals, seen && { seen }));
+        views.add(viewOf(locals, seen && { seen }, graph.keepsDownNodes));
     }
   return views;
 }

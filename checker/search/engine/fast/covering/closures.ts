@@ -63,11 +63,11 @@ export class Closures {
 
   set maxDepth(steps: number) {
     this.#maxDepth = steps;
-    this.#clear();
+    this.clear();
   }
 
   closureOf(process: number): Closure {
-    if (this.#size > MAX_MEMO_SIZE) this.#clear();
+    if (this.#size > MAX_MEMO_SIZE) this.clear();
     const builder = this.#builder;
     const startNode = builder.startNodes[process]!;
     const inbox: number[] = [];
@@ -95,7 +95,8 @@ export class Closures {
     return closure;
   }
 
-  #clear(): void {
+  /** Forgets the memoised closures. */
+  clear(): void {
     this.#keys = pairInterner();
     this.#memos = new Map();
     this.#size = 0;

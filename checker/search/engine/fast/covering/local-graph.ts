@@ -9,6 +9,7 @@ import { isAmong } from '../../../../language/spec/faults.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import type { LocalTransition } from '../protocol/local-transitions.ts';
+import { withTimersDue } from './timers.ts';
 
 /** Everything about a step that the other processes, the history and the fault budgets can observe. Equal effects are one object. */
 export interface StepEffect {
@@ -54,6 +55,7 @@ export class LocalGraph {
   /** For each message its index in those lists, and for each process the last index. */
   readonly #positions: number[] = [];
   readonly #lastPositions: number[];
+  #keepsDownNodes = false;
 
   constructor(protocol: ProtocolParts, configuration: Configuration) {
     this.#protocol = protocol;
@@ -62,8 +64,20 @@ export class LocalGraph {
     this.#lastPositions = protocol.values.processes.map(() => 0);
   }
 
+  /** Whether every crash leads to a node in which its process is down. */
+  get keepsDownNodes(): boolean {
+    return this.#keepsDownNodes;
+  }
+
+  /** Stops joining a crash and its restart into one step. */
+  keepDownNodes(): void {
+    this.#keepsDownNodes = true;
+    for (const row of this.#steps) row[0] = undefined;
+  }
+
+  /** Local states that differ only in the remaining ticks of their timers are one node. */
   node(process: number, local: number): number {
-    const node = internPair(this.#nodes, process, local);
+    const node = internPair(this.#nodes, process, withTimersDue(this.#protocol.values, local));
     if (node === this.#steps.length) this.#steps.push([]);
     return node;
   }
@@ -94,7 +108,7 @@ export class LocalGraph {
     return this.#messages.ids.size;
   }
 
-  /** The steps that need no message: actions, crashes and restarts. */
+  /** The steps that need no message: actions, timers, crashes and restarts. */
   spontaneousSteps(node: number): readonly GraphStep[] {
     return this.#steps[node]![0] ?? this.#computeSteps(node, -1, 0);
   }
@@ -146,9 +160,10 @@ export class LocalGraph {
       this.#step(node, crash, -1, budget.crash === Infinity ? undefined : 'crash'),
     );
     // A restart that runs no code and uses no budget only enables more steps, so the state in between is left out.
-    const restartsImmediately = !countsRestarts && role.recover === undefined;
+    const restartsImmediately = !this.#keepsDownNodes && !countsRestarts && !role.recover;
     return [
       ...local.actions(process, state).map((action) => this.#step(node, action, -1)),
+      ...local.timers(process, state).map((timer) => this.#step(node, timer, -1)),
       ...crashes.map((crash) =>
         restartsImmediately && crash.prunedBy < 0 ? this.#withRestart(crash) : crash,
       ),

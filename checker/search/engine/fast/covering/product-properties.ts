@@ -4,7 +4,9 @@
  */
 
 import { FunctionFailed, ModelError } from '../../../../language/errors.ts';
+import type { World } from '../../../../language/model/subject.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
+import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { isWitness } from '../../../semantics/evaluate-predicate.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { ProtocolParts } from '../compiled-model.ts';
@@ -46,11 +48,10 @@ interface PropertyInstance {
   passed: PairTable;
 }
 
-/** The fields of a property's `world` argument other than the history. A covering state represents none of them. */
+/** The fields of a property's `world` argument that a covering state does not represent. */
 const UNREPRESENTED = [
   'inFlight',
   'faults',
-  'isUp',
   'isPaused',
   'isByzantine',
   'isCut',
@@ -63,7 +64,7 @@ const UNREPRESENTED = [
  * one look-up for each path of the property's decision tree that it reaches, however many combinations it has.
  */
 export class ProductProperties {
-  /** The properties that read something other than local states and the history, with the name of what they read. */
+  /** The properties that read something that a covering state does not represent, with the name of what they read. */
   readonly unsupportedReads = new Map<number, string>();
   readonly #protocol: ProtocolParts;
   readonly #graph: LocalGraph;
@@ -77,10 +78,12 @@ export class ProductProperties {
   /** The field of the world that the running function has tried to read. */
   #unsupportedRead: string | undefined;
 
+  /** @param onStatusRead called when a property or a bound asks whether a process is up */
   constructor(
     configuration: Configuration,
     protocol: ProtocolParts,
     { graph, sets, histories }: { graph: LocalGraph; sets: NodeSets; histories: Histories },
+    onStatusRead: () => void,
   ) {
     this.#configuration = configuration;
     this.#protocol = protocol;
@@ -88,7 +91,7 @@ export class ProductProperties {
     this.#sets = sets;
     this.#histories = histories;
     const { values, calls, transformed } = protocol;
-    const view = this.#viewWithoutNetwork();
+    const view = this.#viewWithoutNetwork(onStatusRead);
     this.#bounds = new StateBounds(values.name, configuration.bounds, calls, view, transformed);
     this.#instances = configuration.properties.flatMap(({ kind, name, predicate }, property) => {
       if (predicate.type === 'step') return [];
@@ -150,7 +153,7 @@ export class ProductProperties {
       const { spec, bounds } = this.#configuration;
       const { name } = bounds.filter(({ measure }) => measure.type === 'state')[index]!;
       throw new ModelError(
-        `${spec}: bound "${name}" reads ${this.#unsupportedRead}, which a search with network=any does not represent. Bound only local states and the history, or use another network.`,
+        `${spec}: bound "${name}" reads ${this.#unsupportedRead}, which a search with network=any does not represent. Bound only local states, isUp and the history, or use another network.`,
       );
     }
     return -1;
@@ -267,10 +270,15 @@ export class ProductProperties {
     };
   }
 
-  /** The view of the engine, with a world in which reading anything but the history throws. */
-  #viewWithoutNetwork(): StateDecoder {
+  /** The view of the engine, with a world in which reading anything but the history and `isUp` throws. */
+  #viewWithoutNetwork(onStatusRead: () => void): StateDecoder {
     const { decoder: view } = this.#protocol;
-    const get = (world: object, name: string | symbol) => {
+    const get = (world: World<unknown>, name: string | symbol) => {
+      if (name === 'isUp')
+        return (process: ProcessId) => {
+          onStatusRead();
+          return world.isUp(process);
+        };
       if (typeof name !== 'string' || !UNREPRESENTED.includes(name))
         return Reflect.get(world, name);
       // The function may catch the error, so the read is recorded first.

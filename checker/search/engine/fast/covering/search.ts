@@ -99,7 +99,9 @@ export class CoveringSearch implements Stoppable {
     this.sets = new NodeSets(graph, protocol.components);
     this.#builder = new StateBuilder(spec, graph, this.histories);
     this.closures = new Closures(graph, this.#builder, this.sets, tuning.closureSize);
-    this.properties = new ProductProperties(configuration, protocol, this);
+    this.properties = new ProductProperties(configuration, protocol, this, () =>
+      this.#keepDownNodes(),
+    );
     this.store = new CoveringStore(this.group);
     this.#initial = compiled.initial.map((state) => this.#contentsOf(state));
   }
@@ -175,6 +177,7 @@ export class CoveringSearch implements Stoppable {
       const state = this.store.pop();
       if (state === undefined) return;
       this.#expand(state);
+      if (this.#isStale) this.#restart();
       yield;
     }
   }
@@ -273,6 +276,14 @@ export class CoveringSearch implements Stoppable {
       this.#isStale = true;
     }
     return bound;
+  }
+
+  /** Once a function reads `isUp`, the moment between a crash and its restart matters, and the states so far have left it out. */
+  #keepDownNodes(): void {
+    if (this.graph.keepsDownNodes) return;
+    this.graph.keepDownNodes();
+    this.closures.clear();
+    this.#isStale = true;
   }
 
   /** Records a violation, a witness or an exception, or rejects the model, if a real execution leads to the goal. */
