@@ -2,7 +2,14 @@
 
 import { inputsOf } from './inputs.mjs';
 import { isFunction, isNameCall } from './nodes.mjs';
-import { doesNothing, isConstant, isDefault, onlyFails, testsSomething } from './outcomes.mjs';
+import {
+  doesNothing,
+  isComparator,
+  isConstant,
+  isDefault,
+  onlyFails,
+  testsSomething,
+} from './outcomes.mjs';
 import { requiresVariant } from './rules.mjs';
 
 /** The `BranchCondition` of a probe, as `user-code.d.mts` declares it; undefined if the probe's code is not expected to run. */
@@ -26,7 +33,7 @@ export function conditionOf({ code, condition }, context) {
     name: enclosingFunctionName(node, context),
     inputs: inputsOf(expressions, syntax).map(idOf),
     // In a property, a branch that tests nothing gives a fixed verdict.
-    testsNothing: !testsSomething(code),
+    testsNothing: !testsSomething(code) || isComparator(syntax.functionAround([code].flat()[0])),
   };
 }
 

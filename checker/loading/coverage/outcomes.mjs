@@ -51,9 +51,19 @@ export function onlyFails(branch, syntax, because, callers = []) {
 
 const DATA = new Set(['ArrayExpression', 'Literal', 'ObjectExpression', 'TemplateLiteral']);
 
-/** Whether a branch of a property tests something, rather than giving a fixed verdict or describing a violation. */
+/** Whether a function compares two values for sorting. Its result is a number, so none of its branches is a conclusion. */
+export const isComparator = (fn) => fn?.params.length === 2 && resultsOf(fn.body).some(isOrder);
+
+/** Whether an expression may yield a negative constant, or the difference of two like operands, as in `a.term - b.term`. */
+function isOrder({ type, operator, argument, left, right, consequent, alternate }) {
+  if (type === 'ConditionalExpression') return [consequent, alternate].some(isOrder);
+  if (operator === '||') return [left, right].some(isOrder);
+  return operator === '-' && (argument ? argument.type === 'Literal' : left.type === right.type);
+}
+
+/** Whether a branch of a property tests something, rather than giving a fixed verdict or describing a violation. `-1` and `void 0` are data, too. */
 export const testsSomething = (branch) =>
-  resultsOf(branch).some((result) => !DATA.has(result.type) && !isNullish(result)) ||
+  resultsOf(branch).some((result) => !DATA.has((result.argument ?? result).type)) ||
   nodesIn(branch).some(({ type }) => type === 'IfStatement');
 
 /** The bundler writes `undefined` as `void 0`. */

@@ -220,6 +220,38 @@ export const scopesSpec = spec(
   },
 );
 
+const isAscending = (values: readonly number[], compare: (x: number, y: number) => number) =>
+  values.toSorted(compare).every((value, at) => value === values[at]);
+
+function byValue(x: number, y: number): number {
+  if (x > y) return 1;
+  if (x < y) return -1;
+  return 0;
+}
+
+const rounds = system({
+  name: 'comparators',
+  define: () => behaviour({ round: 0 }, { next: ({ round }) => round < 2 && { round: round + 1 } }),
+});
+
+export const comparatorsSpec = spec(rounds, {
+  about: 'comparators, which are only ever called with the larger value first',
+  properties: [
+    invariant('ternary', ({ round }) => isAscending([round, 5], (x, y) => (x < y ? -1 : 1))),
+    invariant('nested', ({ round }) =>
+      isAscending([round, 5], (x, y) => (x > y ? 1 : x < y ? -1 : 0)),
+    ),
+    invariant('statements', ({ round }) => isAscending([round, 5], byValue)),
+    invariant('tie', ({ round }) => isAscending([round, 5], (x, y) => x - y || (y % 2) - (x % 2))),
+    invariant('one value', ({ round }) => isAscending([round], (x, y) => x - y)),
+    invariant('sign', ({ round }) => (round < 0 ? -1 : 1) === 1),
+    invariant(
+      'sum',
+      ({ round }) => [round].reduce((sum, one) => (one > 5 ? sum - 2 * one : sum), 0) === 0, // finds: unreached-conclusion: one > 5 in sum
+    ),
+  ],
+});
+
 export const speculationSpec = spec(notes, {
   about: 'a branch that only members outside the set would run',
   properties: [invariant('few', ({ round }) => round < 3)],
