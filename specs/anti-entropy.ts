@@ -20,7 +20,7 @@ const fairness = weak('tick', 'deliver', stepsOf('node'));
 
 export const antiEntropySpec: Spec = spec(antiEntropy, {
   about: 'nodes find their differences with Merkle trees and repair them (Dynamo)',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   labels: { 'in the end both nodes have the same data': 'Convergence' },
   normalRun: 'a node has version D of one key, and the other gets it',
   properties: [

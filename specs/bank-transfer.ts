@@ -26,7 +26,7 @@ const endsWith = (view: Banks, ...balances: readonly [atA: number, atB: number])
 
 export const bankTransferSpec: Spec = spec(bankTransfer, {
   about: 'a transfer between two banks using two-phase commit',
-  section: 'Atomic commit and sagas',
+  section: '3. Atomic commit and sagas',
   normalRun: 'the money has arrived',
   properties: [
     invariant(

@@ -13,7 +13,7 @@ import { bully } from '../models/bully.ts';
 
 export const bullySpec: Spec = spec(bully, {
   about: 'the bully algorithm elects the highest live node (Garcia-Molina)',
-  section: 'Leader election',
+  section: '5. Leader election',
   normalRun: 'the leader has crashed, and all others follow the next lower node',
   properties: [
     // An old leader may lead until the announcement of the new one arrives.

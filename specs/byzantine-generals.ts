@@ -13,7 +13,7 @@ import { byzantineGenerals, type Lieutenant } from '../models/byzantine-generals
 
 export const byzantineGeneralsSpec: Spec = spec(byzantineGenerals, {
   about: 'among four generals, one traitor cannot divide the others',
-  section: 'Failure models and detection',
+  section: '9. Failure models and detection',
   labels: {
     'all loyal lieutenants do the same (IC1)': 'Agreement',
     'loyal lieutenants obey a loyal commander (IC2)': 'Validity',

@@ -17,7 +17,7 @@ import { capRegister } from '../models/cap-register.ts';
 export const capRegisterAvailabilitySpec: Spec = spec(capRegister, {
   name: 'cap-register-availability',
   about: 'availability in the CAP theorem: every request gets a response, even during a partition',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   labels: {
     'every request is answered': 'Availability',
     'the copies agree in the end, if partitions heal': 'Eventual consistency',

@@ -32,7 +32,7 @@ const observed = calls(capRegister, {
 export const capRegisterSpec: Spec = spec(observed, {
   about:
     'consistency in the CAP theorem: a replicated register stays linearizable during a partition',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   normalRun: 'one side of the partition is answered, and the other waits',
   properties: [
     linearizable('the register is linearizable', observed),

@@ -12,7 +12,7 @@ import { checkpointRecovery } from '../models/checkpoint-recovery.ts';
 
 export const checkpointRecoverySpec: Spec = spec(checkpointRecovery, {
   about: 'checkpoints and a log restore the last durable state after a crash',
-  section: 'Recovery and resilience',
+  section: '10. Recovery and resilience',
   labels: { 'an operation that is on disk stays done': 'Durability' },
   normalRun: 'the server starts from its checkpoint, and replays the log since then',
   properties: [

@@ -35,7 +35,7 @@ const fairness = weak('tick', 'deliver', stepsOf('client'), stepsOf('breaker'));
 
 export const circuitBreakerSpec: Spec = spec(observed, {
   about: 'clients stop calling a failing service for a while (Nygard)',
-  section: 'Recovery and resilience',
+  section: '10. Recovery and resilience',
   normalRun: 'a call succeeds while the breaker is half open, and it closes',
   properties: [
     stepInvariant(

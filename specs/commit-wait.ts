@@ -3,7 +3,7 @@ import { commitWait, Time } from '../models/commit-wait.ts';
 
 export const commitWaitSpec: Spec = spec(commitWait, {
   about: 'commit wait keeps timestamps from different clocks in real-time order (Spanner)',
-  section: 'Clocks and ordering',
+  section: '8. Clocks and ordering',
   labels: {
     'a transaction that begins after another has committed gets a later timestamp':
       'External consistency',

@@ -4,7 +4,7 @@ import { consensus } from '../models/consensus.ts';
 /** The state space is finite without bounds. */
 export const consensusSpec: Spec = spec(consensus, {
   about: 'the consensus problem: a single, proposed value is chosen',
-  section: 'Consensus: Paxos',
+  section: '2. Consensus: Paxos',
   labels: {
     'at most one value is chosen': 'Agreement',
     'only proposed values are chosen': 'Validity',

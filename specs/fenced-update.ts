@@ -16,7 +16,7 @@ import { fencedUpdate, STOCK } from '../models/fenced-update.ts';
  */
 export const fencedUpdateSpec: Spec = spec(fencedUpdate, {
   about: 'a read-modify-write under an expiring lock loses no update if reads are fenced, too',
-  section: 'Locks and fencing',
+  section: '4. Locks and fencing',
   normalRun: 'a write is rejected because the next holder has read',
   properties: [
     invariant('no update is lost', ({ client, storage }) => {

@@ -21,7 +21,7 @@ const beatsOf = ({ counters }: Node, node: ProcessId): number => counters.get(no
 
 export const gossipDetectorSpec: Spec = spec(gossipDetector, {
   about: 'failure detection by gossip suspects a node whose heartbeat counter stops (van Renesse)',
-  section: 'Failure models and detection',
+  section: '9. Failure models and detection',
   normalRun: 'a node has crashed, and all others know',
   properties: [
     stepInvariant(

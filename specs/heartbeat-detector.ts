@@ -17,7 +17,7 @@ const fairness = weak('tick', 'deliver', stepsOf('node'), stepsOf('monitor'));
 
 export const heartbeatDetectorSpec: Spec = spec(heartbeatDetector, {
   about: 'a failure detector that suspects a node when its heartbeats stop',
-  section: 'Failure models and detection',
+  section: '9. Failure models and detection',
   normalRun: 'the node that has crashed is suspected, the other is not',
   properties: [
     eventuallyAlways(

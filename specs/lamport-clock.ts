@@ -12,7 +12,7 @@ import { eventsOf, pairsOf, textOf } from './happened-before.ts';
 
 export const lamportClockSpec: Spec = spec(lamportClock, {
   about: 'logical clocks give an earlier event a lower timestamp (Lamport)',
-  section: 'Clocks and ordering',
+  section: '8. Clocks and ordering',
   labels: { 'if one event happened before another, its time is lower': 'Clock Condition' },
   normalRun: 'a message has gone round three processes',
   properties: [

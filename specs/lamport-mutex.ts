@@ -16,7 +16,7 @@ import { lamportMutex } from '../models/lamport-mutex.ts';
 /** The three conditions of the paper, for two processes that request again and again, and for three that request once. */
 export const lamportMutexSpec: Spec = spec(lamportMutex, {
   about: 'mutual exclusion with logical clocks grants requests in timestamp order (Lamport)',
-  section: 'Locks and fencing',
+  section: '4. Locks and fencing',
   labels: {
     'at most one process is inside': 'Mutual exclusion',
     'every request is granted': 'Starvation freedom',

@@ -11,7 +11,7 @@ import { lastWriteWins, Time } from '../models/last-write-wins.ts';
 
 export const lastWriteWinsSpec: Spec = spec(lastWriteWins, {
   about: 'last-write-wins with hybrid logical clocks never loses a later write (Kulkarni et al.)',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   labels: { 'when all messages have arrived, all replicas have the same value': 'Convergence' },
   normalRun: 'two values are written, one after the other',
   properties: [

@@ -12,7 +12,7 @@ import { lockServer } from '../models/lock-server.ts';
 
 export const lockServerSpec: Spec = spec(lockServer, {
   about: 'a server that gives a lock to one client at a time',
-  section: 'Locks and fencing',
+  section: '4. Locks and fencing',
   labels: { 'two clients are never inside': 'Mutual exclusion' },
   properties: [
     invariant(

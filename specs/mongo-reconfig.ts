@@ -24,7 +24,7 @@ const newMemberLeads = ({ isPrimary, config }: ReplicaSet) =>
 
 export const mongoReconfigSpec: Spec = spec(mongoReconfig, {
   about: 'MongoDB: membership changes that bypass the log (Schultz et al.)',
-  section: 'Consensus: Raft',
+  section: '1. Consensus: Raft',
   normalRun: 'a server that was added becomes primary',
   properties: [
     invariant('at most one server is primary in a term', hasOnePrimaryPerTerm),

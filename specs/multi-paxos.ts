@@ -56,7 +56,7 @@ const chosen = (accepted: Set<Accepted>, acceptors: number): Map<number, Set<Val
 
 export const multiPaxosSpec: Spec = spec(observed, {
   about: 'agreement on a sequence of commands under one leader at a time (Lamport)',
-  section: 'Consensus: Paxos',
+  section: '2. Consensus: Paxos',
   labels: { 'at most one value is chosen in an instance': 'Agreement' },
   normalRun: 'a gap is filled with a command that does nothing',
   properties: [

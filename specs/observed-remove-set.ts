@@ -18,7 +18,7 @@ const elementsOf = (adds: Set<Add>) => adds.map(({ element }) => element);
 
 export const observedRemoveSetSpec: Spec = spec(observedRemoveSet, {
   about: 'a state-based CRDT set in which an add wins over a concurrent remove (Shapiro et al.)',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   labels: {
     'replicas that have seen the same updates have the same elements': 'Strong convergence',
   },

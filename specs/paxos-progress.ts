@@ -16,7 +16,7 @@ import { paxos } from '../models/paxos.ts';
 export const paxosProgressSpec: Spec = spec(paxos, {
   name: 'paxos-progress',
   about: 'Paxos with a distinguished proposer terminates while a majority of acceptors is up',
-  section: 'Consensus: Paxos',
+  section: '2. Consensus: Paxos',
   labels: {
     'every learner learns a value, unless all proposers or all acceptors are down': 'Termination',
   },

@@ -23,7 +23,7 @@ import { chosen, proposals } from './paxos-history.ts';
 export const paxosRefinesConsensusSpec: Spec = spec(remember(paxos, proposals), {
   name: 'paxos-refines-consensus',
   about: 'Paxos refines the abstract specification of consensus',
-  section: 'Consensus: Paxos',
+  section: '2. Consensus: Paxos',
   labels: { 'it does only what consensus does': 'Refinement' },
   properties: [
     refines('it does only what consensus does', consensus, {

@@ -18,7 +18,7 @@ const isSlow = ({ intervals }: Node): boolean =>
 
 export const phiAccrualSpec: Spec = spec(phiAccrual, {
   about: 'a failure detector whose suspicion level adapts to heartbeat intervals (Hayashibara)',
-  section: 'Failure models and detection',
+  section: '9. Failure models and detection',
   normalRun: 'a slow node has crashed, and phi has risen to its highest',
   properties: [
     // So a higher threshold is never passed earlier than a lower one.

@@ -33,7 +33,7 @@ const numbersOf = (answers: Map<ProcessId, Version>): string =>
 
 export const readRepairSpec: Spec = spec(observed, {
   about: 'reads update the replicas that have missed a write (Dynamo)',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   normalRun: 'one of three replicas has missed a write, and a read repairs it',
   properties: ({ r }) => [
     invariant(

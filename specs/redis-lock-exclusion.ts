@@ -53,7 +53,7 @@ const fairness = weak('tick', 'deliver', 'timer expiry', 'timer lease');
 export const redisLockExclusionSpec: Spec = spec(observed, {
   name: 'redis-lock-exclusion',
   about: 'a lock on one Redis server is exclusive and live while its timing assumptions hold',
-  section: 'Locks and fencing',
+  section: '4. Locks and fencing',
   labels: { 'critical sections exclude each other': 'Mutual exclusion' },
   normalRun: 'a client leaves, and another gets the lock',
   properties: [

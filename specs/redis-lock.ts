@@ -39,7 +39,7 @@ const isAmong = (ended: Set<Over>, { id }: Client): boolean => ended.some((one) 
  */
 export const redisLockSpec: Spec = spec(observed, {
   about: 'a lock on one Redis server: set-if-absent with an expiry, deleted only by its owner',
-  section: 'Locks and fencing',
+  section: '4. Locks and fencing',
   normalRun: 'a client releases the lock',
   properties: [
     invariant(

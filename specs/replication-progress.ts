@@ -5,7 +5,7 @@ import { replication } from '../models/replication.ts';
 export const replicationProgressSpec: Spec = spec(replication, {
   name: 'replication-progress',
   about: 'replication continues while a server is down, unless it is synchronous',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   properties: [
     eventually(
       'every write is acknowledged',

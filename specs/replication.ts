@@ -3,7 +3,7 @@ import { replication } from '../models/replication.ts';
 
 export const replicationSpec: Spec = spec(replication, {
   about: 'no acknowledged write is lost when the primary crashes and a replica takes over',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   labels: { 'the primary has every acknowledged write': 'Durability' },
   normalRun: 'both replicas have a write, and its client hears of it',
   properties: [

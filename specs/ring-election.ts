@@ -13,7 +13,7 @@ import { ringElection } from '../models/ring-election.ts';
 
 export const ringElectionSpec: Spec = spec(ringElection, {
   about: 'a list of candidates travels round a ring, and the highest node wins',
-  section: 'Leader election',
+  section: '5. Leader election',
   labels: {
     'all know the same leader, the highest node': 'Agreement',
     'the election ends': 'Termination',

@@ -33,7 +33,7 @@ const fairness = [
 export const sagaOrchestrationProgressSpec: Spec = spec(sagaOrchestration, {
   name: 'saga-orchestration-progress',
   about: 'an orchestrated saga terminates even if messages are lost',
-  section: 'Atomic commit and sagas',
+  section: '3. Atomic commit and sagas',
   properties: [
     // Initially nothing is done, which looks like a complete compensation. So the property is about the state from some time on.
     eventuallyAlways('the saga ends complete or compensated', (view) => isEnded(view) === true, {

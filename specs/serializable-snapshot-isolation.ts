@@ -42,7 +42,7 @@ const committedOf = ({ transactions, committed }: Database): Transactions =>
 
 export const serializableSnapshotIsolationSpec: Spec = spec(serializableSnapshotIsolation, {
   about: 'snapshot transactions with conflict detection are serializable (Cahill, Röhm, Fekete)',
-  section: 'Transaction isolation',
+  section: '7. Transaction isolation',
   normalRun: 'one transaction reads what the other writes, and both commit',
   properties: [
     invariant('committed transactions are serializable', (database) => {

@@ -24,7 +24,7 @@ const allAre =
 /** The complete state space of seven participants: 3^7 states without a commit, 2^7 - 1 with one. */
 export const transactionCommitSpec: Spec = spec(transactionCommit, {
   about: 'the atomic commit problem: all participants reach the same decision (Gray and Lamport)',
-  section: 'Atomic commit and sagas',
+  section: '3. Atomic commit and sagas',
   labels: {
     'all participants reach the same decision': 'Atomicity',
     'a participant commits only when all are prepared': 'Validity',

@@ -101,7 +101,7 @@ const shown = ({ view, status, lastNormal, log, commit }: Replica) => ({
 
 export const viewstampedSpec: Spec = spec(observed, {
   about: 'acknowledged writes survive view changes and state transfers (Liskov and Cowling)',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   normalRun: 'a new primary commits an operation of the previous view',
   properties: [
     safety,
@@ -183,7 +183,7 @@ export const viewstampedSpec: Spec = spec(observed, {
 export const viewstampedThreeViewsSpec: Spec = spec(observed, {
   name: 'viewstamped-three-views',
   about: 'acknowledged writes survive two view changes, with few messages in flight',
-  section: 'Replication and consistency',
+  section: '6. Replication and consistency',
   properties: [
     safety,
     invariant(

@@ -41,7 +41,7 @@ const leads = ({ role }: Member): boolean => role === 'leader';
  */
 export const zookeeperElectionSpec: Spec = spec(observed, {
   about: 'the member with the lowest ephemeral node is the leader',
-  section: 'Leader election',
+  section: '5. Leader election',
   normalRun: 'the session of the leader expires, and the next in line leads',
   properties: [
     invariant('at most one member with a session leads', ({ member, zookeeper }) => {

@@ -42,7 +42,7 @@ const observed = calls(asyncCommit, {
 
 export const asyncCommitSpec: Spec = spec(observed, {
   about: 'regions choose commit timestamps, and readers must see writes in order',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   labels: { 'what a transaction has read does not change': 'Repeatable read' },
   normalRun: 'a transaction sees both writes',
   properties: [

@@ -12,7 +12,7 @@ import { bridgeElection } from '../../models/field-bugs/bridge.ts';
 
 export const bridgeSpec: Spec = spec(bridgeElection, {
   about: 'a connected majority must elect a leader despite the old one',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   normalRun: 'the bridge votes for a new leader',
   properties: [
     eventually(

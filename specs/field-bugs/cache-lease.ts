@@ -3,7 +3,7 @@ import { cacheLease } from '../../models/field-bugs/cache-lease.ts';
 
 export const cacheLeaseSpec: Spec = spec(cacheLease, {
   about: 'a look-aside cache must not keep a stale value',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   normalRun: 'a row is put into the cache after a change',
   properties: [
     invariant(

@@ -4,7 +4,7 @@ import { earlyCheckpoint } from '../../models/field-bugs/early-checkpoint.ts';
 
 export const earlyCheckpointSpec: Spec = spec(earlyCheckpoint, {
   about: 'an interrupted sync of an offline client must not skip changes',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   normalRun: 'a page that was closed early gets the rest later',
   properties: [
     invariant('no change is skipped', ({ handled, documents }) => {

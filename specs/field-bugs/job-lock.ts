@@ -11,7 +11,7 @@ import { jobLock } from '../../models/field-bugs/job-lock.ts';
 
 export const jobLockSpec: Spec = spec(jobLock, {
   about: 'a job queue with expiring locks must complete each job once',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   normalRun: 'a second run completes the job while the first one is still busy',
   properties: [
     invariant(

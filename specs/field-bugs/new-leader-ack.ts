@@ -27,7 +27,7 @@ const leads = ({ at }: Server): boolean => at === 'leading' || at === 'serving';
 
 export const newLeaderAckSpec: Spec = spec(observed, {
   about: 'a new leader must serve only transactions that a majority has on disk',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   normalRun: 'the transaction is served',
   properties: [
     invariant('later leaders have every transaction that was served', ({ server }, { history }) => {

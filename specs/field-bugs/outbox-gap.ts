@@ -13,7 +13,7 @@ import { outboxGap } from '../../models/field-bugs/outbox-gap.ts';
 
 export const outboxGapSpec: Spec = spec(outboxGap, {
   about: 'an outbox that is polled in id order must not skip events',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   normalRun: 'two events commit in the wrong order, and both are published',
   properties: [
     invariant('no event is skipped', ({ committed, published, bookmark }) => {

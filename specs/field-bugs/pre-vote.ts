@@ -11,7 +11,7 @@ import { preVote } from '../../models/field-bugs/pre-vote.ts';
 
 export const preVoteSpec: Spec = spec(preVote, {
   about: 'Raft with pre-vote must elect a leader while two of three servers are up',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   normalRun: 'the server with the longer log leads',
   properties: [
     eventually(

@@ -13,7 +13,7 @@ import { recreatedQueue } from '../../models/field-bugs/recreated-queue.ts';
 
 export const recreatedQueueSpec: Spec = spec(recreatedQueue, {
   about: 'a queue that is deleted and declared again must not bring back the old one',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   normalRun: 'the new queue has a leader',
   properties: [
     invariant(

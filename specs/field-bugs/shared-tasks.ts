@@ -3,7 +3,7 @@ import { sharedTasks } from '../../models/field-bugs/shared-tasks.ts';
 
 export const sharedTasksSpec: Spec = spec(sharedTasks, {
   about: 'agents that share a task list must do each task once',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   properties: [
     invariant('a task is done once', ({ list }) =>
       onePer(

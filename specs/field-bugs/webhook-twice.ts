@@ -3,7 +3,7 @@ import { webhookTwice } from '../../models/field-bugs/webhook-twice.ts';
 
 export const webhookTwiceSpec: Spec = spec(webhookTwice, {
   about: 'a webhook that is delivered twice must settle an order once',
-  section: 'Real-world bugs',
+  section: '11. Real-world bugs',
   properties: [
     invariant(
       'an order is settled once',

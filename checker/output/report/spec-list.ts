@@ -1,10 +1,21 @@
 /** Formats the list of a project's specs, which the command line prints to show what can be checked. */
 
+import { groupBy } from '../../language/collections.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { escapeInvisible } from '../../language/values/escape.ts';
+import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import { clip, table, WIDTH } from './layout.ts';
 import { pluralise } from './numbers.ts';
 
-/** One line for each spec: its name, its number of variants and its description. */
+/** Groups specs by section, ordered by name with numbers in numeric order. Specs without a section come last, under an empty name. */
+export const groupBySection = <Item extends { readonly section?: string | undefined }>(
+  specs: readonly Item[],
+): readonly (readonly [section: string, specs: readonly Item[]])[] =>
+  [...groupBy(specs, ({ section = '' }) => section)].sort(
+    ([a], [b]) => Number(a === '') - Number(b === '') || compareNaturally(a, b),
+  );
+
+/** One line for each spec: its name, its number of variants and its description. Sections have headings, if there are several. */
 export function specList(specs: readonly Spec[]): string {
   if (specs.length === 0)
     return 'There are no specs in specs/. To add an example: npx holds init\n';
@@ -13,7 +24,13 @@ export function specList(specs: readonly Spec[]): string {
     pluralise(Object.keys(variants).length, 'variant'),
     about,
   ]);
-  return table(rows, [1])
+  const sections = groupBySection(specs);
+  const lines = table(rows, [1]).map((line) => (sections.length > 1 ? `  ${line}` : line));
+  return sections
+    .flatMap(([section, members]) => [
+      ...(sections.length > 1 ? ['', escapeInvisible(section || 'Other specs')] : []),
+      ...members.map((spec) => lines[specs.indexOf(spec)] ?? ''),
+    ])
     .map((line) => `${clip(line.trimEnd(), WIDTH).trimEnd()}\n`)
     .join('');
 }

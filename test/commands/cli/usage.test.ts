@@ -185,6 +185,24 @@ test('help without a command names all commands', async () => {
   );
 });
 
+test('the list groups specs by section, with numbers in numeric order', async () => {
+  const sections = ['10 Locks', undefined, '2 Reads', '10 Locks'];
+  const specs = smallSpecs.slice(0, 4).map((one, at) => ({ ...one, section: sections[at] }));
+  expect((await run(['check'], specs)).out).toMatchInlineSnapshot(`
+    "
+    2 Reads
+      vacuous  0 variants  a witness that does not exist
+
+    10 Locks
+      room      1 variant  a room for one guest at a time
+      endless  0 variants  a counter that never stops
+
+    Other specs
+      mild      1 variant  a variant that breaks nothing
+    "
+  `);
+});
+
 test('without a name, every spec is listed on a line', async () => {
   const { code, out } = await run(['check'], smallSpecs);
   expect(code).toBe(0);
