@@ -78,7 +78,7 @@ test('the report says what was proved, and ignores a bound on the messages in fl
   expect(text).toContain(
     '1 safety property holds for any number of lost, duplicated and delayed messages.',
   );
-  expect(text).toContain('payments bounds none faults');
+  expect(text).toContain('payments faults any number of');
   expect(code).toBe(0);
 });
 
@@ -112,7 +112,7 @@ describe('a property that the search cannot decide', () => {
     const one = spec(idempotent, { about, properties, scopes: BOTH });
     const { code, text } = await report(one);
     expect(text).toContain('explored 3 distinct states');
-    expect(text).toContain('also network = any audit');
+    expect(text).toContain('scopes network faults');
     expect(text).toContain('Only the other scopes check "paid"');
     expect(code).toBe(0);
   });

@@ -8,20 +8,31 @@ import { clip, maxLength, table, WIDTH, wrap, wrapAfter, wrapItems } from './lay
 import { count, perSecond, pluralise } from './numbers.ts';
 import { boundsToShow, type CheckReport, titleOf, unitOf } from './outcome.ts';
 
-/** One line for each property and one for all witnesses. Empty unless the search has shown that some property holds. */
-export function checklistLines(report: CheckReport, ansi: Colours): readonly string[] {
+/** A checklist that is shortened to fit still names this many of the properties that hold. */
+const MIN_LISTED = 5;
+
+/**
+ * One line for each property and one for all witnesses. Empty unless the search has shown that some property holds.
+ * @param excess the number of lines to save, by only counting the last of the properties that hold
+ */
+export function checklistLines(report: CheckReport, ansi: Colours, excess = 0): readonly string[] {
   const { properties: all, complete } = report.result;
   if (!complete && !all.some(({ status }) => status === 'holds')) return [];
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
   const reachedCount = witnesses.filter(({ status }) => status === 'reached').length;
   const branches = coverageSummary(report.result);
+  const holding = all.filter((property) => statusText(property) === 'holds');
+  const surplus = holding.slice(Math.max(MIN_LISTED, holding.length - excess - 1));
+  const counted = surplus.length > 1 ? surplus : [];
+  const more = `${counted.length} more properties (--details lists them)`;
   return [
     ...all
-      .filter((property) => !witnesses.includes(property))
+      .filter((property) => !witnesses.includes(property) && !counted.includes(property))
       .flatMap((property) => {
-        const status = statusText(property) === 'holds' ? '' : ` (${statusText(property)})`;
+        const status = holding.includes(property) ? '' : ` (${statusText(property)})`;
         return checklistItem(symbolOf(property, ansi), `${titleOf(property, report)}${status}`);
       }),
+    ...(counted.length === 0 ? [] : checklistItem(['✓', ansi.green], more)),
     ...(witnesses.length === 0
       ? []
       : checklistItem(

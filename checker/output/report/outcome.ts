@@ -175,6 +175,10 @@ export const boundsToShow = (search: CheckResult): CheckResult['limits'] =>
     name: currentName(bound.name, search.parameters, isAsync(search)),
   }));
 
+/** Whether faults can be injected into the model. */
+export const hasFaults = (report: CheckReport): boolean =>
+  report.hasFaults ?? report.kind === 'protocol';
+
 /** The settings of a result that may be fault budgets. */
 export const faultSettings = ({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] =>
   reexecution === undefined ? FAULTS : [...FAULTS, 'delay'];

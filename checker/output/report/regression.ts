@@ -141,17 +141,20 @@ export const fileProblems = (files: readonly ComparedFile[]): readonly string[] 
         : `${path} is ${state === 'missing' ? 'missing' : 'out of date'}.`,
     );
 
-/** The summary: the number of passed checks, and how to update outdated files. */
+/** The summary: the number of passed checks, unless that would make a failed run look like a pass, and how to update outdated files. */
 export function regressionSummary(run: RegressionRun, ansi: Colours): string {
   const { rows, planned, sharedFiles, changes } = run;
   const problems = fileProblems(sharedFiles);
   const passed = rows.filter((row) => rowStatus(row) === 'passed').length;
   const files = [...sharedFiles, ...rows.flatMap((row) => (isCheckError(row) ? [] : row.files))];
   const equivalent = files.filter(({ state }) => state === 'equivalent').length;
-  const line = `${passed} of ${pluralise(planned, 'check')} as expected`;
+  const line =
+    passed === planned && !isOnFile(run)
+      ? 'Failed: the result files do not match the specs, although no verdict is unexpected'
+      : `${passed} of ${pluralise(planned, 'check')} as expected`;
   return [
     '',
-    ansi.bold(passed === planned ? ansi.green(line) : ansi.red(line)),
+    ansi.bold(passed === planned && isOnFile(run) ? ansi.green(line) : ansi.red(line)),
     ...changeCounts(changes, ansi),
     ...problems.map((problem) => ansi.red(problem)),
     ...(files.every(isCurrent)

@@ -2,15 +2,13 @@
  * Formats the parts of a report that describe a spec's scopes: the size of each search, and the guarantees of those with `network: 'any'`.
  */
 
-import { currentName } from '../../language/former-names.ts';
 import { UNLIMITED } from '../../language/model/parameters.ts';
-import { formatSetting, headingSettings } from '../../language/spec/heading-settings.ts';
 import { joinNames } from '../../language/values/format.ts';
-import type { CheckResult } from '../../search/engine/result.ts';
+import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { table, wrapAfter } from './layout.ts';
 import { count, duration, pluralise } from './numbers.ts';
-import { boundsToShow, isAsync, sizeText } from './outcome.ts';
+import { boundsToShow, sizeText } from './outcome.ts';
 
 /** Whether a result combines several scopes. */
 const hasSeveralScopes = ({ scope, scopes }: CheckResult): boolean =>
@@ -22,7 +20,7 @@ export const searchesOf = (result: CheckResult): readonly CheckResult[] =>
 
 /**
  * One line with the size of each scope, if there are several.
- * @param isDetailed whether to add the settings in which the scopes differ, and the number of transitions that bounds pruned
+ * @param isDetailed whether to add the number of transitions that bounds pruned
  */
 export function scopeLines(result: CheckResult, isDetailed: boolean): readonly string[] {
   const all = hasSeveralScopes(result) ? (result.scopes ?? []) : [];
@@ -35,21 +33,11 @@ export function scopeLines(result: CheckResult, isDetailed: boolean): readonly s
   const lines = table(all.map(rowOf), [1, 2]).map((line) => `  ${line}`.trimEnd());
   if (!isDetailed) return lines;
   return all.flatMap((search, index) => {
-    const varyingNames = Object.keys(search.parameters).filter((name) =>
-      all.some((other) => other.parameters[name] !== search.parameters[name]),
-    );
-    const labels = varyingNames.map((name) =>
-      currentName(name, search.parameters, isAsync(search)),
-    );
-    const settings = headingSettings(search.parameters, isAsync(search)).filter(([name]) =>
-      labels.includes(name),
-    );
     const pruned = boundsToShow(search)
       .filter(({ cut: prunedCount }) => prunedCount > 0)
       .map(({ name, cut: prunedCount }) => `${count(prunedCount)} by ${name}`);
     return [
       lines[index]!,
-      ...wrapAfter('      ', settings.map(formatSetting).join(', ')),
       ...(pruned.length === 0 ? [] : wrapAfter('      transitions pruned: ', pruned.join(', '))),
     ];
   });
@@ -63,28 +51,14 @@ export function anyNetworkRemarks(result: CheckResult): readonly string[] {
     return [MAY_NOT_END];
   const complete = searches.filter((search) => search.complete);
   if (complete.length === 0) return [];
-  const skipped = new Map(
-    complete.flatMap(({ properties }) =>
-      properties.flatMap((property) =>
-        property.isSkipped ? [[property.name, property] as const] : [],
-      ),
-    ),
-  );
-  const isUndecided = (name: string) =>
+  const skipped = complete.flatMap(({ properties }) => properties.filter((one) => one.isSkipped));
+  const isUndecided = ({ name }: PropertyResult) =>
     result.properties.some((property) => property.name === name && property.isSkipped);
-  const listSkipped = (areUndecided: boolean) =>
-    joinNames(
-      [...skipped.values()]
-        // Where other scopes exist, only those count for the witnesses.
-        .filter(
-          ({ name, kind }) =>
-            isUndecided(name) === areUndecided && (areUndecided || !isWitness(kind)),
-        )
-        .map(({ name, reason }) => `"${name}" (${reason})`),
-      'conjunction',
-      Infinity,
-    );
-  const [undecided, checkedElsewhere] = [listSkipped(true), listSkipped(false)];
+  const list = (texts: string[]) => joinNames([...new Set(texts)], 'conjunction', Infinity);
+  const undecided = list(skipped.filter(isUndecided).map((one) => `"${one.name}" (${one.reason})`));
+  // Where other scopes exist, only those count for the witnesses.
+  const others = skipped.filter((property) => !isUndecided(property) && !isWitness(property.kind));
+  const checkedElsewhere = list(others.map(({ name }) => `"${name}"`));
   return [
     ...provedRemarks(complete, complete.length < all.length),
     ...(checkedElsewhere === '' ? [] : [`Only the other scopes check ${checkedElsewhere}.`]),

@@ -1,11 +1,8 @@
 /** Formats the block at the top of a report that says under which settings its verdict holds. */
 
-import type { ParameterValue } from '../../language/model/parameters.ts';
+import { UNLIMITED } from '../../language/model/parameters.ts';
 import { isLiveness } from '../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
-import { joinNames } from '../../language/values/format.ts';
-import { compareNaturally } from '../../language/values/sort-by-key.ts';
-import { ordinarySearches } from '../../search/engine/combined-result.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { STRATEGIES } from '../../search/engine/strategies.ts';
 import { faultBudgets } from './fault-budgets.ts';
@@ -16,89 +13,111 @@ import {
   type CheckReport,
   continuationOf,
   faultSettings,
+  hasFaults,
   sizeText,
   unitOf,
 } from './outcome.ts';
+import { columnsOf, type Setting, scopeTable, settingText, usualValue } from './scope-table.ts';
 import { searchesOf } from './scopes-section.ts';
 
 /**
- * Lists the parameters, bounds, faults and network, summarised over all scopes but covering searches, and then the strategy and size of the
- * search.
+ * Lists the settings that the scopes share, the table of scopes, and then the strategy and size of the search. A line without contents is
+ * omitted, except the one on faults.
  */
-export function searchSummary(report: CheckReport, areScopesListed: boolean): readonly string[] {
-  const { result, kind, choices, hasFaults = kind === 'protocol' } = report;
-  const all = searchesOf(result);
-  const searches = ordinarySearches(all);
-  const valuesOf = (name: string) => [
-    ...new Set(searches.flatMap(({ parameters }) => parameters[name] ?? [])),
-  ];
-  const limits = searches.flatMap(boundsToShow);
-  const listedElsewhere = new Set([
-    ...searches.flatMap((search) => search.limits.map(({ name }) => name)),
-    ...(hasFaults ? faultSettings(result) : []),
-    ...(kind === 'protocol' ? ['network'] : []),
-  ]);
-  const parameters = Object.keys(result.parameters)
-    .filter((name) => !listedElsewhere.has(name))
-    .map((name) => `${name} = ${formatValues(valuesOf(name))}`);
-  // A built-in bound, which has a description (`words`), qualifies the result only if it pruned (`cut`) some transitions.
-  const mayPrune = unitOf(result) === 'execution' && !result.complete;
-  const relevant = limits.filter(({ words, cut }) => words === undefined || cut > 0 || mayPrune);
-  const bounds = [...new Set(relevant.map(({ name }) => name))].map((name) => {
-    const values = limits.flatMap((bound) => (bound.name === name ? bound.limit : []));
-    return `${name} ≤ ${formatValues([...new Set(values)])}`;
-  });
+export function searchSummary(report: CheckReport, isDetailed: boolean): readonly string[] {
+  const { result } = report;
   return [
     ...(result.scope === undefined ? [] : listLines('scope', [result.scope])),
-    ...(searches.length > 1
-      ? listLines('scopes', [
-          `${searches.length}, ${COMBINATIONS}${areScopesListed ? '' : ' (--details lists them)'}`,
-        ])
-      : []),
-    ...omittedLines(report, areScopesListed),
-    ...(parameters.length > 0 ? listLines('parameters', parameters, '; ') : []),
-    ...listLines('bounds', bounds, '; '),
-    ...(hasFaults
-      ? listLines('faults', faultBudgets(valuesOf, faultSettings(result).includes('delay')))
-      : []),
-    ...(kind === 'protocol'
-      ? listLines('network', [
-          formatValues(valuesOf('network')),
-          ...(choices && !result.isCovering ? nonDefaultChoices(choices) : []),
-        ])
-      : []),
+    ...settingLines(report, searchesOf(result)),
+    ...listLines('left out', omissions(report, isDetailed), '; '),
     ...(result.prefix === undefined
       ? []
       : listLines('from', [`the end of a trace of ${pluralise(result.prefix, 'step')}`])),
     ...listLines('search', describeSearch(report)),
     ...listLines('explored', describeSize(result)),
-    ...all
-      .filter((search) => !searches.includes(search))
-      .flatMap((search) => listLines('also', coveringSettings(search), '; ')),
     ...auditLines(result),
   ];
 }
 
-/** The number of deep scopes that were not searched, and their names if the others are listed. A variant must fail without them. */
-function omittedLines(report: CheckReport, areScopesListed: boolean): readonly string[] {
-  const { omittedScopes = [], violates } = report;
-  if (omittedScopes.length === 0 || violates !== undefined) return [];
-  const summary = `${pluralise(omittedScopes.length, 'deep scope')}, which only --all and --scope check`;
-  const names = areScopesListed ? omittedScopes.map((name) => `'${name}'`) : [];
-  return listLines('left out', [summary, ...names], '; ');
+/** The settings that all or most scopes share, and a table of the others. */
+function settingLines(report: CheckReport, searches: readonly CheckResult[]): readonly string[] {
+  const { result, choices } = report;
+  const settings = settingsOf(report, searches);
+  const shared = (kind: Setting['kind'], format: (setting: Setting) => string = settingText) =>
+    settings
+      .filter((setting) => setting.kind === kind && !columnsOf(settings).includes(setting))
+      .map((setting) => format(setting));
+  const budgets = new Set(hasFaults(report) ? searches.map((one) => faultsOf(one).join()) : []);
+  const names = searches.map(({ scope = '' }) => scope);
+  const cells = budgets.size > 1 ? searches.map(faultsCell) : [];
+  return [
+    ...listLines('parameters', shared('parameters'), '; '),
+    ...listLines('bounds', shared('bounds'), '; '),
+    ...listLines('faults', budgets.size === 1 ? sharedFaults(result) : []),
+    ...listLines('network', [
+      ...shared('network', usualValue),
+      ...(choices && !result.isCovering ? nonDefaultChoices(choices) : []),
+    ]),
+    ...(names.length > 1 ? scopeTable(names, settings, cells) : []),
+  ];
 }
 
-/** The settings of a scope with `network: 'any'`. It is listed separately, because its figures cannot be added to those of other scopes. */
-function coveringSettings(result: CheckResult): readonly string[] {
-  const { parameters, limits } = result;
-  const listedElsewhere = [...limits.map(({ name }) => name), ...faultSettings(result), 'network'];
-  return [
-    'network = any',
-    ...Object.entries(parameters).flatMap(([name, value]) =>
-      listedElsewhere.includes(name) ? [] : `${name} = ${value}`,
-    ),
-    ...limits.map(({ name, limit }) => `${name} ≤ ${limit}`),
+/** The parameters, bounds and network of some searches. */
+function settingsOf(report: CheckReport, searches: readonly CheckResult[]): Setting[] {
+  const { result } = report;
+  const listedElsewhere = [
+    ...searches.flatMap((search) => search.limits.map(({ name }) => name)),
+    ...(hasFaults(report) ? faultSettings(result) : []),
   ];
+  const parameter = (name: string): Setting => ({
+    kind: report.kind === 'protocol' && name === 'network' ? 'network' : 'parameters',
+    name,
+    values: searches.map(({ parameters }) => String(parameters[name])),
+  });
+  const limits = searches.map(boundsToShow);
+  const bound = (name: string): Setting => ({
+    kind: 'bounds',
+    name,
+    values: limits.map((all) => boundText(all.find((one) => one.name === name)?.limit)),
+  });
+  // A built-in bound, which has a description (`words`), qualifies the result only if it pruned (`cut`) some transitions.
+  const mayPrune = unitOf(result) === 'execution' && !result.complete;
+  const relevant = limits.flat().filter(({ words, cut }) => !words || cut > 0 || mayPrune);
+  const names = Object.keys(result.parameters).filter((name) => !listedElsewhere.includes(name));
+  return [...names.map(parameter), ...Array.from(new Set(relevant.map(({ name }) => name)), bound)];
+}
+
+const boundText = (limit?: number): string => (limit === undefined ? 'unbounded' : `≤ ${limit}`);
+
+const faultsOf = (search: CheckResult): readonly string[] =>
+  faultBudgets(search.parameters, faultSettings(search).includes('delay'));
+
+/** The faults of a scope in the table, without the lost and duplicated messages that `network = any` implies. */
+function faultsCell(search: CheckResult): string {
+  if (!search.isCovering) return faultsOf(search).join(', ') || 'no faults';
+  const { crash = 0, restart = 0 } = search.parameters;
+  if (crash === UNLIMITED && restart === UNLIMITED) return 'unlimited faults';
+  return faultBudgets({ crash, restart }).join(', ') || 'no crashes';
+}
+
+/** The faults that all scopes have. After a pass without any, suggests how to allow one. */
+function sharedFaults(result: CheckResult): readonly string[] {
+  if (faultsOf(result).length > 0) return faultsOf(result);
+  const options = ['crash', 'pause'].flatMap((fault) =>
+    result.outcome === 'holds' && fault in result.parameters ? `--set ${fault}=1` : [],
+  );
+  return [options.length === 0 ? 'none' : `none (try ${options.join(' or ')})`];
+}
+
+/** What a check without a violation has not searched. A variant must fail without the deep scopes. */
+function omissions(report: CheckReport, isDetailed: boolean): readonly string[] {
+  const { result, omittedScopes = [], violates, wideningOption } = report;
+  const deep = violates === undefined && result.outcome !== 'violated' ? omittedScopes : [];
+  const names = isDetailed ? `: '${deep.join("', '")}'` : '';
+  return [
+    deep.length > 0 && `${pluralise(deep.length, 'deep scope')} (try --all or --scope)${names}`,
+    result.outcome === 'holds' && wideningOption && `larger configurations (try ${wideningOption})`,
+  ].flatMap((text) => text || []);
 }
 
 function auditLines({ audit, properties }: CheckResult): readonly string[] {
@@ -109,26 +128,18 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
   return listLines('audit', [`${subject}${extent} by the reference semantics in ${size}`]);
 }
 
+/** How the search differs from a plain breadth-first one; empty if it does not. */
 function describeSearch({ result, seed }: CheckReport): readonly string[] {
   if (result.method) return result.method;
-  if (result.isCovering) return ['covering search', symmetryText(result)];
-  return [
+  if (result.isCovering) return ['covering search', ...describeSymmetry(result)];
+  const items = [
     STRATEGIES[result.strategy].title,
     ...(STRATEGIES[result.strategy].isSeeded ? [`seed ${seed}`] : []),
     ...(result.rounds === undefined ? [] : [pluralise(result.rounds, 'round')]),
-    symmetryText(result),
+    ...describeSymmetry(result),
     ...(result.rising ? ['counters compared by distance'] : []),
   ];
-}
-
-const COMBINATIONS = 'each with its own combination of the values below';
-
-/** The values that a setting has in different scopes: `3`, `1, 3 or 4`, `1–4`, `fifo or unordered`. */
-function formatValues(values: readonly ParameterValue[]): string {
-  const sorted = values.map(String).sort(compareNaturally);
-  const isRange =
-    sorted.length > 2 && sorted.every((value, index) => +value === Number(sorted[0]) + index);
-  return isRange ? `${sorted[0]}–${sorted.at(-1)}` : joinNames(sorted, 'disjunction', Infinity);
+  return result.strategy === 'bfs' && items.length === 1 ? [] : items;
 }
 
 /** The spec's environment options that differ from the defaults. */
@@ -141,18 +152,13 @@ function nonDefaultChoices(choices: EnvironmentChoices): readonly string[] {
   );
 }
 
-function symmetryText({ symmetry, whyUnreduced, scopes = [] }: CheckResult): string {
-  if (symmetry !== false) {
-    const groups = [
-      symmetry.group,
-      ...scopes.map((scope) => (scope.symmetry ? scope.symmetry.group : 1)),
-    ];
-    const size = `${new Set(groups).size > 1 ? 'up to ' : ''}${count(Math.max(...groups))}`;
-    return `symmetry ${symmetry.isProven ? 'reduced' : 'tested, not proven'} (${size} permutations)`;
-  }
-  return whyUnreduced === undefined
-    ? 'no symmetry reduction'
-    : `declared symmetry not used: ${whyUnreduced}`;
+function describeSymmetry(result: CheckResult): readonly string[] {
+  const { symmetry, whyUnreduced: reason } = result;
+  if (symmetry === false) return reason ? [`declared symmetry not used: ${reason}`] : [];
+  const groups = searchesOf(result).map((search) => (search.symmetry ? search.symmetry.group : 1));
+  const size = `${new Set(groups).size > 1 ? 'up to ' : ''}${count(Math.max(...groups))}`;
+  const extent = symmetry.isProven ? 'reduced' : 'tested, not proven';
+  return [`symmetry ${extent} (${size} permutations)`];
 }
 
 /** The numbers of states and transitions; with symmetry also the number of states that the orbits contain. */
@@ -182,10 +188,11 @@ function describeSize(result: CheckResult): readonly string[] {
   ];
 }
 
-/** A heading and a list, with line breaks only between items. */
+/** A heading and a list, with line breaks only between items; nothing if the list is empty. */
 function listLines(heading: string, items: readonly string[], separator = ', '): readonly string[] {
+  if (items.length === 0) return [];
   const start = `  ${heading.padEnd(12)}`;
-  return wrapItems(items.length > 0 ? items : ['none'], WIDTH - start.length, separator).map(
+  return wrapItems(items, WIDTH - start.length, separator).map(
     (line, index) => `${index === 0 ? start : ' '.repeat(start.length)}${line}`,
   );
 }

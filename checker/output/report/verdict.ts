@@ -9,6 +9,7 @@ import { joinNames } from '../../language/values/format.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { describePruningBounds } from '../../search/engine/combined-result.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';
+import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
 import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
 import type { Colours } from './colours.ts';
@@ -21,6 +22,7 @@ import {
   expectationOf,
   failureToShow,
   faultSettings,
+  hasFaults,
   isFailed,
   isUntested,
   MISSED_BY_ENGINE,
@@ -30,7 +32,7 @@ import {
   titleOf,
   unitOf,
 } from './outcome.ts';
-import { anyNetworkRemarks } from './scopes-section.ts';
+import { anyNetworkRemarks, searchesOf } from './scopes-section.ts';
 import { growingFieldsText } from './state-parts-section.ts';
 
 export const VERDICT_LABELS = {
@@ -153,10 +155,8 @@ function explainPass(report: CheckReport): readonly string[] {
     ...caveatsOf(report.result),
     ...anyNetworkRemarks(report.result),
     ...warningAdvice(report),
-    report.hasTimeBudget
-      ? 'This verdict does not cover larger configurations.'
-      : `Larger configurations were not checked.${report.wideningOption === undefined ? '' : ` To try some, add ${report.wideningOption}.`}`,
-    ...faultAdvice(report.result),
+    ...(report.hasTimeBudget ? ['This verdict does not cover larger configurations.'] : []),
+    ...(isWithoutFaults(report) ? ['No faults were injected.'] : []),
   ];
 }
 
@@ -170,18 +170,12 @@ function warningAdvice({ result, isStrict }: CheckReport): readonly string[] {
   ];
 }
 
-/** A hint for a model that can have faults, and was searched without any. */
-function faultAdvice(result: CheckResult): readonly string[] {
-  const { parameters, scopes = [] } = result;
-  const all = [parameters, ...scopes.map((scope) => scope.parameters)];
-  const faults = faultSettings(result).filter((fault) => parameters[fault] !== undefined);
-  if (faults.length === 0 || faults.some((fault) => all.some((settings) => settings[fault] !== 0)))
-    return [];
-  const suggestions = (['crash', 'pause'] as const).filter((fault) => faults.includes(fault));
-  return [
-    `No faults were injected. To allow one, add ${suggestions.map((fault) => `--set ${fault}=1`).join(' or ')}.`,
-  ];
-}
+/** Whether a model that can have faults was searched without any. */
+const isWithoutFaults = (report: CheckReport): boolean =>
+  hasFaults(report) &&
+  searchesOf(report.result).every(({ parameters }) =>
+    faultSettings(report.result).every((fault) => !parameters[fault]),
+  );
 
 /** A sentence on the executions that lie within the model's built-in bounds, if these pruned anything. */
 function modelBoundsText(result: CheckResult): string {
@@ -361,10 +355,12 @@ function unfinishedRemark(report: CheckReport): readonly string[] {
   const { complete, stopped, properties } = report.result;
   if (complete) return [];
   if (properties.some(({ foundByAudit }) => foundByAudit)) return [MISSED_BY_ENGINE];
-  const hasUndecided = properties.some(({ status }) => status === 'undecided');
+  const hasUndecided = properties.some(
+    ({ status, kind }) => status === 'undecided' && !isWitness(kind),
+  );
   if (stopped !== undefined)
     return [`${explainStop(report)}${hasUndecided ? ' The other properties are undecided.' : ''}`];
-  if (!hasUndecided) return [];
+  if (!hasUndecided || expectationOf(report) === 'as expected') return [];
   // With --keep-going, only an exception ends a search that has reached no limit.
   return properties.some(({ name }) => name === NO_EXCEPTION)
     ? ['The search cannot continue past an exception, so the other properties are undecided.']

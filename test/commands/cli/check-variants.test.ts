@@ -103,8 +103,7 @@ describe('the report', () => {
 
         Every state within these bounds was explored, and no property is violated.
         Read the warnings above before you trust this. If one is harmless, add its key to the spec:
-        accept: { 'CODE: SUBJECT': 'the reason' }.
-        Larger configurations were not checked."
+        accept: { 'CODE: SUBJECT': 'the reason' }."
     `);
   });
 

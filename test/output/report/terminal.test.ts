@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { ParameterValues } from '../../../checker/language/model/parameters.ts';
 import { createColours } from '../../../checker/output/report/colours.ts';
 import { stateFieldLines } from '../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../checker/output/report/terminal.ts';
@@ -22,7 +21,7 @@ test('a spec that holds', () => {
       bounds      maxBallot ≤ 4; inFlight ≤ 5
       faults      up to 1 lost message, 2 crashes, 2 restarts
       network     fifo
-      search      breadth-first, no symmetry reduction
+      left out    larger configurations (try --for 10m)
       explored    1,234,567 distinct states, 7,654,321 transitions, depth 41, 12.3 s
 
       ✓ reads see the last write
@@ -32,40 +31,8 @@ test('a spec that holds', () => {
       HOLDS  register
 
       Every state within these bounds was explored, and no property is violated.
-      Larger configurations were not checked. To try some, add --for 10m.
 
     "
-  `);
-});
-
-test('the report of several scopes has every value that a setting takes, and the largest fault budgets', () => {
-  const { result } = holding;
-  const scope = (name: string, maxBallot: number, set: ParameterValues) => ({
-    ...result,
-    scope: name,
-    parameters: { ...result.parameters, maxBallot, ...set },
-    limits: [{ name: 'maxBallot', limit: maxBallot, cut: 0 }],
-  });
-  const scopes = [
-    scope('a', 4, { servers: 10, crash: 3, inFlight: 2 }),
-    scope('b', 2, { servers: 1, network: 'unordered', duplication: 'unlimited' }),
-    scope('c', 3, {}),
-  ];
-  const labels = { 'reads see the last write': 'Regularity' };
-  const answer = { ...holding, about: 'a register', labels, result: { ...result, scopes } };
-  expect(terminalReport(answer, plain).split('\n\n').slice(0, 3).join('\n')).toMatchInlineSnapshot(`
-    "
-    register: a register
-      scopes      3, each with its own combination of the values below (--details lists them)
-      parameters  servers = 1, 3 or 10; quorum = majority; stale = false; inFlight = 2 or 5
-      bounds      maxBallot ≤ 2–4
-      faults      up to 1 lost message, 3 crashes, 2 restarts, any number of duplicate deliveries
-      network     fifo or unordered
-      search      breadth-first, no symmetry reduction
-      explored    1,234,567 distinct states, 7,654,321 transitions, depth 41, 12.3 s
-      ✓ Regularity: reads see the last write
-      ✓ ballots never fall
-      ✓ 1 of 1 witness reached (situations that must be possible)"
   `);
 });
 
@@ -73,10 +40,12 @@ test('a spec that holds without any fault says so, unless one scope has a fault'
   const { result } = holding;
   const parameters = { ...result.parameters, crash: 0, loss: 0, restart: 0 };
   const without = { ...result, parameters };
-  const hint = 'No faults were injected. To allow one, add --set crash=1.';
-  expect(terminalReport({ ...holding, result: without }, plain)).toContain(hint);
+  const hint = /faults {6}none \(try --set crash=1\)\n.*No faults were injected/s;
+  expect(terminalReport({ ...holding, result: without }, plain)).toMatch(hint);
   const scopes = [without, result];
-  expect(terminalReport({ ...holding, result: { ...without, scopes } }, plain)).not.toContain(hint);
+  expect(terminalReport({ ...holding, result: { ...without, scopes } }, plain)).not.toMatch(
+    /none|injected/,
+  );
 });
 
 test('a violation as expected, with its counterexample', () => {
@@ -91,7 +60,6 @@ test('a violation as expected, with its counterexample', () => {
       bounds      maxBallot ≤ 4; inFlight ≤ 5
       faults      up to 1 lost message, 2 crashes, 2 restarts
       network     fifo
-      search      breadth-first, no symmetry reduction
       explored    999 distinct states, 1,998 transitions, depth 7, 0.01 s
 
     Properties
@@ -117,7 +85,6 @@ test('a violation as expected, with its counterexample', () => {
       VIOLATED  register, variant stale-reads  as expected
 
       "reads see the last write" fails after 7 steps (a shortest counterexample).
-      The search stopped at this violation. To check the other properties too, add --keep-going.
 
     "
   `);
@@ -135,6 +102,14 @@ test('the files that were written, how to replay one, and why one was not', () =
     "
   `);
   expect(savedTraceLines(path, [svg], plain)).not.toContain('replay');
+});
+
+test('--keep-going is suggested only if another property is left to check', () => {
+  const { result } = surprising;
+  const properties = result.properties.filter(({ kind }) => kind !== 'step-invariant');
+  const alone = { ...surprising, result: { ...result, properties } };
+  expect(terminalReport(surprising, plain)).toContain('--keep-going');
+  expect(terminalReport(alone, plain)).not.toContain('--keep-going');
 });
 
 test('a violation of something else', () => {

@@ -32,7 +32,7 @@ test('a weakened property fails, until an update accepts it', async () => {
 
     ✓ counter  holds                   4 states    0.00 s
 
-    1 of 1 check as expected
+    Failed: the result files do not match the specs, although no verdict is unexpected
     Not accepted: 1 change to guarantees, listed above the checks.
     counterexamples/results.json is out of date.
     If the change is intended, update the files: npm run check -- --all --update

@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+import { each, integer, invariant, spec, vocabulary } from '../../../checker/index.ts';
+import type { ParameterValues } from '../../../checker/language/model/parameters.ts';
+import { createColours } from '../../../checker/output/report/colours.ts';
+import { terminalReport } from '../../../checker/output/report/terminal.ts';
+import { combineResults } from '../../../checker/search/engine/combined-result.ts';
+import type { CheckResult } from '../../../checker/search/engine/result.ts';
+import { run } from '../../commands/cli/fake-io.ts';
+import { holding } from './results.ts';
+
+const plain = createColours(false);
+
+function scope(name: string, set: ParameterValues): CheckResult {
+  const parameters: ParameterValues = { ...holding.result.parameters, ...set };
+  const limits = holding.result.limits.map((bound) => ({
+    ...bound,
+    limit: Number(parameters[bound.name]),
+  }));
+  return { ...holding.result, scope: name, parameters, limits };
+}
+
+const reportOf = (scopes: readonly CheckResult[], isDetailed = false): string =>
+  terminalReport({ ...holding, result: combineResults(scopes) }, plain, { isDetailed });
+
+const settingsOf = (...scopes: readonly CheckResult[]) =>
+  reportOf(scopes).split('\nregister\n')[1]?.split('\n  left out')[0];
+
+test('each scope has a row with the settings in which the scopes differ', () => {
+  expect(
+    settingsOf(scope('many servers', { servers: 10 }), scope('many ballots', { maxBallot: 6 })),
+  ).toMatchInlineSnapshot(`
+    "
+      parameters  quorum = majority; stale = false
+      bounds      inFlight ≤ 5
+      faults      up to 1 lost message, 2 crashes, 2 restarts
+      network     fifo
+      scopes          servers  maxBallot
+        many servers  10       ≤ 4
+        many ballots  3        ≤ 6"
+  `);
+});
+
+test('faults and the settings that get no column end the row', () => {
+  const covering = scope('any', { network: 'any', crash: 'unlimited', restart: 'unlimited' });
+  expect(
+    settingsOf(
+      scope('a name that is too long for the table', { servers: 1, maxBallot: 2, inFlight: 1 }),
+      scope('quiet', { servers: 2, maxBallot: 3, inFlight: 2, loss: 0, crash: 0, restart: 0 }),
+      scope('stale', { stale: true, quorum: 'all' }),
+      { ...covering, isCovering: true, limits: covering.limits.slice(0, 1) },
+    ),
+  ).toMatchInlineSnapshot(`
+    "
+      parameters  quorum = majority; stale = false
+      network     fifo
+      scopes                      servers  maxBallot  inFlight   faults and exceptions
+        a name that is too long…  1        ≤ 2        ≤ 1        up to 1 lost message, 2 crashes,
+                                                                 2 restarts
+        quiet                     2        ≤ 3        ≤ 2        no faults
+        stale                     3        ≤ 4        ≤ 5        up to 1 lost message, 2 crashes,
+                                                                 2 restarts; quorum = all; stale = true
+        any                       3        ≤ 4        unbounded  unlimited faults; network = any"
+  `);
+});
+
+test('a long pass counts its last properties, so that it fits in 40 lines', () => {
+  const properties = Array.from({ length: 20 }, (_, at) => ({
+    name: `property ${at + 1}`,
+    kind: 'invariant' as const,
+    status: 'holds' as const,
+    ...(at === 18 && { untested: 'it reads nothing' }),
+  }));
+  const scopes = Array.from({ length: 10 }, (_, servers) => ({
+    ...scope(`scope ${servers}`, { servers }),
+    properties,
+  }));
+  const report = reportOf(scopes);
+  expect(report.split('\n')).toHaveLength(40);
+  expect(report.match(/^ {2}[✓!] .*/gm)?.slice(-3)).toMatchInlineSnapshot(`
+    [
+      "  ✓ property 11",
+      "  ! property 19 (holds vacuously)",
+      "  ✓ 8 more properties (--details lists them)",
+    ]
+  `);
+  expect(reportOf(scopes, true)).toContain('property 20');
+});
+
+const { role, step, protocol } = vocabulary<{ kind: 'none' }, 'node'>();
+
+const counters = protocol({
+  name: 'counters',
+  parameters: { nodes: integer(3, { from: 1, to: 3 }) },
+  roles: ({ nodes }) => ({
+    node: {
+      count: nodes,
+      symmetric: true,
+      role: role({ initial: () => 0, actions: { count: (n) => n < 4 && step(n + 1) } }),
+    },
+  }),
+});
+
+test.each([
+  { one: { nodes: 1 }, three: { nodes: 3 } },
+  { three: { nodes: 3 }, one: { nodes: 1 } },
+])('symmetry is reported whichever scope has it: %j', async (scopes) => {
+  const countersSpec = spec(counters, {
+    about: 'independent counters',
+    properties: [
+      invariant(
+        'at most four',
+        each('node', (n) => n <= 4),
+      ),
+    ],
+    scopes,
+  });
+  const { out } = await run(['check', 'counters'], [countersSpec]);
+  expect(out).toContain('symmetry reduced (up to 6 permutations)');
+  // One counter has 5 values. Three have 125, which form 35 multisets.
+  expect(out).toContain('40 states after symmetry reduction, 130 without it');
+});
