@@ -36,6 +36,13 @@ test('a spec that holds', () => {
   `);
 });
 
+test('a report has the description of the spec, and the labels of its properties', () => {
+  const labels = { 'reads see the last write': 'Regularity' };
+  const report = terminalReport({ ...holding, about: 'a register', labels }, plain);
+  expect(report).toContain('register: a register\n');
+  expect(report).toContain('✓ Regularity: reads see the last write\n');
+});
+
 test('a spec that holds without any fault says so, unless one scope has a fault', () => {
   const { result } = holding;
   const parameters = { ...result.parameters, crash: 0, loss: 0, restart: 0 };
