@@ -1,13 +1,13 @@
 /** Formats the block at the top of a report that says under which settings its verdict holds. */
 
-import { UNLIMITED } from '../../language/model/parameters.ts';
-import { isLiveness } from '../../language/property/property.ts';
-import { type EnvironmentChoices, environmentChoices } from '../../language/spec/environment.ts';
-import type { CheckResult } from '../../search/engine/result.ts';
-import { STRATEGIES } from '../../search/engine/strategies.ts';
-import { faultBudgets } from './fault-budgets.ts';
-import { WIDTH, wrapItems } from './layout.ts';
-import { count, duration, pluralise } from './numbers.ts';
+import { UNLIMITED } from '../../../language/model/parameters.ts';
+import { isLiveness } from '../../../language/property/property.ts';
+import { type EnvironmentChoices, environmentChoices } from '../../../language/spec/environment.ts';
+import type { CheckResult } from '../../../search/engine/result.ts';
+import { STRATEGIES } from '../../../search/engine/strategies.ts';
+import { faultBudgets } from '../fault-budgets.ts';
+import { WIDTH, wrapItems } from '../layout.ts';
+import { count, duration, pluralise } from '../numbers.ts';
 import {
   boundsToShow,
   type CheckReport,
@@ -16,9 +16,9 @@ import {
   hasFaults,
   sizeText,
   unitOf,
-} from './outcome.ts';
+} from '../outcome.ts';
+import { searchesOf } from '../scopes-section.ts';
 import { columnsOf, type Setting, scopeTable, settingText, usualValue } from './scope-table.ts';
-import { searchesOf } from './scopes-section.ts';
 
 /**
  * Lists the settings that the scopes share, the table of scopes, and then the strategy and size of the search. A line without contents is
