@@ -59,7 +59,7 @@ export async function runLog(
   if (format === 'json') io.out.write(`${JSON.stringify(logResultToJson(comparison), null, 2)}\n`);
   else io.out.write(formatLogReport(comparison, createColours(io.out.isTerminal), text));
   const plainReport = formatLogReport(comparison, createColours(false), text);
-  const saved = await saveFiles(filesOfLog(trace, report, plainReport), io.files);
+  const saved = await saveFiles(filesOfLog(trace, report, plainReport, io), io.files);
   if (saved.length > 0) notices.write(savedFileLines(saved, createColours(notices.isTerminal)));
   return isValidLog(comparison) ? EXIT.ok : EXIT.violated;
 }
@@ -69,10 +69,12 @@ function filesOfLog(
   trace: Trace | undefined,
   report: string | undefined,
   text: string,
+  io: Io,
 ): readonly TextFile[] {
   const files = trace === undefined ? [] : traceFiles(trace, `${folderOf(trace.spec)}/log`);
   const diagrams = files.filter(({ path }) => path.endsWith('.svg'));
   if (report === undefined) return diagrams;
-  const page = async () => textPage('log', text, await diagrams[0]?.text());
+  const page = async () =>
+    textPage((await io.bundle([])).style, 'log', text, await diagrams[0]?.text());
   return [...diagrams, { path: report, text: page }];
 }

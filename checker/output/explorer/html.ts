@@ -27,12 +27,14 @@ export const explorerPage = ({ script, style }: Bundle, data: PageData): string 
 </html>
 `;
 
-/** A page that only shows a report. */
-export const textPage = (title: string, text: string, diagram?: string): string => `<!doctype html>
+/** A page that only shows a report, in the explorer's style. */
+export const textPage = (style: string, title: string, text: string, diagram?: string): string =>
+  `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width">
 <title>${escapeHtml(title)} · Holds</title>
+<style>${style}</style>
 ${reportElement(text)}
 ${diagram === undefined ? '' : `<img alt="" src="data:image/svg+xml,${encodeURIComponent(diagram)}">\n`}</html>
 `;

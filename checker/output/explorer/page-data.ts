@@ -10,7 +10,7 @@ export interface PageData {
   /** The counterexamples and witnesses that a search has already found. */
   readonly found: readonly ExplorerPath[];
   /** The report of the check, if the page is one. */
-  readonly report?: { readonly headline: string; readonly text: string };
+  readonly report?: Readonly<Record<'verdict' | 'headline' | 'text', string>>;
   readonly sources: HandlerSources;
   /** The server's status, if a server responds to `status` with a `Status`, and to `find?PATH` with a `FindResponse`. */
   readonly served?: Status;

@@ -31,7 +31,8 @@ export async function reportPage(
   read: ReadFile,
 ): Promise<string> {
   const [first] = checks;
-  if (first === undefined) return textPage(errors.map((error) => error.spec).join(', '), text);
+  if (first === undefined)
+    return textPage((await bundle([])).style, errors.map((error) => error.spec).join(', '), text);
   const { spec, report } = first;
   const { result } = report;
   const paths = await runInMacrotask(() => checks.flatMap(pathsOf));
@@ -44,6 +45,7 @@ export async function reportPage(
     found: paths,
     sources: await runInMacrotask(() => locateHandlers(specs, read)),
     report: {
+      verdict: verdictOf(report),
       headline: [
         VERDICT_LABELS[verdictOf(report)],
         ...warningCountText(report),

@@ -5,16 +5,20 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import type { Box, Diagram } from '../../render/diagram.ts';
 import { svgElements } from '../../render/diagram-svg.ts';
 import { drawSequenceDiagram } from '../../render/sequence-diagram.ts';
+import { heightOf } from '../../render/text.ts';
 import { stepTo } from '../path.ts';
 import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 import { LastStep } from './source.tsx';
 
-/** The chart shares the window with other panes, so its labels are narrower than in a saved diagram. */
-const WIDTHS = { box: 145, arrow: 78 };
+/** The widths of labels. The narrow ones wrap more often, and are for charts whose lanes would not fit in the window otherwise. */
+const WIDTHS = { wide: { box: 165, arrow: 90 }, narrow: { box: 112, arrow: 76 } };
 
 /** Space around the drawing, for the arrow of a cycle. */
-const MARGIN = 32;
+const MARGIN = 30;
+
+/** The height of the band with the names of the lanes. */
+const NAME_HEIGHT = 25;
 
 /** The part of the drawing that shows one step. */
 interface Row {
@@ -29,27 +33,29 @@ interface Row {
 export function Chart(props: PaneProps): JSX.Element {
   const { trace, path, navigate } = props;
   const { taken: currentStep } = path;
-  const { drawing, names, rest, rows } = useMemo(() => {
-    const drawing = drawSequenceDiagram(trace, 0, WIDTHS);
+  const { drawing, names, states, body, header, rows } = useMemo(() => {
+    const wide = drawSequenceDiagram(trace, 0, WIDTHS.wide);
+    const fits = wide.right + 2 * MARGIN <= innerWidth;
+    const drawing = fits ? wide : drawSequenceDiagram(trace, 0, WIDTHS.narrow);
     return { drawing, ...splitHeaders(drawing), rows: rowsOf(drawing) };
   }, [trace]);
-  const body = useMemo(() => <SvgGroup {...rest} />, [rest]);
   const currentRef = useRef<SVGRectElement>(null);
   const [zoom, setZoom] = useSession('zoom');
   const isMounted = useRef(false);
   useEffect(() => {
+    // What follows the last step, such as the end of a cycle, belongs to the verdict.
+    if (currentStep === trace.steps.length)
+      document.querySelector('.chart .steps')?.scrollIntoView({ block: 'end' });
     currentRef.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     // On a narrow screen this also scrolls the page, which opens with the violation at its top.
     if (!isMounted.current) scrollTo(0, 0);
     isMounted.current = true;
   }, [trace, currentStep, zoom]);
-  const header = Math.max(0, ...names.boxes.map(({ centre, height }) => centre.y + height / 2));
   const last = rows.find(({ number }) => number === currentStep);
   const from = last?.bottom ?? header;
   const [width, height] = [drawing.right + 2 * MARGIN, drawing.bottom + 16];
-  const fitWidth = `min(100cqw, ${(100 * width) / height}cqh, ${1.25 * width}px)`;
-  const sizes = { fit: fitWidth, legible: `max(${0.8 * width}px, ${fitWidth})` };
-  const size = typeof zoom === 'number' ? `${zoom * width}px` : sizes[zoom];
+  // The style sheet scales the chart, and places the other panes, by these measures.
+  const measures = { '--width': `${width}px`, '--ratio': width / height, '--zoom': zoom };
   const zoomBy = (factor: number) => () =>
     setZoom((factor * document.querySelector('.chart .steps')!.clientWidth) / width);
   const viewBox = (top: number, bottom: number) => `${-MARGIN} ${top} ${width} ${bottom - top}`;
@@ -62,12 +68,13 @@ export function Chart(props: PaneProps): JSX.Element {
         <input type="button" title="Zoom in" value="+" onClick={zoomBy(1.25)} />
         <input type="button" aria-pressed={zoom === 'fit'} value="Fit" onClick={toggleFit} />
       </nav>
-      <div class="chart" tabIndex={-1} style={{ '--width': size }}>
-        {header > 0 && (
-          <svg class="names" role="img" aria-label="names" viewBox={viewBox(-2, header + 2)}>
-            <SvgGroup {...names} />
-          </svg>
-        )}
+      <div class="chart" tabIndex={-1} data-zoom={zoom} style={measures}>
+        <svg class="names" role="img" aria-label="names" viewBox={viewBox(-2, NAME_HEIGHT)}>
+          {names}
+        </svg>
+        <svg role="img" aria-label="initial state" viewBox={viewBox(NAME_HEIGHT, header)}>
+          {states}
+        </svg>
         <svg class="steps" role="img" aria-label="steps" viewBox={viewBox(header, height - 8)}>
           {body}
           {currentStep < trace.steps.length && (
@@ -102,17 +109,25 @@ export function Chart(props: PaneProps): JSX.Element {
 }
 
 /** Renders part of the diagram. The SVG writer escapes all its text. */
-const SvgGroup = (diagram: Diagram): JSX.Element => (
-  <g dangerouslySetInnerHTML={{ __html: svgElements(diagram) }} />
+const svgGroup = (boxes: readonly Box[], lines: Diagram['lines'] = []): JSX.Element => (
+  <g dangerouslySetInnerHTML={{ __html: svgElements({ boxes, lines }) }} />
 );
 
-/** Separates the lane headers, which stay in view while the user scrolls, from the rest. */
-function splitHeaders({ boxes, lines }: Diagram): Record<'names' | 'rest', Diagram> {
-  const isName = ({ name }: Box) => /^(lane|calls)_\d+$/.test(name);
-  return {
-    names: { boxes: boxes.filter(isName), lines: [] },
-    rest: { boxes: boxes.filter((box) => !isName(box)), lines },
-  };
+/** Splits a diagram into the names of the lanes, which stay in view while the user scrolls, their initial states, and the steps. */
+function splitHeaders({ boxes, lines }: Diagram) {
+  const isHeader = ({ name }: Box) => /^(lane|calls)_\d+$/.test(name);
+  const headers = boxes.filter(isHeader);
+  const steps = boxes.filter((box) => !isHeader(box));
+  const names = headers.map(({ text, ...box }) => {
+    const centre = { ...box.centre, y: NAME_HEIGHT / 2 - 1 };
+    return { ...box, centre, height: NAME_HEIGHT - 2, text: text.slice(0, 1) };
+  });
+  const states = headers.map(({ text: [, ...text], style, ...box }) => {
+    const centre = { ...box.centre, y: NAME_HEIGHT + heightOf(text) / 2 };
+    return { ...box, centre, text };
+  });
+  const header = Math.max(...headers.map(({ height }) => height));
+  return { header, names: svgGroup(names), states: svgGroup(states), body: svgGroup(steps, lines) };
 }
 
 /** The rows of the steps, from the boxes that are named after them. */

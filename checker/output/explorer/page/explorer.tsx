@@ -1,7 +1,7 @@
 /** The root component of the interactive explorer, in which the user steps through a model in the browser. It lays out the panes. */
 
 import type { ComponentType, JSX } from 'preact';
-import { useEffect, useErrorBoundary, useMemo, useState } from 'preact/hooks';
+import { useEffect, useErrorBoundary, useMemo, useReducer, useState } from 'preact/hooks';
 import { thrownMessage } from '../../../language/errors.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
@@ -45,7 +45,7 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
     setPath(next);
   };
   const reloadStatus = useLiveReload(data.served);
-  const [isReportOpen, openReport] = useState(false);
+  const [isReportOpen, toggleReport] = useReducer((isOpen: boolean) => !isOpen, false);
   const result = error ? thrownMessage(error) : replayer.replay(path);
   const replayed = typeof result === 'string' ? undefined : result;
   return (
@@ -54,7 +54,7 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
         <h1>{path.spec}</h1>
         <ModelChoice path={path} navigate={navigate} specs={specs} replayed={replayed} />
         {data.report && (
-          <button type="button" onClick={() => openReport(!isReportOpen)}>
+          <button type="button" data-verdict={data.report.verdict} onClick={toggleReport}>
             Report: {data.report.headline}
           </button>
         )}
@@ -76,7 +76,10 @@ export function Explorer({ replayer, specs, data, notice }: Props): JSX.Element 
 
 type PanesProps = Navigation & ReplayedPath & { data: PageData; notify: (text: string) => void };
 
-/** The panes for the current step: the enabled transitions, the diagram, the state and the properties. */
+/**
+ * The panes for the current step: the diagram, the state, the properties and the enabled transitions. The transitions come first while the
+ * user builds a trace, and give way to the diagram once it ends in a violation or a witness.
+ */
 function Panes(props: PanesProps): JSX.Element {
   const { nodes, problem, path, navigate, data, notify } = props;
   const end = nodes[nodes.length - 1]!;
@@ -104,23 +107,28 @@ function Panes(props: PanesProps): JSX.Element {
   const canFind = (property: string) =>
     data.served !== undefined || cachedPath(property) !== undefined;
   const paneProps: PaneProps = { ...props, node, trace, canFind, find };
+  const hasVerdict = trace.property.reason !== '';
+  const choices = <Pane title="Possible next steps" Content={Choices} paneProps={paneProps} />;
   return (
     <div class="panes">
-      <div class="run">
-        {problem && <p class="message">{problem}</p>}
-        {node === end && <Verdict {...paneProps} />}
-        <Milestones {...paneProps} />
-        <Chart {...paneProps} />
-        {nodes.length === 1 && <StartHint {...paneProps} />}
+      {!hasVerdict && <aside class="left">{choices}</aside>}
+      <div class="workspace">
+        <div class="run">
+          {problem && <p class="message">{problem}</p>}
+          {hasVerdict && <Verdict {...paneProps} />}
+          <Milestones {...paneProps} />
+          <Chart {...paneProps} />
+          {nodes.length === 1 && !hasVerdict && <StartHint {...paneProps} />}
+        </div>
+        <aside class="inspector">
+          <div>
+            <Pane title="State" Content={States} paneProps={paneProps} />
+            <Pane title="Properties" Content={Properties} paneProps={paneProps} />
+            {hasVerdict && choices}
+            <Pane title="Watch" Content={Watches} paneProps={paneProps} />
+          </div>
+        </aside>
       </div>
-      <aside class="left">
-        <Pane title="Possible next steps" Content={Choices} paneProps={paneProps} />
-      </aside>
-      <aside class="right">
-        <Pane title="Watch" Content={Watches} paneProps={paneProps} />
-        <Pane title="State" Content={States} paneProps={paneProps} />
-        <Pane title="Properties" Content={Properties} paneProps={paneProps} />
-      </aside>
     </div>
   );
 }
@@ -142,14 +150,16 @@ function Pane({ title, Content, paneProps }: FrameProps): JSX.Element {
   );
 }
 
-/** The property that the whole trace violates or reaches, if there is one. */
-function Verdict({ trace }: PaneProps): JSX.Element | null {
-  const { property } = trace;
-  if (property.reason === '') return null;
+/** The property that the whole trace violates or reaches. It stays while the user steps back, so that the chart does not move. */
+function Verdict({ trace, path }: PaneProps): JSX.Element {
+  const { property, steps } = trace;
+  const kind = property.shows === 'witness' ? 'reached' : 'violated';
   const text = [reasonSummary(property.reason), describeEnding(trace) ?? []].flat().join('; ');
   return (
-    <p class={`message ${property.shows === 'witness' ? 'reached' : 'violated'}`}>
-      <b>{verdictLine(trace)}</b> · {text}
+    <p class={`message verdict ${path.taken < steps.length ? 'ahead' : kind}`}>
+      <b>{verdictLine(trace)}</b>
+      {path.taken < steps.length && ` after step ${steps.length}`}
+      <span>{text}</span>
       <small>{[...describeVariant(trace), describeFairness(trace) ?? []].flat().join(' ')}</small>
     </p>
   );

@@ -17,15 +17,16 @@ const SYMBOLS: Readonly<Record<PropertyStatus['result'], string>> = {
 /**
  * The explorer's pane that shows each property's result in the current state, with a button that jumps to a counterexample or a witness.
  */
-export function Properties({ node, canFind, find }: PaneProps): JSX.Element {
+export function Properties({ node, trace, canFind, find }: PaneProps): JSX.Element {
   const { evaluations, configuration } = node;
+  const isNamed = (name: string) => name === trace.property.name && trace.property.reason !== '';
   const list = (heading: string, group: readonly PropertyStatus[]) =>
     group.length > 0 && (
       <>
         <h2>{heading}</h2>
         <ul>
           {group.map(({ name, result, reason }) => (
-            <li key={name} class={result.replaceAll(' ', '-')}>
+            <li key={name} class={result.replaceAll(' ', '-')} aria-current={isNamed(name)}>
               <span title={result}>{SYMBOLS[result]}</span>
               {canFind(name) ? (
                 <button type="button" onClick={() => find(name)}>
