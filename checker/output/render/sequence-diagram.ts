@@ -29,7 +29,7 @@ export interface Drawing extends Diagram {
 
 const HEADER_HEIGHT = 28;
 
-/** A diagram with at least this many steps repeats the lane names at the bottom. */
+/** A diagram with at least this many steps repeats the lane names at the bottom. The explorer keeps them in view instead. */
 const MIN_STEPS_FOR_FOOTER = 12;
 
 /**
@@ -72,7 +72,7 @@ export function drawSequenceDiagram(
     steps: [top + header, ...rows.map(({ height }, index) => layout.tops[index]! + height / 2)],
   });
   const arrows = drawArrows(layout, colourOf);
-  const footer = rows.length < MIN_STEPS_FOR_FOOTER ? 0 : HEADER_HEIGHT + 8;
+  const footer = isInteractive || rows.length < MIN_STEPS_FOR_FOOTER ? 0 : HEADER_HEIGHT + 8;
   const loop = drawLoop(trace, {
     start: (layout.tops[trace.loop ?? 0] ?? layout.bottom) - LOOP_GAP,
     end: layout.bottom,

@@ -61,16 +61,21 @@ export const isAt = (page: Page, steps: string): Promise<void> =>
 
 /** Whether a part of a page that scrolls shows an element. */
 export async function isVisible(page: Page, element: string, inside: string): Promise<boolean> {
-  const [one, all] = [await rangeOf(page, element), await rangeOf(page, inside)];
+  const [one, all] = [await edgesOf(page, element), await edgesOf(page, inside)];
   return one.top >= all.top && one.bottom <= all.bottom;
 }
 
-export async function rangeOf(
+export async function edgesOf(
   page: Page,
   element: string,
-): Promise<{ top: number; bottom: number }> {
-  const box = await page.locator(element).first().boundingBox();
-  return { top: box?.y ?? NaN, bottom: (box?.y ?? NaN) + (box?.height ?? NaN) };
+): Promise<Record<'top' | 'bottom' | 'left' | 'right', number>> {
+  const {
+    x = NaN,
+    y = NaN,
+    width = NaN,
+    height = NaN,
+  } = (await page.locator(element).first().boundingBox()) ?? {};
+  return { top: y, bottom: y + height, left: x, right: x + width };
 }
 
 /** Starts the explorer as a user does. */

@@ -8,10 +8,10 @@ import { allSpecs } from '../../all-specs.ts';
 import { folder, folderWithSpecs, started } from '../../commands/cli/started.ts';
 import {
   chromiumPath,
+  edgesOf,
   isAt,
   isVisible,
   launched,
-  rangeOf,
   secondsToOpen,
   served,
   type Watched,
@@ -83,6 +83,13 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     expect(await still.locator('main').textContent()).toContain('VIOLATED  raft');
   });
 
+  test('a violation opens with all five lanes legible, and the next steps out of the way', async () => {
+    const spec = 'test/search/trace/ledger-fencing.ts';
+    const { page, faults } = await reportOn(browser, spec, '--variant', 'reads-do-not-fence');
+    await readLedger(page);
+    expect(faults).toEqual([]);
+  });
+
   test('a string from the model is shown literally, and not parsed as HTML', async () => {
     const { page, faults } = await reportOn(browser, 'test/output/explorer/tags.ts');
     await page.getByText('Violated: nothing is open').waitFor();
@@ -124,11 +131,46 @@ async function inspect(page: Page): Promise<void> {
   await page.locator('.watches [aria-current=true]').getByRole('cell', { name: '2' }).click();
 }
 
+/** Reads the counterexample of the ledger on a laptop and on a large screen, and then leaves it. */
+async function readLedger(page: Page): Promise<void> {
+  await isAt(page, 'step 12 of 12');
+  const lanes = ['writer', 'bookie-1', 'bookie-2', 'bookie-3', 'recoverer'];
+  expect(await page.locator('.names text').allTextContents()).toEqual(lanes);
+  await expectLegible(page);
+  expect((await edgesOf(page, '.choices')).top).toBeGreaterThan(
+    (await edgesOf(page, '.chart')).bottom,
+  );
+  // A large screen has room for the panes beside the chart.
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.reload();
+  await expectLegible(page);
+  expect((await edgesOf(page, '.choices')).left).toBeGreaterThanOrEqual(
+    (await edgesOf(page, '.chart')).right,
+  );
+  // They come first again in a trace without a verdict.
+  await page.keyboard.press('Home');
+  await page.locator('.choices [aria-current=false]').first().click();
+  await isAt(page, 'step 1 of 1');
+  expect((await edgesOf(page, '.choices')).left).toBe(0);
+}
+
+/** The chart shows the last step and the undelivered message, at no less than its natural size, and with no lane cut off. */
+async function expectLegible(page: Page): Promise<void> {
+  await expect.poll(() => isVisible(page, '.chart .current', '.chart')).toBe(true);
+  expect(await isVisible(page, '.steps text:has-text("never receives")', '.chart')).toBe(true);
+  const [names, chart] = [await edgesOf(page, '.names'), await edgesOf(page, '.chart')];
+  expect(names.left).toBeGreaterThanOrEqual(0);
+  expect(names.right).toBeLessThanOrEqual(chart.right);
+  const [, , naturalWidth] =
+    (await page.locator('.names').getAttribute('viewBox'))?.split(' ') ?? [];
+  expect(names.right - names.left).toBeGreaterThanOrEqual(Number(naturalWidth));
+}
+
 /** Checks a spec, and opens the report. */
-async function reportOn(browser: Browser, spec: string): Promise<Watched> {
+async function reportOn(browser: Browser, spec: string, ...options: string[]): Promise<Watched> {
   const here = folderWithSpecs();
   const file = join(here, 'report.html');
-  await started([resolve(spec), '--report', file], 'check', {}, here);
+  await started([resolve(spec), ...options, '--report', file], 'check', {}, here);
   return watched(browser, `file://${file}`);
 }
 
@@ -150,7 +192,7 @@ async function readOnPhone(browser: Browser, address: string): Promise<void> {
   const page = await browser.newPage({ viewport: { width: 420, height: 800 } });
   await page.goto(address);
   expect(await isVisible(page, '.chart .current', '.chart')).toBe(true);
-  const [violation, choices] = [await rangeOf(page, '.violated'), await rangeOf(page, '.choices')];
+  const [violation, choices] = [await edgesOf(page, '.violated'), await edgesOf(page, '.choices')];
   expect(violation.top).toBeGreaterThan(0);
   expect(choices.top).toBeGreaterThan(violation.bottom);
 }

@@ -11,8 +11,12 @@ import type { PaneProps } from './pane-props.ts';
 import { useSession } from './session.ts';
 import { LastStep } from './source.tsx';
 
-/** The widths of labels. The narrow ones wrap more often, and are for charts whose lanes would not fit in the window otherwise. */
-const WIDTHS = { wide: { box: 165, arrow: 90 }, narrow: { box: 112, arrow: 76 } };
+/** The widths of labels, in order of preference. Narrower labels wrap more often, but let more lanes fit in the window. */
+const WIDTHS = [
+  { box: 165, arrow: 90 },
+  { box: 140, arrow: 78 },
+  { box: 112, arrow: 76 },
+];
 
 /** Space around the drawing, for the arrow of a cycle. */
 const MARGIN = 30;
@@ -34,9 +38,9 @@ export function Chart(props: PaneProps): JSX.Element {
   const { trace, path, navigate } = props;
   const { taken: currentStep } = path;
   const { drawing, names, states, body, header, rows } = useMemo(() => {
-    const wide = drawSequenceDiagram(trace, 0, WIDTHS.wide);
-    const fits = wide.right + 2 * MARGIN <= innerWidth;
-    const drawing = fits ? wide : drawSequenceDiagram(trace, 0, WIDTHS.narrow);
+    let drawing = drawSequenceDiagram(trace, 0, WIDTHS[0]);
+    for (const widths of WIDTHS.slice(1))
+      if (drawing.right + 2 * MARGIN > innerWidth) drawing = drawSequenceDiagram(trace, 0, widths);
     return { drawing, ...splitHeaders(drawing), rows: rowsOf(drawing) };
   }, [trace]);
   const currentRef = useRef<SVGRectElement>(null);

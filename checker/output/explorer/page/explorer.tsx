@@ -7,6 +7,7 @@ import type { Spec } from '../../../language/spec/spec.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { displayStepsOf } from '../../../search/trace/display-steps.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
+import { blockedToText } from '../../render/blocked-text.ts';
 import { describeVariant, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
 import type { FindResponse, PageData } from '../page-data.ts';
@@ -150,16 +151,15 @@ function Pane({ title, Content, paneProps }: FrameProps): JSX.Element {
   );
 }
 
-/** The property that the whole trace violates or reaches. It stays while the user steps back, so that the chart does not move. */
+/** The property that the whole trace violates or reaches. It turns grey while the user steps back, and stays, so that the chart does not move. */
 function Verdict({ trace, path }: PaneProps): JSX.Element {
   const { property, steps } = trace;
   const kind = property.shows === 'witness' ? 'reached' : 'violated';
   const text = [reasonSummary(property.reason), describeEnding(trace) ?? []].flat().join('; ');
   return (
-    <p class={`message verdict ${path.taken < steps.length ? 'ahead' : kind}`}>
-      <b>{verdictLine(trace)}</b>
-      {path.taken < steps.length && ` after step ${steps.length}`}
-      <span>{text}</span>
+    <p class={`message verdict ${path.taken < steps.length ? '' : kind}`}>
+      <b>{verdictLine(trace)}</b> <span>{text}</span>
+      {blockedToText(trace).trimEnd()}
       <small>{[...describeVariant(trace), describeFairness(trace) ?? []].flat().join(' ')}</small>
     </p>
   );

@@ -31,7 +31,7 @@ export function Properties({ node, trace, canFind, find }: PaneProps): JSX.Eleme
               {canFind(name) ? (
                 <button type="button" onClick={() => find(name)}>
                   {name}
-                  {name === configuration.violates && result !== 'violated' && (
+                  {name === configuration.violates && !isNamed(name) && (
                     <small>show this variant's counterexample</small>
                   )}
                 </button>
