@@ -159,7 +159,7 @@ function Verdict({ trace, path }: PaneProps): JSX.Element {
   return (
     <p class={`message verdict ${path.taken < steps.length ? '' : kind}`}>
       <b>{verdictLine(trace)}</b> <span>{text}</span>
-      {blockedToText(trace).trimEnd()}
+      {blockedToText(trace, { width: Infinity }).trimEnd()}
       <small>{[...describeVariant(trace), describeFairness(trace) ?? []].flat().join(' ')}</small>
     </p>
   );
