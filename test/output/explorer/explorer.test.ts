@@ -77,10 +77,7 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     expect(await page.locator('.watches code').count()).toBe(0);
     expect(faults).toEqual([]);
     await readOnPhone(browser, `file://${file}`);
-    // As CI may show it.
-    const still = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
-    await still.goto(`file://${file}`);
-    expect(await still.locator('main').textContent()).toContain('VIOLATED  raft');
+    await readWithoutScripts(browser, `file://${file}`);
   });
 
   test('a violation opens with all five lanes legible, and the next steps out of the way', async () => {
@@ -109,15 +106,27 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     await started(['raft', ...scope, '--report', file]);
     expect(statSync(file).size).toBeLessThan(2 * 2 ** 20);
     const { page, faults } = await watched(browser, `file://${file}`);
-    await goTo(page, 'a vote is split');
-    await page.getByText('Reached: a vote is split').waitFor();
-    await page.getByRole('button', { name: 'Report: HOLDS' }).click();
-    await page.getByText('Every state within these bounds was explored').waitFor();
+    await readPass(page);
     expect(faults).toEqual([]);
     expect(await secondsToOpen(browser, `file://${file}`)).toBeLessThan(1);
     expect(await secondsToOpen(browser, `file://${file}#${longWalk(120)}`)).toBeLessThan(5);
   });
 });
+
+/** Goes to a witness of Raft, and then opens the text of the report. */
+async function readPass(page: Page): Promise<void> {
+  await goTo(page, 'a vote is split');
+  await page.getByText('Reached: a vote is split').waitFor();
+  await page.getByRole('button', { name: 'Report: HOLDS' }).click();
+  await page.getByText('Every state within these bounds was explored').waitFor();
+}
+
+/** Reads a report as CI may show it. */
+async function readWithoutScripts(browser: Browser, address: string): Promise<void> {
+  const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
+  await page.goto(address);
+  expect(await page.locator('main').textContent()).toContain('VIOLATED  raft');
+}
 
 /** Reads the counterexample of Raft, the source of its last step, and a watch expression. */
 async function inspect(page: Page): Promise<void> {
