@@ -233,7 +233,7 @@ test('another example comes with what it imports', { timeout: 120_000 }, () => {
   expect(done(project, 'npx holds init --example paxos-refines-consensus')).toContain(
     'written  models/consensus.ts',
   );
-  expect(done(project, 'npx holds check')).toMatch(/^paxos-refines-consensus /m);
+  expect(done(project, 'npx holds check')).toMatch(/^ *paxos-refines-consensus /m);
 });
 
 test('models need no module of Node, so that a browser can run them', () => {

@@ -6,7 +6,7 @@ import { folder, folderWithSpecs, programOf, started } from './started.ts';
 test('the list of specs', async () => {
   const { code, out, err } = await started([]);
   expect({ code, err }).toEqual({ code: 0, err: '' });
-  expect(out).toMatch(/^raft +\d+ variants {2}/m);
+  expect(out).toMatch(/^ {2}raft +\d+ variants {2}/m);
 });
 
 test.each([
