@@ -4,7 +4,7 @@ import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.t
 import type { IncomingArrow } from './chart-rows.ts';
 import { CROSS, TITLE } from './chart-style.ts';
 import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
-import { type Arrow, isToSelf } from './message-arrows.ts';
+import { type Arrow, isStub, isToSelf } from './message-arrows.ts';
 import { heightOf, paragraph } from './text.ts';
 
 /** Half the height of the marker of a loss or a duplication. */
@@ -51,6 +51,7 @@ function routeArrow(arrow: Arrow, layout: ChartLayout): readonly Point[] {
   const end = endsAtMarker(arrow)
     ? [markerAt(arrow, toStep, layout)]
     : [{ x: slantOf(arrow, layout).to, y: tip.y }, tip];
+  if (isStub(arrow)) return end;
   if (fromMarker) {
     const marker = markerAt(arrow, fromStep, layout);
     return [{ x: marker.x, y: marker.y + HALF_MARKER }, ...end];

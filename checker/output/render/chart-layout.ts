@@ -75,11 +75,15 @@ export function layOutChart(
       .map((arrow, index) => [arrow, top + index * ARROW_SPACING]),
   );
   let bottom = top + starts.size * ARROW_SPACING;
-  for (const [index, { height }] of rows.entries()) {
+  // Missing messages have no order in time, so each lane stacks its own below the last step.
+  const laneEnds = new Map<number, number>();
+  for (const [index, { step, lane, height }] of rows.entries()) {
     if (index === gapBefore?.row) bottom += gapBefore.height;
-    tops.push(bottom);
-    if (height > 0) bottom += height + ROW_GAP;
+    tops.push(laneEnds.get(lane) ?? bottom);
+    if (step === undefined) laneEnds.set(lane, tops[index]! + height + ROW_GAP);
+    else if (height > 0) bottom += height + ROW_GAP;
   }
+  bottom = Math.max(bottom, ...laneEnds.values());
   return { rows, lanes, gutters, tops, starts, bottom, right: x };
 }
 

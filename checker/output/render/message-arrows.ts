@@ -51,11 +51,16 @@ export const collectArrows = (
       .filter(({ arrivesNextIteration }) => arrivesNextIteration)
       .map((send) => arrowTo(steps.length + 1, send, 'next iteration')),
   ]);
-  return [
-    ...arrows,
-    ...missing.map((sent, index) => arrowTo(steps.length + 1 + index, sent, 'missing')),
-  ];
+  const whole = missing.map((sent, index) => arrowTo(steps.length + 1 + index, sent, 'missing'));
+  const stubs = whole.map((arrow) => ({ ...arrow, fromStep: arrow.toStep }));
+  return [...arrows, ...(missing.length > MAX_WHOLE_ARROWS ? stubs : whole)];
 };
+
+/** The arrows of more missing messages would cross much of the chart, so they become stubs. */
+const MAX_WHOLE_ARROWS = 2;
+
+/** Whether only the tip of an arrow is drawn, in the row in which it ends. */
+export const isStub = ({ fromStep, toStep }: Arrow): boolean => fromStep === toStep;
 
 /** The side on which an arrow leaves its sender. A self-addressed message leaves and arrives on the right. */
 export const sideOut = ({ fromLane, toLane }: Arrow): Side =>
@@ -68,6 +73,6 @@ const distance = ({ fromLane, toLane }: Arrow): number => Math.abs(toLane - from
 
 /** The order in which arrows can leave a lane, from the top, without crossing each other. */
 export const farthestFirst = (a: Arrow, b: Arrow): number =>
-  distance(b) - distance(a) || b.toStep - a.toStep;
+  distance(b) - distance(a) || a.toStep - b.toStep;
 
 export const isToSelf = ({ fromLane, toLane }: Arrow): boolean => fromLane === toLane;

@@ -4,12 +4,13 @@ import { describeEvent } from '../../search/semantics/transition-text.ts';
 import {
   type DisplayStep,
   deliveryStatus,
+  describeOrigin,
   describeUndelivered,
   isIgnored,
 } from '../../search/trace/display-steps.ts';
 import { briefFields } from '../../search/trace/phrases.ts';
 import { CHANGE, messageName, NOTE, SMALL, TITLE, WRONG_RESULT } from './chart-style.ts';
-import type { Arrow } from './message-arrows.ts';
+import { type Arrow, isStub } from './message-arrows.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
 /** The label of a step's box: its number and transition, the changes, a variant's wrong results, and the messages that never arrive. */
@@ -23,9 +24,10 @@ export function stepText(step: DisplayStep, width: number): readonly Paragraph[]
 }
 
 /** The label of the box of a message that never arrives. */
-export const missingText = ({ lifetime }: Arrow, width: number): readonly Paragraph[] => [
-  paragraph(`never receives ${lifetime.message.kind}`, TITLE, width),
-  paragraph(deliveryStatus([lifetime]), CHANGE, width),
+export const missingText = (arrow: Arrow, width: number): readonly Paragraph[] => [
+  paragraph(`never receives ${arrow.lifetime.message.kind}`, TITLE, width),
+  ...(isStub(arrow) ? [paragraph(describeOrigin(arrow.lifetime), CHANGE, width)] : []),
+  paragraph(deliveryStatus([arrow.lifetime]), CHANGE, width),
 ];
 
 /** The title of a step: `receives vote`. A `lie` is a Byzantine process's arbitrary message. */

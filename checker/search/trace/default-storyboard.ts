@@ -6,9 +6,10 @@ import { describeChanges } from '../../language/values/describe-changes.ts';
 import { decodeJson, type JsonObject } from '../../language/values/json.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
+import { laneOf } from '../semantics/transition-text.ts';
 import { actorFields, actorsOf, sharedFields } from './actors.ts';
 import type { DisplayStep } from './display-steps.ts';
-import { missingMessages } from './message-lifetimes.ts';
+import { type MessageLifetime, missingMessages } from './message-lifetimes.ts';
 import { decodeProcess } from './process-json.ts';
 import type { Trace } from './trace.ts';
 
@@ -22,13 +23,18 @@ export interface FieldHistory {
   readonly ownerIndex: number;
   /** Whether the property reads it. */
   readonly isRead: boolean;
+  /** Whether it is listed only because a decisive step may have read it. */
+  readonly isContext?: boolean;
   /** Its value in each state; undefined where there is none, as for a timer that is not running. */
   readonly values: readonly (Json | undefined)[];
   /** The numbers of the steps that change it. */
   readonly changes: ReadonlySet<number>;
 }
 
-/** The fields that the property reads, followed by the others that change or await a missing message. `meanwhile` has the changes of omitted steps. */
+/**
+ * The fields that the property reads, then the others that change or await a missing message, and last the constant ones on which the
+ * decisive steps may depend. `meanwhile` has the changes of omitted steps.
+ */
 export function fieldHistories(trace: Trace): readonly FieldHistory[] {
   const states = [trace.initial];
   for (const { meanwhile, changed } of trace.steps)
@@ -54,10 +60,27 @@ export function fieldHistories(trace: Trace): readonly FieldHistory[] {
           step.kind === 'deliver' &&
           missing.some(({ to, message }) => to === owner && message.kind === step.message.kind),
       );
-  return [
+  const main = [
     ...histories.filter(({ isRead }) => isRead),
     ...histories.filter((one) => !one.isRead && (one.changes.size > 0 || isAwaiting(one))),
   ];
+  const context = histories.filter((one) => !main.includes(one) && isDecisive(one, trace, missing));
+  return [...main, ...context.map((one) => ({ ...one, isContext: true }))];
+}
+
+/**
+ * Whether a field is in the local state of a process that takes the last step or misses a message. A handler that copies its state reads
+ * every field, so recorded reads would select no fewer. An action of a state-machine model sees the whole state.
+ */
+function isDecisive(
+  { owner, field }: FieldHistory,
+  { processes, initial, steps }: Trace,
+  missing: readonly MessageLifetime[],
+): boolean {
+  if (processes.length === 0) return true;
+  const last = steps.slice(-1).map(({ transition }) => laneOf(transition));
+  const isLocal = () => field in fieldsOf(decodeProcess(initial[owner]).local);
+  return [...last, ...missing.map(({ to }) => to)].includes(owner) && isLocal();
 }
 
 const isSame = (a: Json = null, b: Json = null): boolean => areEqualJson(a, b);

@@ -175,11 +175,14 @@ const MAX_MESSAGE_LENGTH = 28;
 
 /** A message that never arrives, without its receiver: `never receives fence from recoverer (step 2): still in flight`. */
 export function describeMissing(lifetime: MessageLifetime): string {
-  const { from, message, start } = lifetime;
-  const origin = start === 0 ? 'sent at the start' : `step ${start}`;
+  const { message } = lifetime;
   const text = briefMessage(message);
-  return `never receives ${text.length > MAX_MESSAGE_LENGTH ? message.kind : text} from ${from} (${origin}): ${deliveryStatus([lifetime])}`;
+  return `never receives ${text.length > MAX_MESSAGE_LENGTH ? message.kind : text} ${describeOrigin(lifetime)}: ${deliveryStatus([lifetime])}`;
 }
+
+/** Who sent a message, and when: `from recoverer (step 2)`. */
+export const describeOrigin = ({ from, start }: MessageLifetime): string =>
+  `from ${from} (${start === 0 ? 'sent at the start' : `step ${start}`})`;
 
 /** What becomes of messages that are not delivered. */
 export function deliveryStatus(messages: readonly MessageLifetime[]): string {

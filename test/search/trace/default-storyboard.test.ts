@@ -43,7 +43,7 @@ const ranked = (trace: Trace) =>
     ({ number }) => number,
   );
 
-test('the columns of a state machine are what the property reads, then what changes', () => {
+test('the columns of a state machine are what the property reads, what changes, and then the rest', () => {
   const trace = findTrace(configure(spec(ferry, { about, properties })), 'bob has made five trips');
   expect(trace.property.reads).toEqual(['trips.bob']);
   expect(
@@ -57,6 +57,7 @@ test('the columns of a state machine are what the property reads, then what chan
     ['bob', 'trips', true, 5],
     ['state', 'side', false, 'near'],
     ['ann', 'trips', false, 5],
+    ['state', 'name', false, 'Charon'],
   ]);
 });
 

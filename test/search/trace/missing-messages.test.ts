@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { deadlockFree, invariant, reachable, spec, vocabulary } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { drawSequenceDiagram } from '../../../checker/output/render/sequence-diagram.ts';
+import { drawStoryboardTable } from '../../../checker/output/render/storyboard-table.ts';
 import { executionToText } from '../../../checker/output/render/trace-text.ts';
 import { missingMessages } from '../../../checker/search/trace/message-lifetimes.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
@@ -119,4 +120,55 @@ test('the receiver of a missing message has a lane, even if it takes no step', (
   expect(boxNamed('lane_1')?.text[0]?.lines).toEqual(['client']);
   expect(boxNamed('missing_3')?.centre.x).toBe(boxNamed('lane_1')?.centre.x);
   expect(lines.find(({ name }) => name === 'message_1_3')?.style).toBe('dashed');
+});
+
+test('the arrows of two messages that arrive in order do not cross', () => {
+  const { lines } = drawSequenceDiagram(traceOf('not done while refusing'), 0);
+  const startOf = (name: string) => lines.find((line) => line.name === name)?.points[0]?.y ?? NaN;
+  expect(startOf('message_0_1')).toBeLessThan(startOf('message_0_2'));
+});
+
+describe('a gate that opens before it is locked', () => {
+  const keeper = role<'sent'>({
+    initial: ({ all }) => step('sent', sendAll(all('server'), { kind: 'no' })),
+  });
+  const gate = role({
+    initial: () => ({ isOpen: false, isLocked: false }),
+    actions: { open: (own) => !own.isLocked && step({ ...own, isOpen: true }) },
+    on: { no: (own) => step({ ...own, isLocked: true }) },
+  });
+  const traceWith = (count: number) => {
+    const roles = () => ({ client: { count: 1, role: keeper }, server: { count, role: gate } });
+    const gates = spec(protocol({ name: 'gates', roles }), {
+      about: 'gates stay shut',
+      properties: [invariant('one is shut', ({ server }) => server.some(({ isOpen }) => !isOpen))],
+    });
+    return findTrace(configure(gates), 'one is shut');
+  };
+
+  test('has a column for the field that the step reads, although nothing changes it', () => {
+    const { boxes } = drawStoryboardTable(traceWith(1), 0, 965, 550);
+    const headers = boxes.filter(({ name }) => /^fields_\d+$/.test(name));
+    expect(headers.flatMap(({ text }) => text[0]?.lines)).toEqual(['isOpen', 'isLocked']);
+  });
+
+  test.each([
+    { count: 2, points: 4, label: 'never receives no still in flight' },
+    {
+      count: 3,
+      points: 2,
+      label: 'never receives no from client (sent at the start) still in flight',
+    },
+  ])(
+    '$count missing messages share a row, with arrows of $points points',
+    ({ count, points, label }) => {
+      const { boxes, lines } = drawSequenceDiagram(traceWith(count), 0);
+      const missing = boxes.filter(({ name }) => name.startsWith('missing_'));
+      const labels = missing.map(({ text }) => text.flatMap((one) => one.lines).join(' '));
+      expect(labels.map((text) => text.replace(/ +/g, ' '))).toEqual(Array(count).fill(label));
+      expect(new Set(missing.map(({ centre }) => centre.y)).size).toBe(1);
+      const arrows = lines.filter(({ name }) => name.startsWith('message_'));
+      expect(arrows.map((arrow) => arrow.points.length)).toEqual(Array(count).fill(points));
+    },
+  );
 });
