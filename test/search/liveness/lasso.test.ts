@@ -213,7 +213,7 @@ describe('a saved lasso', () => {
   });
 });
 
-test('a cycle of a state-machine model is drawn around the states that it repeats', async () => {
+test('the table of a state-machine model marks the steps that its cycle repeats', async () => {
   const lights = system({
     name: 'lights',
     define: () =>
@@ -236,7 +236,7 @@ test('a cycle of a state-machine model is drawn around the states that it repeat
   );
   expect(drawn).toContain('lights: 1 step, then 2 steps forever');
   expect(drawn).toContain('back to the state after step 1, forever');
-  expect(drawn).toContain('loop_back_3');
+  expect(drawn).toMatch(/start.*repeats forever:.*go.*stop.*back to the state/s);
 });
 
 test('a replay rejects an execution that stops where a bound prunes a transition', async () => {
