@@ -8,6 +8,7 @@ export type { FakePrisma } from './async/snapshot/built-in/prisma/prisma.ts';
 export type { Declaration } from './language/findings/declaration.ts';
 export type { Send, Step, TimerChange } from './language/model/effects.ts';
 export type * from './language/model/mutable/definition.ts';
+export type { EventLoop } from './language/model/mutable/event-loop.ts';
 export type {
   ChoiceParameter,
   IntegerParameter,

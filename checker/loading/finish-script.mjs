@@ -49,13 +49,17 @@ function instrument(code, modules) {
   const banner = code.indexOf('\n');
   const head = code.slice(banner, modules[0]?.start);
   let row = countLines(head);
+  // Only the traces of an event loop name lines in packages, whose source maps take time to copy.
+  const mapsPackages = nameInBundle(modules, 'async/event-loop/event-loop', 'eventLoop');
   for (const { path, code } of modules) {
     const rows = countLines(code);
     const start = head.length + body.length;
     const { all, insertions } = isUserFile(path) ? new Probes(code, count) : {};
     body += all ? applyInsertions(code, insertions) : code;
     const end = head.length + body.length;
-    if (all) entries.push({ path, start, end, row, rows, firstProbe: count, probes: all.length });
+    const entry = { path, start, end, row, rows, firstProbe: count, probes: all?.length ?? 0 };
+    if (all) entries.push(entry);
+    else if (mapsPackages && isPackageFile(path)) entries.push({ ...entry, isPackage: true });
     count += all?.length ?? 0;
     row += rows;
   }
@@ -158,6 +162,9 @@ function isUserFile(path) {
   const isExternal = file.startsWith(HOLDS_FOLDER) || isInPackage(file) || PROGRAM.test(file);
   return !isExternal && existsSync(file);
 }
+
+const isPackageFile = (path) =>
+  isInPackage(resolve(path)) && !resolve(path).startsWith(HOLDS_FOLDER);
 
 const readUserModule = (path) =>
   isUserFile(path) ? { path, source: readFileSync(path, 'utf8') } : undefined;

@@ -53,7 +53,7 @@ export class UserCode {
   /** @param readTable returns the table that the bundler has appended to the script */
   constructor(script: string, readTable: () => object);
   /** The source of a position in the script, counted from 1; undefined if it is not user code. */
-  locate(line: number, column: number): SourceLocation | undefined;
+  locate(line: number, column: number, inPackages?: boolean): SourceLocation | undefined;
   /** The lines of a file that have code. */
   linesWithCode(file: string): readonly number[];
   /** All probes of the modules that contain one of these ids, in ascending order. */

@@ -20,9 +20,10 @@ export class UserCode {
     this.#readTable = readTable;
   }
 
-  locate(line, column) {
+  locate(line, column, inPackages = false) {
     const entry = this.#entries.find(({ row, rows }) => line > row && line <= row + rows);
-    return entry && this.#moduleOf(entry).locate(line - 1 - entry.row, column - 1);
+    if (entry === undefined || (entry.isPackage && !inPackages)) return undefined;
+    return this.#moduleOf(entry).locate(line - 1 - entry.row, column - 1);
   }
 
   linesWithCode(file) {

@@ -6,7 +6,7 @@
 import { formatLocation, type SourceLocation } from '../../language/findings/source-location.ts';
 import { callerLocation } from '../../language/findings/stack.ts';
 
-const USE_A_FAKE =
+export const USE_A_FAKE =
   'Pass the code a fake instead, or substitute one for the imported object with replaces: { … }.';
 
 /** ` at src/booking.ts:12`, or an empty string if the location is unknown. */

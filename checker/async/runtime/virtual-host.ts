@@ -3,7 +3,7 @@ import { type TimerOwner, VirtualTimers } from './virtual-timers.ts';
 
 export { START } from '../../language/sources/sources.ts';
 
-export interface HostOptions extends SourceOptions {
+export interface HostOptions extends SourceOptions, Pick<TimerOwner, 'onStart'> {
   /** Gives the id and the label of each new timer. By default, ids count from 0. */
   readonly identify?: TimerOwner['identify'];
 }
@@ -23,6 +23,7 @@ export class VirtualHost extends VirtualSources {
       elapsed: () => this.time(),
       advanceTo: (due) => this.advanceTo(due),
       identify: options.identify ?? (() => [count++, '']),
+      onStart: options.onStart,
     });
   }
 

@@ -41,6 +41,8 @@ export interface TimerOwner {
   advanceTo(time: number): void;
   /** Returns the id and the label of a new timer. */
   identify(kind: TimerKind): readonly [id: number, call: string];
+  /** Called when a timer is started or refreshed, with the milliseconds that it really waits: 0 for an immediate. */
+  readonly onStart?: ((id: number, delay: number) => void) | undefined;
 }
 
 const MAX_DELAY = 2 ** 31 - 1;
@@ -90,6 +92,7 @@ export class VirtualTimers {
     entry.iteration = this.#iteration + (!isImmediate && this.#isBeforeImmediates ? 1 : 0);
     this.#pending.delete(id);
     this.#pending.set(id, entry);
+    this.#owner.onStart?.(id, isImmediate ? 0 : delayOf(entry.wait));
   }
 
   setRef(id: number, hasRef: boolean): void {

@@ -6,7 +6,7 @@
 import type { SourceLocation, StackFrame } from './source-location.ts';
 
 /** Finds the source of a position in the CLI's bundle, counted from 1. It returns undefined outside the user's code. */
-type Locate = (line: number, column: number) => SourceLocation | undefined;
+type Locate = (line: number, column: number, inPackages?: boolean) => SourceLocation | undefined;
 
 /** Undefined outside the CLI, where a test runner or tsx has already mapped the stacks. */
 let locate: Locate | undefined;
@@ -24,12 +24,20 @@ export function useSourceMapOf(script: string, locator: Locate): void {
 }
 
 /** Returns undefined also if this program is not a bundle. */
-export const locationInBundle: Locate = (line, column) => locate?.(line, column);
+export const locationInBundle: Locate = (...position) => locate?.(...position);
+
+const errorsWithPackages = new WeakSet<object>();
+
+/** Makes `userFrames` count the packages in an error's stack as the user's code, because they are being checked. */
+export function withPackageFrames<Thrown>(error: Thrown): Thrown {
+  errorsWithPackages.add(Object(error));
+  return error;
+}
 
 /** The calls in an error's stack that lie in the user's files, and not in Holds, packages or Node.js. The innermost comes first. */
 export function userFrames(error: unknown): readonly StackFrame[] {
   return framesOf(error).flatMap((frame) => {
-    const location = locationOf(frame);
+    const location = locationOf(frame, errorsWithPackages.has(Object(error)));
     if (location === undefined) return [];
     const name = functionName(frame.name);
     return [name === undefined ? location : { name, ...location }];
@@ -39,12 +47,18 @@ export function userFrames(error: unknown): readonly StackFrame[] {
 /** Enough frames to reach the user's code from within Holds and Immutable.js. */
 const STACK_DEPTH = 40;
 
-/** Captures the stack, and returns a function that finds the innermost call in the user's code. Only that function is expensive. */
-export function callerLocation(): () => SourceLocation | undefined {
+/** An error with the current stack. */
+export function captureStack(): Error {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = STACK_DEPTH;
   const error = new Error();
   Error.stackTraceLimit = stackTraceLimit;
+  return error;
+}
+
+/** Captures the stack, and returns a function that finds the innermost call in the user's code. Only that function is expensive. */
+export function callerLocation(): () => SourceLocation | undefined {
+  const error = captureStack();
   return () => {
     const [frame] = userFrames(error);
     return frame && { file: frame.file, line: frame.line };
@@ -109,24 +123,21 @@ function ownScript(): string {
   return ownFrame?.script ?? '';
 }
 
-function locationOf(frame: Frame): SourceLocation | undefined {
-  const locator = otherBundles.get(frame.script);
-  if (locator !== undefined) return locator(frame.line, frame.column);
-  return locate === undefined ? locationInModule(frame) : locationInScript(frame);
+function locationOf(frame: Frame, inPackages = false): SourceLocation | undefined {
+  const { script, line, column } = frame;
+  const locator = otherBundles.get(script);
+  if (locator !== undefined) return locator(line, column);
+  if (locate) return script === ownScript() ? locate(line, column, inPackages) : undefined;
+  if (!isUserModule(script, inPackages)) return undefined;
+  return { file: relativePath(pathOf(script)), line };
 }
 
-const locationInScript = ({ script, line, column }: Frame): SourceLocation | undefined =>
-  script === ownScript() ? locationInBundle(line, column) : undefined;
-
-const locationInModule = ({ script, line }: Frame): SourceLocation | undefined =>
-  isUserModule(script) ? { file: relativePath(pathOf(script)), line } : undefined;
-
 /** Whether the script with this path or URL is a module of the user, and not of Holds, a package or Node.js. */
-export function isUserModule(script: string): boolean {
+export function isUserModule(script: string, inPackages = false): boolean {
   const path = pathOf(script);
   const holds = pathOf(ownScript()).replace(/language\/findings\/[^/]+$/, '');
   const isFile = /^(\/|[a-z]:\/)/i.test(path);
-  return isFile && !path.startsWith(holds) && !path.includes('/node_modules/');
+  return isFile && !path.startsWith(holds) && (inPackages || !path.includes('/node_modules/'));
 }
 
 /** The path of a script, with forward slashes. */

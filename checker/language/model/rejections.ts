@@ -11,6 +11,9 @@ import { canonicalKey } from '../values/canonical-key.ts';
 export const USE_MUTABLE_ROLE =
   'To keep classes, native collections and mutation, declare the role with mutableRole instead of role.';
 
+export const USE_EVENT_LOOP =
+  'To run promises and timers, give a mutableRole replay: eventLoop() and a view function.';
+
 /** A line with the source location of a user's function, for the end of a message; empty if it is unknown. */
 export function definedAt(fn: object): string {
   const location = currentInspector()?.locationOf(fn);
@@ -20,8 +23,7 @@ export function definedAt(fn: object): string {
 /** The error for an async handler. @param result the promise that it has returned, whose rejection no longer matters */
 export function asyncRejection(subject: string, fn: object, result?: Promise<unknown>): ModelError {
   result?.catch(() => {});
-  const remedy =
-    'Remove async, and make each reply a message of its own. To check async code, use inEveryOrder.';
+  const remedy = `Remove async, and make each reply a message of its own. ${USE_EVENT_LOOP} To check async code against a database, use inEveryOrder.`;
   return new ModelError(`${subject} is async, but a step is atomic. ${remedy}${definedAt(fn)}`);
 }
 

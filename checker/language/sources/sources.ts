@@ -21,6 +21,8 @@ export interface SourceOptions {
   readonly origin?: number | undefined;
   /** Called with the name of the function when the code draws a number that it may branch on. */
   readonly onChoice?: ((source: string) => void) | undefined;
+  /** Called when the code reads the clock other than by starting a timer. */
+  readonly onClockRead?: (() => void) | undefined;
 }
 
 /** The virtual clock and the fixed random numbers of one process. */
@@ -53,6 +55,7 @@ export class VirtualSources {
   /** The milliseconds since `START`, as the code reads them. The clock moves ever faster while the code spins on it. */
   elapsed(): number {
     this.hasReadDate = true;
+    this.#options.onClockRead?.();
     if (++this.#reads % BUSY_READS === 0) this.#minTime = this.time() + this.#reads / BUSY_READS;
     return this.time();
   }

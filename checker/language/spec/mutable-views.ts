@@ -6,9 +6,11 @@
 import { isMap } from 'immutable';
 import { getOrCreate, mapValues } from '../collections.ts';
 import type { ModelInstance } from '../model/instance.ts';
+import { REQUEST } from '../model/mutable/call.ts';
 import { withGuards } from '../model/mutable/class-copies.ts';
 import { objectOf, readingObjects } from '../model/mutable/object-view.ts';
-import { definitionOf } from '../model/mutable/pure-role.ts';
+import { definitionOf, hasEventLoop } from '../model/mutable/pure-role.ts';
+import { reject } from '../model/mutable/snapshot.ts';
 import type { Subject } from '../model/subject.ts';
 import { wrapModelFunctions } from '../model/transform.ts';
 import type { Measure } from '../property/bound.ts';
@@ -48,6 +50,9 @@ function withObjectsInTraces(model: ModelInstance, predicate: Predicate): Predic
   return { ...predicate, explain: (t) => explain(convert(t)), calls: (t) => calls(convert(t)) };
 }
 
+const PURE_RECEIVER =
+  'a request has reached a pure role, whose handlers cannot return a reply. Declare the receiver with mutableRole, or use send.';
+
 export function withMutableViews<All extends SpecFunctions>(configuration: All): All {
   const { model, properties, bounds, storyboard } = configuration;
   const { roles, history } = model;
@@ -60,6 +65,9 @@ export function withMutableViews<All extends SpecFunctions>(configuration: All):
     asWrapperOf(fn, (...args) =>
       readingObjects(() => withGuards(true, () => Reflect.apply(fn, undefined, convert(args)))),
     );
+  const mayRequest = hasEventLoop(model);
+  const toPureInput = (args: unknown[]) =>
+    mayRequest && REQUEST in Object(args[1]) ? reject(PURE_RECEIVER) : args;
   const wrapFor = <Fn extends AnyFunction>(fn: Fn, owner: object) =>
     wrap(fn, 'role' in owner ? toObjects : toStates);
   return {
@@ -67,7 +75,7 @@ export function withMutableViews<All extends SpecFunctions>(configuration: All):
     model: {
       // A pure role may receive the messages of a mutable one.
       ...wrapModelFunctions(model, (_, fn, isHandler, role = '') =>
-        isHandler && !definitionOf(roles[role]!) ? wrap(fn, (args) => args) : fn,
+        isHandler && !definitionOf(roles[role]!) ? wrap(fn, toPureInput) : fn,
       ),
       history: history && {
         ...history,

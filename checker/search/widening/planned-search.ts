@@ -4,6 +4,7 @@
  */
 
 import { ignoringErrors, LimitReached, ModelError, UsageError } from '../../language/errors.ts';
+import { hasEventLoop } from '../../language/model/mutable/pure-role.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { checkAssumption } from '../../language/spec/assumption.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
@@ -63,7 +64,8 @@ export function tryConfigure(
     const configuration = runAttributed(`${spec.name}: the definition of the model`, () =>
       configure(spec, { variant, mutation, scope, set }),
     );
-    validateInitialStates(configuration);
+    // An event loop can run only in a macrotask. The search itself validates its initial states.
+    if (!hasEventLoop(configuration.model)) validateInitialStates(configuration);
     return configuration;
   } catch (error) {
     if (error instanceof ModelError || error instanceof UsageError) return undefined;

@@ -6,18 +6,18 @@
 import { describeValue, ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
 import { useVirtualSources } from '../../sources/install.ts';
-import { providers, type VirtualSources } from '../../sources/sources.ts';
+import { providers, type SourceOptions, type VirtualSources } from '../../sources/sources.ts';
 import { ProcessId } from '../../values/process-id.ts';
 import { createdEffects, type Message, type Send, Step, type TimerChange } from '../effects.ts';
-import { asyncRejection } from '../rejections.ts';
+import { asyncRejection, USE_EVENT_LOOP } from '../rejections.ts';
 import type { AnyContext } from '../role.ts';
 import { guards } from './class-copies.ts';
-import type { Commands } from './definition.ts';
+import type { AsyncCommands, Commands } from './definition.ts';
 import { processLists } from './plain-data.ts';
-import { reject } from './snapshot.ts';
+import { reject, type Snapshot } from './snapshot.ts';
 
 /** Everything besides the object and the input that determines what a handler does. */
-export interface CallSetup {
+export interface CallSetup extends Pick<SourceOptions, 'onChoice' | 'onClockRead'> {
   readonly context: AnyContext;
   /** The index that each `choose` returns; 0 after the last one. */
   readonly picks: readonly number[];
@@ -26,6 +26,8 @@ export interface CallSetup {
   /** Creates the virtual clock and the seeded random numbers. Undefined in production (`holds/core`), which has the real ones. */
   readonly sourcesFor: ((seed: string) => VirtualSources) | undefined;
   readonly serialiseMessage: (message: object) => Message;
+  /** Whether the call is being replayed, so that its messages have been sent already. */
+  readonly isPast?: boolean;
 }
 
 /** One call of a handler, with its effects so far. */
@@ -37,6 +39,8 @@ export class HandlerCall {
   /** The number of values that each `choose` was offered. */
   readonly optionCounts: number[] = [];
   sources: VirtualSources | undefined;
+  /** Present if the handler runs in an event loop, and so may use promises and timers. */
+  process: AsyncCommands | undefined;
   /** The first error, which stands even if the handler catches it. */
   failure: unknown;
 
@@ -84,7 +88,7 @@ export function invoke(handler: (...args: never[]) => unknown, ...args: unknown[
   createdEffects.onCreate = (effect) => {
     if (!(effect instanceof Step)) createdMessages.add(effect);
   };
-  const pendingWork = currentInspector()?.watchPendingWork();
+  const pendingWork = call.process ? undefined : currentInspector()?.watchPendingWork();
   let result: unknown;
   try {
     result = Reflect.apply(handler, undefined, args);
@@ -94,7 +98,8 @@ export function invoke(handler: (...args: never[]) => unknown, ...args: unknown[
   const leftover = pendingWork?.();
   if (result instanceof Promise) throw asyncRejection('the function', handler, result);
   if (call.failure !== undefined) throw call.failure;
-  if (leftover) reject(`leaves ${leftover} behind, but a step is atomic. ${USE_CONTEXT}`);
+  if (leftover)
+    reject(`leaves ${leftover} behind, but a step is atomic. ${USE_CONTEXT} ${USE_EVENT_LOOP}`);
   const { next, sends, timers } = result instanceof Step ? result : new Step(result, []);
   for (const send of sends) if (createdMessages.delete(send)) COMMANDS.send(send.to, send.message);
   if (createdMessages.size > 0)
@@ -107,18 +112,52 @@ const USE_CONTEXT = 'Use send and start from the context, which is the last para
 const ABANDONED = new Error('the step was abandoned by when or choose');
 const MAX_CHOICES = 100;
 
-const COMMANDS: Commands<Message, string> = {
-  send(to, message) {
-    const call = current();
-    try {
-      const id = to instanceof ProcessId ? to : ProcessId.known(to);
-      if (!id) reject(`the receiver of a message is ${describeValue(to)}, which is not a process.`);
-      call.sends.push({ to: id, message: call.setup.serialiseMessage(message) });
-    } catch (error) {
-      if (error instanceof ModelError) call.failure ??= error;
-      throw error;
-    }
+/** Runs a function of the context. If it rejects its arguments, the call fails even if the handler catches the error. */
+function command<Result>(run: (call: HandlerCall) => Result): Result {
+  const call = current();
+  try {
+    return run(call);
+  } catch (error) {
+    if (error instanceof ModelError) call.failure ??= error;
+    throw error;
+  }
+}
+
+/** The internal fields with the id of a request, in that message and in its reply. */
+export const REQUEST = '~ request';
+export const REPLY = '~ reply';
+
+/** @param internal fields that the receiver's handler does not see */
+export const sendWith = (to: ProcessId | string, live: Message, internal?: Snapshot): void =>
+  command(({ sends, setup }) => {
+    if (setup.isPast) return;
+    const id = to instanceof ProcessId ? to : ProcessId.known(to);
+    if (!id) reject(`the receiver of a message is ${describeValue(to)}, which is not a process.`);
+    const message = setup.serialiseMessage(live);
+    sends.push({ to: id, message: internal ? { ...message, ...internal } : message });
+  });
+
+/** Sends the result of a handler back, if its message is a request. */
+export function answer({ [REQUEST]: id, kind, from }: Snapshot, value: unknown): void {
+  const reply = { kind: 'reply', to: kind, ...(value !== undefined && { value }) };
+  if (id !== undefined && from instanceof ProcessId) sendWith(from, reply, { [REPLY]: id });
+}
+
+const inEventLoop = <Result>(name: string, run: (process: AsyncCommands) => Result): Result =>
+  command(({ process }) =>
+    run(process ?? reject(`calls ${name}, which needs a role with replay: eventLoop().`)),
+  );
+
+const ASYNC_COMMANDS: AsyncCommands = {
+  request: (to, message) => inEventLoop('request', ({ request }) => request(to, message)),
+  disk: {
+    read: (key) => inEventLoop('disk.read', ({ disk }) => disk.read(key)),
+    write: (key, value) => inEventLoop('disk.write', ({ disk }) => disk.write(key, value)),
   },
+};
+
+const COMMANDS: Commands<Message, string> = {
+  send: (to, message) => sendWith(to, message),
   sendAll(to, message) {
     for (const receiver of to) COMMANDS.send(receiver, message);
   },
@@ -157,6 +196,7 @@ export function processesOf(role: string | null): readonly ProcessId[] {
 export const CONTEXT = Object.defineProperties(
   {
     ...COMMANDS,
+    ...ASYNC_COMMANDS,
     all: processesOf,
     remaining: (timer: string) => current().setup.context.remaining(timer),
     isRunning: (timer: string) => current().setup.context.isRunning(timer),

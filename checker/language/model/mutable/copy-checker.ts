@@ -13,8 +13,9 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { describeChanges } from '../../values/describe-changes.ts';
 import { randomNumbers } from '../../values/random-numbers.ts';
 import type { CallSetup } from './call.ts';
+import type { HandlerInput } from './handler-input.ts';
 import { formatPath, reject, type Snapshot, USE_REPLAY } from './snapshot.ts';
-import type { HandlerInput, ObjectSlot } from './storage.ts';
+import type { ObjectSlot } from './storage.ts';
 
 /** A call on a copy, with its result and a function that repeats it on the uncopied object, which a slot holds. */
 interface Edge {
@@ -36,15 +37,23 @@ const MAX_CALLS = 512;
 /** The remedy if the variable that holds the lost state is unknown. */
 export const LOST_STATE_REMEDY = `Look for it behind a function, or in a WeakMap, a module variable or an order that unordered ignores. ${USE_REPLAY}`;
 
+/** How the virtual clock behaves without and with an event loop, and the effect of that. */
+const CLOCKS = {
+  still: ['stands still', 'All readings were equal'],
+  loop: ['only its own timers move', 'Messages and writes took no time'],
+} as const;
+
 /** Watches one role during one search. It also collects the role's uses of the clock and of random numbers. */
 export class CopyChecker {
   readonly choices = new RandomChoices();
   readonly #edges = new Map<string, Map<string, Edge>>();
   readonly #counts = new Map<string, number>();
   #clock: ReturnType<typeof callerLocation> | undefined;
+  #clockKind: keyof typeof CLOCKS = 'still';
 
-  recordClockRead(): undefined {
+  recordClockRead(kind: keyof typeof CLOCKS = 'still'): undefined {
     this.#clock ??= callerLocation();
+    this.#clockKind = kind;
   }
 
   record(edge: Edge): void {
@@ -89,9 +98,9 @@ export class CopyChecker {
 
   findings(subject: string): readonly Finding[] {
     const remedy = 'Take the value from choose([ … ]). If it is only stored, accept this warning.';
-    const seen = `Role ${subject} reads the clock, which stands still during a check.`;
-    const why =
-      'All readings were equal, so deadlines and the order of timestamps were not tested.';
+    const [behaviour, effect] = CLOCKS[this.#clockKind];
+    const seen = `Role ${subject} reads the clock, which ${behaviour} during a check.`;
+    const why = `${effect}, so deadlines and the order of timestamps were not tested.`;
     const clock = { code: 'clock-stands-still', subject, seen, why, remedy } as const;
     const random = this.choices.findings().map((finding) => ({ ...finding, remedy }));
     return this.#clock ? [...random, { ...clock, location: this.#clock() }] : random;

@@ -5,6 +5,7 @@ import type { ProcessId } from '../../values/process-id.ts';
 import type { Rising } from '../../values/rising.ts';
 import type { Message } from '../effects.ts';
 import type { Context, Delivered, Durable, Role } from '../role.ts';
+import type { EventLoop } from './event-loop.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** The functions that the context of a mutable role adds. They act on the running step, so an object may keep them. */
@@ -20,12 +21,27 @@ export interface Commands<M extends Message, TimerName extends string> {
   when(condition: boolean): void;
 }
 
+/** Storage that survives a crash. It stores and returns copies. */
+export interface Disk {
+  /** The value of the last completed write. */
+  read<Value>(key: string): Value | undefined;
+  /** Completes in a later step, or is lost if the process crashes first. Only writes to the same key keep their order. */
+  write(key: string, value: unknown): Promise<void>;
+}
+
+/** The members of the context that need `replay: eventLoop()`. An object may keep them, too. */
+export interface AsyncCommands<M extends Message = Message> {
+  /** Sends a message, and resolves with the result of the receiver's handler. If either message is lost, it never settles. */
+  request<Reply>(to: ProcessId | string, message: M): Promise<Reply>;
+  readonly disk: Disk;
+}
+
 export type MutableContext<
   M extends Message,
   R extends string,
   T extends string,
   Time extends Rising,
-> = Context<R, T, Time> & Commands<M, T>;
+> = Context<R, T, Time> & Commands<M, T> & AsyncCommands<M>;
 
 type CommonFields = 'initialTimers' | 'durableTimers' | 'clock' | 'alphabet';
 
@@ -42,8 +58,11 @@ export interface MutableRole<State, View, M extends Message, TimerName extends s
   readonly view?: 'object' | ((state: State) => View);
   /** Ignores the order of insertion of Maps, Sets and fields, on which the code must then not depend. Symmetry usually needs this. */
   readonly unordered?: boolean;
-  /** Stores the inputs of a process instead of its object, if that cannot be copied. Its states never repeat. */
-  readonly replay?: boolean;
+  /**
+   * Stores the inputs of a process instead of its object, if that cannot be copied. Its states never repeat. With `eventLoop()`, the role
+   * may also use promises and timers.
+   */
+  readonly replay?: boolean | EventLoop;
   /** Classes and other constants that a state may refer to, if the production runtime (`holds/core`) does not find them by sampling steps. */
   readonly constants?: readonly (object | symbol)[];
   readonly on?: {

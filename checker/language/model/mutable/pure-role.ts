@@ -1,6 +1,6 @@
 /** Implements `mutableRole` by adapting it to an ordinary pure role, so that no engine needs to know about mutable objects. */
 
-import { filterEntries } from '../../collections.ts';
+import { filterEntries, fromKeys } from '../../collections.ts';
 import { thrownMessage } from '../../errors.ts';
 import { VirtualSources } from '../../sources/sources.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
@@ -12,12 +12,15 @@ import type { ModelInstance } from '../instance.ts';
 import { idsOfRole } from '../lookup.ts';
 import { type AnyContext, NO_TIMERS, type Role } from '../role.ts';
 import { bindCurrentRules } from '../rules.ts';
+import { DISK, NEXT_EVENTS, type NextEvents, RESTARTS } from './async-process.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { CopyChecker } from './copy-checker.ts';
+import { EVENTS, FIRED } from './event-loop.ts';
+import type { AnyMutableRole, HandlerInput } from './handler-input.ts';
 import { toPlainData } from './plain-data.ts';
 import { reject, type Snapshot, snapshotField } from './snapshot.ts';
-import { type AnyMutableRole, type HandlerInput, type ObjectSlot, Storage } from './storage.ts';
+import { type ObjectSlot, Storage } from './storage.ts';
 
 /** The internal field that counts the steps whose results depended on random numbers. It survives crashes, so that no id is drawn twice. */
 const DRAWS = '~ draws';
@@ -32,6 +35,19 @@ type StoredRole<Local> = Role<Local> & { readonly [STORAGE]?: Storage };
 
 /** The definition of a mutable role; undefined for a pure one. */
 export const definitionOf = (role: StoredRole<unknown>) => role[STORAGE]?.role;
+
+export const isEventLoopRole = (role: StoredRole<unknown>): boolean =>
+  typeof definitionOf(role)?.replay === 'object';
+
+export const hasEventLoop = ({ roles }: ModelInstance): boolean =>
+  Object.values(roles).some(isEventLoopRole);
+
+/** The names of the transitions that only an event loop has added to a role. Its code need not use them. */
+export function generatedTransitions(role: StoredRole<unknown>): readonly string[] {
+  if (!isEventLoopRole(role)) return [];
+  const { on, recover } = definitionOf(role)!;
+  return [...EVENTS, ...(on?.['reply'] ? [] : ['receive reply']), ...(recover ? [] : ['restart'])];
+}
 
 /** The objects in the local state of a mutable role's process, with their paths, the root first. */
 export function restoreObjects(model: ModelInstance, self: ProcessId, local: Snapshot) {
@@ -63,16 +79,35 @@ export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): Stor
       stepsOf(storage, context, local, [table, name, undefined]);
   const restart = (local: Snapshot, context: AnyContext) =>
     stepsOf(storage, context, local, ['recover', 'recover', view && savedView(local)]);
-  return {
+  const pure = {
     ...others,
     [STORAGE]: storage,
     durable:
       durable === 'everything' ? durable : [...durable, ...durable.map(snapshotField), DRAWS],
-    initial: markAsWrapper((context) => stepsOf(storage, context), initial),
+    initial: markAsWrapper((context: AnyContext) => stepsOf(storage, context), initial),
     on: adaptAll(on, handler),
     actions: adaptAll(actions, action('actions')),
     ...(timers && { timers: adaptAll(timers, action('timers')) }),
     ...(recover && { recover: markAsWrapper(restart, recover) }),
+  };
+  if (typeof replay !== 'object') return pure;
+  if (pure.durable === 'everything')
+    reject("mutableRole: with eventLoop, durable cannot be 'everything'. Write to disk instead.");
+  const clash = EVENTS.find((name) => name in actions);
+  if (clash) reject(`mutableRole: eventLoop adds an action named ${clash}. Rename your own.`);
+  const event = (kind: string) => (local: Snapshot, context: AnyContext) =>
+    // Only `AsyncProcess` writes the field.
+    (local[NEXT_EVENTS] as NextEvents)[kind]!.flatMap((id) =>
+      stepsOf(storage, context, local, ['events', kind, { id }]),
+    );
+  // The generated functions run code that `initial` has created, so diagnostics point there.
+  const events = fromKeys(EVENTS, () => initial);
+  return {
+    ...pure,
+    durable: [...pure.durable, DISK, snapshotField(DISK), FIRED, RESTARTS],
+    on: { ...adaptAll({ reply: initial }, handler), ...pure.on },
+    actions: { ...pure.actions, ...adaptAll(events, event) },
+    recover: markAsWrapper(restart, recover ?? initial),
   };
 }
 
@@ -112,6 +147,8 @@ function stepsOf(storage: Storage, context: AnyContext, state?: Snapshot, input?
       draws,
       sourcesFor,
       serialiseMessage,
+      onChoice: options.onChoice,
+      onClockRead: () => copyChecker?.recordClockRead('loop'),
     });
     const next = nextState(storage, call, local, toStateValue(input));
     const choice = toPlainData(call.chosen.length > 1 ? call.chosen : call.chosen[0]);

@@ -28,6 +28,7 @@ const MAX_UNORDERED = 8;
 /** The prototypes whose instances have nothing that reflection misses. */
 const inspectedPrototypes = new WeakSet<object>([Object.prototype]);
 
+type Root = 'state' | 'message' | 'view' | 'disk';
 type Options = { readonly unordered?: boolean; readonly view?: unknown };
 
 /** Takes the snapshot of one state, message or view (the data that a role shows to properties). Only a state can refer to constants. */
@@ -36,7 +37,7 @@ export class Serialiser {
   readonly paths = new Map<object, KeyPath>();
   /** The path in the initial state of a function that `initial` has created. */
   closureAt?: (closure: object, path: KeyPath) => KeyPath | undefined;
-  readonly #root: 'state' | 'message' | 'view';
+  readonly #root: Root;
   readonly #constants: ConstantRegistry;
   readonly #isOrdered: boolean;
   /** Otherwise -0 becomes 0, as in any state. */
@@ -44,7 +45,7 @@ export class Serialiser {
   /** Whether the snapshot of the current top-level field is also the value that properties see. */
   #isPlainData = true;
 
-  constructor(root: 'state' | 'message' | 'view', constants: ConstantRegistry, role: Options) {
+  constructor(root: Root, constants: ConstantRegistry, role: Options) {
     this.#root = root;
     this.#constants = constants;
     this.#isOrdered = !role.unordered;

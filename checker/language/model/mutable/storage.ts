@@ -8,21 +8,13 @@ import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { toStateValue } from '../../values/state-value.ts';
 import type { Message } from '../effects.ts';
-import { type CallSetup, CONTEXT, currentProcess, HandlerCall, invoke } from './call.ts';
+import { AsyncProcess, DISK } from './async-process.ts';
+import { answer, type CallSetup, CONTEXT, currentProcess, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
-import type { MutableRole } from './definition.ts';
 import { byPath, Deserialiser, type ObjectsByPath, snapshotOf } from './deserialise.ts';
+import type { AnyMutableRole, HandlerInput } from './handler-input.ts';
 import { Serialiser } from './serialise.ts';
 import { type KeyPath, reject, SELF, type Snapshot, USE_REPLAY } from './snapshot.ts';
-
-export type AnyMutableRole = MutableRole<object, object, Message, string, unknown>;
-
-/** The function of a role that runs, with the message or the saved view that it receives. */
-export type HandlerInput = readonly [
-  table: 'on' | 'actions' | 'timers' | 'recover',
-  name: string,
-  data: Snapshot | undefined,
-];
 
 /** The object of a process (`live`). Its closures are restored by calling `initial` again with the same choices (`picks`). */
 interface Instance {
@@ -123,21 +115,36 @@ export class Storage {
   #callAfterReplay(call: HandlerCall, local?: Snapshot, input?: HandlerInput) {
     const { context: original, sourcesFor, picks, draws } = call.setup;
     if (!sourcesFor) reject('holds/core cannot use replay, which stores every input forever.');
+    const { replay } = this.role;
+    const process =
+      typeof replay === 'object'
+        ? new AsyncProcess({ ...this.role, replay }, this.#codec, call.setup, local, input)
+        : undefined;
+    // A process with an event loop restarts by running `initial` again, so that it can read its disk and send messages.
+    const past = process && input?.[0] === 'recover' ? undefined : local?.[CALLS];
     // Only this method writes the field.
-    const history = (local?.[CALLS] ?? []) as readonly PastCall[];
+    const history = (past ?? []) as readonly PastCall[];
     const get = () => reject('with replay, a role cannot read its timers or its clock.');
     const withoutTimers = { ...original, remaining: get, isRunning: get };
     const context = Object.defineProperty(withoutTimers, 'now', { get });
     let live = {};
-    const applyCall = (next?: HandlerInput) => {
-      if (next) this.#apply(live, next);
+    const applyCall = (current: HandlerCall, next?: HandlerInput) => {
+      current.process = process;
+      if (process) process.apply(next);
+      else if (next) this.#apply(live, next);
       else live = this.#create();
     };
-    for (const pastCall of history)
-      new HandlerCall({ ...call.setup, ...pastCall, context }).run(() => applyCall(pastCall.input));
-    applyCall(input);
+    try {
+      for (const pastCall of history) {
+        const repeated = new HandlerCall({ ...call.setup, ...pastCall, context, isPast: true });
+        repeated.run(() => applyCall(repeated, pastCall.input));
+      }
+      applyCall(call, input);
+    } finally {
+      process?.discard();
+    }
     if (call.isAbandoned) return undefined;
-    const view = this.#serialiseView(live);
+    const view = process ? this.#serialiseProcess(process) : this.#serialiseView(live);
     const isIdle =
       input?.[0] === 'actions' &&
       call.sends.length === 0 &&
@@ -147,15 +154,33 @@ export class Storage {
     return { ...view, [CALLS]: [...history, { picks, draws, input, idle }] };
   }
 
+  #serialiseProcess(process: AsyncProcess): Snapshot {
+    const view = this.#serialiseView(process.live);
+    if (DISK in view)
+      reject(`the view has a field ${DISK}, in which eventLoop shows completed writes. Rename it.`);
+    const serialiser = new Serialiser('view', this.#shared, this.role);
+    const disk = serialiser.record({ [DISK]: process.saved }, [DISK]);
+    return { ...view, ...disk, ...process.internalFields() };
+  }
+
+  #deserialise(data: Snapshot | undefined): ReadonlyMap<object, KeyPath> {
+    const deserialiser = new Deserialiser(this.#shared, !this.role.unordered);
+    return deserialiser.deserialise(data && snapshotOf(data));
+  }
+
+  readonly #codec = {
+    serialise: (live: object) => new Serialiser('disk', this.#shared, this.role).record(live),
+    deserialise: (data: Snapshot) => toObject(this.#deserialise(data).keys().next().value),
+  };
+
   readonly #create = (): object => toObject(invoke(this.role.initial, CONTEXT));
 
   /** Runs a handler on a live object. Returns the objects of its input. */
   #apply(live: object, [table, name, data]: HandlerInput): ReadonlyMap<object, KeyPath> {
-    const deserialiser = new Deserialiser(this.#shared, !this.role.unordered);
-    const inputObjects = deserialiser.deserialise(data && snapshotOf(data));
+    const inputObjects = this.#deserialise(data);
     const [input] = inputObjects.keys();
-    const handler = Reflect.get(table === 'recover' ? this.role : this.role[table]!, name);
-    if (table === 'on') invoke(handler, live, input, CONTEXT);
+    const handler = (table === 'recover' ? this.role : Reflect.get(this.role, table))[name];
+    if (table === 'on') answer(data!, invoke(handler, live, input, CONTEXT));
     else invoke(handler, live, CONTEXT, input);
     return inputObjects;
   }

@@ -2,6 +2,7 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
+import { generatedTransitions } from '../../../language/model/mutable/pure-role.ts';
 import { mergeRuleCoverage, type Rule, uniqueJson } from '../../../language/model/rules.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { CheckResult } from '../../engine/result.ts';
@@ -27,6 +28,8 @@ function unusedActions(
   for (const { name, taken } of actions) if (taken > 0) unused.delete(name);
   for (const { name, isOptional } of configurations.flatMap(({ model }) => model.actions))
     if (isOptional) unused.delete(name);
+  for (const role of configurations.flatMap(({ model }) => Object.values(model.roles)))
+    for (const name of generatedTransitions(role)) unused.delete(name);
   const functions = new Map(configurations.flatMap(({ model }) => functionsByAction(model)));
   return Array.from(unused, (name) => {
     const fn = functions.get(name);
