@@ -42,7 +42,14 @@ function installed(): string {
   return cwd;
 }
 
-const HARNESSES = ['yjs.mts', 'automerge.mts', 'ot.mts', 'ot-types.d.ts'];
+const HARNESSES = [
+  'yjs.mts',
+  'automerge.mts',
+  'ot.mts',
+  'ot-types.d.ts',
+  'liferaft.mts',
+  'liferaft-types.d.ts',
+];
 let folder = '';
 
 beforeAll(() => {

@@ -1,5 +1,6 @@
 /** Implements `eventLoop`, which lets a `mutableRole` use promises and timers by replaying its inputs in the virtual runtime. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { formatLocation } from '../../language/findings/source-location.ts';
 import { captureStack, userFrames, withPackageFrames } from '../../language/findings/stack.ts';
@@ -27,6 +28,9 @@ export function eventLoop(): EventLoop {
 }
 
 const USE_CONTEXT = 'Pass the code send, request or disk from the context instead.';
+
+/** By the text of the stack, because source maps are slow. */
+const origins = new Map<string | undefined, object>();
 
 class VirtualLoop implements Runtime, RunningLoop {
   readonly host: VirtualHost;
@@ -83,7 +87,10 @@ class VirtualLoop implements Runtime, RunningLoop {
   describe(): unknown {
     if (this.#traced === undefined) return null;
     const { stack, delay } = this.#traced;
-    return { ...(delay > 0 && { ms: delay }), ...originOf(stack) };
+    return {
+      ...(delay > 0 && { ms: delay }),
+      ...getOrCreate(origins, stack.stack, () => originOf(stack)),
+    };
   }
 
   discard = (): void => this.host.discard();

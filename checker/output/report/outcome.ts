@@ -164,9 +164,9 @@ function completedText(cost: number): string {
 /** Sentences on the behaviour that a pass does not cover. */
 export const caveatsOf = ({ reexecution }: Size): readonly string[] => reexecution?.caveats ?? [];
 
-/** Whether a search is of async code, which alone has built-in bounds. Only these have a description (`words`). */
+/** Whether a search is of async code. Only built-in bounds have a description (`words`), and a protocol's only one is `timeouts`. */
 export const isAsync = ({ limits }: CheckResult): boolean =>
-  limits.some(({ words }) => words !== undefined);
+  limits.some(({ name, words }) => words !== undefined && name !== 'timeouts');
 
 /** The bounds of a single search, under the names that reports use. */
 export const boundsToShow = (search: CheckResult): CheckResult['limits'] =>

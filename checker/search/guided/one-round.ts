@@ -22,7 +22,7 @@ export async function runRound(
   search: (options: SearchOptions) => Promise<CheckResult>,
 ): Promise<CheckResult> {
   const seconds = startStopwatch();
-  const roundOptions = optionsOfRound(options, round);
+  const roundOptions = optionsOfRound(options, round, configuration.model);
   const first = await search(roundOptions);
   const isExhausted = first.stopped === 'partial search exhausted' || first.stopped === 'depth';
   if (!roundOptions.isPartial || !isExhausted) {
@@ -31,7 +31,7 @@ export async function runRound(
     const endsAtViolation = isViolated && first.stopped === 'states';
     return { ...first, strategy: 'guided', ...(endsAtViolation && ENDED_BY_VIOLATION) };
   }
-  const { limits } = roundOptions;
+  const limits = { ...options.limits, states: roundOptions.limits.states! };
   const time = limits.seconds !== undefined && {
     seconds: Math.max(0.001, limits.seconds - seconds()),
   };

@@ -4,6 +4,8 @@
  */
 
 import { sumOf } from '../../language/collections.ts';
+import type { ModelInstance } from '../../language/model/instance.ts';
+import { hasEventLoop } from '../../language/model/mutable/pure-role.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import type { SearchOptions } from '../engine/result.ts';
 import type { Episode, Heuristic, StrategyName } from '../engine/strategies.ts';
@@ -13,6 +15,8 @@ interface RoundPlan extends Pick<SearchOptions, 'episodes'> {
   readonly strategy: StrategyName;
   /** The number of states after which it ends. Random walks end after this many steps. */
   readonly states: number;
+  /** The length at which it cuts executions, unless the user has set one. */
+  readonly depth?: number;
 }
 
 /**
@@ -67,22 +71,29 @@ const FIRST_ROUND: RoundPlan = { strategy: 'bfs', states: 1_000 };
 /** Cycles 2, 4, 8 and so on end with a breadth-first search of this many states per cycle, so that every finite model is finished. */
 const EXHAUSTIVE_STATES = 1_000_000;
 
-function* roundPlans(): Generator<RoundPlan, never, void> {
+/**
+ * With an event loop, each step replays all earlier steps of its process. A long execution would take quadratic time, and a full episode minutes,
+ * so that the other heuristics would never get their turn.
+ */
+const EVENT_LOOP = { depth: 40, scale: 1 / 64 };
+
+function* roundPlans(model: ModelInstance | undefined): Generator<RoundPlan, never, void> {
+  const { scale, ...limit } = model && hasEventLoop(model) ? EVENT_LOOP : { scale: 1 };
   yield FIRST_ROUND;
   for (let cycle = 1; ; cycle++) {
     const growth = GROWTH_FACTORS[(cycle - 1) % GROWTH_FACTORS.length]!;
-    yield { strategy: 'random', states: RANDOM_STEPS * growth };
-    yield* rarestFirst(growth);
+    yield { strategy: 'random', states: Math.ceil(RANDOM_STEPS * growth * scale), ...limit };
+    for (const round of rarestFirst(growth, scale)) yield { ...round, ...limit };
     if (cycle > 1 && Number.isInteger(Math.log2(cycle)))
-      yield { strategy: 'bfs', states: EXHAUSTIVE_STATES * cycle };
+      yield { strategy: 'bfs', states: EXHAUSTIVE_STATES * cycle * scale };
   }
 }
 
 /** Divides enlarged episodes among rounds, so that every round needs about the same memory. */
-function* rarestFirst(growth: number): Generator<RoundPlan, void, void> {
+function* rarestFirst(growth: number, scale: number): Generator<RoundPlan, void, void> {
   const remaining = EPISODES.map(({ heuristic, states }) => ({
     heuristic,
-    states: states * growth,
+    states: Math.ceil(states * growth * scale),
   }));
   while (remaining.length > 0) {
     const episodes = remaining.splice(0, Math.ceil(EPISODES.length / growth));
@@ -91,22 +102,30 @@ function* rarestFirst(growth: number): Generator<RoundPlan, void, void> {
   }
 }
 
-export function roundAt(index: number): RoundPlan {
-  const rounds = roundPlans();
+export function roundAt(index: number, model?: ModelInstance): RoundPlan {
+  const rounds = roundPlans(model);
   for (let skipped = 0; skipped < index; skipped++) rounds.next();
   return rounds.next().value;
 }
 
 /** The options with which the engine runs one round of a guided search. */
-export function optionsOfRound(options: SearchOptions, round: number): SearchOptions {
+export function optionsOfRound(
+  options: SearchOptions,
+  round: number,
+  model?: ModelInstance,
+): SearchOptions {
   const { seed, limits } = options;
-  const { states, ...search } = roundAt(round);
+  const { states, depth, ...search } = roundAt(round, model);
   return {
     ...options,
     ...search,
     seed: seedOf(seed, round),
     isPartial: search.strategy !== 'bfs',
-    limits: { ...limits, states: Math.min(states, limits.states ?? Infinity) },
+    limits: {
+      ...(depth && { depth }),
+      ...limits,
+      states: Math.min(states, limits.states ?? Infinity),
+    },
   };
 }
 

@@ -41,6 +41,7 @@ export async function searchInRounds(
   const rounds = new Rounds(options, {
     concurrency,
     isLast,
+    sizeOf: (round) => roundAt(round, configuration.model).states,
     run: (roundOptions) => runSearch(configuration, roundOptions),
   });
   try {
@@ -68,6 +69,7 @@ const isFinal = ({ stopped, isUnchecked }: CheckResult): boolean =>
 
 interface RoundRunner {
   readonly concurrency: number;
+  sizeOf(round: number): number;
   run(options: SearchOptions): Promise<CheckResult>;
   /** Whether a round with this result ends the search. */
   isLast(result: CheckResult): boolean;
@@ -138,7 +140,7 @@ class Rounds {
   #startRound(): void {
     const { limits } = this.#options;
     const round = this.#promises.length;
-    const states = Math.min(this.#statesLeft, roundAt(round).states);
+    const states = Math.min(this.#statesLeft, this.#runner.sizeOf(round));
     this.#statesLeft -= states;
     const time = limits.seconds !== undefined && { seconds: Math.max(0.001, this.#timeLeft) };
     const result = this.#runner.run({

@@ -12,7 +12,7 @@ import {
   sendWith,
 } from './call.ts';
 import type { AsyncCommands } from './definition.ts';
-import { type EventLoop, FIRED, type RunningLoop } from './event-loop.ts';
+import { type EventLoop, FIRED, isCompletion, type RunningLoop } from './event-loop.ts';
 import type { AnyMutableRole, HandlerInput } from './handler-input.ts';
 import { reject, type Snapshot } from './snapshot.ts';
 
@@ -20,6 +20,11 @@ import { reject, type Snapshot } from './snapshot.ts';
 export const NEXT_EVENTS = '~ next';
 /** The internal field that counts restarts. It survives crashes, and makes request ids and random numbers differ after each. */
 export const RESTARTS = '~ restarts';
+/**
+ * The internal field with the distinct messages that the process has sent, also before a crash. Guided search judges novelty by them, because it cannot
+ * see suspended functions.
+ */
+export const SENT = '~ sent';
 /** The field with the completed writes. */
 export const DISK = 'disk';
 
@@ -30,7 +35,7 @@ const DAY = 86_400_000;
 const MAX_UNCOUNTED = 100;
 
 /** Converts between live objects and their snapshots. */
-export interface Codec {
+interface SnapshotCodec {
   serialise(live: object): Snapshot;
   deserialise(data: Snapshot): object;
 }
@@ -45,7 +50,7 @@ interface Write {
 export class AsyncProcess implements AsyncCommands {
   live: object = {};
   readonly #role: AnyMutableRole;
-  readonly #codec: Codec;
+  readonly #codec: SnapshotCodec;
   readonly #loop: RunningLoop;
   readonly #counters: { readonly [FIRED]: number; readonly [RESTARTS]: number };
   readonly #requests = new Map<unknown, (reply: never) => void>();
@@ -59,7 +64,7 @@ export class AsyncProcess implements AsyncCommands {
   /** @param input the call that follows the replay of `local` */
   constructor(
     role: AnyMutableRole & { readonly replay: EventLoop },
-    codec: Codec,
+    codec: SnapshotCodec,
     { context, onChoice, onClockRead }: CallSetup,
     local: Snapshot = {},
     input?: HandlerInput,
@@ -81,7 +86,7 @@ export class AsyncProcess implements AsyncCommands {
 
   /** Takes one step. Without an input, that is the first start of the process. */
   apply(input?: HandlerInput): void {
-    const isUncounted = input?.[0] === 'events' && input[1] !== 'timeout';
+    const isUncounted = input?.[0] === 'events' && isCompletion(input[1]);
     this.#uncounted = isUncounted ? this.#uncounted + 1 : 0;
     if (this.#uncounted > MAX_UNCOUNTED)
       reject(

@@ -32,6 +32,10 @@ export interface RunningLoop {
 /** The actions that a role with an event loop gains. Each completes one pending event. */
 export const EVENTS = ['timeout', 'immediate', 'disk write'] as const;
 
+/** Whether an event only continues earlier work, so that no budget counts it. */
+export const isCompletion = (event: string): boolean =>
+  event === 'immediate' || event === 'disk write';
+
 /** The internal field that counts the timers that have fired. It survives crashes. */
 export const FIRED = '~ fired';
 

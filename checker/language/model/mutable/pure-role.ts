@@ -12,7 +12,7 @@ import type { ModelInstance } from '../instance.ts';
 import { idsOfRole } from '../lookup.ts';
 import { type AnyContext, NO_TIMERS, type Role } from '../role.ts';
 import { bindCurrentRules } from '../rules.ts';
-import { DISK, NEXT_EVENTS, type NextEvents, RESTARTS } from './async-process.ts';
+import { DISK, NEXT_EVENTS, type NextEvents, RESTARTS, SENT } from './async-process.ts';
 import { HandlerCall } from './call.ts';
 import type { ConstantRegistry } from './constants.ts';
 import type { CopyChecker } from './copy-checker.ts';
@@ -104,7 +104,7 @@ export function pureRole(role: AnyMutableRole, registry: ConstantRegistry): Stor
   const events = fromKeys(EVENTS, () => initial);
   return {
     ...pure,
-    durable: [...pure.durable, DISK, snapshotField(DISK), FIRED, RESTARTS],
+    durable: [...pure.durable, DISK, snapshotField(DISK), FIRED, RESTARTS, SENT],
     on: { ...adaptAll({ reply: initial }, handler), ...pure.on },
     actions: { ...pure.actions, ...adaptAll(events, event) },
     recover: markAsWrapper(restart, recover ?? initial),

@@ -8,7 +8,7 @@ import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { toStateValue } from '../../values/state-value.ts';
 import type { Message } from '../effects.ts';
-import { AsyncProcess, DISK } from './async-process.ts';
+import { AsyncProcess, DISK, SENT } from './async-process.ts';
 import { answer, type CallSetup, CONTEXT, currentProcess, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
 import { byPath, Deserialiser, type ObjectsByPath, snapshotOf } from './deserialise.ts';
@@ -45,7 +45,7 @@ const OBJECT = '~ object';
 /** The internal field for the choices of an `initial` that creates closures. */
 const PICKS = '~ picks';
 /** The internal field for the calls to replay. */
-const CALLS = '~ calls';
+export const CALLS = '~ calls';
 
 /** Its methods must be called inside `HandlerCall.run`. A call without a local state is a call of `initial`. */
 export class Storage {
@@ -151,7 +151,8 @@ export class Storage {
       canonicalKey({ ...local, ...view }) === canonicalKey(local);
     const idle = isIdle ? (history.at(-1)?.idle ?? 0) + 1 : 0;
     if (idle > MAX_IDLE) reject(IDLE_ERROR);
-    return { ...view, [CALLS]: [...history, { picks, draws, input, idle }] };
+    const sent = process && { [SENT]: distinct([local?.[SENT] ?? [], call.sends].flat()) };
+    return { ...view, ...sent, [CALLS]: [...history, { picks, draws, input, idle }] };
   }
 
   #serialiseProcess(process: AsyncProcess): Snapshot {
@@ -235,6 +236,10 @@ export class Storage {
     return { instance: { closures: new Map(), picks: [], ...template?.instance, live }, paths };
   }
 }
+
+const distinct = (values: readonly unknown[]): unknown[] => [
+  ...new Map(values.map((value) => [canonicalKey(value), value])).values(),
+];
 
 /** Without the compiler, `initial` or `view` may return a primitive. Boxing it lets the serialiser reject it or find no fields. */
 const toObject = (value: unknown): object => Object(value);

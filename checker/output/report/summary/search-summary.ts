@@ -14,6 +14,7 @@ import {
   continuationOf,
   faultSettings,
   hasFaults,
+  isAsync,
   sizeText,
   unitOf,
 } from '../outcome.ts';
@@ -80,8 +81,9 @@ function settingsOf(report: CheckReport, searches: readonly CheckResult[]): Sett
     name,
     values: limits.map((all) => boundText(all.find((one) => one.name === name)?.limit)),
   });
-  // A built-in bound, which has a description (`words`), qualifies the result only if it pruned (`cut`) some transitions.
-  const mayPrune = unitOf(result) === 'execution' && !result.complete;
+  // A built-in bound, which has a description (`words`), qualifies the result only if it pruned (`cut`) some transitions. The
+  // timer budget of a protocol is always listed.
+  const mayPrune = !searches.some(isAsync) || (unitOf(result) === 'execution' && !result.complete);
   const relevant = limits.flat().filter(({ words, cut }) => !words || cut > 0 || mayPrune);
   const names = Object.keys(result.parameters).filter((name) => !listedElsewhere.includes(name));
   return [...names.map(parameter), ...Array.from(new Set(relevant.map(({ name }) => name)), bound)];

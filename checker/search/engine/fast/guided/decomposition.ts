@@ -3,6 +3,7 @@
  * variable.
  */
 
+import { CALLS } from '../../../../language/model/mutable/storage.ts';
 import { canonicalJson, type Json } from '../../../../language/values/canonical.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import type { HistorySlots } from '../protocol/history-slots.ts';
@@ -49,7 +50,9 @@ export function decomposeProtocol({
     const fieldsIn = (state: Int32Array) => {
       const { status, timers } = values.runtimeOf(keyIn(state));
       const local = fieldsOf(canonicalJson(values.local(keyIn(state))));
-      return [...local, ['#is', status], ['#timers', timers]] as const;
+      // The inputs that a role with `replay` stores would make every state look new.
+      const shown = local.filter(([name]) => name !== `.${CALLS}`);
+      return [...shown, ['#is', status], ['#timers', timers]] as const;
     };
     return { role, id: String(id), keyIn, fieldsIn };
   });

@@ -3,6 +3,7 @@
  * executions with few of them.
  */
 
+import { isCompletion } from '../../../../language/model/mutable/event-loop.ts';
 import type { Transition } from '../../../semantics/transition.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
 
@@ -71,7 +72,7 @@ export class StepCauses {
 }
 
 const infoOf = (step: Transition): StepInfo => ({
-  cause: CAUSES[step.kind],
+  cause: step.kind === 'act' && isCompletion(step.action) ? 'consequence' : CAUSES[step.kind],
   process: 'process' in step ? step.process : undefined,
   from: 'from' in step ? step.from : undefined,
 });
