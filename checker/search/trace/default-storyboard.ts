@@ -6,7 +6,6 @@ import { describeChanges } from '../../language/values/describe-changes.ts';
 import { decodeJson, type JsonObject } from '../../language/values/json.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
-import { laneOf } from '../semantics/transition-text.ts';
 import { actorFields, actorsOf, sharedFields } from './actors.ts';
 import type { DisplayStep } from './display-steps.ts';
 import { type MessageLifetime, missingMessages } from './message-lifetimes.ts';
@@ -69,18 +68,17 @@ export function fieldHistories(trace: Trace): readonly FieldHistory[] {
 }
 
 /**
- * Whether a field is in the local state of a process that takes the last step or misses a message. A handler that copies its state reads
- * every field, so recorded reads would select no fewer. An action of a state-machine model sees the whole state.
+ * Whether a decisive step may have read a field. A trace does not record the reads of its steps, so this is true of the local state of a
+ * process that misses a message, and of the whole state of a state-machine model.
  */
 function isDecisive(
   { owner, field }: FieldHistory,
-  { processes, initial, steps }: Trace,
+  { processes, initial }: Trace,
   missing: readonly MessageLifetime[],
 ): boolean {
   if (processes.length === 0) return true;
-  const last = steps.slice(-1).map(({ transition }) => laneOf(transition));
-  const isLocal = () => field in fieldsOf(decodeProcess(initial[owner]).local);
-  return [...last, ...missing.map(({ to }) => to)].includes(owner) && isLocal();
+  const missesMessage = missing.some(({ to }) => to === owner);
+  return missesMessage && field in fieldsOf(decodeProcess(initial[owner]).local);
 }
 
 const isSame = (a: Json = null, b: Json = null): boolean => areEqualJson(a, b);
