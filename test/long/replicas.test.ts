@@ -85,6 +85,16 @@ test.each<[string, string]>([
   expect(out + err).toMatch(new RegExp(report, 's'));
 });
 
+test('liferaft elects two leaders in one term, and the trace replays', async () => {
+  const args = ['liferaft.mts', '--strategy', 'guided', '--workers', '2'];
+  const { out } = await started(args, 'check', {}, folder);
+  expect(out).toContain('"a term has at most one leader" fails after 15 steps');
+  expect(out).toContain('liferaft/index.js:501');
+  expect(source('liferaft.mts').trim().split('\n').length).toBeLessThanOrEqual(40);
+  const [trace = ''] = /counterexamples\S+\.json/.exec(out) ?? [];
+  expect((await started([trace], 'replay', {}, folder)).out).toMatch(/confirmed/i);
+});
+
 test('the harnesses are well typed, without casts', () => {
   const compilerOptions = { incremental: false, tsBuildInfoFile: null, declaration: false };
   const include = [...HARNESSES, '../../checker/**/*.d.ts'];

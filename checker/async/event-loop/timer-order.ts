@@ -49,8 +49,10 @@ export class TimerOrder {
     if (first.delay === second.delay) return isOlder;
     if (second.delay === IMMEDIATE || first.step > second.step) return false;
     const { elapsed, fired } = this.#steps[second.step]!;
-    // After the main script and after an immediate, the loop reaches its timers before its immediates.
-    if (first.delay === IMMEDIATE) return second.step > 0 && fired?.delay !== IMMEDIATE;
+    // After the main script and after an immediate, the loop reaches its timers before its immediates. A timer of 1 ms can also
+    // become due while the loop is still running timers.
+    if (first.delay === IMMEDIATE)
+      return second.delay > 1 && second.step > 0 && fired?.delay !== IMMEDIATE;
     if (first.step === second.step) return first.delay < second.delay;
     return elapsed[first.step]! + second.delay > first.delay && !this.#continuesBatch(second);
   }

@@ -45,12 +45,15 @@ const dueOf = (timer: PendingTimer): number => startOf(timer) + timer.delay;
 
 /**
  * Runs a program in Node.js, with messages that arrive at random times. Returns undefined if the machine has stalled: if time passed within a
- * step, or Node.js fired overdue timers out of turn. Only the clock of Node.js decides this, and the virtual loop has no part in it.
+ * step, an immediate waited for 5 ms, or Node.js fired overdue timers out of turn.
+ * Only the clock of Node.js decides this, and the virtual loop has no part in it.
  */
 async function realOrder({ main, messages }: Program): Promise<string | undefined> {
   let hasStalled = false;
   const execution = new Execution((timer, pending) => {
     const isSibling = (other: PendingTimer) => other.step === timer.step;
+    const hasWaited = [...execution.immediates.values()].some((step) => step <= timer.step);
+    hasStalled ||= hasWaited && timer.delay > 1;
     hasStalled ||= pending.some(
       (other) =>
         dueOf(other) < dueOf(timer) || (isSibling(other) && startOf(other) !== startOf(timer)),
@@ -61,7 +64,7 @@ async function realOrder({ main, messages }: Program): Promise<string | undefine
   await deliver(main, random(200));
   await Promise.all(messages.map((message) => deliver(message, random(30))));
   do await sleep(25);
-  while (execution.timers.size + execution.immediates > 0);
+  while (execution.timers.size + execution.immediates.size > 0);
   return hasStalled ? undefined : execution.order.join(' ');
 }
 

@@ -151,6 +151,10 @@ describe('the budget', () => {
     await expect(check(unbounded, { set: { version: 'new' } })).rejects.toThrow('needs a budget');
   });
 
+  test('is raised by --for', async () => {
+    expect(await reportOf(never('. . . .', beat), '--for', '1m')).toContain('VIOLATED');
+  });
+
   test('a search that reaches a limit suggests guided search', async () => {
     expect(await reportOf(never('x', beat), '--max-states', '2')).toContain('--strategy guided');
   });

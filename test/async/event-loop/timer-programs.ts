@@ -48,7 +48,8 @@ export interface PendingTimer {
 export class Execution {
   readonly order: string[] = [];
   readonly timers = new Map<string, PendingTimer>();
-  immediates = 0;
+  /** The step that started each pending immediate. */
+  readonly immediates = new Map<string, number>();
   #step = 0;
   readonly #onFire: (timer: PendingTimer, pending: readonly PendingTimer[]) => void;
 
@@ -79,9 +80,9 @@ export class Execution {
     if (kind === 'await') Promise.resolve().then(() => this.#run(callback));
     else if (kind === 'tick') process.nextTick(() => this.#run(callback));
     else if (kind === 'immediate') {
-      this.immediates++;
+      this.immediates.set(name, this.#step);
       setImmediate(() => {
-        this.immediates--;
+        this.immediates.delete(name);
         this.step(callback);
       });
     } else {

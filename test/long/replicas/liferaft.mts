@@ -1,4 +1,4 @@
-import { eventLoop, invariant, spec, vocabulary } from 'holds';
+import { atMostOverall, eventLoop, firedTimers, invariant, spec, vocabulary } from 'holds';
 import LifeRaft, { type Packet } from 'liferaft';
 import Log from 'liferaft/log';
 import memdown from 'memdown';
@@ -24,6 +24,7 @@ const roles = () => ({ node: { count: 3, role: node } });
 
 export const liferaft = spec(protocol({ name: 'liferaft', roles }), {
   about: 'three liferaft nodes, each with its log in memdown, elect a leader',
+  bounds: { timeouts: atMostOverall(2, firedTimers) },
   properties: [
     invariant('a term has at most one leader', ({ node }) => {
       const terms = node.filter(({ state }) => state === 'LEADER').map(({ term }) => term);
