@@ -15,7 +15,8 @@ import { traceOf } from '../../checker/search/trace/build-trace.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { searching } from '../reference/agreement.ts';
 import { statusesOf } from '../reference/liveness.ts';
-import { protocolSpecOf, protocolTables } from '../reference/random-protocols.ts';
+import { protocolTables } from '../reference/protocol-tables.ts';
+import { protocolSpecOf } from '../reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../reference/random-systems.ts';
 import { ALL_INPUTS } from '../reference/runs.ts';
 

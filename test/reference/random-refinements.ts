@@ -5,9 +5,10 @@ import type { Subject as AnySubject, SystemSubject } from '../../checker/languag
 import type { System } from '../../checker/language/model/system.ts';
 import type { ProcessId } from '../../checker/language/values/process-id.ts';
 import { decide, type Tree, trees } from './decision-tree.ts';
+import { type ProtocolTable, protocolTables } from './protocol-tables.ts';
 import { read } from './random-locals.ts';
 import * as ofProtocols from './random-properties.ts';
-import { type ProtocolTable, protocolSpecOf, protocolTables } from './random-protocols.ts';
+import { protocolSpecOf } from './random-protocols.ts';
 import * as ofSystems from './random-systems.ts';
 
 /** A node of a graph, and some marked processes. */

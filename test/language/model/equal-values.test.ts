@@ -9,7 +9,6 @@ import {
   invariant,
   observe,
   type ProcessId,
-  processes,
   type Spec,
   spec,
   stepInvariant,
@@ -17,36 +16,10 @@ import {
   value,
   vocabulary,
 } from '../../../checker/index.ts';
-import { ModelError } from '../../../checker/language/errors.ts';
-import type { ProtocolSubject, SystemSubject } from '../../../checker/language/model/subject.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
-import type { EngineName } from '../../../checker/search/engine/result.ts';
-import { searching } from '../../reference/agreement.ts';
+import type { ProtocolSubject } from '../../../checker/language/model/subject.ts';
+import { IDENTITY, replicas, resultsOf } from './both-engines.ts';
 
-/** The verdict of an engine, or the reason for which it refuses a model. */
-async function answerOf(faulty: Spec, engine: EngineName): Promise<string> {
-  try {
-    const { outcome, properties } = await checkConfiguration(
-      configure(faulty),
-      searching('bfs', { engine }),
-    );
-    return `${outcome}${properties.map(({ path }) => (path ? ` after ${path.steps.length}` : '')).join('')}`;
-  } catch (error) {
-    if (!(error instanceof ModelError)) throw error;
-    const [, remedy] =
-      /(compare them with equals|may iterate in different orders)/.exec(error.message) ?? [];
-    return remedy ?? error.message;
-  }
-}
-
-const answersOf = (faulty: Spec) =>
-  Promise.all([answerOf(faulty, 'fast'), answerOf(faulty, 'reference')]);
-
-const IDENTITY = 'compare them with equals';
 const ORDER = 'may iterate in different orders';
-
-const replicas = processes('replica', 3);
 type Logs = Map<ProcessId, List<string>>;
 
 /** Replicas that append the same entries on their own, and an alarm that must not ring. */
@@ -76,11 +49,11 @@ const auditing = (isAlarming: (logs: Logs) => boolean): Spec =>
 
 describe('a function that compares values by identity is rejected by both engines', () => {
   test('the logs of two replicas', async () => {
-    expect(await answersOf(auditing((logs) => logs.first() !== logs.last()))).toEqual([
+    expect(await resultsOf(auditing((logs) => logs.first() !== logs.last()))).toEqual([
       IDENTITY,
       IDENTITY,
     ]);
-    expect(await answersOf(auditing((logs) => !logs.first()?.equals(logs.last())))).toEqual([
+    expect(await resultsOf(auditing((logs) => !logs.first()?.equals(logs.last())))).toEqual([
       'holds',
       'holds',
     ]);
@@ -212,12 +185,12 @@ describe.each(['handler', 'action'] as const)('in a %s', (where) => {
   test.each(Object.entries(BY_ACCIDENT).filter(([name]) => isPossible(name)))(
     '%s is rejected',
     async (_, [answer, remedy]) => {
-      expect(await answersOf(leasing(answer, where))).toEqual([remedy, remedy]);
+      expect(await resultsOf(leasing(answer, where))).toEqual([remedy, remedy]);
     },
   );
 
   test.each(Object.entries(CORRECT))('%s is accepted', async (_, answer) => {
-    expect(await answersOf(leasing(answer, where))).toEqual(['holds', 'holds']);
+    expect(await resultsOf(leasing(answer, where))).toEqual(['holds', 'holds']);
   });
 });
 
@@ -311,121 +284,12 @@ test.each<[string, Spec, string]>([
     IDENTITY,
   ],
 ])('%s outside of the model is compared in the same way', async (_, given, remedy) => {
-  expect(await answersOf(given)).toEqual([remedy, remedy]);
+  expect(await resultsOf(given)).toEqual([remedy, remedy]);
 });
 
 test('processes and their states keep their order', async () => {
   const properties = [
     invariant<Subject>('ok', ({ client }) => client.keySeq().first() !== undefined),
   ];
-  expect(await answersOf(spec(clients, { ...quiet, properties }))).toEqual(['holds', 'holds']);
-});
-
-describe('a state may be copied in every way', () => {
-  interface Account {
-    readonly balance: number;
-    readonly entries: readonly number[];
-  }
-
-  test.each<[string, (account: Account) => Account]>([
-    ['structuredClone', (account) => structuredClone(account)],
-    ['JSON', (account) => JSON.parse(JSON.stringify(account))],
-    ['spread', (account) => ({ ...account, entries: [...account.entries] })],
-    ['assign', (account) => Object.assign({}, account)],
-    ['entries', (account) => Object.fromEntries(Object.entries(account)) as unknown as Account],
-    ['rest', ({ balance, ...others }) => ({ balance, ...others })],
-    [
-      'a clone of a part',
-      ({ balance, entries }) => ({ balance, entries: structuredClone(entries) }),
-    ],
-    ['a clone of a copy', (account) => structuredClone({ ...account })],
-  ])('%s', async (_, copyOf) => {
-    const model = system({
-      name: 'account',
-      define: () =>
-        behaviour<Account>(
-          { balance: 0, entries: [0] },
-          {
-            pay: (account) => {
-              const { balance, entries } = copyOf(account);
-              return balance < 3 && { balance: balance + 1, entries: [...entries, balance + 1] };
-            },
-          },
-        ),
-    });
-    const properties = [
-      invariant<SystemSubject<Account>>('no third payment', ({ balance }) => balance < 3),
-      invariant<SystemSubject<Account>>('copies are equal', (account) =>
-        is(copyOf(account).balance, account.balance),
-      ),
-    ];
-    expect(await answersOf(spec(model, { about: 'payments', properties }))).toEqual([
-      'violated after 3',
-      'violated after 3',
-    ]);
-  });
-});
-
-test.each<[string, <State>(state: State) => State]>([
-  ['structuredClone', (state) => structuredClone(state)],
-  ['JSON', (state) => JSON.parse(JSON.stringify(state))],
-])('a copy of process ids by %s is rejected, since it would equal no id', async (by, copyOf) => {
-  interface Lease {
-    readonly owner: ProcessId | null;
-    readonly isRenewed: boolean;
-  }
-  const leases = system({
-    name: 'leases',
-    define: () =>
-      behaviour<Lease>(
-        { owner: null, isRenewed: false },
-        {
-          take: forEach(replicas, ({ owner }, one) => owner === null && { owner: one }),
-          renew: forEach(
-            replicas,
-            (lease, one) => copyOf(lease).owner === one && { isRenewed: true },
-          ),
-        },
-      ),
-  });
-  const properties = [
-    invariant<SystemSubject<Lease>>('nobody renews', ({ isRenewed }) => !isRenewed),
-  ];
-  const refusal = expect.stringMatching(new RegExp(`${by}, .* Use \\{ \\.\\.\\.state \\}`));
-  expect(await answersOf(spec(leases, { about: 'leases', properties }))).toEqual([
-    refusal,
-    refusal,
-  ]);
-});
-
-describe('a constant of the module', () => {
-  type Mode = { readonly is: 'idle' | 'busy' };
-  const IDLE: Mode = { is: 'idle' };
-  const worker = (isIdle: (mode: Mode) => boolean, first: Mode) =>
-    spec(
-      system({
-        name: 'worker',
-        define: () =>
-          behaviour<{ readonly mode: Mode; readonly isDone: boolean }>(
-            { mode: first, isDone: false },
-            {
-              begin: ({ mode }) => mode.is === 'idle' && { mode: { is: 'busy' } },
-              end: ({ mode }) => mode.is === 'busy' && { mode: IDLE },
-              finish: ({ mode, isDone }) => !isDone && isIdle(mode) && { isDone: true },
-            },
-          ),
-      }),
-      { about: 'it ends', properties: [invariant('it is not done', ({ isDone }) => !isDone)] },
-    );
-
-  test.each([
-    ['is in the first state', IDLE],
-    ['is equal to an object in the first state', { is: 'idle' } as const],
-  ])('that %s cannot be compared by identity', async (_, first) => {
-    expect(await answersOf(worker((mode) => mode === IDLE, first))).toEqual([IDENTITY, IDENTITY]);
-    expect(await answersOf(worker(({ is }) => is === IDLE.is, first))).toEqual([
-      'violated after 1',
-      'violated after 1',
-    ]);
-  });
+  expect(await resultsOf(spec(clients, { ...quiet, properties }))).toEqual(['holds', 'holds']);
 });

@@ -1,6 +1,7 @@
 import { afterAll, describe, test } from 'vitest';
 import { missingPostgres, missingRedis } from '../../servers.ts';
 import * as clocks from './clock-situations.ts';
+import * as expiry from './expiry-situations.ts';
 import * as postgres from './postgres-situations.ts';
 import * as node from './process-situations.ts';
 import * as redis from './redis-situations.ts';
@@ -20,6 +21,7 @@ if (missing === undefined) {
     ...node,
     ...serial,
     ...clocks,
+    ...expiry,
   }))
     describe(name, () => declare(setup));
 } else test.skip(missing, () => {});

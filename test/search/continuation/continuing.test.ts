@@ -27,7 +27,8 @@ import {
 } from '../../../checker/search/trace/execution.ts';
 import type { SearchPath } from '../../../checker/search/trace/trace.ts';
 import { searching } from '../../reference/agreement.ts';
-import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';
+import { protocolTables } from '../../reference/protocol-tables.ts';
+import { protocolSpecOf } from '../../reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../reference/random-systems.ts';
 import { runs } from '../../reference/runs.ts';
 import { callersSpec } from '../liveness/callers.ts';

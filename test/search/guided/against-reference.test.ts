@@ -7,7 +7,8 @@ import type { CheckResult } from '../../../checker/search/engine/result.ts';
 import { roundAt } from '../../../checker/search/guided/portfolio.ts';
 import { expectCompleteResult, expectPaths, searching } from '../../reference/agreement.ts';
 import { explore } from '../../reference/explorer.ts';
-import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';
+import { protocolTables } from '../../reference/protocol-tables.ts';
+import { protocolSpecOf } from '../../reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../reference/random-systems.ts';
 import { runs } from '../../reference/runs.ts';
 

@@ -14,9 +14,11 @@ import {
   nextSteps,
 } from '../../../checker/systems/driving/reached-goals.ts';
 import { findPathsToGoals, toCoverageScope } from '../../../checker/systems/driving/test-cases.ts';
-import { protocolSpecOf, protocolTables } from '../../reference/random-protocols.ts';
+import { protocolTables } from '../../reference/protocol-tables.ts';
+import { protocolSpecOf } from '../../reference/random-protocols.ts';
 import { runs } from '../../reference/runs.ts';
-import { symmetricSpecOf, symmetricTables } from '../../reference/symmetric-protocols.ts';
+import { symmetricSpecOf } from '../../reference/symmetric-protocols.ts';
+import { symmetricTables } from '../../reference/symmetric-tables.ts';
 
 const MOST_STATES = 200;
 

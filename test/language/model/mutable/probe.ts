@@ -1,3 +1,4 @@
+import { expect, test } from 'vitest';
 import { type Checked, check } from '../../../../checker/commands/library/check.ts';
 import {
   each,
@@ -61,3 +62,15 @@ export async function verdictOn<Live extends object>(
     throw error;
   }
 }
+
+/** Declares a test of the verdict on a small role, which tries to mislead the copying of objects. */
+export function probe<Live extends object>(
+  name: string,
+  expected: string | RegExp,
+  role: Probed<Live>,
+  setting?: Setting,
+): void {
+  test(name, async () => expect(await verdictOn(role, setting)).toMatch(expected));
+}
+
+export const VIOLATED = /^violated$/;

@@ -8,15 +8,12 @@ import { expectAgreement, searching } from '../../../../reference/agreement.ts';
 import { explore, exploreOrbits } from '../../../../reference/explorer.ts';
 import { FEATURES } from '../../../../reference/random-environments.ts';
 import { ALL_INPUTS, isLong, runs } from '../../../../reference/runs.ts';
-import {
-  symmetricFeatureTables,
-  symmetricSpecOf,
-  symmetricTables,
-} from '../../../../reference/symmetric-protocols.ts';
+import { symmetricSpecOf } from '../../../../reference/symmetric-protocols.ts';
 import {
   symmetricSystemOf,
   symmetricSystemTables,
 } from '../../../../reference/symmetric-systems.ts';
+import { symmetricFeatureTables, symmetricTables } from '../../../../reference/symmetric-tables.ts';
 import type { Settings } from '../../../../spaces.ts';
 import { leasesSpec } from '../../../semantics/leases.ts';
 

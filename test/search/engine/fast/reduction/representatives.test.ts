@@ -4,7 +4,8 @@ import { type ProcessId, reachable, spec, vocabulary } from '../../../../../chec
 import { configure } from '../../../../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../../../../checker/language/spec/spec.ts';
 import { runs } from '../../../../reference/runs.ts';
-import { symmetricSpecOf, symmetricTables } from '../../../../reference/symmetric-protocols.ts';
+import { symmetricSpecOf } from '../../../../reference/symmetric-protocols.ts';
+import { symmetricTables } from '../../../../reference/symmetric-tables.ts';
 import { searched } from '../searched.ts';
 
 /** Expects that the canonicalizer keeps every state that the search has chosen as a representative. */

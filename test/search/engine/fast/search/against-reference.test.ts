@@ -20,13 +20,10 @@ import {
   terminationOnRingSpec,
   twoPhaseCommitSpec,
 } from '../../../../reference/known-systems.ts';
+import { type ProtocolTable, protocolTables } from '../../../../reference/protocol-tables.ts';
 import { FEATURES, featureTables } from '../../../../reference/random-environments.ts';
 import { propertiesOfProcesses } from '../../../../reference/random-properties.ts';
-import {
-  type ProtocolTable,
-  protocolSpecOf,
-  protocolTables,
-} from '../../../../reference/random-protocols.ts';
+import { protocolSpecOf } from '../../../../reference/random-protocols.ts';
 import { systemSpecOf, systemTables } from '../../../../reference/random-systems.ts';
 import { ALL_INPUTS, isLong, runs } from '../../../../reference/runs.ts';
 

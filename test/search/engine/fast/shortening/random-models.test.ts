@@ -5,15 +5,17 @@ import { configure } from '../../../../../checker/language/spec/configuration.ts
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../reference/agreement.ts';
 import { explore } from '../../../../reference/explorer.ts';
-import { protocolSpecOf, protocolTables } from '../../../../reference/random-protocols.ts';
+import { protocolTables } from '../../../../reference/protocol-tables.ts';
+import { protocolSpecOf } from '../../../../reference/random-protocols.ts';
 import { refiningProtocols, refiningSystems } from '../../../../reference/random-refinements.ts';
 import { systemSpecOf, systemTables } from '../../../../reference/random-systems.ts';
 import { runs } from '../../../../reference/runs.ts';
-import { symmetricSpecOf, symmetricTables } from '../../../../reference/symmetric-protocols.ts';
+import { symmetricSpecOf } from '../../../../reference/symmetric-protocols.ts';
 import {
   symmetricSystemOf,
   symmetricSystemTables,
 } from '../../../../reference/symmetric-systems.ts';
+import { symmetricTables } from '../../../../reference/symmetric-tables.ts';
 
 /** The search near a trace covers a model of this size, so it must find a shortest counterexample. */
 const MOST_STATES = 100;
