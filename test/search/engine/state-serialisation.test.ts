@@ -19,13 +19,13 @@ test('a state that was deserialised has the same successors', () => {
     const successors = system.successors(state);
     const [data] = serialiseState(state);
     const again = system.successors(deserialiseState(JSON.parse(JSON.stringify(data))));
-    const texts = [successors, again].map((all) =>
+    const serialised = [successors, again].map((all) =>
       // The types of Records have other names.
       all.map(({ target }) =>
         stringifyJson(system.jsonOf(target)).replaceAll(/"#record":"\w+"/g, ''),
       ),
     );
-    expect(texts[1]).toEqual(texts[0]);
+    expect(serialised[1]).toEqual(serialised[0]);
     state = successors[random(successors.length)]!.target;
   }
 });

@@ -12,22 +12,22 @@ const small = fc.integer({ min: 0, max: 2 });
 const action = fc.record({ write: name, from: name, atLeast: small, other: name, notAt: small });
 const never = fc.record({ one: name, other: name, at: fc.integer({ min: 0, max: 3 }) });
 
-/** Reads a constant field of the state each time, or only once if `isKept`. */
-function constant(isKept: boolean): (state: { readonly config: number }) => number {
-  let kept: number | undefined;
+/** Reads a constant field of the state each time, or only once if `isCached`. */
+function constant(isCached: boolean): (state: { readonly config: number }) => number {
+  let cached: number | undefined;
   return (state) => {
-    if (!isKept) return state.config;
-    kept ??= state.config;
-    return kept;
+    if (!isCached) return state.config;
+    cached ??= state.config;
+    return cached;
   };
 }
 
 const counters = (
   actions: readonly { write: Name; from: Name; atLeast: number; other: Name; notAt: number }[],
   { one, other, at }: { one: Name; other: Name; at: number },
-  isKept: boolean,
+  isCached: boolean,
 ) => {
-  const configIn = constant(isKept);
+  const configIn = constant(isCached);
   return spec(
     system({
       name: 'counters',
@@ -36,7 +36,7 @@ const counters = (
           { config: 0, a: 0, b: 0, c: 0, d: 0 },
           Object.fromEntries(
             actions.map((action, index) => {
-              const configOf = constant(isKept);
+              const configOf = constant(isCached);
               return [
                 `count ${index}`,
                 (state: State) => {
@@ -75,15 +75,15 @@ test('a function that caches a constant field is memoised correctly', async () =
       fc.array(action, { minLength: 4, maxLength: 4 }),
       never,
       async (actions, decided) => {
-        const [plain, kept] = await Promise.all(
-          [false, true].map((isKept) =>
+        const [uncached, cached] = await Promise.all(
+          [false, true].map((isCached) =>
             checkConfiguration(
-              configure(counters(actions, decided, isKept)),
+              configure(counters(actions, decided, isCached)),
               searching('bfs', { keepGoing: true }),
             ),
           ),
         );
-        const figures = [plain, kept].map((result) => [
+        const figures = [uncached, cached].map((result) => [
           result?.outcome,
           result?.states,
           result?.transitions,

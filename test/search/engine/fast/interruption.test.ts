@@ -50,7 +50,7 @@ test('the state deep in the search where a model throws is found', LONG, async (
 });
 
 /** A model with `many` states and a slow function `where`. The hundredth call interrupts the search. */
-function slow(many: number, where: 'a step' | 'a predicate' | 'a demand') {
+function slow(many: number, where: 'a step' | 'a predicate' | 'a liveness predicate') {
   const asleep = new Int32Array(new SharedArrayBuffer(4));
   const interruption = new AbortController();
   const seen = { runs: 0, signal: interruption.signal };
@@ -85,7 +85,7 @@ function slow(many: number, where: 'a step' | 'a predicate' | 'a demand') {
             return number >= 0;
           }),
           eventually('done', ({ number, isDone }) => {
-            workAt('a demand');
+            workAt('a liveness predicate');
             return isDone && number > 0;
           }),
         ],
@@ -118,11 +118,11 @@ test(
   'an interruption does not wait until liveness predicates are evaluated on all states',
   LONG,
   async () => {
-    const { configuration, seen } = slow(10_000, 'a demand');
+    const { configuration, seen } = slow(10_000, 'a liveness predicate');
     const result = await checkConfiguration(configuration, searching({ signal: seen.signal }));
     expect(result).toMatchObject({ outcome: 'inconclusive', stopped: 'interrupted' });
     expect(result.properties.map(({ status }) => status)).toEqual(['holds', 'undecided']);
-    // The nearest states are judged for two more seconds.
+    // The nearest states are checked for two more seconds.
     expect(seen.runs).toBeLessThan(1000);
   },
 );

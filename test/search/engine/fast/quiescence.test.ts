@@ -16,13 +16,13 @@ import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { fastEngine } from '../../../../checker/search/engine/fast/index.ts';
 import { searching } from '../../../reference/agreement.ts';
 
-const { role, protocol, step, sendAll } = vocabulary<{ readonly kind: 'news' }, 'teller'>();
+const { role, protocol, step, sendAll } = vocabulary<{ readonly kind: 'update' }, 'teller'>();
 
 /** Broadcasts once and ignores all messages, so that later transitions change no local state. */
 const teller = role<'silent' | 'told'>({
   initial: () => 'silent',
   actions: {
-    tell: (at, { peers }) => at === 'silent' && step('told', sendAll(peers, { kind: 'news' })),
+    tell: (at, { peers }) => at === 'silent' && step('told', sendAll(peers, { kind: 'update' })),
   },
 });
 
@@ -35,15 +35,15 @@ const tellers = protocol({
 const faults = { loss: 1, duplication: 1 };
 
 const lossless: Spec = spec(tellers, {
-  about: 'an invariant of what went wrong',
+  about: 'an invariant of the faults so far',
   faults,
   properties: [invariant('nothing is lost', (_, { faults }) => faults.loss === 0)],
 });
 
 const uncrowded: Spec = spec(tellers, {
-  about: 'an invariant of what is under way',
+  about: 'an invariant of the messages in flight',
   faults,
-  properties: [invariant('few messages are under way', (_, { inFlight }) => inFlight.size < 3)],
+  properties: [invariant('few messages are in flight', (_, { inFlight }) => inFlight.size < 3)],
 });
 
 const settled: Spec = spec(tellers, {
@@ -58,11 +58,11 @@ const settled: Spec = spec(tellers, {
 });
 
 test.each([
-  ['what went wrong', lossless, 2],
-  ['what is under way', uncrowded, 3],
-  ['whether anything is under way', settled, 2],
+  ['the faults so far', lossless, 2],
+  ['the messages in flight', uncrowded, 3],
+  ['whether anything is in flight', settled, 2],
 ])(
-  'a transition that leaves all local states as they are may decide by %s',
+  'a transition that leaves all local states as they are can violate an invariant of %s',
   async (_, one, steps) => {
     const { properties } = await checkConfiguration(configure(one), searching('bfs'));
     expect(properties).toMatchObject([{ status: 'violated', path: { steps: { length: steps } } }]);
@@ -114,7 +114,9 @@ test('an abstract state contains the messages in flight, not the object that rec
             [
               [one, other],
               [other, one],
-            ].map(([from, to]) => ({ messages: List([{ from, to, message: { kind: 'news' } }]) })),
+            ].map(([from, to]) => ({
+              messages: List([{ from, to, message: { kind: 'update' } }]),
+            })),
           lose({ messages }) {
             seen.push(types.isProxy(messages));
             return { messages: messages.pop() };
@@ -126,7 +128,7 @@ test('an abstract state contains the messages in flight, not the object that rec
     about: 'a refinement whose abstract states are the messages in flight',
     faults: { loss: 1 },
     properties: [
-      refines('at most one message is under way', network, {
+      refines('at most one message is in flight', network, {
         map: (_, { inFlight }) => ({ messages: inFlight.size < 2 ? inFlight : List() }),
       }),
     ],

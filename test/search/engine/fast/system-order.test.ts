@@ -4,11 +4,11 @@ import { type Configuration, configure } from '../../../../checker/language/spec
 import { twoPhaseCommitSpec } from '../../../bench/models/two-phase-commit.ts';
 import { systemSpecOf, systemTables } from '../../../reference/random-systems.ts';
 import { runs } from '../../../reference/runs.ts';
-import { searched } from './searched.ts';
+import { searchUpTo } from './search-up-to.ts';
 
 /** Expects that transitions come in the order of the actions. */
 function expectInOrder(configuration: Configuration): void {
-  const { search } = searched(configuration, 5000);
+  const { search } = searchUpTo(configuration, 5000);
   for (let state = 0; state < search.size; state += 10) {
     const labels = search.expander.stepsFrom(search.stateAt(state)).map(({ label }) => label);
     expect(labels).toEqual(labels.toSorted((one, other) => one - other));

@@ -60,11 +60,11 @@ test.each([
 ])('a folder gives no result for a model in which %s has changed: %o', async (_, change) => {
   const disk = { folder: mkdtempSync(join(home, 'search-')), interval: 0 };
   const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk } as const;
-  const searched = (outside: typeof FIRST) =>
+  const runSearch = (outside: typeof FIRST) =>
     checkConfiguration(configure(countersWith(outside)), options);
-  expect(await searched(FIRST)).toMatchObject({ outcome: 'holds' });
-  expect(await searched(FIRST)).toMatchObject({ outcome: 'holds' });
-  await expect(searched({ ...FIRST, ...change })).rejects.toThrow(
+  expect(await runSearch(FIRST)).toMatchObject({ outcome: 'holds' });
+  expect(await runSearch(FIRST)).toMatchObject({ outcome: 'holds' });
+  await expect(runSearch({ ...FIRST, ...change })).rejects.toThrow(
     'the functions of the model return different results',
   );
 });

@@ -22,7 +22,7 @@ import { countersSpec } from './counters.ts';
 
 /** The free space of the simulated disk, in bytes, and how many files it can still take over from its cache. */
 const disk = vi.hoisted(() => ({
-  room: Number.POSITIVE_INFINITY,
+  freeBytes: Number.POSITIVE_INFINITY,
   syncs: Number.POSITIVE_INFINITY,
 }));
 
@@ -31,8 +31,8 @@ vi.mock('node:fs', async (original) => {
   return {
     ...fs,
     writeSync: (...given: Parameters<typeof fs.writeSync>) => {
-      disk.room -= Number(given[3]);
-      if (disk.room < 0)
+      disk.freeBytes -= Number(given[3]);
+      if (disk.freeBytes < 0)
         throw Object.assign(new Error('no space left on device'), { code: 'ENOSPC' });
       return fs.writeSync(...given);
     },
@@ -43,7 +43,7 @@ vi.mock('node:fs', async (original) => {
   };
 });
 
-// Others wait for a fiftieth of the time for a sign of life.
+// Others wait for a fiftieth of the time for a heartbeat.
 vi.mock('node:timers/promises', async (original) => {
   const timers = await original<typeof import('node:timers/promises')>();
   return { ...timers, setTimeout: (time: number) => timers.setTimeout(time / 50) };
@@ -56,7 +56,7 @@ beforeEach(() => {
   folder = mkdtempSync(join(home, 'search-'));
 });
 
-const searched = (managers = 5, options: Partial<SearchOptions> = {}) =>
+const runSearch = (managers = 5, options: Partial<SearchOptions> = {}) =>
   checkConfiguration(configure(twoPhaseCommitSpec, { set: { managers } }), {
     strategy: 'bfs',
     audit: false,
@@ -81,41 +81,41 @@ function damage(path: string): void {
 test.each(['keys', 'origins', 'calls', 'checkpoint'])(
   'a damaged file of %s is rejected',
   async (name) => {
-    await searched();
+    await runSearch();
     damage(fileOf(name));
-    await expect(searched()).rejects.toThrow(/ is damaged\. Delete the folder to start over\.$/);
+    await expect(runSearch()).rejects.toThrow(/ is damaged\. Delete the folder to start over\.$/);
   },
 );
 
 test('a file that was cut off is rejected', async () => {
-  await searched();
+  await runSearch();
   truncateSync(fileOf('keys'), 1000);
-  await expect(searched()).rejects.toThrow('its file keys is damaged');
+  await expect(runSearch()).rejects.toThrow('its file keys is damaged');
 });
 
 test('a search with different settings, options or programs is rejected', async () => {
-  await searched();
-  await expect(searched(4)).rejects.toThrow(
+  await runSearch();
+  await expect(runSearch(4)).rejects.toThrow(
     'it holds a search with a different choice of settings',
   );
-  await expect(searched(5, { symmetry: true })).rejects.toThrow('a different choice of options');
-  await expect(searched(5, { disk: { folder, program: 'other' } })).rejects.toThrow(
+  await expect(runSearch(5, { symmetry: true })).rejects.toThrow('a different choice of options');
+  await expect(runSearch(5, { disk: { folder, program: 'other' } })).rejects.toThrow(
     'a different version of the models or of Holds',
   );
 });
 
 test('a search that another version of Holds has started is rejected', async () => {
-  await searched();
+  await runSearch();
   const path = fileOf('checkpoint');
   writeFileSync(path, readFileSync(path, 'utf8').replace(/^\d+/, '0'));
-  await expect(searched()).rejects.toThrow('it was written by another version of Holds');
+  await expect(runSearch()).rejects.toThrow('it was written by another version of Holds');
 });
 
 test('a search of format 6 restarts automatically, reports it, and gives the same result', async () => {
-  const { states, transitions } = await searched();
+  const { states, transitions } = await runSearch();
   const path = fileOf('checkpoint');
   writeFileSync(path, readFileSync(path, 'utf8').replace(/^7 /, '6 '));
-  expect(await searched()).toMatchObject({ states, transitions, isOutdated: true });
+  expect(await runSearch()).toMatchObject({ states, transitions, isOutdated: true });
 });
 
 test.each(['finished', 'unfinished'])(
@@ -146,15 +146,15 @@ test.each(['finished', 'unfinished'])(
 
 test('a search that is stopped while it is restored loses nothing, and reports its progress', async () => {
   const limits = { depth: 12 };
-  const { states } = await searched(5, { limits });
-  // The signal is looked at whenever the search can be stopped, so first of all before the model has run.
+  const { states } = await runSearch(5, { limits });
+  // The signal is checked whenever the search can be stopped, for the first time before the model has run.
   let now = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => (now += 1000));
-  const stopped = await searched(5, { limits, signal: AbortSignal.abort() });
+  const stopped = await runSearch(5, { limits, signal: AbortSignal.abort() });
   clock.mockRestore();
   expect(stopped).toMatchObject({ outcome: 'inconclusive', stopped: 'interrupted', states });
   expect(stopped.restored).toBeUndefined();
-  expect(await searched(5, { limits })).toMatchObject({ states, restored: { states } });
+  expect(await runSearch(5, { limits })).toMatchObject({ states, restored: { states } });
 });
 
 /** Marks the folder as used by a process of another machine. */
@@ -164,15 +164,15 @@ function isSearching(pid: number): void {
 
 test('a folder with other files is rejected', async () => {
   writeFileSync(join(folder, 'letter.txt'), 'Dear reader');
-  await expect(searched()).rejects.toThrow('it contains unrelated files, such as letter.txt');
+  await expect(runSearch()).rejects.toThrow('it contains unrelated files, such as letter.txt');
 });
 
 test('a folder that a running process uses is rejected; one whose process has ended is not', async () => {
   isSearching(1);
   const beats = setInterval(() => isSearching(1), 20);
-  await expect(searched()).rejects.toThrow('process 1 on elsewhere is using it');
+  await expect(runSearch()).rejects.toThrow('process 1 on elsewhere is using it');
   clearInterval(beats);
-  expect(await searched()).toMatchObject({ outcome: 'holds' });
+  expect(await runSearch()).toMatchObject({ outcome: 'holds' });
   expect(readdirSync(folder).filter((name) => name.startsWith('process'))).toEqual([]);
 });
 
@@ -183,10 +183,10 @@ test('a folder that an earlier version of Holds has left behind is opened at onc
     JSON.stringify({ token: 1, host: hostname(), pid: ended }),
   );
   const said = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  await searched();
+  await runSearch();
   expect(said).not.toHaveBeenCalled();
   isSearching(1);
-  await searched();
+  await runSearch();
   expect(said).toHaveBeenCalledExactlyOnceWith(
     `Process 1 on elsewhere may still be using ${folder}. Waiting up to 10 seconds for its heartbeat.\n`,
   );
@@ -226,13 +226,13 @@ test('a search whose folder another process has taken over gives no result', asy
   const onProgress = () => isSearching(1);
   // It ends without another checkpoint.
   const options = { disk: { folder, interval: 1000 }, limits: { depth: 15 } };
-  await expect(searched(7, { ...options, onProgress })).rejects.toThrow(
+  await expect(runSearch(7, { ...options, onProgress })).rejects.toThrow(
     'another process has taken over',
   );
 });
 
 test('searches that cannot be on disk are rejected in one line', async () => {
-  await expect(searched(5, { strategy: 'dfs' })).rejects.toThrow(
+  await expect(runSearch(5, { strategy: 'dfs' })).rejects.toThrow(
     '--disk cannot be combined with --strategy dfs.',
   );
   const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk: { folder } } as const;
@@ -241,24 +241,24 @@ test('searches that cannot be on disk are rejected in one line', async () => {
   );
 });
 
-test.each([{ room: 40_000 }, { syncs: 20 }])(
+test.each([{ freeBytes: 40_000 }, { syncs: 20 }])(
   'a full disk ends the search with a report, and the search can be continued once there is space',
   async (limit) => {
     const whole = mkdtempSync(join(home, 'whole-'));
-    const { states, transitions } = await searched(5, { disk: { folder: whole } });
+    const { states, transitions } = await runSearch(5, { disk: { folder: whole } });
     Object.assign(disk, limit);
-    const full = await searched();
+    const full = await runSearch();
     expect(full).toMatchObject({ outcome: 'inconclusive', complete: false, stopped: 'disk' });
     expect(full.states).toBeLessThan(states);
-    Object.assign(disk, { room: Number.POSITIVE_INFINITY, syncs: Number.POSITIVE_INFINITY });
-    expect(await searched()).toMatchObject({ outcome: 'holds', states, transitions });
+    Object.assign(disk, { freeBytes: Number.POSITIVE_INFINITY, syncs: Number.POSITIVE_INFINITY });
+    expect(await runSearch()).toMatchObject({ outcome: 'holds', states, transitions });
   },
 );
 
 test('a path that cannot be a folder is rejected', async () => {
   const file = join(folder, 'file');
   writeFileSync(file, '');
-  await expect(searched(2, { disk: { folder: file } })).rejects.toThrow(
+  await expect(runSearch(2, { disk: { folder: file } })).rejects.toThrow(
     `--disk ${file} cannot be used: it cannot be written: EEXIST`,
   );
 });

@@ -20,7 +20,7 @@ const HEURISTIC: Heuristic = {
 };
 
 /** A depth-first search in which episodes choose the next state, and which no breadth-first search replaces. */
-const searched = (one: Spec, episodes: readonly Episode[], states = 1_000_000) =>
+const runSearch = (one: Spec, episodes: readonly Episode[], states = 1_000_000) =>
   checkConfiguration(
     configure(one),
     searching('dfs', { episodes, isPartial: true, limits: { states } }),
@@ -43,7 +43,7 @@ const chains = spec(
 
 test('each episode starts again from all initial states, and the last one continues to the end', async () => {
   const episode = { heuristic: HEURISTIC, states: 30 };
-  expect(await searched(chains, [episode, episode, episode])).toMatchObject({
+  expect(await runSearch(chains, [episode, episode, episode])).toMatchObject({
     ...{ stopped: 'partial search exhausted', depth: 100 },
     ...{ states: 30 + 30 + 200, transitions: 28 + 30 + 200 },
   });
@@ -105,7 +105,7 @@ const lagging = (entries: number) =>
 
 test('a dive that isolates a process leaves it behind, however costly its undelivered messages are', async () => {
   const outcomeOf = async (heuristic: Heuristic) =>
-    (await searched(lagging(15), [{ heuristic, states: Infinity }], 2_000)).outcome;
+    (await runSearch(lagging(15), [{ heuristic, states: Infinity }], 2_000)).outcome;
   expect(await outcomeOf(HEURISTIC)).toBe('inconclusive');
   expect(await outcomeOf({ ...HEURISTIC, isolates: true })).toBe('violated');
 });
@@ -126,13 +126,13 @@ const growing = protocol({
 
 test('a dive ends even if every step leads to something new', async () => {
   const growingSpec = spec(growing, {
-    about: 'a dive could go on forever with either process',
+    about: 'a dive could continue forever with either process',
     properties: [
       reachable('both have grown', ({ follower }) => follower.every(({ size }) => size > 1)),
     ],
   });
   const heuristic = { ...HEURISTIC, isolates: true };
-  expect(await searched(growingSpec, [{ heuristic, states: Infinity }], 2_000)).toMatchObject({
+  expect(await runSearch(growingSpec, [{ heuristic, states: Infinity }], 2_000)).toMatchObject({
     properties: [{ status: 'reached' }],
   });
 });

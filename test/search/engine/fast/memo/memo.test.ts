@@ -3,33 +3,33 @@ import { expect, test } from 'vitest';
 import type { Components } from '../../../../../checker/search/engine/fast/memo/components.ts';
 import { Memo } from '../../../../../checker/search/engine/fast/memo/memo.ts';
 
-/** A state of four facts; its vector is the facts, and a fact has one field, its last bit. */
-const FACTS: Components = {
-  idOf: (vectors, at, fact) => vectors[at + fact] ?? 0,
+/** A state vector of four components, each of which has one field: its last bit. */
+const COMPONENTS: Components = {
+  idOf: (vectors, at, component) => vectors[at + component] ?? 0,
   fieldOf: (id) => id % 2,
   storeField: () => {},
 };
 
-/** What a function does: read a fact or its last bit and go on by what it is, or answer. */
+/** A function as a decision tree: it reads a component or its last bit and branches on it, or returns a result. */
 type Program =
-  | { readonly answer: number }
-  | { readonly fact: number; readonly bit: boolean; readonly next: readonly Program[] };
+  | { readonly result: number }
+  | { readonly component: number; readonly bit: boolean; readonly next: readonly Program[] };
 
 const { program } = fc.letrec<{ program: Program }>((tie) => ({
   program: fc.oneof(
     { maxDepth: 4 },
-    fc.record({ answer: fc.nat(5) }),
+    fc.record({ result: fc.nat(5) }),
     fc.record({
-      fact: fc.nat(3),
+      component: fc.nat(3),
       bit: fc.boolean(),
       next: fc.array(tie('program'), { minLength: 3, maxLength: 3 }),
     }),
   ),
 }));
 
-function run(step: Program, idOf: (fact: number, bit: boolean) => number): number {
-  if ('answer' in step) return step.answer;
-  const next = step.next[idOf(step.fact, step.bit)];
+function run(step: Program, idOf: (component: number, bit: boolean) => number): number {
+  if ('result' in step) return step.result;
+  const next = step.next[idOf(step.component, step.bit)];
   return next === undefined ? 0 : run(next, idOf);
 }
 
@@ -40,24 +40,24 @@ test('a memoised function returns the same results as the original, and runs onc
       fc.array(fc.array(fc.nat(2), { minLength: 4, maxLength: 4 }), { maxLength: 60 }),
       (step, states) => {
         const seen = new Set<string>();
-        const remembered = new Memo(FACTS, (reader) => {
+        const memo = new Memo(COMPONENTS, (listener) => {
           const read: string[] = [];
-          const answer = run(step, (fact, bit) => {
-            const id = reader.peek(fact);
-            if (bit) reader.field(fact, 1);
-            else reader.read(fact);
-            read.push(`${fact} ${bit} ${bit ? id % 2 : id}`);
+          const result = run(step, (component, bit) => {
+            const id = listener.peek(component);
+            if (bit) listener.field(component, 1);
+            else listener.read(component);
+            read.push(`${component} ${bit} ${bit ? id % 2 : id}`);
             return bit ? id % 2 : id;
           });
           expect(seen.has(read.join())).toBe(false);
           seen.add(read.join());
-          return answer;
+          return result;
         });
         for (const state of states) {
-          const expected = run(step, (fact, bit) =>
-            bit ? (state[fact] ?? 0) % 2 : (state[fact] ?? 0),
+          const expected = run(step, (component, bit) =>
+            bit ? (state[component] ?? 0) % 2 : (state[component] ?? 0),
           );
-          expect(remembered.evaluate(Int32Array.from(state))).toBe(expected);
+          expect(memo.evaluate(Int32Array.from(state))).toBe(expected);
         }
       },
     ),

@@ -18,15 +18,15 @@ test('a pair table returns the stored values, and -1 for other pairs', () => {
   fc.assert(
     fc.property(pairs, (all) => {
       const table = pairTable();
-      const plain = new Map<string, number>();
+      const oracle = new Map<string, number>();
       for (const [first, second] of all) {
-        expect(findPair(table, first, second)).toBe(plain.get(`${first} ${second}`) ?? -1);
-        if (plain.has(`${first} ${second}`)) continue;
-        plain.set(`${first} ${second}`, plain.size);
-        setPair(table, first, second, plain.size - 1);
+        expect(findPair(table, first, second)).toBe(oracle.get(`${first} ${second}`) ?? -1);
+        if (oracle.has(`${first} ${second}`)) continue;
+        oracle.set(`${first} ${second}`, oracle.size);
+        setPair(table, first, second, oracle.size - 1);
       }
       for (const [first, second] of all) {
-        expect(findPair(table, first, second)).toBe(plain.get(`${first} ${second}`));
+        expect(findPair(table, first, second)).toBe(oracle.get(`${first} ${second}`));
         expect(findPair(table, first + 50, second)).toBe(-1);
       }
     }),
@@ -50,7 +50,7 @@ test('many pairs with one first id do not slow down the look-up of others', () =
   const table = pairTable();
   for (let second = 0; second < 20_000; second++) setPair(table, 0, second, second);
   for (let first = 1; first < 20_000; first++) setPair(table, first, first, first);
-  // How many rows in use follow each other: a look-up may have to go through all of them.
+  // The longest cluster of occupied entries bounds the length of a probe sequence.
   const { data } = table.rows;
   let longest = 0;
   for (let at = 0, run = 0; at < data.length; at += 4) {

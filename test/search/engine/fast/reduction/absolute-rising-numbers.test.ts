@@ -27,18 +27,18 @@ type Token = Rising<'loan'>;
 const Token = rising('loan');
 
 /** The error for a spec that declares numbers as rising, but depends on their absolute values. */
-async function complaint(unfair: Spec): Promise<string> {
+async function errorOf(absolute: Spec): Promise<string> {
   // With `rising=false` the spec is valid.
   const all = searching('bfs', { keepGoing: true });
-  await checkConfiguration(configure(unfair, { set: { rising: false } }), all);
-  const error: unknown = await checkConfiguration(configure(unfair), all).catch(
+  await checkConfiguration(configure(absolute, { set: { rising: false } }), all);
+  const error: unknown = await checkConfiguration(configure(absolute), all).catch(
     (thrown: unknown) => thrown,
   );
   return error instanceof Error ? error.message : 'nothing';
 }
 
-const firstLine = async (unfair: Spec): Promise<string> =>
-  (await complaint(unfair)).split('\n')[0] ?? '';
+const firstLine = async (absolute: Spec): Promise<string> =>
+  (await errorOf(absolute)).split('\n')[0] ?? '';
 
 type Message = { readonly kind: 'lend'; readonly token: Token };
 const { protocol, role, send, step } = vocabulary<Message, 'holder'>();
@@ -47,7 +47,7 @@ const Local = Record({ token: Token.first, seen: Token.none, odd: false }, 'Loca
 type Local = ReturnType<typeof Local>;
 
 /** Two processes that send each other ever higher tokens. */
-const FAIR = role<Local>({
+const RELATIVE = role<Local>({
   initial: () => Local(),
   durable: ['token'],
   actions: {
@@ -59,13 +59,13 @@ const FAIR = role<Local>({
   on: { lend: (local, { token }) => step(local.merge({ token: Token.max(token, local.token) })) },
 });
 
-const holders = (changes: Partial<typeof FAIR>) =>
+const holders = (changes: Partial<typeof RELATIVE>) =>
   protocol<{ holder: Local }>({
     name: 'holders',
-    roles: () => ({ holder: { count: 2, role: { ...FAIR, ...changes } } }),
+    roles: () => ({ holder: { count: 2, role: { ...RELATIVE, ...changes } } }),
   });
 
-const specOf = (changes: Partial<typeof FAIR>, more: object = {}): Spec =>
+const specOf = (changes: Partial<typeof RELATIVE>, more: object = {}): Spec =>
   spec(holders(changes), {
     about: 'lending',
     properties: [
@@ -80,8 +80,8 @@ const specOf = (changes: Partial<typeof FAIR>, more: object = {}): Spec =>
 
 describe('a model that only compares numbers', () => {
   test('is accepted', async () => {
-    expect(await complaint(specOf({}))).toBe('nothing');
-    expect(await complaint(specOf({}, { faults: { crash: 1, restart: 1, loss: 1 } }))).toBe(
+    expect(await errorOf(specOf({}))).toBe('nothing');
+    expect(await errorOf(specOf({}, { faults: { crash: 1, restart: 1, loss: 1 } }))).toBe(
       'nothing',
     );
   });
@@ -92,7 +92,7 @@ describe('a protocol is rejected', () => {
     const odd = specOf({
       on: { lend: (local, { token }) => step(local.set('odd', token === Token.at(2))) },
     });
-    expect(await complaint(odd)).toMatchInlineSnapshot(`
+    expect(await errorOf(odd)).toMatchInlineSnapshot(`
       "holders: handler "lend" of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences.
         input: holder-2 in {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",0]}} with {"kind":"lend","token":{"#rising":["loan",1]}} from holder-1
         result: {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",0]}}
@@ -192,8 +192,8 @@ describe('a history is rejected', () => {
       note: { holder: (_, { token }) => ({ token }) },
       record: (_, { token }) => token === Token.at(2),
     });
-    const unfair = spec(model, { about: 'lending', properties: [], rising: { loan: 2 } });
-    expect(await firstLine(unfair)).toMatchInlineSnapshot(
+    const absolute = spec(model, { about: 'lending', properties: [], rising: { loan: 2 } });
+    expect(await firstLine(absolute)).toMatchInlineSnapshot(
       `"holders: history record depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });
@@ -204,8 +204,8 @@ describe('a history is rejected', () => {
       note: { holder: (_, { token }) => (token === Token.at(2) ? 'third' : undefined) },
       record: () => true,
     });
-    const unfair = spec(model, { about: 'lending', properties: [], rising: { loan: 2 } });
-    expect(await firstLine(unfair)).toMatchInlineSnapshot(
+    const absolute = spec(model, { about: 'lending', properties: [], rising: { loan: 2 } });
+    expect(await firstLine(absolute)).toMatchInlineSnapshot(
       `"holders: history note of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences."`,
     );
   });

@@ -18,7 +18,7 @@ import type { Settings } from '../../../../spaces.ts';
 import { leasesSpec } from '../../../semantics/leases.ts';
 
 /** Larger random models are skipped, because the reference engine is slow. */
-const MOST_STATES = 300;
+const MAX_STATES = 300;
 
 /** Compares a search with symmetry with the reference engine, with and without reduction. */
 async function expectOrbits(
@@ -40,7 +40,7 @@ async function expectOrbits(
 
 const expectOrbitsOn = (specs: fc.Arbitrary<Spec>, numRuns: number): Promise<void> =>
   fc.assert(
-    fc.asyncProperty(specs, (spec) => expectOrbits(configure(spec), MOST_STATES)),
+    fc.asyncProperty(specs, (spec) => expectOrbits(configure(spec), MAX_STATES)),
     { numRuns: runs(numRuns), ...ALL_INPUTS },
   );
 

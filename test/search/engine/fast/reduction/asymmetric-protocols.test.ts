@@ -18,7 +18,7 @@ import { configure } from '../../../../../checker/language/spec/configuration.ts
 import type { ProcessId } from '../../../../../checker/language/values/process-id.ts';
 import { checkConfiguration } from '../../../../../checker/search/check.ts';
 import { searching } from '../../../../reference/agreement.ts';
-import { complaint, firstLine } from './asymmetry.ts';
+import { errorOf, firstLine } from './asymmetry.ts';
 
 type Message = { readonly kind: 'hello' };
 type Greeters = ProtocolSubject<{ server: Local }, undefined>;
@@ -26,7 +26,7 @@ type Local = { readonly met: number; readonly last: ProcessId | null };
 
 const { protocol, role, send, sendAll, step } = vocabulary<Message, 'server'>();
 
-const FAIR = role<Local>({
+const SYMMETRIC = role<Local>({
   initial: () => ({ met: 0, last: null }),
   actions: {
     greet: (local, { peers }) =>
@@ -37,18 +37,18 @@ const FAIR = role<Local>({
 
 const isFirst = (id: ProcessId): boolean => String(id) === 'server-1';
 
-const greeters = (changes: Partial<typeof FAIR>) =>
+const greeters = (changes: Partial<typeof SYMMETRIC>) =>
   protocol<{ server: Local }>({
     name: 'greeters',
-    roles: () => ({ server: { count: 3, symmetric: true, role: { ...FAIR, ...changes } } }),
+    roles: () => ({ server: { count: 3, symmetric: true, role: { ...SYMMETRIC, ...changes } } }),
   });
 
-const specOf = (changes: Partial<typeof FAIR>, more: object = {}): Spec =>
+const specOf = (changes: Partial<typeof SYMMETRIC>, more: object = {}): Spec =>
   spec(greeters(changes), { about: 'servers greet each other', properties: [], ...more });
 
 describe('a protocol that treats symmetric processes differently is reported by name', () => {
   test('but not one that treats them equally', async () => {
-    expect(await complaint(specOf({}))).toBe('nothing');
+    expect(await errorOf(specOf({}))).toBe('nothing');
   });
 
   test('a handler that compares with a fixed process', async () => {
@@ -56,7 +56,7 @@ describe('a protocol that treats symmetric processes differently is reported by 
       hello: (_: Local, { from }: { from: ProcessId }) =>
         step({ met: isFirst(from) ? 0 : 2, last: from }),
     };
-    expect(await complaint(specOf({ on }))).toMatchInlineSnapshot(`
+    expect(await errorOf(specOf({ on }))).toMatchInlineSnapshot(`
       "greeters: handler "hello" of role server treats server-1 specially, which breaks the declared symmetry.
         input: server-2 in {"last":null,"met":0} with {"kind":"hello"} from server-1
         result: {"last":{"#id":"server-1"},"met":0}
@@ -124,7 +124,7 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
     );
 
   test('but not one whose processes behave identically', async () => {
-    expect(await complaint(servers({}))).toBe('nothing');
+    expect(await errorOf(servers({}))).toBe('nothing');
   });
 
   const alarm = (rung: number, { self }: { self: ProcessId }) =>
@@ -138,7 +138,7 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
   });
 
   test('a timer that is started with more ticks by one server', async () => {
-    expect(await complaint(servers({ timers: { alarm } }))).toMatchInlineSnapshot(`
+    expect(await errorOf(servers({ timers: { alarm } }))).toMatchInlineSnapshot(`
       "clocks: timer "alarm" of role server treats server-1 specially, which breaks the declared symmetry.
         input: server-1 in 0, alarm in 0
         result: 1, alarm in 2
@@ -150,7 +150,7 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
 
   test('an alphabet that only one server has', async () => {
     const alphabet = ({ self }: { self: ProcessId }) => (isFirst(self) ? [{ kind: 'hello' }] : []);
-    expect(await complaint(servers({ alphabet }))).toMatchInlineSnapshot(`
+    expect(await errorOf(servers({ alphabet }))).toMatchInlineSnapshot(`
       "clocks: alphabet of role server treats server-1 and server-2 differently, which breaks the declared symmetry.
         input: server-2
         result: nothing

@@ -9,7 +9,7 @@ import {
   system,
 } from '../../../../../checker/index.ts';
 import type { ProcessId } from '../../../../../checker/language/values/process-id.ts';
-import { complaint, firstLine } from './asymmetry.ts';
+import { errorOf, firstLine } from './asymmetry.ts';
 
 describe('a state-machine model that treats symmetric ids differently is reported by name', () => {
   interface Votes {
@@ -35,12 +35,12 @@ describe('a state-machine model that treats symmetric ids differently is reporte
     state.of.get(id) === 0 && { of: state.of.set(id, 1) };
 
   test('but not one that treats them equally', async () => {
-    expect(await complaint(votes(start, ids, fair))).toBe('nothing');
+    expect(await errorOf(votes(start, ids, fair))).toBe('nothing');
   });
 
   test('an action that reads a fixed id', async () => {
     expect(
-      await complaint(
+      await errorOf(
         votes(start, ids, (state, id) => state.of.get(ids[0] ?? id) === 0 && fair(state, id)),
       ),
     ).toMatchInlineSnapshot(`

@@ -6,13 +6,13 @@ import { explore, exploreShifted } from '../../../../reference/explorer.ts';
 import { clockTables, risingSpecOf } from '../../../../reference/rising-protocols.ts';
 import { ALL_INPUTS, runs } from '../../../../reference/runs.ts';
 
-const MOST_STATES = 400;
+const MAX_STATES = 400;
 
 test('random protocols with clocks have one state for each class of shifted states', () =>
   fc.assert(
     fc.asyncProperty(clockTables, async (table) => {
       const configuration = configure(risingSpecOf(table));
-      const findings = exploreShifted(configuration, MOST_STATES);
+      const findings = exploreShifted(configuration, MAX_STATES);
       fc.pre(findings !== undefined);
       await expectAgreement(configuration, findings);
     }),
@@ -23,7 +23,7 @@ test('random protocols with clocks have the states of the reference engine', () 
   fc.assert(
     fc.asyncProperty(clockTables, async (table) => {
       const configuration = configure(risingSpecOf(table), { set: { rising: false } });
-      const findings = explore(configuration, MOST_STATES);
+      const findings = explore(configuration, MAX_STATES);
       fc.pre(findings !== undefined);
       await expectAgreement(configuration, findings);
     }),

@@ -6,11 +6,11 @@ import type { Spec } from '../../../../../checker/language/spec/spec.ts';
 import { runs } from '../../../../reference/runs.ts';
 import { symmetricSpecOf } from '../../../../reference/symmetric-protocols.ts';
 import { symmetricTables } from '../../../../reference/symmetric-tables.ts';
-import { searched } from '../searched.ts';
+import { searchUpTo } from '../search-up-to.ts';
 
 /** Expects that the canonicalizer keeps every state that the search has chosen as a representative. */
 function expectSameRepresentatives(model: Spec): void {
-  const { symmetry, search } = searched(configure(model), 500, true);
+  const { symmetry, search } = searchUpTo(configure(model), 500, true);
   fc.pre(symmetry !== undefined);
   for (let number = 0; number < search.size; number++) {
     const state = search.stateAt(number);

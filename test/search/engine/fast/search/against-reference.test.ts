@@ -28,7 +28,7 @@ import { systemSpecOf, systemTables } from '../../../../reference/random-systems
 import { ALL_INPUTS, isLong, runs } from '../../../../reference/runs.ts';
 
 /** Larger random models are skipped, because the reference engine is slow. */
-const MOST_STATES = 400;
+const MAX_STATES = 400;
 
 /** The same limit for models with a feature of the environment. */
 const FEW_STATES = 150;
@@ -48,7 +48,7 @@ const ofProcesses = (tables: fc.Arbitrary<ProtocolTable>): fc.Arbitrary<Spec> =>
 const expectAgreementOn = (
   models: fc.Arbitrary<Spec>,
   numRuns: number,
-  most = MOST_STATES,
+  most = MAX_STATES,
 ): Promise<void> =>
   fc.assert(
     fc.asyncProperty(models, async (spec) => {
@@ -121,7 +121,7 @@ test('a search that ends at the first violation finds a shortest path', async ()
   await fc.assert(
     fc.asyncProperty(specs, async (spec) => {
       const configuration = configure(spec);
-      const findings = explore(configuration, MOST_STATES);
+      const findings = explore(configuration, MAX_STATES);
       fc.pre(findings !== undefined);
       const result = await checkConfiguration(configuration, searching('bfs'));
       const isViolated = result.properties.some(({ status }) => status === 'violated');
@@ -139,7 +139,7 @@ test('two searches give the same result, path by path', async () => {
       const run = () =>
         checkConfiguration(
           configure(spec),
-          searching(strategy, { limits: { states: MOST_STATES } }),
+          searching(strategy, { limits: { states: MAX_STATES } }),
         );
       expect(withoutCosts(await run())).toEqual(withoutCosts(await run()));
     }),

@@ -18,7 +18,7 @@ import {
 import { symmetricTables } from '../../../../reference/symmetric-tables.ts';
 
 /** The search near a trace covers a model of this size, so it must find a shortest counterexample. */
-const MOST_STATES = 100;
+const MAX_STATES = 100;
 
 // `check` replays every path through the reference semantics, and throws if one does not decide its property.
 test.each<[string, fc.Arbitrary<Spec>, number]>([
@@ -34,7 +34,7 @@ test.each<[string, fc.Arbitrary<Spec>, number]>([
     await fc.assert(
       fc.asyncProperty(specs, fc.nat(), async (spec, seed) => {
         const configuration = configure(spec);
-        const findings = explore(configuration, MOST_STATES);
+        const findings = explore(configuration, MAX_STATES);
         fc.pre(findings !== undefined && findings.states > 3);
         const limits = { states: findings.states >> 1, depth: 50 };
         const before = compared;

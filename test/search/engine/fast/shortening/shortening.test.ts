@@ -66,7 +66,7 @@ describe('a trace is shortened', () => {
       properties: [
         invariant('it stays low', isLow),
         stepInvariant('it never leaves the first step', (before) => before.height !== 1),
-        deadlockFree('it goes on'),
+        deadlockFree('it never deadlocks'),
         reachable('it has begun', ({ height }) => height > 0),
       ],
     });
@@ -132,7 +132,7 @@ describe('a trace is shortened', () => {
 });
 
 describe('the trace to an exception ends in the same exception', () => {
-  /** The other exception is nearer, but depth-first search does not come by it. */
+  /** The other exception is nearer, but depth-first search does not reach it. */
   const stumble = ({ height, rests }: Climb) => {
     if (height === 1 && rests === 0) fail('too early');
     if (height === 2) fail('too high');

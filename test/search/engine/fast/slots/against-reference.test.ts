@@ -17,17 +17,17 @@ import {
 } from '../../../../reference/random-collections.ts';
 import { runs } from '../../../../reference/runs.ts';
 
-const MOST_STATES = 300;
+const MAX_STATES = 300;
 const LONG = { timeout: 300_000 };
 
 const home = mkdtempSync(join(tmpdir(), 'holds-split-'));
 afterAll(() => rmSync(home, { recursive: true }));
 
 /** `plain` splits every collection from the start, and `fast` never does. */
-const searched = (spec: Spec, options: Partial<SearchOptions>) =>
+const runSearch = (spec: Spec, options: Partial<SearchOptions>) =>
   checkConfiguration(
     configure(spec),
-    searching('bfs', { keepGoing: true, limits: { states: MOST_STATES }, ...options }),
+    searching('bfs', { keepGoing: true, limits: { states: MAX_STATES }, ...options }),
   );
 
 const verdictsOf = ({ properties }: CheckResult) =>
@@ -41,7 +41,7 @@ test('split collections give the results of the reference engine', LONG, () =>
   fc.assert(
     fc.asyncProperty(collectionTables, async (table) => {
       const configuration = configure(collectionSpecOf(table));
-      const findings = explore(configuration, MOST_STATES);
+      const findings = explore(configuration, MAX_STATES);
       fc.pre(findings !== undefined);
       await expectAgreement(configuration, findings, { engine: 'plain' });
     }),
@@ -53,12 +53,12 @@ test('splitting changes neither liveness nor the recorded results of rules', LON
   fc.assert(
     fc.asyncProperty(collectionTables, async (table) => {
       const spec = collectionSpecOf(table, true);
-      const whole = await searched(spec, { engine: 'fast' });
+      const whole = await runSearch(spec, { engine: 'fast' });
       fc.pre(whole.complete);
-      const split = await searched(spec, { engine: 'plain' });
+      const split = await runSearch(spec, { engine: 'plain' });
       const returned = ({ rules = {} }: CheckResult) =>
         Object.entries(rules['isAbove'] ?? {})
-          .map(([caller, { results: answers }]) => `${caller} ${answers.toSorted()}`)
+          .map(([caller, { results }]) => `${caller} ${results.toSorted()}`)
           .sort();
       expect(verdictsOf(split)).toEqual(verdictsOf(whole));
       expect(returned(split)).toEqual(returned(whole));
@@ -71,9 +71,9 @@ test('with symmetry, split collections give exactly one state of each orbit', LO
   fc.assert(
     fc.asyncProperty(symmetricCollectionTables, async (table) => {
       const spec = symmetricCollectionSpecOf(table);
-      const whole = await searched(spec, { engine: 'fast', symmetry: true });
+      const whole = await runSearch(spec, { engine: 'fast', symmetry: true });
       fc.pre(whole.complete);
-      const split = await searched(spec, { engine: 'plain', symmetry: true });
+      const split = await runSearch(spec, { engine: 'plain', symmetry: true });
       const { states, transitions, symmetry } = whole;
       expect(split).toMatchObject({ states, transitions, symmetry });
       expect(verdictsOf(split)).toEqual(verdictsOf(whole));
@@ -91,15 +91,15 @@ test('a search on disk with split collections resumes from any checkpoint', LONG
   return fc.assert(
     fc.asyncProperty(specs, fc.nat(30), async (spec, turns) => {
       const options = { engine: 'plain', symmetry: true } as const;
-      const { complete, states, transitions, properties } = await searched(spec, options);
+      const { complete, states, transitions, properties } = await runSearch(spec, options);
       fc.pre(complete);
       const disk = { folder: join(home, String(folders++)), interval: 0, maxFingerprints: 20 };
       let left = turns;
       const onSlice = () => {
         if (left-- === 0) throw new Error('killed');
       };
-      await searched(spec, { ...options, disk, onSlice }).catch(() => undefined);
-      const resumed = await searched(spec, { ...options, disk });
+      await runSearch(spec, { ...options, disk, onSlice }).catch(() => undefined);
+      const resumed = await runSearch(spec, { ...options, disk });
       expect(resumed).toMatchObject({ states, transitions, properties });
     }),
     { numRuns: runs(20) },

@@ -25,7 +25,7 @@ interface State {
   readonly sent: Set<number>;
 }
 
-const searched = (actions: Record<string, Action<State>>, options: Partial<SearchOptions>) =>
+const runSearch = (actions: Record<string, Action<State>>, options: Partial<SearchOptions>) =>
   checkConfiguration(
     configure(
       spec(system({ name: 'growing', define: () => behaviour<State>({ sent: Set() }, actions) }), {
@@ -40,7 +40,7 @@ const send = forEach([...Array(12).keys()], ({ sent }: State, n) => ({ sent: sen
 const reply = ({ sent }: State) => sent.some((n) => n > 10) && { sent: sent.add(12) };
 
 test('a search whose steps hardly repeat restarts with the set split, and then the model hardly runs', async () => {
-  const { states, modelRuns } = await searched({ send, reply }, { engine: 'auto' });
+  const { states, modelRuns } = await runSearch({ send, reply }, { engine: 'auto' });
   expect(states).toBe(2 ** 12 + 2 ** 11);
   expect(modelRuns).toBeLessThan(1000);
 });
@@ -48,8 +48,8 @@ test('a search whose steps hardly repeat restarts with the set split, and then t
 test('a search on disk splits too, and resumes with the same layout', async () => {
   const disk = { folder: mkdtempSync(join(tmpdir(), 'holds-layout-')), interval: 0 };
   onTestFinished(() => rmSync(disk.folder, { recursive: true }));
-  const first = await searched({ send, reply }, { engine: 'auto', disk });
-  const second = await searched({ send, reply }, { engine: 'auto', disk });
+  const first = await runSearch({ send, reply }, { engine: 'auto', disk });
+  const second = await runSearch({ send, reply }, { engine: 'auto', disk });
   expect(first.modelRuns).toBeLessThan(1000);
   expect(second).toMatchObject({ states: 6144, restored: { states: 6144 } });
   expect(second.properties).toEqual(first.properties);
@@ -114,7 +114,7 @@ test('a set with too many members for its slots becomes a single slot again', as
     const last = sent.max() ?? 0;
     return last < 600 && { sent: Set([last + 1]) };
   };
-  expect(await searched({ next }, { engine: 'plain' })).toMatchObject({
+  expect(await runSearch({ next }, { engine: 'plain' })).toMatchObject({
     states: 601,
     outcome: 'holds',
   });
@@ -122,7 +122,7 @@ test('a set with too many members for its slots becomes a single slot again', as
 
 test('an action that depends on the order of a split set is rejected', async () => {
   const take = ({ sent }: State) => ({ sent: sent.delete(sent.find((n) => n > 9) ?? 0) });
-  await expect(searched({ send, take }, { engine: 'plain' })).rejects.toThrow(
+  await expect(runSearch({ send, take }, { engine: 'plain' })).rejects.toThrow(
     /action "take".*order/s,
   );
 });

@@ -54,7 +54,7 @@ const modelWith = (
     }),
   );
 
-const searched = (model: ReturnType<typeof modelWith>, options: Partial<SearchOptions> = {}) =>
+const runSearch = (model: ReturnType<typeof modelWith>, options: Partial<SearchOptions> = {}) =>
   withSizeLimits({ splitThresholds: [16] }, () =>
     checkConfiguration(model, searching('bfs', { keepGoing: true, engine: 'auto', ...options })),
   );
@@ -62,10 +62,10 @@ const searched = (model: ReturnType<typeof modelWith>, options: Partial<SearchOp
 test('a Set within two objects is split, and a search on disk resumes with that layout', async () => {
   const disk = { folder: mkdtempSync(join(tmpdir(), 'holds-nested-')), interval: 0 };
   onTestFinished(() => rmSync(disk.folder, { recursive: true }));
-  const first = await searched(modelWith({}), { disk });
+  const first = await runSearch(modelWith({}), { disk });
   expect(first.states).toBe(64);
   expect(first.modelRuns).toBeLessThan(64);
-  const second = await searched(modelWith({}), { disk });
+  const second = await runSearch(modelWith({}), { disk });
   expect(second).toMatchObject({ restored: { states: 64 }, properties: first.properties });
 });
 
@@ -74,8 +74,8 @@ test('a forEach over a nested Set is divided by member', async () => {
     ({ world }: State) => world.net.sent,
     (_, n) => n > 9 && { last: n },
   );
-  const { modelRuns = 0 } = await searched(modelWith({ look }), { engine: 'plain' });
-  const { modelRuns: without = 0 } = await searched(modelWith({}), { engine: 'plain' });
+  const { modelRuns = 0 } = await runSearch(modelWith({ look }), { engine: 'plain' });
+  const { modelRuns: without = 0 } = await runSearch(modelWith({}), { engine: 'plain' });
   // Without that, the action would run in each of the 64 states.
   expect(modelRuns - without).toBeLessThan(32);
 });
@@ -89,19 +89,19 @@ test('a model may clone a nested object', async () => {
 
 test('an action that depends on the order of the fields of a nested object is rejected', async () => {
   const look = ({ world }: State) => ({ last: Object.keys(world.net).indexOf('sent') });
-  await expect(searched(modelWith({ look }), { engine: 'plain' })).rejects.toThrow(
+  await expect(runSearch(modelWith({ look }), { engine: 'plain' })).rejects.toThrow(
     /action "look".*order/s,
   );
 });
 
 test('a step property that compares nested objects by identity is rejected', async () => {
   const model = modelWith({}, (before, after) => before.world.disk !== after.world.disk);
-  await expect(searched(model, { engine: 'plain' })).rejects.toThrow(/property "step".*===/s);
+  await expect(runSearch(model, { engine: 'plain' })).rejects.toThrow(/property "step".*===/s);
 });
 
 test('the path of a nested field is not a field of the state', async () => {
   const stray = () => ({ last: 0, 'world.net.isUp': false });
-  await expect(searched(modelWith({ stray }), { engine: 'plain' })).rejects.toThrow(
+  await expect(runSearch(modelWith({ stray }), { engine: 'plain' })).rejects.toThrow(
     'changes world.net.isUp, which the initial state does not have',
   );
 });

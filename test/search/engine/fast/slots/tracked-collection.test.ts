@@ -81,14 +81,14 @@ test.each(Object.entries(CASES))('splitting changes nothing if %s', async (_, [s
       configuration,
       searching('bfs', { engine, keepGoing: true }),
     );
-    const answers = result.rules?.['grown']?.['put']?.results.map((one) => JSON.stringify(one));
+    const results = result.rules?.['grown']?.['put']?.results.map((one) => JSON.stringify(one));
     const { outcome, states, transitions, properties } = result;
     return {
       outcome,
       states,
       transitions,
       steps: properties[0]?.path?.steps.length,
-      answers: answers?.sort(),
+      results: results?.sort(),
     };
   };
   expect(await found('plain')).toEqual({ ...(await found('reference')), outcome: 'violated' });

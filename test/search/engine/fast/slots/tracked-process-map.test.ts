@@ -33,7 +33,7 @@ function tracked(): Votes {
   }) as Votes;
 }
 
-/** What a model may have done to the map before it asks. */
+/** The changes that a model may make to the map before it calls a method. */
 const CHANGES: Readonly<Record<string, (votes: Votes) => Votes>> = {
   'as it was': (votes) => votes,
   'a key set': (votes) => votes.set(q, 7),
@@ -48,7 +48,7 @@ const isSmall = (vote: number): boolean => vote < 1;
 const half = (vote: number): number => vote % 2;
 const sum = (one: number, other: number): number => one + other;
 
-/** For each method of a Map, calls of it. */
+/** Sample calls of each method of a Map. */
 const CALLS: Readonly<Record<string, readonly ((votes: Votes) => unknown)[]>> = {
   asImmutable: [(votes) => votes.asImmutable()],
   asMutable: [(votes) => votes.asMutable().set(q, 3).asImmutable()],
@@ -194,15 +194,15 @@ const CALLS: Readonly<Record<string, readonly ((votes: Votes) => unknown)[]>> = 
 /** Methods that are no part of the documented interface of a Map, or are other names for methods above. */
 const OTHERS = ['chain', 'fromEntrySeq', 'inspect', 'toSource'];
 
-/** An answer in words: collections with their kind and order. */
-function told(answer: () => unknown): string {
+/** Formats the result or the error of a call. Collections show their kind and order. */
+function formatResult(call: () => unknown): string {
   const text = (value: unknown): string => {
     if (Array.isArray(value)) return `[${value.map(text).join()}]`;
     if (isCollection(value)) return `${value.constructor.name} ${value}`;
     return typeof value === 'object' ? JSON.stringify(value) : String(value);
   };
   try {
-    return text(answer());
+    return text(call());
   } catch (error) {
     return String(error);
   }
@@ -213,9 +213,9 @@ test.each(Object.keys(CHANGES))('%s: a tracked Map behaves like a real one', (ch
   for (const [method, calls] of Object.entries(CALLS))
     for (const call of calls)
       expect(
-        told(() => call(changed(tracked()))),
+        formatResult(() => call(changed(tracked()))),
         `${method}: ${call}`,
-      ).toBe(told(() => call(changed(real))));
+      ).toBe(formatResult(() => call(changed(real))));
 });
 
 test('every method of a Map is called', () => {

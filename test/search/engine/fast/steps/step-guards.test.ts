@@ -10,7 +10,7 @@ const IN_FLIGHT = 1;
 
 const kind = fc.record({
   change: fc.integer({ min: -1, max: CHANGES - 1 }),
-  /** The number of added messages, or the bound that cuts the steps. */
+  /** The number of added messages, or the bound that prunes the steps. */
   rest: fc.oneof(
     fc.record({ added: fc.integer({ min: -1, max: 3 }) }),
     fc.record({ bound: fc.nat({ max: 2 }) }),
@@ -19,15 +19,20 @@ const kind = fc.record({
 type Kind = typeof kind extends fc.Arbitrary<infer T> ? T : never;
 
 /** The expected entry for a guard. */
-function expected({ change, rest }: Kind, after: readonly number[], faults: number, room: number) {
+function expected(
+  { change, rest }: Kind,
+  after: readonly number[],
+  faults: number,
+  capacity: number,
+) {
   const next = change < 0 ? faults : after[change * FAULT_STATES + faults]!;
   if (next < 0) return 'impossible';
   const isFault = change >= 0 && change < HARMLESS;
   if ('bound' in rest) return { cutBy: rest.bound, isFault };
-  return rest.added > room ? { cutBy: IN_FLIGHT, isFault } : { faults: next, isFault };
+  return rest.added > capacity ? { cutBy: IN_FLIGHT, isFault } : { faults: next, isFault };
 }
 
-/** What an entry says, as the kernel reads it. */
+/** Decodes an entry as the kernel does. */
 function decode(entry: number) {
   if (entry === -1) return 'impossible';
   const bits = entry < 0 ? -2 - entry : entry;
@@ -54,10 +59,10 @@ test('entries agree with the faults so far, the capacity of the network and boun
         );
         expect(new Set(numbers).size).toBe(guards.count);
         for (const faults of Array(FAULT_STATES).keys())
-          for (const room of [0, 1, 2, 3, 2 ** 30]) {
-            const entries = guards.entriesFor(faults, room);
+          for (const capacity of [0, 1, 2, 3, 2 ** 30]) {
+            const entries = guards.entriesFor(faults, capacity);
             expect(numbers.map((one) => decode(entries[one]!))).toEqual(
-              all.map((one) => expected(one, after, faults, room)),
+              all.map((one) => expected(one, after, faults, capacity)),
             );
           }
       },

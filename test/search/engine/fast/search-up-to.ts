@@ -4,7 +4,7 @@ import { breadthFirst } from '../../../../checker/search/engine/fast/search/brea
 import { Search } from '../../../../checker/search/engine/fast/search/search.ts';
 
 /** Searches at least `maxStates` states, if there are as many. Returns the model and the search, which has all states. */
-export function searched(configuration: Configuration, maxStates: number, symmetric = false) {
+export function searchUpTo(configuration: Configuration, maxStates: number, symmetric = false) {
   const compiled = compile(configuration, {
     strategy: 'bfs',
     seed: 1,
