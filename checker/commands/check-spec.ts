@@ -1,9 +1,12 @@
 // The check of a whole spec, which the command line and the library share.
+
+import { sumOf } from '../language/collections.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import type { CheckReport } from '../output/report/outcome.ts';
 import { checkConfiguration } from '../search/check.ts';
 import { violates } from '../search/engine/combined-result.ts';
 import { Deadline } from '../search/engine/limits/deadline.ts';
+import { limitsAfter } from '../search/engine/limits/stopwatch.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
@@ -78,14 +81,10 @@ export async function checkSpec(
 }
 
 function remainingLimits(limits: SearchLimits, results: readonly CheckResult[]): SearchLimits {
-  let { states, seconds } = limits;
-  for (const result of results) {
-    if (states !== undefined) states -= result.states;
-    if (seconds !== undefined) seconds -= result.seconds - (result.restored?.seconds ?? 0);
-  }
+  const elapsed = sumOf(results, ({ seconds, restored }) => seconds - (restored?.seconds ?? 0));
+  const states = (limits.states ?? Infinity) - sumOf(results, (result) => result.states);
   return {
-    ...limits,
-    ...(states !== undefined && { states: Math.max(1, states) }),
-    ...(seconds !== undefined && { seconds: Math.max(0.001, seconds) }),
+    ...limitsAfter(limits, elapsed),
+    ...(states < Infinity && { states: Math.max(1, states) }),
   };
 }

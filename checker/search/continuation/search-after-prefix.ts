@@ -15,7 +15,7 @@ import {
 import { Deadline } from '../engine/limits/deadline.ts';
 import { runInMacrotask } from '../engine/limits/macrotask.ts';
 import { stopConditionFor } from '../engine/limits/stop-condition.ts';
-import { startStopwatch } from '../engine/limits/stopwatch.ts';
+import { limitsAfter, startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { SearchOptions } from '../engine/result.ts';
 import { replayPath } from '../trace/build-trace.ts';
 import { statesOf } from '../trace/execution.ts';
@@ -60,13 +60,10 @@ async function exploreAfter(
     );
     return { ...empty, decisions, ...(failure && { failure }) };
   }
-  const time = limits.seconds !== undefined && {
-    seconds: Math.max(0.001, limits.seconds - elapsed()),
-  };
   const properties = searchedProperties(configuration, obligations);
   const found = await engine.explore(
     { ...configuration, properties: properties.map(({ property }) => property) },
-    { ...options, limits: { ...limits, ...time } },
+    { ...options, limits: limitsAfter(limits, elapsed()) },
   );
   const joined = prependPrefix(prefix, found);
   const decisions = await runInMacrotask(() =>

@@ -2,7 +2,7 @@
 
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
-import { startStopwatch } from '../engine/limits/stopwatch.ts';
+import { limitsAfter, startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
 import { combineRounds, WITHOUT_DETAILS } from './combine-rounds.ts';
 import { optionsOfRound } from './portfolio.ts';
@@ -31,11 +31,8 @@ export async function runRound(
     const endsAtViolation = isViolated && first.stopped === 'states';
     return { ...first, strategy: 'guided', ...(endsAtViolation && ENDED_BY_VIOLATION) };
   }
-  const limits = { ...options.limits, states: roundOptions.limits.states! };
-  const time = limits.seconds !== undefined && {
-    seconds: Math.max(0.001, limits.seconds - seconds()),
-  };
-  const second = await search({ ...options, strategy: 'bfs', limits: { ...limits, ...time } });
+  const limits = { ...limitsAfter(options.limits, seconds()), states: roundOptions.limits.states! };
+  const second = await search({ ...options, strategy: 'bfs', limits });
   const { states, transitions } = second;
   return {
     ...combineRounds([first, second]),

@@ -6,7 +6,7 @@
 import { sumOf } from '../../language/collections.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../engine/combined-result.ts';
-import { startStopwatch } from '../engine/limits/stopwatch.ts';
+import { limitsAfter, startStopwatch } from '../engine/limits/stopwatch.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
@@ -36,23 +36,45 @@ export async function searchInRounds(
   runSearch: SearchRunner,
   concurrency = 1,
 ): Promise<CheckResult> {
+  const { limits, onProgress } = options;
+  const seconds = startStopwatch();
+  const timeLeft = () => (limits.seconds ?? Infinity) - seconds();
+  const finished = new AbortController();
+  const delay = Math.min(MAX_DELAY, Math.ceil(1000 * (timeLeft() + GRACE_SECONDS)));
+  const signals = [options.signal ?? [], finished.signal, AbortSignal.timeout(delay)];
+  const signal = AbortSignal.any(signals.flat());
+  const results: CheckResult[] = [];
   const isLast = (result: CheckResult) =>
     (!options.keepGoing && violates(result, configuration.violates)) || isFinal(result);
-  const rounds = new Rounds(options, {
-    concurrency,
-    isLast,
-    sizeOf: (round) => roundAt(round, configuration.model).states,
-    run: (roundOptions) => runSearch(configuration, roundOptions),
-  });
+  let statesLeft = limits.states ?? Infinity;
+
+  function start(round: number): Promise<CheckResult> | undefined {
+    if (round > 0 && (statesLeft <= 0 || timeLeft() <= 0 || signal.aborted)) return undefined;
+    // A round is charged its planned size, so that its share of the state limit is known before the earlier rounds end.
+    const states = Math.min(statesLeft, roundAt(round, configuration.model).states);
+    statesLeft -= states;
+    return runSearch(configuration, {
+      ...options,
+      round,
+      signal,
+      limits: { ...limitsAfter(limits, seconds()), states },
+      onProgress(progress) {
+        if (round === results.length) onProgress?.(addProgress(results, progress, seconds()));
+      },
+    });
+  }
+
+  const combined = () => ({ ...combineRounds(results), seconds: seconds() });
   try {
-    for (;;) {
-      const result = await rounds.next();
-      if (result === undefined) return { ...rounds.combined(), stopped: rounds.stopReason() };
-      if (isLast(result)) return rounds.combined();
+    for await (const result of inParallel(start, isLast, concurrency)) {
+      results.push(result);
+      if (isLast(result)) return combined();
     }
   } finally {
-    rounds.end();
+    finished.abort(RESULT_NOT_NEEDED);
   }
+  const limit = timeLeft() <= 0 || results.at(-1)?.stopped === 'time' ? 'time' : 'states';
+  return { ...combined(), stopped: options.signal?.aborted ? 'interrupted' : limit };
 }
 
 /** After a time limit or Ctrl-C, the rounds that have already started may still hold a counterexample. */
@@ -67,109 +89,36 @@ const NOT_FINAL: readonly (Stop | undefined)[] = [
 const isFinal = ({ stopped, isUnchecked }: CheckResult): boolean =>
   isUnchecked === true || !NOT_FINAL.includes(stopped);
 
-interface RoundRunner {
-  readonly concurrency: number;
-  sizeOf(round: number): number;
-  run(options: SearchOptions): Promise<CheckResult>;
-  /** Whether a round with this result ends the search. */
-  isLast(result: CheckResult): boolean;
+/**
+ * Starts rounds until `start` declines or one of them is the last. They differ greatly in length, so a free processor does not wait for
+ * earlier ones.
+ * @returns the rounds in order. The list grows whenever one of them ends
+ */
+function inParallel(
+  start: (round: number) => Promise<CheckResult> | undefined,
+  isLast: (result: CheckResult) => boolean,
+  concurrency: number,
+): readonly Promise<CheckResult>[] {
+  const rounds: Promise<CheckResult>[] = [];
+  let hasLast = false;
+  const startNext = (wasLast = false) => {
+    hasLast ||= wasLast;
+    const round = hasLast ? undefined : start(rounds.length);
+    if (round === undefined) return;
+    rounds.push(round);
+    // A rejection surfaces when the caller awaits this round, unless an earlier round ends the search.
+    round.then(
+      (result) => startNext(isLast(result)),
+      () => startNext(true),
+    );
+  };
+  for (let lane = 0; lane < Math.max(1, concurrency); lane++) startNext();
+  return rounds;
 }
 
-/** Starts the rounds within the limits of the whole search, and collects their results in order. */
-class Rounds {
-  readonly results: CheckResult[] = [];
-  readonly #options: SearchOptions;
-  readonly #runner: RoundRunner;
-  readonly #seconds = startStopwatch();
-  readonly #controller = new AbortController();
-  readonly #signal: AbortSignal;
-  readonly #promises: Promise<CheckResult>[] = [];
-  #statesLeft: number;
-  #running = 0;
-  /** Whether some round has ended the search, although earlier ones may still be running. */
-  #hasLast = false;
-
-  constructor(options: SearchOptions, runner: RoundRunner) {
-    this.#options = options;
-    this.#runner = runner;
-    this.#statesLeft = options.limits.states ?? Infinity;
-    const delay = Math.min(MAX_DELAY, Math.ceil(1000 * (this.#timeLeft + GRACE_SECONDS)));
-    const signals = [options.signal ?? [], this.#controller.signal, AbortSignal.timeout(delay)];
-    this.#signal = AbortSignal.any(signals.flat());
-    this.#startRound();
-    this.#startRounds();
-  }
-
-  /** Awaits the next result. Returns undefined if the limits allow no further round. */
-  async next(): Promise<CheckResult | undefined> {
-    const result = await this.#promises[this.results.length];
-    if (result !== undefined) this.results.push(result);
-    return result;
-  }
-
-  combined(): CheckResult {
-    return { ...combineRounds(this.results), seconds: this.#seconds() };
-  }
-
-  stopReason(): Stop {
-    if (this.#options.signal?.aborted) return 'interrupted';
-    const isLate = this.#timeLeft <= 0 || this.results.at(-1)?.stopped === 'time';
-    return isLate ? 'time' : 'states';
-  }
-
-  /** Aborts the rounds that are still running. */
-  end(): void {
-    this.#controller.abort(RESULT_NOT_NEEDED);
-  }
-
-  get #timeLeft(): number {
-    return (this.#options.limits.seconds ?? Infinity) - this.#seconds();
-  }
-
-  get #canStart(): boolean {
-    return this.#statesLeft > 0 && this.#timeLeft > 0 && !this.#signal.aborted;
-  }
-
-  /** Rounds differ greatly in length, so a free processor does not wait for earlier rounds. */
-  #startRounds(): void {
-    while (this.#running < this.#runner.concurrency && !this.#hasLast && this.#canStart)
-      this.#startRound();
-  }
-
-  /** A round is charged its planned size, so that its share of the state limit is known before the earlier rounds end. */
-  #startRound(): void {
-    const { limits } = this.#options;
-    const round = this.#promises.length;
-    const states = Math.min(this.#statesLeft, this.#runner.sizeOf(round));
-    this.#statesLeft -= states;
-    const time = limits.seconds !== undefined && { seconds: Math.max(0.001, this.#timeLeft) };
-    const result = this.#runner.run({
-      ...this.#options,
-      round,
-      signal: this.#signal,
-      limits: { ...limits, ...time, states },
-      onProgress: (progress) => this.#report(round, progress),
-    });
-    this.#running++;
-    const onEnd = (isLast: boolean) => {
-      this.#running--;
-      this.#hasLast ||= isLast;
-      this.#startRounds();
-    };
-    // A rejection surfaces when `next` awaits this round, unless an earlier round ends the search.
-    result.then(
-      (roundResult) => onEnd(this.#runner.isLast(roundResult)),
-      () => onEnd(true),
-    );
-    this.#promises.push(result);
-  }
-
-  /** Reports the progress of the earliest running round, together with the finished ones. */
-  #report(round: number, progress: SearchProgress): void {
-    if (round !== this.results.length) return;
-    const sum = (field: 'states' | 'transitions') =>
-      progress[field] + sumOf(this.results, (result) => result[field]);
-    const [states, transitions] = [sum('states'), sum('transitions')];
-    this.#options.onProgress?.({ ...progress, states, transitions, seconds: this.#seconds() });
-  }
+/** The progress of the earliest running round, together with the finished ones. */
+function addProgress(finished: readonly CheckResult[], progress: SearchProgress, seconds: number) {
+  const sum = (field: 'states' | 'transitions') =>
+    progress[field] + sumOf(finished, (result) => result[field]);
+  return { ...progress, states: sum('states'), transitions: sum('transitions'), seconds };
 }

@@ -38,21 +38,33 @@ export interface GuidedProgress {
 
 type PlannedRound = PlannedSearch & Required<Pick<PlannedSearch, 'guided'>>;
 
+/** What is known about the guided search of one configuration. */
+interface GuidedSearch {
+  progress: GuidedProgress;
+  /** The combined result of the rounds of this run. */
+  result?: CheckResult;
+  /** How often its first round has run out of memory. */
+  failures: number;
+  /** Whether further rounds would be pointless. */
+  isExhausted: boolean;
+  /** The round in which an earlier run found a violation, until it has been repeated. */
+  recheck: GuidedProgress['violatedIn'];
+}
+
+const resume = (progress: GuidedProgress): GuidedSearch => ({
+  progress,
+  failures: 0,
+  isExhausted: progress.isComplete,
+  recheck: progress.violatedIn,
+});
+
 /** Distributes the rounds of guided search among the configurations, and records their results. */
 export class GuidedPlan {
   readonly #ranked: readonly RankedSettings[];
   readonly #seed: number;
   readonly #isSubsumed: (parameters: ParameterValues) => boolean;
-  readonly #progress: Map<string, GuidedProgress>;
+  readonly #searches = new Map<string, GuidedSearch>();
   readonly #running = new Set<PlannedRound>();
-  /** The configurations in which further rounds would be pointless. */
-  readonly #abandoned = new Set<string>();
-  /** The configurations in which an earlier run found a violation, until that round has been repeated. */
-  readonly #rechecks: Set<string>;
-  /** How often the first round of each configuration has run out of memory. */
-  readonly #failures = new Map<string, number>();
-  /** The combined result of the rounds that this run has made in each configuration. */
-  readonly #results = new Map<string, CheckResult>();
   #seconds = 0;
 
   /**
@@ -68,12 +80,8 @@ export class GuidedPlan {
     this.#ranked = ranked;
     this.#seed = seed;
     this.#isSubsumed = isSubsumed;
-    this.#progress = new Map(
-      saved.map((progress) => [parametersKey(progress.parameters), progress]),
-    );
-    this.#rechecks = new Set(
-      saved.flatMap(({ parameters, violatedIn }) => (violatedIn ? parametersKey(parameters) : [])),
-    );
+    for (const progress of saved)
+      this.#searches.set(parametersKey(progress.parameters), resume(progress));
   }
 
   /** The time that the finished rounds of this run took, plus an estimate for the running ones. */
@@ -96,93 +104,93 @@ export class GuidedPlan {
 
   /** The progress of all configurations, including those that only earlier runs have searched. */
   get progress(): readonly GuidedProgress[] {
-    return [...this.#progress.values()];
+    return Array.from(this.#searches.values(), ({ progress }) => progress);
   }
 
   /** The configurations that were searched, except those that an exhaustive search has since subsumed. */
   get searched(): readonly (RankedSettings & GuidedProgress)[] {
     return this.#ranked
-      .map((settings) => ({ ...this.#progressOf(settings), ...settings }))
+      .map((settings) => ({ ...this.#searchOf(settings).progress, ...settings }))
       .filter(({ rounds, parameters }) => rounds > 0 && !this.#isSubsumed(parameters));
   }
 
   /** Chooses the next round, which then counts as running. Returns undefined if no configuration is left. */
   start(seconds: number): PlannedRound | undefined {
-    const recheck = this.#nextRecheck();
     const settings =
-      recheck ?? this.#candidates().toSorted((left, right) => this.#compare(left, right))[0];
+      this.#nextRecheck() ??
+      this.#candidates().sort((left, right) => this.#compare(left, right))[0];
     if (settings === undefined) return undefined;
-    const key = parametersKey(settings.parameters);
-    const progress = this.#progressOf(settings);
-    const { seed, round, violatedIn } = progress;
-    if (recheck === undefined) this.#progress.set(key, { ...progress, round: round + 1 });
-    this.#rechecks.delete(key);
-    const next = { ...settings, seconds, guided: (recheck && violatedIn) ?? { seed, round } };
+    const search = this.#searchOf(settings);
+    this.#searches.set(parametersKey(settings.parameters), search);
+    const { seed, round } = search.progress;
+    const next = { ...settings, seconds, guided: search.recheck ?? { seed, round } };
+    if (search.recheck) search.recheck = undefined;
+    else search.progress = { ...search.progress, round: round + 1 };
     this.#running.add(next);
     return next;
   }
 
-  record(round: PlannedRound, { summary, result }: PlannedOutcome): void {
+  /** @returns the combined result of this run's rounds in the same configuration; undefined if none has had a result */
+  record(round: PlannedRound, { result }: PlannedOutcome): CheckResult | undefined {
     this.#running.delete(round);
-    const { guided, parameters } = round;
-    const key = parametersKey(parameters);
-    const before = this.#progressOf(round);
-    const isOutOfMemory = result?.stopped === 'memory' || result?.stopped === 'workers ended';
-    const failures = (this.#failures.get(key) ?? 0) + Number(isOutOfMemory && guided.round === 0);
-    this.#failures.set(key, failures);
+    const search = this.#searchOf(round);
     // Within a depth limit, too, the states can run out.
-    const isExhausted = result === undefined || result.complete || result.stopped === 'depth';
-    if (isExhausted || failures >= MEMORY_ATTEMPTS) this.#abandoned.add(key);
-    if (result === undefined) return;
+    search.isExhausted ||= result === undefined || result.complete || result.stopped === 'depth';
+    if (result === undefined) return search.result;
+    if (isOutOfMemory(result) && round.guided.round === 0) search.failures++;
+    search.isExhausted ||= search.failures >= MEMORY_ATTEMPTS;
+    search.progress = progressAfter(search.progress, round, result);
+    search.result = combineRounds([search.result ?? [], result].flat());
     this.#seconds += result.seconds;
-    this.#results.set(key, addRound(this.#results.get(key), result));
-    const wasCutOff = result.stopped === 'time' || result.stopped === 'interrupted';
-    const isCleared = guided === before.violatedIn && !wasCutOff;
-    this.#progress.set(key, {
-      ...before,
-      // Later rounds would be larger still, so the small ones are repeated with another seed.
-      ...(isOutOfMemory &&
-        guided.seed === before.seed && { seed: nextSeed(guided.seed), round: 0 }),
-      rounds: before.rounds + 1,
-      states: before.states + result.states,
-      seconds: before.seconds + result.seconds,
-      isComplete: before.isComplete || (result.complete && summary.end !== 'violated'),
-      violatedIn: summary.end === 'violated' ? guided : isCleared ? undefined : before.violatedIn,
-    });
+    return search.result;
   }
 
-  /** The combined result of this run's rounds in a configuration; undefined if none has had a result. */
-  resultIn({ parameters }: Pick<RankedSettings, 'parameters'>): CheckResult | undefined {
-    return this.#results.get(parametersKey(parameters));
+  #searchOf({ parameters }: Pick<RankedSettings, 'parameters'>): GuidedSearch {
+    const search = this.#searches.get(parametersKey(parameters));
+    return search ?? resume(initialProgress(parameters, this.#seed));
   }
 
-  #progressOf({ parameters }: Pick<RankedSettings, 'parameters'>): GuidedProgress {
-    return this.#progress.get(parametersKey(parameters)) ?? initialProgress(parameters, this.#seed);
-  }
-
-  #candidates(): readonly RankedSettings[] {
+  #candidates(): RankedSettings[] {
     return this.#ranked.filter(
-      (settings) =>
-        !this.#abandoned.has(parametersKey(settings.parameters)) &&
-        !this.#progressOf(settings).isComplete &&
-        !this.#isSubsumed(settings.parameters),
+      (settings) => !this.#searchOf(settings).isExhausted && !this.#isSubsumed(settings.parameters),
     );
   }
 
   #nextRecheck(): RankedSettings | undefined {
-    return this.#ranked.find(({ parameters }) => this.#rechecks.has(parametersKey(parameters)));
+    return this.#ranked.find((settings) => this.#searchOf(settings).recheck);
   }
 
   /** A configuration of rank n gets every nth time slice that one of rank 1 gets. Ties go to the one with fewer slices. */
   #compare(left: RankedSettings, right: RankedSettings): number {
     const slice = (settings: RankedSettings) =>
-      1 + Math.floor(this.#progressOf(settings).seconds / SLICE_SECONDS);
+      1 + Math.floor(this.#searchOf(settings).progress.seconds / SLICE_SECONDS);
     return slice(left) * left.rank - slice(right) * right.rank || slice(left) - slice(right);
   }
 }
 
-const addRound = (earlier: CheckResult | undefined, result: CheckResult): CheckResult =>
-  combineRounds(earlier === undefined ? [result] : [earlier, result]);
+const isOutOfMemory = ({ stopped }: CheckResult): boolean =>
+  stopped === 'memory' || stopped === 'workers ended';
+
+function progressAfter(
+  before: GuidedProgress,
+  { guided }: PlannedRound,
+  result: CheckResult,
+): GuidedProgress {
+  const isViolated = result.outcome === 'violated';
+  const wasCutOff = result.stopped === 'time' || result.stopped === 'interrupted';
+  const isCleared = guided === before.violatedIn && !wasCutOff;
+  const startsOver = isOutOfMemory(result) && guided.seed === before.seed;
+  return {
+    ...before,
+    // Later rounds would be larger still, so the small ones are repeated with another seed.
+    ...(startsOver && { seed: nextSeed(guided.seed), round: 0 }),
+    rounds: before.rounds + 1,
+    states: before.states + result.states,
+    seconds: before.seconds + result.seconds,
+    isComplete: before.isComplete || (result.complete && !isViolated),
+    violatedIn: isViolated ? guided : isCleared ? undefined : before.violatedIn,
+  };
+}
 
 export const initialProgress = (parameters: ParameterValues, seed: number): GuidedProgress => ({
   parameters,

@@ -134,10 +134,7 @@ export class SearchScheduler {
     );
     if (round === undefined) return undefined;
     return runPlannedSearch(this.#context, round).then((outcome) =>
-      this.#finish(outcome, round.guided.seed, () => {
-        guided.record(round, outcome);
-        return guided.resultIn(round);
-      }),
+      this.#finish(outcome, round.guided.seed, () => guided.record(round, outcome)),
     );
   }
 
