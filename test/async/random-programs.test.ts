@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { inEveryOrder, invariant, spec } from '../../checker/index.ts';
-import { NO_HANG } from '../../checker/language/model/monitor.ts';
+import { NO_HANG } from '../../checker/language/model/built-in-properties.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import { describePruningBounds } from '../../checker/search/engine/combined-result.ts';

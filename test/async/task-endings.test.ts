@@ -13,7 +13,7 @@ import {
   spec,
   weak,
 } from '../../checker/index.ts';
-import { NO_TASK_FAILURE } from '../../checker/language/model/monitor.ts';
+import { NO_TASK_FAILURE } from '../../checker/language/model/built-in-properties.ts';
 import type { Property } from '../../checker/language/property/property.ts';
 import { run } from '../commands/cli/fake-io.ts';
 

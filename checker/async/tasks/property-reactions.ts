@@ -1,8 +1,33 @@
 /** Determines whether a spec's properties take a task's failure or hang into account. Holds reports only those that no property expects. */
 
 import { isCollection } from 'immutable';
-import type { PropertyTest } from '../../language/model/monitor.ts';
+import type { Subject } from '../../language/model/subject.ts';
+import { isLiveness, type Property, predicatesOf } from '../../language/property/property.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
+import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
+
+/** One predicate of a declared property. */
+export interface PropertyTest {
+  readonly kind: Property<Subject>['kind'];
+  /** Evaluates the predicate. Only a predicate over steps reads `before`. */
+  readonly holds: (state: object, before: object) => boolean;
+}
+
+export const testsOf = (property: Property<Subject>): readonly PropertyTest[] =>
+  predicatesOf(property).flatMap((predicate): PropertyTest | [] => {
+    const { kind } = property;
+    if (predicate.type === 'state')
+      return { kind, holds: (state) => predicate.holds(state, undefined) === true };
+    if (predicate.type !== 'transition') return [];
+    return {
+      kind,
+      holds: (state, before) => predicate.holds(before, state, undefined, undefined) === true,
+    };
+  });
+
+/** Whether a predicate describes what should be reached, rather than what must always hold. */
+const isGoal = ({ kind }: PropertyTest): boolean =>
+  kind === 'deadlock-free' || isLiveness(kind) || isWitness(kind);
 
 /** The path of a task's status in a state: `['worker']` or `['server', 'ann']`. */
 type TaskPath = readonly string[];
@@ -30,54 +55,33 @@ export function reactionTo(
   statuses: readonly string[],
 ): Reaction {
   const before = withStatus(state, task, 'running');
+  const [atPath, errorPath] = [[...task, 'at'].join('.'), [...task, 'error'].join('.')];
   const reactions = tests.map((test): Reaction => {
-    const actual = evaluate(test, state, before);
-    const readsError = actual.reads.includes([...task, 'error'].join('.'));
-    if (readsError && test.kind === 'safety') return 'notices';
-    const evaluateWith = (status: string) =>
-      evaluate(test, withStatus(state, task, status), before);
-    const isMet = test.kind !== 'safety' && actual.holds;
-    if (isMet && !evaluateWith('running').holds && !evaluateWith('done').holds) return 'expects';
-    const differs = statuses
-      .map(evaluateWith)
-      .every(
-        ({ holds, reads }) => holds !== actual.holds || String(reads) !== String(actual.reads),
-      );
-    if (readsError || differs) return 'notices';
-    const states = [state, ...statuses.map((status) => withStatus(state, task, status))];
-    const isDistinguished =
-      statuses.length > 1 &&
-      test.kind === 'safety' &&
-      distinguishes(test, states, before, task, actual.primitives);
-    return isDistinguished ? 'notices' : 'ignores';
+    const evaluateAs = (status: string, replaced?: Replacement) =>
+      evaluate(test, withStatus(state, task, status), before, replaced);
+    const { holds, reads, primitives } = evaluate(test, state, before);
+    if (isGoal(test) && holds && !evaluateAs('running').holds && !evaluateAs('done').holds)
+      return 'expects';
+    const differs = (other: ReturnType<typeof evaluate>) =>
+      other.holds !== holds || String(other.reads) !== String(reads);
+    if (reads.includes(errorPath) || statuses.every((status) => differs(evaluateAs(status))))
+      return 'notices';
+    if (isGoal(test) || statuses.length === 1 || !primitives.delete(atPath)) return 'ignores';
+    // An invariant that destructures its fields reads the same ones on every branch, so it is tried with another value in each of them.
+    const distinguishes = (replaced: Replacement) => {
+      const failed = evaluate(test, state, before, replaced).holds;
+      return statuses.every((status) => evaluateAs(status, replaced).holds !== failed);
+    };
+    const replacements = [...primitives].flatMap(([path, actual]) =>
+      otherValues(actual).map((value) => ({ path, value })),
+    );
+    return replacements.some(distinguishes) ? 'notices' : 'ignores';
   });
   return reactions.reduce(stronger, 'ignores');
 }
 
-/**
- * Whether an invariant would distinguish the first state from the others if one of its inputs were different. One that destructures all its fields
- * reads the same ones on every branch, and is true in all these states.
- */
-function distinguishes(
-  test: PropertyTest,
-  states: readonly object[],
-  before: object,
-  task: TaskPath,
-  inputs: ReadonlyMap<string, unknown>,
-): boolean {
-  const status = [...task, 'at'].join('.');
-  if (!inputs.has(status)) return false;
-  return [...inputs].some(
-    ([path, value]) =>
-      path !== status &&
-      otherValues(value).some((other) => {
-        const [failed, ...rest] = states.map(
-          (state) => evaluate(test, state, before, new Map([[path, other]])).holds,
-        );
-        return rest.every((holds) => holds !== failed);
-      }),
-  );
-}
+/** The value that a predicate sees in place of a primitive field. */
+type Replacement = { readonly path: string; readonly value: unknown };
 
 function otherValues(value: unknown): readonly unknown[] {
   if (typeof value === 'number') return [value - 1, value + 1, -Infinity, Infinity];
@@ -92,8 +96,8 @@ export const noticesWaiting = (
 ): boolean =>
   tests.some(
     (test) =>
-      test.kind === 'deadlock' ||
-      (test.kind === 'liveness' &&
+      test.kind === 'deadlock-free' ||
+      (isLiveness(test.kind) &&
         evaluate(test, state, state).reads.includes([...task, 'at'].join('.'))),
   );
 
@@ -105,16 +109,8 @@ function withStatus(state: object, [name, ...rest]: TaskPath, status: string): o
   );
 }
 
-/**
- * The result of a predicate, and the fields that it has read, in order.
- * @param replaced the values that it sees instead of some primitive fields, by path
- */
-function evaluate(
-  test: PropertyTest,
-  state: object,
-  before: object,
-  replaced?: ReadonlyMap<string, unknown>,
-) {
+/** The result of a predicate, and the fields that it has read, in order. */
+function evaluate(test: PropertyTest, state: object, before: object, replaced?: Replacement) {
   const reads: string[] = [];
   const primitives = new Map<string, unknown>();
   const watch = (value: object, prefix: string): object =>
@@ -125,7 +121,7 @@ function evaluate(
       if (isCollection(field)) return onUse(field, () => reads.push(`${path}.`));
       if (Object(field) === field) return field;
       primitives.set(path, field);
-      return replaced?.has(path) ? replaced.get(path) : field;
+      return replaced?.path === path ? replaced.value : field;
     });
   try {
     return { holds: test.holds(watch(state, ''), before), reads, primitives };

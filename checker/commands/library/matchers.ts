@@ -2,7 +2,7 @@
 
 import { inspect } from 'node:util';
 import { UsageError } from '../../language/errors.ts';
-import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
+import { NO_TASK_FAILURE } from '../../language/model/built-in-properties.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import { a, aBoolean, isObject, validateArguments } from '../../language/validators.ts';

@@ -1,7 +1,7 @@
 /** A node of the execution tree that the explorer's user navigates: a state, its enabled transitions and the result of each property. */
 
 import { ModelError } from '../../language/errors.ts';
-import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
+import { NO_TASK_FAILURE } from '../../language/model/built-in-properties.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';

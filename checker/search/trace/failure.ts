@@ -77,7 +77,5 @@ export const taskFailureAt = (
   { model }: Configuration,
   execution: ModelExecution,
 ): string | undefined =>
-  // The state belongs to the model that the monitor was created for.
-  model.kind === 'system'
-    ? model.monitor?.([]).violationIn(lastStateOf(execution) as never)
-    : undefined;
+  // The state is one of this model.
+  model.kind === 'system' ? model.taskFailureIn?.(lastStateOf(execution) as never) : undefined;

@@ -4,7 +4,7 @@
  */
 
 import { filterEntries } from '../../language/collections.ts';
-import { NO_TASK_FAILURE } from '../../language/model/monitor.ts';
+import { NO_TASK_FAILURE } from '../../language/model/built-in-properties.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';

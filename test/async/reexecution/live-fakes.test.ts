@@ -15,7 +15,7 @@ import {
   reachable,
   spec,
 } from '../../../checker/index.ts';
-import { NO_HANG, NO_TASK_FAILURE } from '../../../checker/language/model/monitor.ts';
+import { NO_HANG, NO_TASK_FAILURE } from '../../../checker/language/model/built-in-properties.ts';
 
 class Counter {
   #value = 0;

@@ -1,6 +1,9 @@
 import pg from 'pg';
 import { invariant, reachable } from '../../../checker/index.ts';
-import { NO_HANG, NO_OPEN_TRANSACTION } from '../../../checker/language/model/monitor.ts';
+import {
+  NO_HANG,
+  NO_OPEN_TRANSACTION,
+} from '../../../checker/language/model/built-in-properties.ts';
 import {
   add,
   added,

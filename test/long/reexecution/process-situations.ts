@@ -8,7 +8,7 @@ import { Worker } from 'node:worker_threads';
 import postgresJs from 'postgres';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { postgres } from '../../../checker/index.ts';
-import { NO_HANG, NO_TASK_FAILURE } from '../../../checker/language/model/monitor.ts';
+import { NO_HANG, NO_TASK_FAILURE } from '../../../checker/language/model/built-in-properties.ts';
 import {
   add,
   added,

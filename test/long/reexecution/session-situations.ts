@@ -3,7 +3,7 @@ import pg from 'pg';
 import postgresJs from 'postgres';
 import { expect, onTestFinished, test } from 'vitest';
 import { reachable } from '../../../checker/index.ts';
-import { NO_HANG } from '../../../checker/language/model/monitor.ts';
+import { NO_HANG } from '../../../checker/language/model/built-in-properties.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import {
   added,

@@ -1,7 +1,6 @@
 /** The built-in properties of re-executed code: no task fails unexpectedly, hangs, or leaves a transaction open. */
 
 import type { Finding } from '../../../language/findings/finding.ts';
-import type { PropertyTest } from '../../../language/model/monitor.ts';
 import { runAs } from '../../runtime/live-context.ts';
 import {
   describeFailure,
@@ -10,7 +9,12 @@ import {
   noTaskSucceeds,
   violationText,
 } from '../../tasks/failures.ts';
-import { type Reaction, reactionTo, stronger } from '../../tasks/property-reactions.ts';
+import {
+  type PropertyTest,
+  type Reaction,
+  reactionTo,
+  stronger,
+} from '../../tasks/property-reactions.ts';
 import { callName, pathOf } from '../../tasks/status.ts';
 import { shortenStatement } from '../../tasks/step-text.ts';
 import { TaskOutcomes } from '../../tasks/task-outcomes.ts';

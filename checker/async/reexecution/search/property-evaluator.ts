@@ -6,11 +6,11 @@ import {
   NO_HANG,
   NO_OPEN_TRANSACTION,
   NO_TASK_FAILURE,
-  type PropertyTest,
-} from '../../../language/model/monitor.ts';
+} from '../../../language/model/built-in-properties.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { NO_EXCEPTION } from '../../../search/trace/failure.ts';
+import { testsOf } from '../../tasks/property-reactions.ts';
 import type { Execution } from '../execution.ts';
 import { BuiltInChecks, describeHang, describeOpenTransaction } from './built-in-checks.ts';
 import { ExecutionState, type PropertyEvidence } from './execution-state.ts';
@@ -37,7 +37,7 @@ export class PropertyEvaluator {
   constructor(properties: readonly Property<Subject>[], serial: Comparison | undefined) {
     this.#serial = serial;
     this.#properties = properties;
-    this.builtIns = new BuiltInChecks(properties.flatMap(testsOf));
+    this.builtIns = new BuiltInChecks(properties.filter(({ atEnd }) => !atEnd).flatMap(testsOf));
   }
 
   /** @param isUndecided whether a property has no verdict yet */
@@ -95,9 +95,3 @@ export class PropertyEvaluator {
 
 const violation = (name: string, reason: string | undefined): readonly PropertyVerdict[] =>
   reason === undefined ? [] : [{ name, kind: 'invariant', reason }];
-
-function testsOf({ kind, predicate, atEnd }: Property<Subject>): readonly PropertyTest[] {
-  if (atEnd !== undefined || predicate.type !== 'state') return [];
-  const holds = (state: object) => predicate.holds(state, undefined) === true;
-  return [{ kind: kind === 'reachable' ? 'witness' : 'safety', holds }];
-}

@@ -1,0 +1,8 @@
+/** The names of the properties that a model of async code adds to those of its spec. */
+
+/** The name of the property that async code is always checked for. Results list it only if it is violated. */
+export const NO_TASK_FAILURE = 'no task has a failed assertion or an unhandled bug';
+
+/** The other built-in properties of async code that runs against real servers or live fakes. */
+export const NO_HANG = 'every task ends';
+export const NO_OPEN_TRANSACTION = 'no transaction is left open';
