@@ -1,3 +1,4 @@
+import type { ModelInstance } from '../language/model/instance.ts';
 import type { Subject } from '../language/model/subject.ts';
 import type { Property } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
@@ -24,6 +25,10 @@ export interface MonitoredExploration extends DiagnosticEvidence {
   readonly unreached?: readonly Property<Subject>[];
 }
 
+const UNMONITORED: Monitor = async (engine, configuration, _, options) => ({
+  exploration: await engine.explore(configuration, options),
+});
+
 /** The language layer knows a monitor only as an object. */
-export const monitorOf = ({ model }: Configuration): Monitor | undefined =>
-  model.kind === 'system' ? (model.monitor as Monitor | undefined) : undefined;
+export const monitorOf = (model: ModelInstance): Monitor =>
+  model.kind === 'system' && model.monitor ? (model.monitor as Monitor) : UNMONITORED;

@@ -1,20 +1,14 @@
-/** Declares the bounds and capabilities of a model that uses real servers or live fakes, and loads its executor on demand. */
+/** Declares the bounds and the kind of search of a model that uses real servers or live fakes, and loads its executor on demand. */
 
 import { ModelError } from '../../language/errors.ts';
 import { FORMER_NAMES } from '../../language/former-names.ts';
-import type { Capabilities } from '../../language/model/capabilities.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
+import { liveRejection } from '../../language/model/live-model.ts';
 import type { BuiltInBound } from '../../language/model/model.ts';
-import type { Executor } from '../../search/executor.ts';
+import type { ExecutionResult } from '../../search/engine/result.ts';
+import type { SearchKind } from '../../search/search-kind.ts';
 import { isServer } from '../servers/server.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
-
-/** Searches cannot run in parallel, because they would share a database. Most branches of an application are not meant to run. */
-export const LIVE_CAPABILITIES: Capabilities = {
-  features: ['schedules', 'atEnd'],
-  reason:
-    'uses real servers or live fakes. Its code is re-executed in this process for each schedule, and no states are stored.',
-};
 
 /** The executor applies these bounds itself, so their measure is constant. */
 export const LIVE_BOUNDS = {
@@ -44,9 +38,17 @@ export function consistsOfServers(name: string, world: WorldMembers): boolean {
   );
 }
 
-/** Models that are not re-executed need not load the executor. */
-const lazyExecutor = (program: LiveProgram): Executor => ({
-  search: async (...args) => (await import('./executor.ts')).reexecutorOf(program).search(...args),
+/** Searches cannot run in parallel, because they would share a database. */
+const reexecutionOf = (program: LiveProgram): SearchKind<ExecutionResult> => ({
+  name: 'reexecution',
+  accepts: ['schedule'],
+  rejection: liveRejection,
+  whyUndecidable: ({ kind }) =>
+    kind === 'invariant' || kind === 'reachable'
+      ? undefined
+      : 'needs stored states, which real servers and live fakes do not have. Use invariant, reachable or atEnd. A task that never ends is always a violation.',
+  // Other models need not load the executor.
+  search: async (...args) => (await import('./executor.ts')).searchSchedules(program, ...args),
 });
 
 /** A model without states or actions of its own. */
@@ -54,7 +56,7 @@ export const reexecutedInstance = (name: string, program: LiveProgram): SystemIn
   kind: 'system',
   name,
   isAsync: true,
-  executor: lazyExecutor(program),
+  search: reexecutionOf(program),
   initial: [],
   actions: [],
   symmetricValues: [],

@@ -1,11 +1,12 @@
 // A variant is a deliberate bug that must violate a property. As in a control experiment, these checks detect a variant whose violation has
 // another cause.
 
-import { supports } from '../../language/model/capabilities.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { changesModel, type SpecSettings, type Variant } from '../../language/spec/variant.ts';
 import { type CheckReport, failureToShow, isFailed } from '../../output/report/outcome.ts';
+import { accepts } from '../../search/check.ts';
+import { isSymbolic } from '../../search/engine/kind-traits.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -34,11 +35,10 @@ export async function originalAlsoFails(
   // The original model need not allow the prefix, and a search from the start to that depth would hardly end.
   if (report.result.prefix !== undefined) return false;
   const originals = originalConfigurations(spec, variant, set, failure.scope ?? scope);
-  const { strategy, complete, states, isCovering } = report.result;
-  const isBreadthFirst = supports(spec.model, 'states') && !originals[0]?.environment.isAnyNetwork;
-  const hasDepth = failure.path?.loop === undefined && isBreadthFirst;
+  const { strategy, complete, states } = report.result;
+  const hasDepth = failure.path?.loop === undefined && accepts(originals[0]!, 'depth');
   const depth = hasDepth ? failure.path?.steps.length : undefined;
-  const isPartial = strategy !== 'bfs' || isCovering === true;
+  const isPartial = strategy !== 'bfs' || isSymbolic(report.result);
   if (isPartial && (await isReproducedIn(originals[0], report.traceOf(failure)))) return true;
   const maxStates = Math.max(CONTROL_STATES, complete ? 2 * states : 0);
   const limits = {

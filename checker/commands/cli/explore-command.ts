@@ -1,7 +1,7 @@
 import { hashOf } from '../../async/tasks/values/snapshot.ts';
 import { filterEntries } from '../../language/collections.ts';
 import { UsageError } from '../../language/errors.ts';
-import { requireFeature } from '../../language/model/capabilities.ts';
+import { requireStates } from '../../language/model/live-model.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
 import { selectionOf } from '../../language/spec/selection.ts';
@@ -68,7 +68,7 @@ async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io:
   const start = await runInMacrotask(() =>
     (isTrace ? savedPath : initialPath)(request, loaded, io),
   );
-  requireFeature(start.spec, specNamed(loaded.specs, start.spec).model, 'states', 'The explorer');
+  requireStates(start.spec, specNamed(loaded.specs, start.spec).model, 'The explorer');
   const { specs } = selectSpecs(loaded, isTrace ? start.spec : request.spec);
   const sources = await runInMacrotask(() => locateHandlers(specs, io.files.read));
   const data = { start, found: [], sources };

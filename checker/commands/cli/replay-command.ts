@@ -1,5 +1,4 @@
 import { UsageError } from '../../language/errors.ts';
-import { supports } from '../../language/model/capabilities.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { suggestion } from '../../language/suggestions.ts';
@@ -9,6 +8,7 @@ import { traceFromJson } from '../../output/render/trace-json.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
+import { accepts } from '../../search/check.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
 import { replaySchedule, type ScheduleReplay } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
@@ -31,7 +31,7 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
     variant: saved.variant ?? undefined,
     set: saved.parameters,
   });
-  const hasSchedules = supports(configuration, 'schedules');
+  const hasSchedules = accepts(configuration, 'schedule');
   const replayed: ScheduleReplay = await (!hasSchedules
     ? runInMacrotask(() => replayTrace(saved, configuration))
     : interruptible(io, (signal) => replaySchedule(saved, configuration, signal)));

@@ -16,9 +16,9 @@ import {
   isUntested,
   MISSED_BY_ENGINE,
   progressNotes,
-  unitOf,
 } from '../../output/report/outcome.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
+import { unitOfChecked } from '../../search/engine/kind-traits.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -166,9 +166,9 @@ const historyMatch = (isNot: boolean, result: Pick<CheckedHistory, 'outcome' | '
 /** The result of a check as text, with the counterexample. */
 function formatResult(result: Checked, spec: Spec): string {
   const { outcome, unreached, counterexample } = result;
-  const size = `${result.states} ${unitOf(result)}s`;
-  if (result.missedLimit !== undefined)
-    return declaredLimitText(result.missedLimit, unitOf(result));
+  const unit = unitOfChecked(result);
+  const size = `${result.states} ${unit}s`;
+  if (result.missedLimit !== undefined) return declaredLimitText(result.missedLimit, unit);
   if (counterexample !== undefined) {
     const { property, text, trace } = counterexample;
     const steps = trace.schedule === undefined ? text : wrapChanges(text);

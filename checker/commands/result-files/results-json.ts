@@ -7,7 +7,7 @@ import { UsageError } from '../../language/errors.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
 import { isList, isObject } from '../../language/values/json.ts';
-import { type SpecResults, savedUnitOf } from '../../output/report/spec-results.ts';
+import { type SpecResults, savedSize } from '../../output/report/spec-results.ts';
 import { listsSpecs, withSpecTable } from '../../output/report/spec-table.ts';
 import type { Files } from '../io/files.ts';
 import type { IsEquivalent } from './compare-files.ts';
@@ -71,7 +71,7 @@ function withEarlierCounts(results: SpecResults, saved: readonly SpecResults[]):
     return { ...scope, states, transitions, depth };
   });
   if (earlier.format !== undefined)
-    return savedUnitOf(results) === 'execution' ? { ...results, scopes } : results;
+    return savedSize(results).unit === 'execution' ? { ...results, scopes } : results;
   return {
     ...results,
     scopes,

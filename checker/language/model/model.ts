@@ -1,7 +1,6 @@
 /** The type of a model as the user declares it, which `spec` takes and instantiates for each choice of parameters. */
 
 import { a, isObject, type Validator } from '../validators.ts';
-import type { Capabilities } from './capabilities.ts';
 import type { ModelInstance } from './instance.ts';
 import type { ParameterDeclarations, ParameterValues } from './parameters.ts';
 import type { Rules } from './rules.ts';
@@ -37,8 +36,8 @@ export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
   readonly faults?: readonly string[];
   /** Whether the model runs async code. Its saved results have their own format. */
   readonly isAsync?: true;
-  /** The features that it supports, if they differ from those of a model with stored states. */
-  readonly capabilities?: Capabilities;
+  /** Whether it runs against real servers or live fakes, and so has no states. */
+  readonly isLive?: true;
   /** The names of the properties that it checks without being asked. */
   readonly builtInProperties?: readonly string[];
   /** Never set. It only carries the types of the parameters and of the state that properties see. */

@@ -6,6 +6,7 @@ import { currentName } from '../../language/former-names.ts';
 import type { EnvironmentChoices } from '../../language/spec/environment.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
+import { isSymbolic, KIND_TRAITS } from '../../search/engine/kind-traits.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from '../../search/engine/result.ts';
 import type { PrunedExecution } from '../../search/liveness/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
@@ -137,11 +138,10 @@ export const exceedsDeclaredLimit = ({
 export const declaredLimitText = (limit: number, unit: string): string =>
   `The variant declares that its violation is found within ${pluralise(limit, unit)}, but it was not. Check that the variant still has its bug, then raise search.maxStates or try another search.seed.`;
 
-type Size = Pick<CheckResult, 'states' | 'reexecution' | 'isCovering'>;
+type Size = Pick<CheckResult, 'states' | 'reexecution' | 'kind'>;
 
-/** The unit in which a search is measured: states, covering states or executions. */
-export const unitOf = ({ reexecution, isCovering }: Omit<Size, 'states'>): string =>
-  isCovering ? 'covering state' : reexecution === undefined ? 'state' : 'execution';
+/** The unit in which a search is measured, such as states or executions. */
+export const unitOf = ({ kind }: Pick<Size, 'kind'>): string => KIND_TRAITS[kind].unit;
 
 /** The size of a search: `12 states`, or `12 executions`. */
 export const sizeText = (result: Size): string => pluralise(result.states, unitOf(result));
@@ -204,12 +204,12 @@ export interface Shortening {
   readonly shortenedFrom?: number;
 }
 
-export function shorteningOf(
-  { path }: PropertyResult,
-  { strategy, isCovering }: CheckResult,
-): Shortening {
+export function shorteningOf({ path }: PropertyResult, result: CheckResult): Shortening {
   const { steps = [], prefix = 0, removed } = path ?? {};
-  if ((strategy === 'bfs' && !isCovering) || (steps.length === prefix && removed === undefined))
+  if (
+    (result.strategy === 'bfs' && !isSymbolic(result)) ||
+    (steps.length === prefix && removed === undefined)
+  )
     return {};
   return { mayNotBeShortest: true, ...(removed && { shortenedFrom: steps.length + removed }) };
 }

@@ -46,7 +46,7 @@ export function scopeLines(result: CheckResult, isDetailed: boolean): readonly s
 /** Sentences on the properties that the scopes with `network: 'any'` proved, and on those that they skipped. */
 export function anyNetworkRemarks(result: CheckResult): readonly string[] {
   const all = searchesOf(result);
-  const searches = all.filter(({ isCovering }) => isCovering);
+  const searches = all.filter(({ kind }) => kind === 'covering');
   if (searches.some(({ stopped }) => stopped !== undefined && stopped !== 'interrupted'))
     return [MAY_NOT_END];
   const complete = searches.filter((search) => search.complete);

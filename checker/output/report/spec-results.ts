@@ -1,3 +1,4 @@
+import { sumOf } from '../../language/collections.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
@@ -57,9 +58,12 @@ export interface SpecResults extends Partial<Conditions> {
 export const hasGuarantees = (results: SpecResults): results is SpecResults & Guarantees =>
   results.format === 3 && [results.definitions, results.exemptions].every(Array.isArray);
 
-/** The unit of the figures named `states`. */
-export const savedUnitOf = ({ isReexecuted }: SpecResults) =>
-  isReexecuted ? 'execution' : 'state';
+/** The total size of some scopes, and its unit. Covering searches are left out if there are others. */
+export function savedSize({ scopes, isReexecuted }: Pick<SpecResults, 'scopes' | 'isReexecuted'>) {
+  const ordinary = scopes.filter(({ isCovering }) => !isCovering);
+  const [counted, unit] = ordinary.length > 0 ? [ordinary, 'state'] : [scopes, 'covering state'];
+  return { size: sumOf(counted, ({ states }) => states), unit: isReexecuted ? 'execution' : unit };
+}
 
 /** Collects the results from the checks of a spec and its variants, which must all have ended as expected. */
 export function collectSpecResults(
@@ -79,13 +83,13 @@ export function collectSpecResults(
     section,
     picture: diagram,
     scopes: (result.scopes ?? [result]).map(
-      ({ scope = null, parameters, states, transitions, depth, isCovering }) => ({
+      ({ scope = null, parameters, states, transitions, depth, kind }) => ({
         name: scope,
         parameters,
         states,
         transitions,
         depth,
-        isCovering,
+        isCovering: kind === 'covering' || undefined,
       }),
     ),
     network,

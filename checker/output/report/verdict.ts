@@ -8,6 +8,7 @@ import { FAULTS } from '../../language/spec/faults.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { describePruningBounds } from '../../search/engine/combined-result.ts';
+import { isSymbolic } from '../../search/engine/kind-traits.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';
@@ -144,14 +145,14 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
 }
 
 function explainPass(report: CheckReport): readonly string[] {
-  const unit = report.result.isCovering ? 'state' : unitOf(report.result);
+  const unit = isSymbolic(report.result) ? 'state' : unitOf(report.result);
   if (report.result.properties.length === 0 && unit === 'state')
     return [
       'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
       ...warningAdvice(report),
     ];
   return [
-    `Every ${unit} within these bounds was ${report.result.isCovering ? 'covered' : 'explored'}, and no property is violated.${modelBoundsText(report.result)}`,
+    `Every ${unit} within these bounds was ${isSymbolic(report.result) ? 'covered' : 'explored'}, and no property is violated.${modelBoundsText(report.result)}`,
     ...caveatsOf(report.result),
     ...anyNetworkRemarks(report.result),
     ...warningAdvice(report),

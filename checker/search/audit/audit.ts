@@ -22,17 +22,20 @@ import {
   type MissedViolation,
   TRANSITION_COST,
 } from './audited-graph.ts';
-import { auditCoveringSearch } from './covering-walks.ts';
 
 /** The audit's budget, in estimated cost: a fixed amount, plus some for each transition of the search. It never depends on the clock. */
-const BASE_BUDGET = 300_000;
+export const BASE_BUDGET = 300_000;
 const BUDGET_PER_TRANSITION = 0.1;
-const BUDGET_PER_COVERING_TRANSITION = 3;
 /** If the whole search does not fit the budget, these shares of it are spent breadth-first and on random walks. */
 const BREADTH_FIRST_SHARE = 0.2;
 const RANDOM_WALK_SHARE = 0.55;
 /** The factor by which the budget may be exceeded to finish a search that seemed to fit, or the transitions of one state. */
 const SLACK = 1.25;
+
+export interface AuditedExploration extends Exploration {
+  /** Replaces the audit's own search, if the engine's states are not those of the reference semantics. Returns the number of states checked. */
+  readonly spotCheck?: (configuration: Configuration, graph: AuditedGraph) => number;
+}
 
 /** How much the audit covered; or a corrected exploration (the engine's raw result), if the engine missed a violation. */
 type AuditResult = { readonly audit?: Audit | undefined; readonly corrected?: Exploration };
@@ -82,17 +85,12 @@ export function auditSearch(
 function explore(
   configuration: Configuration,
   graph: AuditedGraph,
-  exploration: Exploration,
+  exploration: AuditedExploration,
 ): Audit {
-  const { isCovered, transitions, depth } = exploration;
-  if (isCovered === undefined) {
-    const isWhole = searchGraph(graph, exploration);
-    return { states: graph.nodes.size, isWhole };
-  }
-  const budget = BASE_BUDGET + BUDGET_PER_COVERING_TRANSITION * transitions;
-  // A covering state also stands for the steps that follow it without changing a local state.
-  const states = auditCoveringSearch(configuration, graph, isCovered, budget, 20 + 3 * depth);
-  return { states, isWhole: false };
+  const { spotCheck } = exploration;
+  if (spotCheck) return { states: spotCheck(configuration, graph), isWhole: false };
+  const isWhole = searchGraph(graph, exploration);
+  return { states: graph.nodes.size, isWhole };
 }
 
 /** Searches breadth-first, and takes random walks if that cannot finish. Returns whether it has expanded every reachable state. */

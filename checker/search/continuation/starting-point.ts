@@ -5,7 +5,7 @@
 
 import { UsageError } from '../../language/errors.ts';
 import { withFormerNames } from '../../language/former-names.ts';
-import { requireFeature } from '../../language/model/capabilities.ts';
+import { requireStates } from '../../language/model/live-model.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -68,7 +68,7 @@ export function withTraceName<Result>(source: string, work: () => Result): Resul
 function resolveOverrides(spec: Spec, trace: Trace, overrides: Overrides): Overrides {
   if (trace.spec !== spec.name)
     throw new UsageError(`It is a trace of the spec ${trace.spec}, not of ${spec.name}.`);
-  requireFeature(spec.name, spec.model, 'states', 'Continuing from a trace');
+  requireStates(spec.name, spec.model, 'Continuing from a trace');
   const { variant = trace.variant ?? undefined, scope } = overrides;
   if (trace.variant !== null && variant !== trace.variant)
     throw new UsageError(

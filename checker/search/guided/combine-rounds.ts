@@ -1,8 +1,8 @@
 import { sumOf } from '../../language/collections.ts';
-import { mergeRuleCoverage } from '../../language/model/rules.ts';
 import { mergeEvidence } from '../diagnostics/evidence.ts';
-import { combineProperties, sumActionCounts } from '../engine/combined-result.ts';
+import { totalsOf } from '../engine/combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
+import { outcomeOf } from '../verdict.ts';
 
 /** Clears the detailed statistics, which would describe one round and say little about the state space. */
 export const WITHOUT_DETAILS = { frontier: undefined, levels: undefined, parts: undefined };
@@ -24,17 +24,11 @@ export function combineRounds(results: readonly CheckResult[]): CheckResult {
   const common = { ...last, ...mergeEvidence(results), ...effort };
   // The second case is a search that has visited every state after a prefix.
   if (last.complete || last.stopped === 'continuations exhausted') return common;
-  const properties = combineProperties(results);
+  const totals = totalsOf(results);
   return {
     ...common,
-    properties,
-    outcome: properties.some(({ status }) => status === 'violated') ? 'violated' : 'inconclusive',
-    states: sum(({ states }) => states),
-    transitions: sum(({ transitions }) => transitions),
-    depth: Math.max(...results.map(({ depth }) => depth)),
-    modelRuns: sum(({ modelRuns = 0 }) => modelRuns),
-    actions: sumActionCounts(results),
-    rules: mergeRuleCoverage(results.map(({ rules = {} }) => rules)),
+    ...totals,
+    outcome: outcomeOf({ ...last, ...totals }),
     // `cut` counts the transitions that a bound pruned.
     limits: last.limits.map((bound, index) => ({
       ...bound,

@@ -2,9 +2,7 @@
 
 import { ignoringErrors } from '../../language/errors.ts';
 import { settingName } from '../../language/former-names.ts';
-import { supports } from '../../language/model/capabilities.ts';
 import type { Parameter, ParameterValues } from '../../language/model/parameters.ts';
-import { hasAnyNetwork } from '../../language/spec/any-network.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { type Spec, spreadName } from '../../language/spec/spec.ts';
 
@@ -42,15 +40,10 @@ export function settingsToWiden(
 export function largerSettingsOption(
   spec: Spec,
   scopes: readonly ParameterValues[],
+  acceptsBudget: boolean,
 ): string | undefined {
-  const hasStates = supports(spec.model, 'states');
-  if (
-    hasStates &&
-    settingsToWiden(spec, scopes).length > 0 &&
-    !scopes.every((scope) => hasAnyNetwork(spec, scope))
-  )
-    return '--for 10m';
-  for (const name of Object.keys(hasStates ? spec.model.parameters : spec.bounds)) {
+  if (acceptsBudget && settingsToWiden(spec, scopes).length > 0) return '--for 10m';
+  for (const name of Object.keys(spec.model.isLive ? spec.bounds : spec.model.parameters)) {
     const max = Math.max(...scopes.map((scope) => Number(scope[name])));
     if (max < maxOf(spec.parameters[name])) return `--set ${settingName(spec, name)}=${max + 1}`;
   }

@@ -5,15 +5,16 @@
 
 import { sumOf } from '../../language/collections.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
-import { hasAnyNetwork } from '../../language/spec/any-network.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { accepts } from '../check.ts';
 import { violates } from '../engine/combined-result.ts';
+import { isSymbolic } from '../engine/kind-traits.ts';
 import type { CheckResult } from '../engine/result.ts';
 import type { ExhaustiveSearches } from './exhaustive-plan.ts';
 import { GuidedPlan, type GuidedProgress } from './guided-plan.ts';
 import {
   runPlannedSearch,
   type SearchContext,
-  type SearchSettings,
   satisfiesAssumption,
   summariseSearch,
   tryConfigure,
@@ -30,7 +31,7 @@ export interface ScopeProgress {
   /** The results of the scopes that finished. In mutation testing they are those of the original model. */
   readonly complete: readonly CheckResult[];
   /** The scopes in which the search stopped, and those that it never reached. */
-  readonly unfinished: readonly SearchSettings[];
+  readonly unfinished: readonly Configuration[];
   /** Whether a variant has already violated another property than the one that it declares. Only that one is then reported. */
   readonly isViolated?: boolean;
 }
@@ -68,12 +69,11 @@ export async function widen(
 ): Promise<WideningResult> {
   const { spec, variant, options } = initial;
   const total = budget.secondsLeft();
-  // Guided search, and the estimates of how a search grows, do not apply to a covering search.
-  const isExplicitState = ({ parameters }: SearchSettings) => !hasAnyNetwork(spec, parameters);
+  // Guided search, and the estimates of how a search grows, apply only to ordinary states.
   const scopes = {
     ...declared,
-    complete: declared.complete.filter(isExplicitState),
-    unfinished: declared.unfinished.filter(isExplicitState),
+    complete: declared.complete.filter((result) => !isSymbolic(result)),
+    unfinished: declared.unfinished.filter((scope) => accepts(scope, 'budget')),
   };
   const isWithinScopes = scopes.unfinished.length > 0;
   const breaksAssumption = [...scopes.complete, ...scopes.unfinished].some(

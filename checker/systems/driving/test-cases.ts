@@ -7,8 +7,7 @@ import { ModelError } from '../../language/errors.ts';
 import { type Configuration, configureScopes } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { SpecSettings } from '../../language/spec/variant.ts';
-import { checkConfiguration } from '../../search/check.ts';
-import { rejectOptionsForAnyNetwork } from '../../search/scope-results.ts';
+import { accepts, checkConfiguration, rejectUnsupported } from '../../search/check.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import type { Successor } from '../../search/semantics/transition-system.ts';
 import { replayPath, traceOfExecution } from '../../search/trace/build-trace.ts';
@@ -59,9 +58,8 @@ export async function generateTestCases(
   const covered = new Set<string>();
   const testCases: TestCase[] = [];
   const all = configureScopes(spec, options);
-  const configurations = all.filter(({ environment }) => !environment.isAnyNetwork);
-  rejectOptionsForAnyNetwork(all, { 'generating tests': true });
-  for (const configuration of configurations) {
+  rejectUnsupported(all, { coverage: 'generating tests' });
+  for (const configuration of all.filter((scope) => accepts(scope, 'coverage'))) {
     const scope = toCoverageScope(configuration, options.cover);
     testCases.push(...(await coverScope(scope, options, covered)));
   }

@@ -47,7 +47,7 @@ test('faults and the settings that get no column end the row', () => {
       scope('a name that is too long for the table', { servers: 1, maxBallot: 2, inFlight: 1 }),
       scope('quiet', { servers: 2, maxBallot: 3, inFlight: 2, loss: 0, crash: 0, restart: 0 }),
       scope('stale', { stale: true, quorum: 'all' }),
-      { ...covering, isCovering: true, limits: covering.limits.slice(0, 1) },
+      { ...covering, kind: 'covering', limits: covering.limits.slice(0, 1) },
     ),
   ).toMatchInlineSnapshot(`
     "

@@ -25,7 +25,7 @@ function resultOf({ round = 0, limits }: SearchOptions, ending: Ending): CheckRe
   const isDecided = ending === 'violated' || ending === 'complete';
   const status = ending === 'complete' ? 'holds' : isDecided ? 'violated' : 'undecided';
   return {
-    ...{ spec: 'idle', parameters: {}, strategy: 'guided', symmetry: false },
+    ...{ spec: 'idle', parameters: {}, kind: 'guided', strategy: 'guided', symmetry: false },
     ...{ states: limits.states ?? 0, transitions: 10, depth: round, bytesPerState: 0, seconds: 0 },
     ...{ complete: ending === 'complete', stopped: isDecided ? undefined : ending },
     ...{ outcome: status === 'undecided' ? 'inconclusive' : status, actions: [], limits: [] },

@@ -136,7 +136,7 @@ test('the option for larger settings raises a setting that the spec has', () => 
   const tills = spec(protocol({ name: 'tills', parameters, roles }), { about: '', properties: [] });
   const define = () => behaviour({ paid: 0 }, {});
   const shop = spec(system({ name: 'shop', parameters, define }), { about: '', properties: [] });
-  expect(largerSettingsOption(tills, [{ tills: 1 }])).toBe('--for 10m');
-  expect(largerSettingsOption(shop, [{ tills: 1 }])).toBe('--set tills=2');
-  expect(largerSettingsOption(shop, [{ tills: 1 }, { tills: 2 }])).toBeUndefined();
+  expect(largerSettingsOption(tills, [{ tills: 1 }], true)).toBe('--for 10m');
+  expect(largerSettingsOption(shop, [{ tills: 1 }], true)).toBe('--set tills=2');
+  expect(largerSettingsOption(shop, [{ tills: 1 }, { tills: 2 }], true)).toBeUndefined();
 });

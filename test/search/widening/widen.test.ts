@@ -40,7 +40,7 @@ const resultOf = (
   own: Partial<CheckResult> = {},
 ): CheckResult => ({
   ...selectionOf(configuration),
-  ...{ parameters: configuration.parameters, strategy: 'bfs', symmetry: false },
+  ...{ parameters: configuration.parameters, kind: 'states', strategy: 'bfs', symmetry: false },
   ...{ outcome: 'holds', complete: true, stopped: undefined, properties: [], actions: [] },
   ...{ states: 100, transitions: 0, depth: 0, bytesPerState: 0, seconds: 0 },
   limits: configuration.bounds.map(({ name, limit }) => ({ name, limit, cut: 1 })),

@@ -3,6 +3,7 @@
 import { UNLIMITED } from '../../../language/model/parameters.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../../language/spec/environment.ts';
+import { isSymbolic, KIND_TRAITS } from '../../../search/engine/kind-traits.ts';
 import type { CheckResult } from '../../../search/engine/result.ts';
 import { STRATEGIES } from '../../../search/engine/strategies.ts';
 import { faultBudgets } from '../fault-budgets.ts';
@@ -57,7 +58,7 @@ function settingLines(report: CheckReport, searches: readonly CheckResult[]): re
     ...listLines('faults', budgets.size === 1 ? sharedFaults(result) : []),
     ...listLines('network', [
       ...shared('network', usualValue),
-      ...(choices && !result.isCovering ? nonDefaultChoices(choices) : []),
+      ...(choices && result.parameters['network'] !== 'any' ? nonDefaultChoices(choices) : []),
     ]),
     ...(names.length > 1 ? scopeTable(names, settings, cells) : []),
   ];
@@ -96,7 +97,7 @@ const faultsOf = (search: CheckResult): readonly string[] =>
 
 /** The faults of a scope in the table, without the lost and duplicated messages that `network = any` implies. */
 function faultsCell(search: CheckResult): string {
-  if (!search.isCovering) return faultsOf(search).join(', ') || 'no faults';
+  if (search.parameters['network'] !== 'any') return faultsOf(search).join(', ') || 'no faults';
   const { crash = 0, restart = 0 } = search.parameters;
   if (crash === UNLIMITED && restart === UNLIMITED) return 'unlimited faults';
   return faultBudgets({ crash, restart }).join(', ') || 'no crashes';
@@ -132,8 +133,8 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
 
 /** How the search differs from a plain breadth-first one; empty if it does not. */
 function describeSearch({ result, seed }: CheckReport): readonly string[] {
-  if (result.method) return result.method;
-  if (result.isCovering) return ['covering search', ...describeSymmetry(result)];
+  const { method } = KIND_TRAITS[result.kind];
+  if (method) return [...method, ...describeSymmetry(result)];
   const items = [
     STRATEGIES[result.strategy].title,
     ...(STRATEGIES[result.strategy].isSeeded ? [`seed ${seed}`] : []),
@@ -168,7 +169,7 @@ function describeSize(result: CheckResult): readonly string[] {
   const { states, transitions, depth, symmetry, seconds } = result;
   if (unitOf(result) === 'execution')
     return [sizeText(result), pluralise(transitions, 'step'), duration(seconds)];
-  if (result.isCovering)
+  if (isSymbolic(result))
     return [`${sizeText(result)} (each stands for many states)`, duration(seconds)];
   // The rounds of a guided search do not share their visited states, so the total may count a state twice.
   const isSum =

@@ -2,7 +2,6 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import { formatLocation } from '../../../language/findings/source-location.ts';
-import { supports } from '../../../language/model/capabilities.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { joinNames } from '../../../language/values/format.ts';
 import type { BranchCondition } from '../../../loading/user-code.mjs';
@@ -24,7 +23,8 @@ export function coverageFindings(
 ): readonly Finding[] {
   // A violation already calls for a look at the model, and a violated property is no longer evaluated.
   if (results.some(({ outcome }) => outcome !== 'holds')) return [];
-  if (!supports(configuration, 'coverage')) return [];
+  // Most branches of an application are not meant to run.
+  if (configuration.isLive) return [];
   if (results.some(({ coverage }) => coverage === undefined)) return [notMeasured(results)];
   const unreached = findUnreachedBranches(results);
   const modelBranches = unreached.filter(({ property }) => property === undefined);

@@ -34,7 +34,7 @@ interface MessageIdentity {
   readonly families: number;
 }
 
-/** The parts of a compiled protocol from which a covering search (`network: 'any'`) builds its own states. */
+/** The parts of a compiled protocol from which another kind of search can build states of its own. */
 export interface ProtocolParts {
   readonly values: ProtocolValues;
   readonly calls: ModelCalls;

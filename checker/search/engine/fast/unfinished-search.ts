@@ -3,7 +3,7 @@
  */
 
 import { type StatePart, statePartsOf } from '../../diagnostics/state-parts.ts';
-import type { SearchStatistics } from '../result.ts';
+import type { EngineStatistics } from '../result.ts';
 import type { CompiledModel } from './compiled-model.ts';
 import type { Search } from './search/search.ts';
 import type { Field } from './slots/slots.ts';
@@ -11,7 +11,7 @@ import type { Field } from './slots/slots.ts';
 /** The size of the frontier and of each level, and the number of values that each part of the state takes. */
 export function unfinishedStatistics(
   search: Search,
-): Pick<SearchStatistics, 'frontier' | 'levels' | 'parts'> {
+): Pick<EngineStatistics, 'frontier' | 'levels' | 'parts'> {
   const { levels, frontier, size, states } = search;
   // The last round may have found states beyond the limit, which are not counted.
   return {

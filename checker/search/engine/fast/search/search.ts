@@ -73,6 +73,7 @@ export interface SearchStorage {
 export class Search implements Stoppable {
   readonly compiled: CompiledModel;
   readonly limits: Limits;
+  readonly slotSize: SlotSize;
   /** The violations and witnesses so far. */
   readonly discoveries: Discovery[];
   readonly steps: Steps;
@@ -113,6 +114,7 @@ export class Search implements Stoppable {
     this.compiled = compiled;
     this.limits = limits;
     this.discoveries = [...earlier];
+    this.slotSize = storage.slotSize;
     this.#storage = storage;
     this.#memory = new KernelMemory(compiled.slots, storage.slotSize);
     this.steps = compiled.createSteps(this.#memory);

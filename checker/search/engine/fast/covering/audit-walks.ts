@@ -1,12 +1,16 @@
-import type { Configuration } from '../../language/spec/configuration.ts';
-import { canonicalKey } from '../../language/values/canonical-key.ts';
-import { randomNumbers } from '../../language/values/random-numbers.ts';
-import { checkDeadline } from '../engine/limits/deadline.ts';
-import { exceededBound, transitionSystemOf } from '../semantics/configured-system.ts';
-import type { ProtocolState } from '../semantics/protocol-state.ts';
-import type { ModelState, Successor } from '../semantics/transition-system.ts';
-import { statesOf } from '../trace/execution.ts';
-import { type AuditedGraph, TRANSITION_COST } from './audited-graph.ts';
+import type { Configuration } from '../../../../language/spec/configuration.ts';
+import { canonicalKey } from '../../../../language/values/canonical-key.ts';
+import { randomNumbers } from '../../../../language/values/random-numbers.ts';
+import { BASE_BUDGET } from '../../../audit/audit.ts';
+import { type AuditedGraph, TRANSITION_COST } from '../../../audit/audited-graph.ts';
+import { exceededBound, transitionSystemOf } from '../../../semantics/configured-system.ts';
+import type { ProtocolState } from '../../../semantics/protocol-state.ts';
+import type { ModelState, Successor } from '../../../semantics/transition-system.ts';
+import { statesOf } from '../../../trace/execution.ts';
+import { checkDeadline } from '../../limits/deadline.ts';
+import type { SearchStatistics } from '../../result.ts';
+
+const BUDGET_PER_TRANSITION = 3;
 
 /**
  * Audits a covering search, which over-approximates all contents of an unbounded network. The reference semantics has infinitely many
@@ -18,9 +22,11 @@ export function auditCoveringSearch(
   configuration: Configuration,
   graph: AuditedGraph,
   isSubsumed: (state: ProtocolState) => boolean,
-  budget: number,
-  length: number,
+  { transitions, depth }: Pick<SearchStatistics, 'transitions' | 'depth'>,
 ): number {
+  const budget = BASE_BUDGET + BUDGET_PER_TRANSITION * transitions;
+  // A covering state also stands for the steps that follow it without changing a local state.
+  const length = 20 + 3 * depth;
   const { environment } = configuration;
   // A lost message leads to the same local states as one that is never received.
   const lossless = { ...environment, budget: { ...environment.budget, loss: 0 } };

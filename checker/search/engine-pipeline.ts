@@ -1,0 +1,147 @@
+/** What every search by an engine goes through: explore the states, replay the paths, diagnose, and audit. */
+
+import { LimitReached } from '../language/errors.ts';
+import { symmetricClasses } from '../language/model/instance.ts';
+import { RuleRecorder, withRuleRecorder } from '../language/model/rules.ts';
+import type { Configuration } from '../language/spec/configuration.ts';
+import { patchBuiltIns } from '../language/values/forbidden-calls.ts';
+import { type AuditedExploration, auditSearch, markFoundByAudit } from './audit/audit.ts';
+import { confirmDecisions } from './confirm.ts';
+import { mergeEvidence } from './diagnostics/evidence.ts';
+import { watchRuleCalls } from './diagnostics/properties/rule-calls.ts';
+import { SearchDiagnosis } from './diagnostics/search-diagnosis.ts';
+import type { Engine, Exploration } from './engine/engine.ts';
+import { Deadline } from './engine/limits/deadline.ts';
+import { runInMacrotask } from './engine/limits/macrotask.ts';
+import { isOutOfMemory } from './engine/limits/run-within.ts';
+import { startStopwatch } from './engine/limits/stopwatch.ts';
+import {
+  type EngineResult,
+  type EngineStatistics,
+  type PropertyResult,
+  type SearchOptions,
+  undecided,
+} from './engine/result.ts';
+import { type MonitoredExploration, monitorOf } from './monitor.ts';
+import { boundStatistics } from './search-kind.ts';
+import { validateInitialStates } from './semantics/configured-system.ts';
+import { validateFairnessTerms } from './semantics/fairness-class.ts';
+
+/**
+ * @throws ModelError if the model or the spec is invalid
+ * @throws LimitReached if memory ran out before or after the search
+ */
+export async function searchWithEngine(
+  engine: Engine,
+  configuration: Configuration,
+  options: SearchOptions,
+): Promise<EngineResult> {
+  const seconds = startStopwatch();
+  const { model } = configuration;
+  validateFairnessTerms(model, configuration.properties);
+  await runInMacrotask(() => validateInitialStates(configuration));
+  const rules = new RuleRecorder(configuration.rules);
+  const diagnosis = new SearchDiagnosis(configuration, options);
+  const callers = new Map<string, string>();
+  const instrumented = watchRuleCalls(
+    diagnosis.instrument(withRuleRecorder(model, rules)),
+    callers,
+  );
+  const restoreBuiltIns = patchBuiltIns();
+  try {
+    const monitored = await monitorOf(model)(
+      engine,
+      instrumented,
+      configuration.properties,
+      options,
+    );
+    const { exploration: explored, violation } = monitored;
+    const searchSeconds = seconds() - (explored.restored?.seconds ?? 0);
+    const deadline = new Deadline(
+      (options.limits.seconds ?? Infinity) - searchSeconds,
+      options.signal,
+    );
+    const replayed = await runInMacrotask(() =>
+      confirmDecisions(configuration, explored, deadline),
+    );
+    const results = [...replayed, ...(violation ? [violation] : [])];
+    const evidence = await deadline.unlessCutOff(diagnosis.conclude(explored, results, deadline));
+    // The audit makes the engine call the model in further states, whose results must not count.
+    const { byRule } = rules;
+    const audited =
+      evidence &&
+      (await deadline.unlessCutOff(runAudit(diagnosis, monitored, evidence, options, deadline)));
+    const {
+      exploration = explored,
+      properties = results.map(withoutPasses),
+      audit,
+    } = audited ?? {};
+    const { cutoff } = deadline;
+    const isSymmetric = symmetricClasses(model).some(({ length }) => length > 1);
+    return {
+      ...statisticsOf(exploration),
+      ...(options.prefix && { prefix: options.prefix.steps.length }),
+      ...(!isSymmetric && { whyUnreduced: undefined }),
+      ...(cutoff && { complete: false, stopped: cutoff, isUnchecked: exploration.complete }),
+      ...mergeEvidence([evidence ?? {}, monitored]),
+      ...(evidence?.coverage && { coverage: evidence.coverage }),
+      audit,
+      properties,
+      ...(Object.keys(byRule).length > 0 && { rules: byRule }),
+      rulesInProperties: [...callers],
+      limits: boundStatistics(configuration, (_, index) => exploration.prunedCounts[index]),
+    };
+  } catch (error) {
+    if (!isOutOfMemory(error)) throw diagnosis.explain(error);
+    // An engine reports a lack of memory during the search itself.
+    throw new LimitReached(`Ran out of memory before or after the search: ${error.message}.`);
+  } finally {
+    restoreBuiltIns();
+  }
+}
+
+/**
+ * The results after the audit of a complete search by the fast engine, with any violation that the engine has missed.
+ * @throws DeadlinePassed if the deadline passes during the audit
+ */
+async function runAudit(
+  { configuration }: SearchDiagnosis,
+  { exploration, violation, unreached }: MonitoredExploration,
+  { properties, samples }: Awaited<ReturnType<SearchDiagnosis['conclude']>>,
+  options: SearchOptions,
+  deadline: Deadline,
+): Promise<{ exploration?: Exploration } & Pick<EngineResult, 'properties' | 'audit'>> {
+  // A search for coverage gives timers priority, so it explores less than the reference semantics does.
+  const isComparable =
+    exploration.complete && options.engine !== 'reference' && !options.coverageOf;
+  if (options.audit === false || !isComparable || violation) return { properties };
+  const run = () => auditSearch(configuration, exploration, samples, unreached);
+  const { audit, corrected } = await deadline.run(run);
+  if (corrected === undefined) return { properties, audit };
+  const declared = {
+    ...configuration,
+    properties: configuration.properties.slice(0, properties.length),
+  };
+  const replayed = await runInMacrotask(() => confirmDecisions(declared, corrected, deadline));
+  return { exploration: corrected, properties: markFoundByAudit(replayed, properties) };
+}
+
+/** If the checks after a search were cut off, nothing counts as holding, because the model may be impure. */
+const withoutPasses = (result: PropertyResult): PropertyResult =>
+  result.status === 'holds' || result.status === 'unreachable' ? undecided(result) : result;
+
+/** Drops the engine's internal data, which is not part of a result. */
+function statisticsOf(exploration: AuditedExploration): EngineStatistics {
+  const {
+    decisions,
+    prunedCounts,
+    failure,
+    hasKeyContaining,
+    initialStates,
+    spotCheck,
+    sent,
+    unsentFields,
+    ...statistics
+  } = exploration;
+  return statistics;
+}

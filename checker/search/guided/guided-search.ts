@@ -1,0 +1,53 @@
+/** Guided search looks for deep bugs in a series of independent, bounded searches of states: its rounds. */
+
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { violates } from '../engine/combined-result.ts';
+import { limitsAfter, startStopwatch } from '../engine/limits/stopwatch.ts';
+import type { GuidedResult, SearchOptions } from '../engine/result.ts';
+import { checkWith, type SearchKind } from '../search-kind.ts';
+import { stateSearch } from '../state-search.ts';
+import { combineRounds, WITHOUT_DETAILS } from './combine-rounds.ts';
+import { optionsOfRound } from './portfolio.ts';
+import { searchInRounds } from './rounds.ts';
+
+/** It accepts the options of its rounds, and decides the same properties. */
+export const guidedSearch: SearchKind<GuidedResult> = {
+  ...stateSearch,
+  name: 'guided',
+  search: (configuration, options) =>
+    options.round === undefined
+      ? searchInRounds(configuration, options, (...round) => checkWith(guidedSearch, ...round))
+      : runRound(configuration, options, options.round),
+  distribute: searchInRounds,
+};
+
+/** Clears the report that a limit stopped the search. */
+const ENDED_BY_VIOLATION = { stopped: undefined, ...WITHOUT_DETAILS };
+
+/**
+ * A partial search only looks for counterexamples. If it runs out of states it proves nothing, because it has skipped liveness and most
+ * tests of purity. It does show that the model is small, so a breadth-first search then takes its place.
+ */
+async function runRound(
+  configuration: Configuration,
+  options: SearchOptions,
+  round: number,
+): Promise<GuidedResult> {
+  const seconds = startStopwatch();
+  const roundOptions = optionsOfRound(options, round, configuration.model);
+  const first = await checkWith(stateSearch, configuration, roundOptions);
+  const isExhausted = first.stopped === 'partial search exhausted' || first.stopped === 'depth';
+  if (!roundOptions.isPartial || !isExhausted) {
+    // Liveness is decided after the round has reached its size, which is no limit that the user set.
+    const isViolated = !options.keepGoing && violates(first, configuration.violates);
+    return isViolated && first.stopped === 'states' ? { ...first, ...ENDED_BY_VIOLATION } : first;
+  }
+  const limits = { ...limitsAfter(options.limits, seconds()), states: roundOptions.limits.states! };
+  const second = await checkWith(stateSearch, configuration, {
+    ...options,
+    strategy: 'bfs',
+    limits,
+  });
+  const { states, transitions } = second;
+  return { ...combineRounds([first, second]), states, transitions, rounds: 1 };
+}

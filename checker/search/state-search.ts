@@ -1,0 +1,29 @@
+import { withPrefixSupport } from './continuation/search-after-prefix.ts';
+import { fastEngine } from './engine/fast/index.ts';
+import { referenceEngine } from './engine/reference/index.ts';
+import type { EngineResult } from './engine/result.ts';
+import { searchWithEngine } from './engine-pipeline.ts';
+import type { SearchKind } from './search-kind.ts';
+
+/** The usual kind of search, which visits the reachable states one by one and decides every kind of property. */
+export const stateSearch: SearchKind<EngineResult> = {
+  name: 'states',
+  accepts: [
+    'strategy',
+    'engine',
+    'reference',
+    'depth',
+    'disk',
+    'prefix',
+    'budget',
+    'parallel',
+    'drawing',
+    'coverage',
+  ],
+  rejection: (option, spec) =>
+    `${option} does not work with ${spec}, which has neither real servers nor live fakes. Replay its traces with holds replay.`,
+  search(configuration, options) {
+    const engine = options.engine === 'reference' ? referenceEngine : fastEngine;
+    return searchWithEngine(withPrefixSupport(engine), configuration, options);
+  },
+};
