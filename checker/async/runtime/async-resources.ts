@@ -1,3 +1,4 @@
+import { DynamicVariable } from '../../language/dynamic-variable.ts';
 import { watchOperation } from './real-operations.ts';
 import { builtIn, shared } from './shared.ts';
 
@@ -12,7 +13,7 @@ interface Segment {
   readonly report: (message: () => string) => void;
   first: number;
   last: number;
-  /** The resources that belong to the checker, because they descend from a call of `runUnwatched`. */
+  /** The resources that belong to the checker, because they descend from code that ran while `isWatchPaused`. */
   exempt?: Set<number>;
 }
 
@@ -22,7 +23,9 @@ const RECENT_SEGMENTS = 64;
 let activeSegment: Segment | undefined;
 const recentSegments: Segment[] = [];
 let count = 0;
-let isPaused = false;
+
+/** Set for a part of the checker that may start real operations, also in the ticks and microtasks that it queues. */
+export const isWatchPaused = new DynamicVariable(false);
 
 const watcher = hooks?.createHook({
   init(id, type, _, resource) {
@@ -70,19 +73,8 @@ export function runWatchingResources<Result>(
   }
 }
 
-/** Runs a part of the checker that may start real operations, also in the ticks and microtasks that it queues. */
-export function runUnwatched<Result>(run: () => Result): Result {
-  const wasPaused = isPaused;
-  isPaused = true;
-  try {
-    return run();
-  } finally {
-    isPaused = wasPaused;
-  }
-}
-
 export const isUnwatched = (): boolean =>
-  isPaused || activeSegment?.exempt?.has(hooks?.executionAsyncId() ?? 0) === true;
+  isWatchPaused.value || activeSegment?.exempt?.has(hooks?.executionAsyncId() ?? 0) === true;
 
 const abandoned = shared('holds.abandoned', () => ({
   segments: new Set<Segment>(),
@@ -109,7 +101,7 @@ export function abandonRecentCode(): void {
 
 /** The runtime of the abandoned code that is running now, if any. */
 export function abandonedRuntime<Runtime>(): Runtime | undefined {
-  if (abandoned.segments.size === 0 || isPaused || hooks === undefined) return undefined;
+  if (abandoned.segments.size === 0 || isWatchPaused.value || hooks === undefined) return undefined;
   const id = hooks.executionAsyncId();
   let runtime = abandoned.descendants.get(id);
   for (const segment of abandoned.segments)

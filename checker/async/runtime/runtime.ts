@@ -11,7 +11,7 @@ import {
   abandonedRuntime,
   abandonRecentCode,
   isUnwatched,
-  runUnwatched,
+  isWatchPaused,
   runWatchingResources,
 } from './async-resources.ts';
 import { HOLDS, liveRuntime, runAs } from './live-context.ts';
@@ -86,7 +86,7 @@ export function runAsChecker<Result>(run: () => Result): Result {
   const { runtime } = current;
   current.runtime = undefined;
   try {
-    return runUnwatched(liveRuntime() === undefined ? run : () => runAs(HOLDS, run));
+    return isWatchPaused.with(true, liveRuntime() === undefined ? run : () => runAs(HOLDS, run));
   } finally {
     current.runtime = runtime;
   }

@@ -1,9 +1,12 @@
 /** Implements `input`, by which an action receives a value from outside the model. */
 
+import { DynamicVariable } from '../dynamic-variable.ts';
+
 /** Supplies the external value. It is undefined during a search. */
 export type InputProvider = (() => unknown) | undefined;
 
-let current: InputProvider;
+/** While this is set, `input` returns only the provider's value. */
+export const inputProvider = new DynamicVariable<InputProvider>(undefined);
 
 /**
  * The values that an action may receive from outside, such as a client's command. A search tries each of them. In production (`holds/core`) the
@@ -15,15 +18,4 @@ let current: InputProvider;
  */
 export const input = <Value>(values: readonly Value[]): readonly Value[] =>
   // The application or the log is responsible for the type, as it is for the fields of messages.
-  current === undefined ? values : [current() as Value];
-
-/** Runs a model function, in which `input` returns only the provider's value. */
-export function withInput<Result>(provider: InputProvider, run: () => Result): Result {
-  const previous = current;
-  current = provider;
-  try {
-    return run();
-  } finally {
-    current = previous;
-  }
-}
+  inputProvider.value === undefined ? values : [inputProvider.value() as Value];

@@ -1,6 +1,7 @@
 /** Helpers for common invariants, such as uniqueness and monotonicity, that explain their failures in the counterexample. */
 
 import { List, Map } from 'immutable';
+import { DynamicVariable } from '../dynamic-variable.ts';
 import { a, aFunction, aFunctionThatReturns, validateArguments } from '../validators.ts';
 import { canonicalKey } from '../values/canonical-key.ts';
 import { formatModelValue } from '../values/format.ts';
@@ -24,7 +25,7 @@ export function onePer<Fact>(
     if (second !== undefined) return because(explain(second, first));
     factsByKey.set(key, first);
   }
-  currentListener?.(facts, [...factsByKey.values()], keyOf);
+  onePerListener.value?.(facts, [...factsByKey.values()], keyOf);
   return true;
 }
 
@@ -37,19 +38,7 @@ export type OnePerListener = (
   keyOf: (fact: never) => unknown,
 ) => void;
 
-/** Undefined outside `withOnePerListener`. */
-let currentListener: OnePerListener | undefined;
-
-/** Runs a function, and reports its calls of `onePer` to a listener. */
-export function withOnePerListener<Result>(listener: OnePerListener, run: () => Result): Result {
-  const previous = currentListener;
-  currentListener = listener;
-  try {
-    return run();
-  } finally {
-    currentListener = previous;
-  }
-}
+export const onePerListener = new DynamicVariable<OnePerListener | undefined>(undefined);
 
 /**
  * Whether a predicate holds for each fact of one kind with each of another:

@@ -7,7 +7,7 @@ import { isMap } from 'immutable';
 import { getOrCreate, mapValues } from '../collections.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import { REQUEST } from '../model/mutable/call.ts';
-import { withGuards } from '../model/mutable/class-copies.ts';
+import { areGuardsOn } from '../model/mutable/class-copies.ts';
 import { objectOf, readingObjects } from '../model/mutable/object-view.ts';
 import { definitionOf, hasEventLoop } from '../model/mutable/pure-role.ts';
 import { reject } from '../model/mutable/snapshot.ts';
@@ -34,7 +34,9 @@ export function withObjects(model: ModelInstance, state: unknown): object {
     isMap(locals) ? locals.map((local) => objectOf(model, local)) : locals;
   // The guards would only slow down the engine's own reads.
   const get = (target: object, role: string | symbol) =>
-    getOrCreate(maps, role, () => withGuards(false, () => convert(Reflect.get(target, role))));
+    getOrCreate(maps, role, () =>
+      areGuardsOn.with(false, () => convert(Reflect.get(target, role))),
+    );
   return new Proxy(Object(state), { get });
 }
 
@@ -63,7 +65,9 @@ export function withMutableViews<All extends SpecFunctions>(configuration: All):
     args.map((state, index) => (index < args.length / 2 ? withObjects(model, state) : state));
   const wrap = <Fn extends AnyFunction>(fn: Fn, convert = toObjects): Fn =>
     asWrapperOf(fn, (...args) =>
-      readingObjects(() => withGuards(true, () => Reflect.apply(fn, undefined, convert(args)))),
+      readingObjects(() =>
+        areGuardsOn.with(true, () => Reflect.apply(fn, undefined, convert(args))),
+      ),
     );
   const mayRequest = hasEventLoop(model);
   const toPureInput = (args: unknown[]) =>

@@ -1,7 +1,7 @@
 import { getOrCreate } from '../../language/collections.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { wrapModelFunctions } from '../../language/model/transform.ts';
-import { withOnePerListener } from '../../language/property/predicates.ts';
+import { onePerListener } from '../../language/property/predicates.ts';
 import type { Property } from '../../language/property/property.ts';
 import { wrapProperty } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -82,7 +82,7 @@ export class SearchMonitor {
     const onePer = getOrCreate(this.#onePerMonitors, name, () => new OnePerMonitor());
     const watchOnePer = <Fn extends AnyFunction>(fn: Fn) =>
       asWrapperOf(fn, (...args) =>
-        withOnePerListener(
+        onePerListener.with(
           (...call) => onePer.record(args.at(-1), ...call),
           () => fn(...args),
         ),

@@ -1,5 +1,6 @@
 /** Lets a report repeat the calls of the model's functions that the reference semantics makes, including those that return no step. */
 
+import { DynamicVariable } from '../../language/dynamic-variable.ts';
 import type { Transition } from './transition.ts';
 
 /** A call of an action, a message handler or a timer handler. */
@@ -11,16 +12,12 @@ export interface ModelCall {
 }
 
 /** Undefined outside `collectCalls`. */
-let collected: ModelCall[] | undefined;
+const collected = new DynamicVariable<ModelCall[] | undefined>(undefined);
 
-export const noteCall = (call: ModelCall) => collected?.push(call);
+export const noteCall = (call: ModelCall) => collected.value?.push(call);
 
 /** Computes successors, and also returns the calls that this makes. */
 export function collectCalls<Result>(compute: () => Result): readonly [Result, ModelCall[]] {
-  try {
-    collected = [];
-    return [compute(), collected];
-  } finally {
-    collected = undefined;
-  }
+  const calls: ModelCall[] = [];
+  return [collected.with(calls, compute), calls];
 }

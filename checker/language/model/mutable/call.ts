@@ -11,7 +11,7 @@ import { ProcessId } from '../../values/process-id.ts';
 import { createdEffects, type Message, type Send, Step, type TimerChange } from '../effects.ts';
 import { asyncRejection, USE_EVENT_LOOP } from '../rejections.ts';
 import type { AnyContext } from '../role.ts';
-import { guards } from './class-copies.ts';
+import { areGuardsOn } from './class-copies.ts';
 import type { AsyncCommands, Commands } from './definition.ts';
 import { processLists } from './plain-data.ts';
 import { reject, type Snapshot } from './snapshot.ts';
@@ -79,7 +79,7 @@ const current = (): HandlerCall =>
 
 /** Outside a step, a property must not take `self` and `peers` for absent, but a debugger or a logger may read them. */
 export const currentProcess = (): ProcessId | undefined =>
-  (guards.areOn ? current() : activeCall)?.setup.context.self;
+  (areGuardsOn.value ? current() : activeCall)?.setup.context.self;
 
 /** Calls a function of the user within the current call. If it returns a `step`, the effects of that are added. */
 export function invoke(handler: (...args: never[]) => unknown, ...args: unknown[]): unknown {

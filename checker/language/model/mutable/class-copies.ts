@@ -4,23 +4,14 @@
  * value, so it sees every call.
  */
 
+import { DynamicVariable } from '../../dynamic-variable.ts';
 import { ModelError } from '../../errors.ts';
 import { isCalledByUser } from '../../findings/stack.ts';
 import { HIDDEN_FIELD } from '../../values/json.ts';
 import { isLiteral } from '../../values/malformed-values.ts';
 
 /** The guards are off by default, because the checker and services treat copies as plain data. */
-export const guards = { areOn: false };
-
-export function withGuards<Result>(areOn: boolean, run: () => Result): Result {
-  const wereOn = guards.areOn;
-  guards.areOn = areOn;
-  try {
-    return run();
-  } finally {
-    guards.areOn = wereOn;
-  }
-}
+export const areGuardsOn = new DynamicVariable(false);
 
 function rejectRead(subject: string): never {
   const remedy = "Read only the copy's fields, or give the role view: 'object'.";
@@ -37,7 +28,7 @@ function guardForClass(prototype: object): ProxyHandler<object> {
   const reject = (member: string) =>
     rejectRead(`${member} of a plain copy of an instance of ${prototype.constructor.name}`);
   function get(fields: object, name: string | symbol): unknown {
-    if (guards.areOn && !Object.hasOwn(fields, name) && defines(prototype, name)) {
+    if (areGuardsOn.value && !Object.hasOwn(fields, name) && defines(prototype, name)) {
       // Libraries read the constructor and the tag to recognise plain data. The engine reads a whole local state on the user's behalf.
       if (name !== 'constructor' && name !== Symbol.toStringTag)
         reject(`"${String(name)}", which is a getter or a method,`);
@@ -49,7 +40,8 @@ function guardForClass(prototype: object): ProxyHandler<object> {
   function getPrototypeOf(): object {
     // Optimised code evaluates `instanceof` without calling `Symbol.hasInstance`.
     const callees = [Function.prototype[Symbol.hasInstance], getPrototypeOf];
-    if (guards.areOn && callees.some((callee) => isCalledByUser(callee)())) reject('the class');
+    if (areGuardsOn.value && callees.some((callee) => isCalledByUser(callee)()))
+      reject('the class');
     return Object.prototype;
   }
   // A test for a method, as in `'promote' in state`, is a read of it.
@@ -76,7 +68,12 @@ export const withGuardOf = <Fields extends object>(source: object, fields: Field
   guard(fields, handlers.get(source));
 
 function getOmitted(fields: object, name: string | symbol): unknown {
-  if (guards.areOn && typeof name === 'string' && !(name in fields) && isCalledByUser(getOmitted)())
+  if (
+    areGuardsOn.value &&
+    typeof name === 'string' &&
+    !(name in fields) &&
+    isCalledByUser(getOmitted)()
+  )
     rejectRead(
       `"${name}" of a function, a list of processes or a back reference, which a copy omits`,
     );

@@ -3,13 +3,12 @@
  * shifted state (its image) to test a reduction. The proxies through which the function reads its state consult them.
  */
 
+import { DynamicVariable } from '../../../../language/dynamic-variable.ts';
 import type { Cloner } from '../../../../language/values/clones.ts';
 import type { Speculation, WholeReads } from './whole-reads.ts';
 
-let cloner: Cloner | undefined;
-
 /** Clones the inputs of a model function during a purity test. Undefined during the real call, which gets read-tracking proxies. */
-export const currentCloner = (): Cloner | undefined => cloner;
+export const activeCloner = new DynamicVariable<Cloner | undefined>(undefined);
 
 let speculation: Speculation | undefined;
 let wholeReads: WholeReads | undefined;
@@ -25,46 +24,14 @@ export const canSpeculate = (): boolean => speculation === 'allowed';
 
 /** Notes that an operation reads all of a split collection. @param isAvoidable whether it would not with speculation */
 export function recordWholeRead(collection: string, operation: string, isAvoidable = false): void {
-  if (cloner === undefined)
+  if (activeCloner.value === undefined)
     wholeReads?.record(collection, operation, isAvoidable ? speculation : undefined);
 }
 
-let isImage = false;
+/** Whether a model function runs on a transformed input. The caller compares the result with the original one, so no purity test is needed. */
+export const isOnImage = new DynamicVariable(false);
 
-export const isOnImage = (): boolean => isImage;
-
-/** Runs a model function on a transformed input. The caller compares the result with the original one, so no purity test is needed. */
-export function runOnImage<Result>(run: () => Result): Result {
-  const previous = isImage;
-  isImage = true;
-  try {
-    return run();
-  } finally {
-    isImage = previous;
-  }
-}
-
-let isChecking = true;
-
-export const areChecksOn = (): boolean => isChecking;
+export const areChecksOn = new DynamicVariable(true);
 
 /** Runs work without testing purity or equivariance. Nothing may be concluded from it until the reference semantics have confirmed it. */
-export function withoutChecks<Result>(work: () => Result): Result {
-  const previous = isChecking;
-  isChecking = false;
-  try {
-    return work();
-  } finally {
-    isChecking = previous;
-  }
-}
-
-export function withCloner<Result>(next: Cloner | undefined, run: () => Result): Result {
-  const previous = cloner;
-  cloner = next;
-  try {
-    return run();
-  } finally {
-    cloner = previous;
-  }
-}
+export const withoutChecks = <Result>(work: () => Result): Result => areChecksOn.with(false, work);

@@ -9,7 +9,7 @@ import { HIDDEN_FIELD } from '../../../../language/values/json.ts';
 import { ProcessId } from '../../../../language/values/process-id.ts';
 import { isRising } from '../../../../language/values/rising.ts';
 import { PEEK, PROXY_TARGET } from '../../../../language/values/state-value.ts';
-import { currentCloner } from './call-context.ts';
+import { activeCloner } from './call-context.ts';
 import { MAX_FIELDS } from './decision-tree.ts';
 import { ensureLength, type GrowingInts, growingInts } from './growing-ints.ts';
 import { Interner } from './interner.ts';
@@ -93,7 +93,7 @@ const isSingleton = (value: object): boolean => value instanceof ProcessId || is
  * whole value and calls `onRead` without a name. Its kind is recorded up front, because no proxy can observe `value === null`.
  */
 export function trackFields(value: unknown, onRead: (field?: string) => void): unknown {
-  if (currentCloner() !== undefined) return value;
+  if (activeCloner.value !== undefined) return value;
   onRead(KIND);
   if (typeof value !== 'object' || value === null || Array.isArray(value) || isSingleton(value)) {
     onRead();

@@ -3,7 +3,7 @@
  * components (interned parts of a state) that it reads.
  */
 
-import { currentCloner } from '../memo/call-context.ts';
+import { activeCloner } from '../memo/call-context.ts';
 import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import type { TransformedStates } from '../reduction/symmetry-check.ts';
 
@@ -58,7 +58,7 @@ export class BeforeAndAfter implements Components {
   readers(reader: Reader): readonly [before: Reader, after: Reader] {
     const objects: Map<string, unknown>[] = [new Map(), new Map()];
     const objectOf = <Value>(side: number, name: string, span: Span, make: () => Value): Value => {
-      if (currentCloner() !== undefined) return make();
+      if (activeCloner.value !== undefined) return make();
       const unchanged = this.#componentOf(span);
       const key = name + unchanged;
       const counterpart = objects[1 - side]!.get(key);

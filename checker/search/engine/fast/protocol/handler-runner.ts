@@ -22,7 +22,7 @@ import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import { afterCrash } from '../../../semantics/fault-transitions.ts';
 import { afterTimerChanges } from '../../../semantics/process-step.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
-import { currentCloner } from '../memo/call-context.ts';
+import { activeCloner } from '../memo/call-context.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 import { type RuntimeState, UP } from './runtime-states.ts';
@@ -126,7 +126,7 @@ export class HandlerRunner implements Handlers {
   /** The message to pass to a handler. During a purity test, it records reads of fields that the sender did not set (`unsentFields`). */
   #delivered(envelope: number): Delivered<Message> {
     const delivered = this.#values.delivered(envelope);
-    if (currentCloner() === undefined) return delivered;
+    if (activeCloner.value === undefined) return delivered;
     return this.#values.unsentFields.watch(delivered);
   }
 

@@ -9,7 +9,7 @@ import type { Envelope, World } from '../../../../language/model/subject.ts';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { indexOfProcess } from '../../../semantics/protocol-state.ts';
-import { currentCloner } from '../memo/call-context.ts';
+import { activeCloner } from '../memo/call-context.ts';
 import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import { MAX_FIELDS } from '../memo/decision-tree.ts';
 import { type FieldIds, trackFields } from '../memo/fields.ts';
@@ -120,7 +120,9 @@ export class ProtocolComponents implements Components {
     return new Proxy(List<Envelope>(), {
       get: (_, name) => {
         if (name === 'isEmpty') return () => this.#areInboxesEmpty(reader);
-        list ??= List(currentCloner()?.reorder(this.#envelopes(reader)) ?? this.#envelopes(reader));
+        list ??= List(
+          activeCloner.value?.reorder(this.#envelopes(reader)) ?? this.#envelopes(reader),
+        );
         if (name === PROXY_TARGET) return list;
         const member: unknown = Reflect.get(list, name);
         return typeof member === 'function' ? member.bind(list) : member;

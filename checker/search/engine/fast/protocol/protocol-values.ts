@@ -19,7 +19,7 @@ import { Receivers } from '../../../diagnostics/model/unhandled-messages.ts';
 import { UnsentFields } from '../../../diagnostics/model/unsent-fields.ts';
 import { isOverConnection } from '../../../semantics/inbox.ts';
 import type { MessageJson } from '../../../semantics/transition.ts';
-import { currentCloner } from '../memo/call-context.ts';
+import { activeCloner } from '../memo/call-context.ts';
 import { Interner } from '../memo/interner.ts';
 import { firstOf, internPair, pairInterner, secondOf } from '../memo/pair-interner.ts';
 import { TupleInterner } from '../memo/tuple-interner.ts';
@@ -159,7 +159,7 @@ export class ProtocolValues {
   /** The message and its sender, as passed to a handler. All handlers share one frozen object. */
   delivered(envelope: number): Delivered<Message> {
     const cached = this.#delivered[envelope];
-    const cloner = currentCloner();
+    const cloner = activeCloner.value;
     if (cached !== undefined && cloner === undefined) return cached;
     const from = this.process(this.senderOf(envelope)).id;
     const delivered = Object.freeze({ ...this.messageInput(envelope), from });
@@ -173,7 +173,7 @@ export class ProtocolValues {
   }
 
   messageInput(envelope: number): Message {
-    return currentCloner()?.copyOf(this.message(envelope)) ?? this.message(envelope);
+    return activeCloner.value?.copyOf(this.message(envelope)) ?? this.message(envelope);
   }
 
   /** Whether the canonical key of any local state, message or event contains all these substrings. */

@@ -3,7 +3,7 @@
  * must transform its result in the same way. A failure becomes an error that shows both calls.
  */
 
-import { areChecksOn, runOnImage } from '../memo/call-context.ts';
+import { areChecksOn, isOnImage } from '../memo/call-context.ts';
 import { findPair, type PairTable, pairTable, setPair } from '../memo/pair-table.ts';
 import type { Transformations } from './transformations.ts';
 
@@ -30,11 +30,11 @@ export function checkEquivariance<Input, Result>(
   samples = transforms.samples,
 ): Result {
   const result = fn.evaluate(input);
-  if (!areChecksOn()) return result;
+  if (!areChecksOn.value) return result;
   const transform = samples.find((candidate) => differs(fn, input, result, candidate));
   if (transform === undefined) return result;
   const image = fn.transformInput(input, transform);
-  const imageResult = runOnImage(() => fn.evaluate(image));
+  const imageResult = isOnImage.with(true, () => fn.evaluate(image));
   const { defect, change, remedy, ErrorClass } = transforms.violationOf(transform, (candidate) =>
     differs(fn, input, result, candidate),
   );
@@ -53,7 +53,7 @@ function differs<Input, Result>(
   transform: number,
 ): boolean {
   const image = fn.transformInput(input, transform);
-  const imageResult = runOnImage(() => fn.evaluate(image));
+  const imageResult = isOnImage.with(true, () => fn.evaluate(image));
   return !fn.areEqual(fn.transformResult(result, transform), imageResult);
 }
 

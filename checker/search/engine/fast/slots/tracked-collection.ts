@@ -5,10 +5,10 @@
  */
 
 import { is, List, Map, Set } from 'immutable';
-import { runSpeculatively } from '../../../../language/model/rules.ts';
+import { isSpeculating } from '../../../../language/model/rules.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 import { syntaxOf } from '../../function-syntax.ts';
-import { canSpeculate, currentCloner, recordWholeRead } from '../memo/call-context.ts';
+import { activeCloner, canSpeculate, recordWholeRead } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Interner } from '../memo/interner.ts';
 import { ABSENT, ARRAY, type CollectionEntry, type KeySlots, LIST, MAP, SET } from './key-slots.ts';
@@ -219,7 +219,7 @@ class TrackedCollection implements ProxyHandler<object> {
   #candidates(): readonly (readonly [key: unknown, index: number])[] {
     const { kind, keys } = this.split;
     if (kind === LIST || kind === ARRAY) return keys.map((key, index) => [key, index]);
-    const cloner = currentCloner();
+    const cloner = activeCloner.value;
     const indices: number[] = [];
     // A purity test visits only real members, in another order, and so also tests that speculation makes no difference.
     for (let index = 0; index < keys.length; index++)
@@ -236,7 +236,7 @@ class TrackedCollection implements ProxyHandler<object> {
   /** The key of a slot, as this call sees it. */
   keyAt(index: number): unknown {
     const key = this.split.keys[index];
-    const cloner = currentCloner();
+    const cloner = activeCloner.value;
     if (cloner === undefined) return key;
     this.#cache.clones[index] ??= cloner.copyOf(key);
     return this.#cache.clones[index];
@@ -342,7 +342,7 @@ function takesOnlyMember(callback: unknown): callback is Method {
  */
 function speculate(callback: Method, member: unknown, isPresent: () => boolean): unknown {
   try {
-    return runSpeculatively(() => callback(member));
+    return isSpeculating.with(true, () => callback(member));
   } catch {
     return isPresent() ? callback(member) : ABSENT;
   }

@@ -6,7 +6,7 @@
 import { is, Map } from 'immutable';
 import type { ProcessId } from '../../../../language/values/process-id.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
-import { currentCloner } from '../memo/call-context.ts';
+import { activeCloner } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Field } from './slots.ts';
 
@@ -127,7 +127,7 @@ export class TrackedProcessMap implements ProxyHandler<Map<ProcessId, unknown>> 
     if (index < changes.length && changes[index] !== UNCHANGED) return changes[index];
     const { field, reader, copies } = this.#source;
     const id = reader.read(field.slot + index);
-    if (currentCloner() === undefined) return field.values.valueOf(id);
+    if (activeCloner.value === undefined) return field.values.valueOf(id);
     copies[index] ??= field.values.inputOf(id);
     return copies[index];
   }

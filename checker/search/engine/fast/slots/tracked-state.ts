@@ -1,5 +1,5 @@
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
-import { currentCloner } from '../memo/call-context.ts';
+import { activeCloner } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import { TrackedObject } from '../memo/tracked-object.ts';
 import type { NestedObject, Parts, Slots } from './slots.ts';
@@ -51,7 +51,7 @@ class TrackedState extends TrackedObject {
           trackedCollection({ name: field.name, slot, split, values }, reader),
         );
       });
-    const cloner = currentCloner();
+    const cloner = activeCloner.value;
     if (keys === undefined) {
       const id = reader.read(slot);
       return cloner ? this.cached(name, () => values.inputOf(id)) : values.valueOf(id);
@@ -71,7 +71,7 @@ class TrackedState extends TrackedObject {
   #nestedObject({ parts }: NestedObject): object {
     const inner = new TrackedState(parts, this.#reader, this.#isForProperties);
     const object = {};
-    for (const name of currentCloner()?.reorder(inner.names, true) ?? inner.names)
+    for (const name of activeCloner.value?.reorder(inner.names, true) ?? inner.names)
       Object.defineProperty(object, name, { enumerable: true, get: () => inner.valueOf(name) });
     return Object.freeze(object);
   }
