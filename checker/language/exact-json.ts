@@ -17,14 +17,18 @@ export function parseExactJson(
   return JSON.parse(quoted);
 }
 
+/** Removes the quoting of a spreadsheet export, which puts each cell in quotes and doubles the quotes inside it. */
+export const unquoteCells = (line: string): string =>
+  line.replace(/"((?:[^"]|"")*)"/g, (_, cell: string) => cell.replaceAll('""', '"'));
+
 /**
  * Parses a line of JSON. Also accepts one that a spreadsheet saved as a cell, `"{""node"":""a""}"`, and an element of an array,
  * `{"node":"a"},`.
  */
 export function parseJsonLine(text: string): unknown {
-  const [, cell] = /^\s*"(\{"".*\})"[\s,;]*$/.exec(text) ?? [];
-  if (cell !== undefined) return parseExactJson(cell.replaceAll('""', '"'));
   const trimmed = text.trim();
+  if (trimmed.startsWith('"{""'))
+    return parseExactJson(unquoteCells(trimmed).replace(/\}[\s,;]*$/, '}'));
   if (trimmed.endsWith(','))
     return parseExactJson(trimmed.slice(trimmed.startsWith('[') ? 1 : 0, -1));
   return parseExactJson(

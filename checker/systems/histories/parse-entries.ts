@@ -7,6 +7,7 @@ import {
   parseExactJson,
   parseExactNumber,
   parseJsonLine,
+  unquoteCells,
 } from '../../language/exact-json.ts';
 import { isObject } from '../../language/validators.ts';
 import { clip } from '../../output/report/layout.ts';
@@ -52,7 +53,9 @@ export interface ParsedEntries {
  */
 export function parseEntries(file: string, rawLines: readonly string[]): ParsedEntries {
   const isDamaged = rawLines.at(-1) === DAMAGED_LINE;
-  const lines = unquoteSpreadsheet(rawLines.map(withoutColours));
+  const plainLines = rawLines.map(withoutColours);
+  const isSpreadsheet = /^"[\s[(]*\{/.test(plainLines.find((line) => line.includes('{')) ?? '');
+  const lines = isSpreadsheet ? plainLines.map(unquoteCells) : plainLines;
   const withLocation = locateErrors(file, lines);
   const entries: HistoryEntry[] = [];
   let truncatedLine = isDamaged ? lines.length : undefined;
@@ -82,15 +85,6 @@ export const locateErrors =
       );
     }
   };
-
-/** Removes the quoting of a spreadsheet export, which puts each cell in quotes and doubles the quotes inside it. */
-function unquoteSpreadsheet(lines: readonly string[]): readonly string[] {
-  const isQuoted = /^"[\s[(]*\{/.test(lines.find((line) => line.includes('{')) ?? '');
-  if (!isQuoted) return lines;
-  return lines.map((line) =>
-    line.replace(/"((?:[^"]|"")*)"/g, (_, cell: string) => cell.replaceAll('""', '"')),
-  );
-}
 
 interface LocatedEntry {
   readonly line: number;
