@@ -5,4 +5,3 @@ export function managerOf(userAgent: string | undefined): {
   readonly install: string;
   readonly add: string;
 };
-export function withPackageCommands(text: string, runner: string): string;

@@ -10,14 +10,3 @@ export function managerOf(userAgent = '') {
   const run = { npm: 'npx', bun: 'bunx' }[name] ?? name;
   return { run, install: `${name} install`, add: name === 'npm' ? 'npm install' : `${name} add` };
 }
-
-/** A command of the repository, with the `--` before its options. */
-const COMMAND =
-  /npm run (check|replay|explore|worker|log|history|runs)\b(?:((?: "[^"]+"| [^\s-]\S*)?) --(?=\s))?/g;
-
-/** Replaces this repository's commands and paths in a message by those of a project that has installed Holds. */
-export const withPackageCommands = (text, runner) =>
-  text
-    .replaceAll(COMMAND, (_, command, name = '') => `npx holds ${command}${name}`)
-    .replaceAll('npx holds', `${runner} holds`)
-    .replaceAll(/(?<!holds\/)\bdocs\/(?=[\w-]+\.md)/g, 'node_modules/holds/docs/');

@@ -3,6 +3,7 @@
 import { CommanderError } from 'commander';
 import { UsageError } from '../../language/errors.ts';
 import { unknownName } from '../../language/suggestions.ts';
+import { commandLine, executable, manualPage } from '../../output/report/command-line.ts';
 import { buildCommand, COMMANDS, type CommandName } from './options.ts';
 import { type CommandRequest, REQUESTS } from './request.ts';
 
@@ -18,7 +19,7 @@ export function parseCommandLine(
   const [name = '', ...rest] = args;
   if (npmOptions.length > 0) {
     const options = npmOptions.join(' ');
-    const command = ['npm run', name, ...rest.slice(0, 1), '--', options].join(' ');
+    const command = commandLine(name, rest[0], options);
     throw new UsageError(
       `npm consumed ${options} instead of passing it on. Put options after --: ${command}`,
     );
@@ -28,7 +29,7 @@ export function parseCommandLine(
     throw new UsageError(
       `${withBadDash} starts with a typographic dash. Use two hyphens: --${withBadDash.replace(/^[–—−-]+/, '')}.`,
     );
-  if (['--help', '-h', 'help'].includes(name)) return { command: 'help', text: HELP };
+  if (['--help', '-h', 'help'].includes(name)) return { command: 'help', text: overview() };
   if (!isCommand(name))
     throw new UsageError(unknownName('command', name, Object.keys(ALL_COMMANDS)));
   return parseArguments(name, rest);
@@ -43,17 +44,18 @@ const ALL_COMMANDS = {
   init: { summary: 'add an example model and spec to your project' },
 };
 
-const HELP = [
-  'Usage: npx holds <command> [options]',
-  '',
-  'Holds is a model checker for distributed protocols and async code.',
-  '',
-  'Commands:',
-  ...Object.entries(ALL_COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(9)}${summary}`),
-  '',
-  'For the options of a command, run npx holds <command> --help, or see docs/commands.md.',
-  '',
-].join('\n');
+const overview = (): string =>
+  [
+    `Usage: ${executable()} <command> [options]`,
+    '',
+    'Holds is a model checker for distributed protocols and async code.',
+    '',
+    'Commands:',
+    ...Object.entries(ALL_COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(9)}${summary}`),
+    '',
+    `For the options of a command, run ${executable()} <command> --help, or see ${manualPage('commands')}.`,
+    '',
+  ].join('\n');
 
 /** Parses the arguments of a command with commander. */
 function parseArguments(name: CommandName, args: readonly string[]): CommandRequest {
@@ -87,7 +89,7 @@ function formatCommanderError({ code, message }: CommanderError): string {
   const line = `${text.charAt(0).toUpperCase()}${text.slice(1)}`.replace(/[^.?]$/, '$&.');
   switch (code) {
     case 'commander.excessArguments':
-      return 'Too many arguments. Put options after --, as in: npm run check raft -- --max-states 1000';
+      return `Too many arguments. Put options after --, as in: ${commandLine('check', 'raft', '--max-states 1000')}`;
     case 'commander.unknownOption':
       return line.endsWith('?') ? line : `${line} See --help.`;
     default:

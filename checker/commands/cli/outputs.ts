@@ -74,7 +74,7 @@ function onlyTrace([trace, second]: readonly Trace[]): Trace {
 export async function writeOutputs(
   { outputs, format }: { readonly outputs: readonly OutputFile[]; readonly format: Format },
   results: CommandResults,
-  { out, err, files, graphviz, adaptCommands }: Io,
+  { out, err, files, graphviz }: Io,
 ): Promise<void> {
   // GitHub reads paths from the root of the repository.
   const suites = () => mapPaths(results.suites(), files.inRepository);
@@ -82,7 +82,7 @@ export async function writeOutputs(
     path,
     text: async () => {
       const maxBytes = MAX_SUMMARY_BYTES - files.sizeOf(path);
-      const text = adaptCommands(await RENDERERS[format]({ ...results, suites }, maxBytes));
+      const text = await RENDERERS[format]({ ...results, suites }, maxBytes);
       return format === 'graph' && path.endsWith('.svg') ? dotToSvg(text, graphviz) : text;
     },
   }));

@@ -1,6 +1,7 @@
 /** The progress line that a long search shows on standard error. */
 
 import { escapeInvisible } from '../../language/values/escape.ts';
+import { commandLine } from '../../output/report/command-line.ts';
 import { clip } from '../../output/report/layout.ts';
 import { count, duration, perSecond, pluralise } from '../../output/report/numbers.ts';
 import type { DiskProgress, SearchProgress } from '../../search/engine/result.ts';
@@ -69,7 +70,7 @@ export function formatQueueProgress({ submitted, finished, hasStarted }: QueueCo
   const line = `${count(finished)} of ${pluralise(submitted, 'search', 'searches')}`;
   return hasStarted
     ? line
-    : `${line}. No worker has started yet. Start one with npm run worker -- --queue URL`;
+    : `${line}. No worker has started yet. Start one with ${commandLine('worker', '', '--queue URL')}`;
 }
 
 /** The size on disk and, once there is an estimate, the time until the next depth. */

@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../language/errors.ts';
 import { FORMER_NAMES } from '../../language/former-names.ts';
+import { commandLine } from '../../output/report/command-line.ts';
 import { SYMMETRY } from '../../search/engine/result.ts';
 import type { RunsRequest } from '../../systems/driving/write-runs.ts';
 import { GRAPH_FORMATS, type OutputFile, type Shard, TRACE_FORMATS } from './option-values.ts';
@@ -95,7 +96,7 @@ function anyCheckRequest(
   if (spec === undefined) {
     const { format = 'text', ...others } = options;
     const [extra = ''] = Object.keys(others);
-    rejectIf(extra, `${flagOf(extra)} requires a spec name: npm run check NAME -- …`);
+    rejectIf(extra, `${flagOf(extra)} requires a spec name: ${commandLine('check', 'NAME', '…')}`);
     return { command: 'list', format } as const;
   }
   if (options.from !== undefined) rejectConflictsWithFrom(options);
@@ -179,7 +180,10 @@ function logRequest(
   ...files: readonly string[]
 ) {
   if (write === undefined)
-    rejectIf(files.length === 0, 'No log file was given. Usage: npm run log MAPPING.ts FILE…');
+    rejectIf(
+      files.length === 0,
+      `No log file was given. Usage: ${commandLine('log', 'MAPPING.ts FILE…')}`,
+    );
   else
     rejectIf(files.length > 0, '--write generates a log, so it cannot be combined with log files.');
   return { command: 'log', files, format, report, write, seed } as const;

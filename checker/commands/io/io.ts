@@ -20,8 +20,6 @@ export interface Io {
   readonly out: Output;
   readonly err: Output;
   readonly files: Files;
-  /** Rewrites the commands that a message suggests to `npx holds …` in a project that has installed Holds. */
-  adaptCommands(text: string): string;
   /** The memory of the machine or its container, in megabytes. */
   readonly megabytes: number;
   /** The number of threads that can run in parallel. */

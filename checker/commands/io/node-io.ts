@@ -12,10 +12,10 @@ import { MessageChannel, parentPort, workerData } from 'node:worker_threads';
 import { ModelError, thrownMessage } from '../../language/errors.ts';
 import { escapeInvisible, escapeWorkflowCommands } from '../../language/values/escape.ts';
 import { forbidCalls, forbidReads } from '../../language/values/forbidden-calls.ts';
-import { managerOf, withPackageCommands } from '../../loading/package-commands.mjs';
 import { INTERRUPTED, ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-status.mjs';
 import type { Bundle } from '../../output/explorer/html.ts';
 import { serve } from '../../output/explorer/server.ts';
+import { setPackageRunner } from '../../output/report/command-line.ts';
 import { observeExternalInputs } from '../../search/diagnostics/hidden-state/external-inputs.ts';
 import {
   type FreshCopy,
@@ -44,8 +44,8 @@ interface ThreadData {
   readonly shared: Int32Array<SharedArrayBuffer>;
   /** Standard output and standard error. */
   readonly terminals: readonly [Terminal, Terminal];
-  /** Whether Holds is installed as a package, whose commands begin with `npx holds`. */
-  readonly isPackage: boolean;
+  /** What precedes `holds` in a command, such as `npx`, if Holds is installed as a package. */
+  readonly packageRunner: string | undefined;
   /** The arguments of the command, which its child processes share. Those of a queue worker have none. */
   readonly args: readonly string[];
   /** Set if the program runs searches for a parent process instead of its command. */
@@ -65,9 +65,8 @@ declare const $holdsHost: {
 
 /** Creates the `Io` of this thread. From now on, the output of a model goes to standard error. */
 export function createNodeIo(npmOptions: readonly string[]): Io {
-  const { script, shared, terminals, isPackage } = threadData;
-  const { run } = managerOf(process.env['npm_config_user_agent']);
-  const adaptCommands = (text: string) => (isPackage ? withPackageCommands(text, run) : text);
+  const { script, shared, terminals, packageRunner } = threadData;
+  setPackageRunner(packageRunner);
   const { stdout, stderr } = process;
   // The output of a model must not mix with the report. `process.stdout` is not replaced as a whole: Node.js notifies this object when the
   // main thread has taken the output.
@@ -96,16 +95,14 @@ export function createNodeIo(npmOptions: readonly string[]): Io {
   });
   return {
     out: {
-      write: (text, hasCommands) =>
-        void write(hasCommands ? text : escapeWorkflowCommands(adaptCommands(text))),
+      write: (text, hasCommands) => void write(hasCommands ? text : escapeWorkflowCommands(text)),
       ...terminals[0],
     },
     err: {
-      write: (text) => void stderr.write(escapeWorkflowCommands(adaptCommands(text))),
+      write: (text) => void stderr.write(escapeWorkflowCommands(text)),
       ...terminals[1],
     },
     files,
-    adaptCommands,
     megabytes: allowedMegabytes(),
     cores: allowedCores(),
     onInterrupt(stop) {

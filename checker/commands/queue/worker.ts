@@ -5,8 +5,8 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { parentPort, workerData } from 'node:worker_threads';
 import { UsageError } from '../../language/errors.ts';
-import { managerOf, withPackageCommands } from '../../loading/package-commands.mjs';
 import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-status.mjs';
+import { commandLine, setPackageRunner } from '../../output/report/command-line.ts';
 import { allowedCores, allowedMegabytes } from '../io/machine.ts';
 import { holdsVersion } from '../io/version.ts';
 import { SearchProcesses } from '../processes/search-processes.ts';
@@ -25,7 +25,9 @@ const LOCK_TIME = 10_000;
 
 const INTERRUPTED = 130;
 
-const USAGE = `Usage: npm run worker -- --queue <url> [options]
+setPackageRunner(workerData.packageRunner);
+
+const USAGE = `Usage: ${commandLine('worker', '', '--queue <url> [options]')}
 
 Run the searches that check --queue distributes through Redis, until interrupted.
 
@@ -37,7 +39,7 @@ Options:
 
 async function runWorker(args: readonly string[]): Promise<void> {
   if (args.includes('--help') || args.includes('-h'))
-    return void process.stdout.write(`${adaptCommands(USAGE)}\n`);
+    return void process.stdout.write(`${USAGE}\n`);
   const megabytes = Math.floor(MEMORY_SHARE * allowedMegabytes());
   const { url, searches, disk } = parseArguments(args);
   const concurrency =
@@ -127,14 +129,8 @@ function parseArguments(args: readonly string[]) {
   } catch {
     // An unknown option.
   }
-  throw new UsageError(adaptCommands(USAGE));
+  throw new UsageError(USAGE);
 }
-
-/** Replaces the commands of the repository by those of the package, if Holds is installed as one. */
-const adaptCommands = (text: string): string =>
-  workerData.isPackage
-    ? withPackageCommands(text, managerOf(process.env['npm_config_user_agent']).run)
-    : text;
 
 const log = (text: string): void => void process.stderr.write(`${text}\n`);
 

@@ -14,14 +14,14 @@ export function pageFiles(
   results: SpecResults,
   rows: readonly Regression[],
   update: boolean,
-  { files, adaptCommands }: Io,
+  { files }: Io,
 ): readonly TextFile[] {
   const path = `${folderOf(spec.name)}/${PAGE}`;
   const exists = files.list(folderOf(spec.name)).some((name) => /^readme\.md$/i.test(name));
   if (exists ? !isOwnPage(path, files) : !update) return [];
   const evidence = rows
     .filter(({ report: { result } }) => result.spec === spec.name && result.variant !== undefined)
-    .map((row) => ({ command: adaptCommands(row.command), diagram: diagramOf(row) }));
+    .map((row) => ({ command: row.command, diagram: diagramOf(row) }));
   const text = () => specPage(spec, results, configureScopes(spec)[0]!.properties, evidence);
   return [{ path, text }];
 }

@@ -7,6 +7,7 @@ import { UsageError } from '../../language/errors.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
 import { isList, isObject } from '../../language/values/json.ts';
+import { commandLine } from '../../output/report/command-line.ts';
 import { type SpecResults, savedSize } from '../../output/report/spec-results.ts';
 import { listsSpecs, withSpecTable } from '../../output/report/spec-table.ts';
 import type { Files } from '../io/files.ts';
@@ -123,7 +124,7 @@ export function assertNoResultsLost(spec: string, files: Files): void {
   const others = listSavedFiles(files).filter((path) => !path.startsWith(`${folderOf(spec)}/`));
   if (isMissing ? others.length === 0 : readResults(files) !== undefined) return;
   throw new UsageError(
-    `${RESULTS} is ${isMissing ? 'missing' : 'damaged'}, so updating one spec would lose the results of the others. Restore the file, or regenerate it with npm run check -- --all --update`,
+    `${RESULTS} is ${isMissing ? 'missing' : 'damaged'}, so updating one spec would lose the results of the others. Restore the file, or regenerate it with ${commandLine('check', '', '--all --update')}`,
   );
 }
 

@@ -1,6 +1,7 @@
 import { withCurrentNames } from '../../language/former-names.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
+import { commandLine } from './command-line.ts';
 
 /** Builds the shell command that reports print so that the user can repeat a check. A spec outside specs/ is identified by its file. */
 export function checkCommand(
@@ -19,10 +20,8 @@ export function checkCommand(
     ]),
     ...extraOptions,
   ];
-  return [
-    ...['npm run check', shellQuote(file.startsWith('specs/') ? name : file)],
-    ...(options.length === 0 ? [] : ['--', ...options.map(shellQuote)]),
-  ].join(' ');
+  const subject = shellQuote(file.startsWith('specs/') ? name : file);
+  return commandLine('check', subject, options.map(shellQuote).join(' ') || undefined);
 }
 
 /** Quotes a shell argument if it has special characters. */

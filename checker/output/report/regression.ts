@@ -7,6 +7,7 @@ import { escapeInvisible } from '../../language/values/escape.ts';
 import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
 import type { Colours } from './colours.ts';
+import { commandLine } from './command-line.ts';
 import { diagnosticText } from './diagnostics.ts';
 import { changeCounts, type GuaranteeChange } from './guarantees/changes.ts';
 import { wrapAfter } from './layout.ts';
@@ -159,11 +160,11 @@ export function regressionSummary(run: RegressionRun, ansi: Colours): string {
     ...problems.map((problem) => ansi.red(problem)),
     ...(files.every(isCurrent)
       ? []
-      : ['If the change is intended, update the files: npm run check -- --all --update']),
+      : [`If the change is intended, update the files: ${updateCommand()}`]),
     ...(equivalent === 0
       ? []
       : [
-          `${pluralise(equivalent, 'file')} from another version of Holds ${equivalent === 1 ? 'is' : 'are'} still valid. To regenerate: npm run check -- --all --update`,
+          `${pluralise(equivalent, 'file')} from another version of Holds ${equivalent === 1 ? 'is' : 'are'} still valid. To regenerate: ${updateCommand()}`,
         ]),
     ...(files.some(({ isPartial }) => isPartial)
       ? ['For async code in those files, only verdicts and visible steps were compared.']
@@ -180,7 +181,7 @@ export const obsoleteText = (paths: readonly string[], isRemoved: boolean): stri
         '',
         isRemoved
           ? 'Removed obsolete files:'
-          : 'These files are obsolete. To remove them: npm run check -- --all --update',
+          : `These files are obsolete. To remove them: ${updateCommand()}`,
         ...paths.map((path) => `  ${path}`),
         '',
       ].join('\n');
@@ -213,3 +214,5 @@ function jsonRow(row: RegressionRow): object {
     diagnostics: result.diagnostics ?? [],
   };
 }
+
+const updateCommand = (): string => commandLine('check', '', '--all --update');

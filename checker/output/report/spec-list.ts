@@ -4,6 +4,7 @@ import { groupBy } from '../../language/collections.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
+import { executable } from './command-line.ts';
 import { clip, table, WIDTH } from './layout.ts';
 import { pluralise } from './numbers.ts';
 
@@ -18,7 +19,7 @@ export const groupBySection = <Item extends { readonly section?: string | undefi
 /** One line for each spec: its name, its number of variants and its description. Sections have headings, if there are several. */
 export function specList(specs: readonly Spec[]): string {
   if (specs.length === 0)
-    return 'There are no specs in specs/. To add an example: npx holds init\n';
+    return `There are no specs in specs/. To add an example: ${executable()} init\n`;
   const rows = specs.map(({ name, variants, about }) => [
     name,
     pluralise(Object.keys(variants).length, 'variant'),

@@ -6,6 +6,7 @@
 import { FAULTS } from '../../language/spec/faults.ts';
 import type { StatePart } from '../../search/diagnostics/state-parts.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
+import { manualPage } from './command-line.ts';
 import { clip, table, WIDTH, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';
 
@@ -27,7 +28,7 @@ export function growingFieldsText({ parts: fields = [] }: CheckResult, isMerging
   return [
     ...(labels.length === 0 ? [] : [`Still growing: ${labels.join(', ')}.`]),
     ...(canMerge ? ["To merge equal messages, add equalMessages: 'merged' to the spec."] : []),
-    'To reduce the state space, see docs/endless-searches.md.',
+    `To reduce the state space, see ${manualPage('endless-searches')}.`,
   ].join(' ');
 }
 

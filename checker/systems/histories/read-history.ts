@@ -2,6 +2,7 @@
 
 import { ModelError, UsageError } from '../../language/errors.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
+import { manualPage } from '../../output/report/command-line.ts';
 import { isSame } from '../../search/linearizability/equality.ts';
 import type { AnyObject, Call } from '../../search/linearizability/sequential-object.ts';
 import { parseCustomEntries, type ReadLine } from './custom-format.ts';
@@ -76,7 +77,7 @@ export function readHistory(
     : parseEntries(file, lines);
   if (parsed.length === 0)
     throw new UsageError(
-      `${file} contains no operations. Expected lines such as {"process": 1, "type": "invoke", "f": "write", "value": 3}. See docs/histories.md.`,
+      `${file} contains no operations. Expected lines such as {"process": 1, "type": "invoke", "f": "write", "value": 3}. See ${manualPage('histories')}.`,
     );
   const { object, call = parseCall, answer } = module;
   const entries = withLogicalTimes(module.call ? parsed : withKeys(parsed));

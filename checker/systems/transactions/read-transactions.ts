@@ -2,6 +2,7 @@
 
 import { UsageError } from '../../language/errors.ts';
 import { validateArguments } from '../../language/validators.ts';
+import { manualPage } from '../../output/report/command-line.ts';
 import { pairEntries, withLogicalTimes } from '../histories/paired-entries.ts';
 import { type HistoryEntry, locateErrors, parseEntries } from '../histories/parse-entries.ts';
 import { checkInBothOrders } from '../histories/time-order.ts';
@@ -44,7 +45,7 @@ export function checkTransactionFile(
   });
   if (history.length === 0)
     throw new UsageError(
-      `${file} contains no transactions. Expected lines such as {"process": 1, "type": "invoke", "f": "txn", "value": [["append", "x", 1], ["r", "y", null]]}. See docs/transactions.md.`,
+      `${file} contains no transactions. Expected lines such as {"process": 1, "type": "invoke", "f": "txn", "value": [["append", "x", 1], ["r", "y", null]]}. See ${manualPage('transactions')}.`,
     );
   return checkInBothOrders(file, entries, history, (all) => checkTransactions(all, level));
 }

@@ -65,7 +65,6 @@ export async function run(
       remove: (path) => void files.delete(path),
       list: (folder) => childrenOf(folder, [...files.keys()]).toSorted(),
     },
-    adaptCommands: (text) => text,
     graphviz,
     diskOptions: (folder) => ({ folder, program: outside.program ?? '' }),
     bundle: async (modules) => ({ script: modules.join(), style: '' }),

@@ -1,11 +1,18 @@
-import { expect, test } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import {
   buildCommand,
   COMMANDS,
   type CommandName,
   optionsConsumedByNpm,
 } from '../../../checker/commands/cli/options.ts';
-import { managerOf, withPackageCommands } from '../../../checker/loading/package-commands.mjs';
+import { managerOf } from '../../../checker/loading/package-commands.mjs';
+import {
+  commandLine,
+  manualPage,
+  setPackageRunner,
+} from '../../../checker/output/report/command-line.ts';
+
+afterEach(() => setPackageRunner(undefined));
 
 test('finds options of a check in what npm leaves in the environment', () => {
   const environment = {
@@ -29,15 +36,22 @@ test('a setting in .npmrc is no option: the scope of a company, and all that npx
 });
 
 test.each([
-  ['npm run check raft -- --set servers=4', 'npx holds check raft --set servers=4'],
-  ['npm run check "two words" -- --scope a', 'npx holds check "two words" --scope a'],
-  ['npm run check -- --all', 'npx holds check --all'],
-  ['See npm run check raft.', 'See npx holds check raft.'],
-  ['npm run replay a.json', 'npx holds replay a.json'],
-])('in such a project, %s is %s', (own, command) => {
-  expect(withPackageCommands(own, 'npx')).toBe(command);
-  expect(withPackageCommands(own, 'yarn')).toBe(command.replace('npx', 'yarn'));
-});
+  [undefined, 'npm run check raft -- --set servers=4', 'npm run replay a.json', 'docs/ci.md'],
+  [
+    'yarn',
+    'yarn holds check raft --set servers=4',
+    'yarn holds replay a.json',
+    'node_modules/holds/docs/ci.md',
+  ],
+])(
+  'commands and pages of the manual if the package runner is %s',
+  (runner, check, replay, page) => {
+    setPackageRunner(runner);
+    expect(commandLine('check', 'raft', '--set servers=4')).toBe(check);
+    expect(commandLine('replay', 'a.json')).toBe(replay);
+    expect(manualPage('ci')).toBe(page);
+  },
+);
 
 test.each([
   ['npm/12.2.3 node/v24.21.0 linux x64', 'npx holds', 'npm install', 'npm install bullmq'],
@@ -54,7 +68,8 @@ test.each([
 test.each(Object.keys(COMMANDS) as CommandName[])(
   'in a project that has installed Holds, the help of %s names the command that the user has',
   (name) => {
-    const help = withPackageCommands(buildCommand(name).helpInformation(), 'npx');
+    setPackageRunner('npx');
+    const help = buildCommand(name).helpInformation();
     expect(help).toContain(`Usage: npx holds ${name} `);
     expect(help).not.toContain('npm run');
   },

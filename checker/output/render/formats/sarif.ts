@@ -3,6 +3,7 @@ import { escapeInvisible } from '../../../language/values/escape.ts';
 import { descriptionOf } from '../../../search/semantics/transition-text.ts';
 import { displayStepsOf, effectsOf } from '../../../search/trace/display-steps.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
+import { commandLine } from '../../report/command-line.ts';
 import { withKeyedRows } from '../statements/rows.ts';
 import type { FileLocation, SourceLocator } from './source-locator.ts';
 import { hasFailed, type Suite, type SuiteCase, warningLocation } from './suite.ts';
@@ -56,7 +57,8 @@ const idOf = (suite: Suite, { name }: SuiteCase): string => `${suite.name}: ${na
 
 function ruleOf(suite: Suite, testCase: SuiteCase): object {
   const text = idOf(suite, testCase);
-  const { command = `npm run check ${suite.name.replace(' ', ' -- --variant ')}` } = suite;
+  const [spec, variant] = suite.name.split(/ (.*)/);
+  const { command = commandLine('check', spec, variant && `--variant ${variant}`) } = suite;
   return {
     id: text,
     shortDescription: { text },

@@ -5,6 +5,7 @@ import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnos
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import type { CheckError } from '../../report/check-error.ts';
+import { commandLine } from '../../report/command-line.ts';
 import { CHANGE_HEADINGS, type GuaranteeChange } from '../../report/guarantees/changes.ts';
 import { type CheckReport, failureToShow, isFailed, unitOf } from '../../report/outcome.ts';
 import {
@@ -140,7 +141,7 @@ export const suiteOfError = ({ file, message, ...subject }: CheckError): Suite =
 
 /** The suite of the changes to guarantees, with a case for each; none if there are no changes. */
 export function suitesOfChanges(changes: readonly GuaranteeChange[]): readonly Suite[] {
-  const command = 'npm run check -- --all';
+  const command = commandLine('check', '', '--all');
   const cases = changes.map(({ spec, kind, text, location, isAccepted }) => ({
     name: escapeInvisible(`${spec}: ${text}`),
     state: isAccepted ? ('passed' as const) : ('failed' as const),
