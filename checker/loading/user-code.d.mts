@@ -56,6 +56,8 @@ export class UserCode {
   locate(line: number, column: number, inPackages?: boolean): SourceLocation | undefined;
   /** The lines of a file that have code. */
   linesWithCode(file: string): readonly number[];
+  /** The doc comment of a property, in one line. @param call where the call begins whose first argument has the property */
+  docComment(call: SourceLocation, name: string): string | undefined;
   /** All probes of the modules that contain one of these ids, in ascending order. */
   moduleProbes(ids: readonly number[]): readonly Probe[];
 }

@@ -1,5 +1,6 @@
 import { conditionOf } from './coverage/conditions.mjs';
 import { isEffect } from './coverage/effects.mjs';
+import { childrenOf } from './coverage/nodes.mjs';
 import { Probes } from './coverage/probes.mjs';
 import { Syntax } from './coverage/syntax.mjs';
 import { UserModule } from './user-module.mjs';
@@ -27,11 +28,18 @@ export class UserCode {
   }
 
   linesWithCode(file) {
-    const entries = this.#entries.filter(({ sources }) =>
-      Object.values(sources).some((source) => source.file === file),
-    );
-    const segments = entries.flatMap((entry) => this.#moduleOf(entry).segments);
+    const segments = this.#entriesOf(file).flatMap((entry) => this.#moduleOf(entry).segments);
     return [...new Set(segments.flatMap(({ source, line }) => (source.file === file ? line : [])))];
+  }
+
+  docComment({ file, line }, name) {
+    for (const entry of this.#entriesOf(file)) {
+      const spanOf = ({ start, end }) => this.#moduleOf(entry).spanOf(start, end);
+      for (const call of this.#probesOf(entry).statements.flatMap(callsIn)) {
+        const property = call.arguments[0]?.properties?.find(({ key }) => key?.name === name);
+        if (property && spanOf(call)?.line === line) return spanOf(property)?.docComment();
+      }
+    }
   }
 
   moduleProbes(ids) {
@@ -69,6 +77,12 @@ export class UserCode {
     return this.#table.modules;
   }
 
+  #entriesOf(file) {
+    return this.#entries.filter(({ sources }) =>
+      Object.values(sources).some((source) => source.file === file),
+    );
+  }
+
   #moduleOf(entry) {
     if (!this.#modules.has(entry)) this.#modules.set(entry, new UserModule(this.#script, entry));
     return this.#modules.get(entry);
@@ -81,6 +95,11 @@ export class UserCode {
     return this.#probes.get(entry);
   }
 }
+
+const callsIn = (node) => [
+  ...(node.type === 'CallExpression' ? [node] : []),
+  ...childrenOf(node).flatMap(callsIn),
+];
 
 /** The bundler may have renamed a parameter, so its name comes from the source, without the underscore that marks it as unused. */
 const nameOf = (node, spanOf) =>

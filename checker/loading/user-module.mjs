@@ -76,6 +76,7 @@ export class UserModule {
       line: first.line,
       lastLine: last.line,
       isFirstInLine: source?.text.slice(from - first.column, from).trim() === '',
+      docComment: () => source && finalDocComment(source.text.slice(0, from).trimEnd()),
       text: (isCallee) =>
         source
           ? expressionAt(source.text.slice(from), offsetOf(last) - from, isCallee)
@@ -97,6 +98,14 @@ export class UserModule {
     }
     return this.#sources.get(file);
   }
+}
+
+/** The text of the doc comment with which some code ends, in one line. */
+function finalDocComment(code) {
+  const start = code.lastIndexOf('/**');
+  if (start < 0 || code.indexOf('*/', start) !== code.length - 2) return undefined;
+  const comment = code.slice(start + 3, -2);
+  return comment.replaceAll(/\s+(\* )?/g, ' ').trim();
 }
 
 const lineStarts = (text) => [

@@ -1,7 +1,6 @@
 /** Writes the files that `--output` and `--report` request: reports for CI, traces for other tools, state graphs and the HTML page. */
 
 import type { Configuration } from '../../language/spec/configuration.ts';
-import type { Spec } from '../../language/spec/spec.ts';
 import { MAX_SUMMARY_BYTES, toAnnotations, toSummary } from '../../output/render/formats/github.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
 import { toJUnit } from '../../output/render/formats/junit.ts';
@@ -9,7 +8,6 @@ import { toLcov } from '../../output/render/formats/lcov.ts';
 import { traceToMermaid } from '../../output/render/formats/mermaid.ts';
 import { toSarif } from '../../output/render/formats/sarif.ts';
 import { traceToShiViz } from '../../output/render/formats/shiviz.ts';
-import { createLocator, type SourceLocator } from '../../output/render/formats/source-locator.ts';
 import { mapPaths, type Suite } from '../../output/render/formats/suite.ts';
 import { dotToSvg } from '../../output/render/graphviz-svg.ts';
 import { stateGraphToDot } from '../../output/render/state-graph-dot.ts';
@@ -18,7 +16,6 @@ import { savedFileLines } from '../../output/report/terminal.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { buildStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
-import type { Files } from '../io/files.ts';
 import type { Io } from '../io/io.ts';
 import { saveFiles } from '../result-files/counterexample-files.ts';
 import { type Format, type OutputFile, STDOUT_PATH } from './option-values.ts';
@@ -101,7 +98,3 @@ export async function writeOutputs(
   const stream = format === 'json' ? err : out;
   if (listed.length > 0) stream.write(savedFileLines(listed, createColours(stream.isTerminal)));
 }
-
-/** Locates the parts of a spec and its model in their files; undefined if its file is unknown. */
-export const locatorFor = ({ file }: Spec, { read }: Files): SourceLocator | undefined =>
-  file === undefined ? undefined : createLocator(file, read);

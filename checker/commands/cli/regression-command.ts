@@ -11,6 +11,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { changesModel } from '../../language/spec/variant.ts';
 import { formatJsonFile } from '../../language/values/escape.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
+import { createLocator } from '../../output/render/formats/source-locator.ts';
 import {
   suiteOfError,
   suiteOfFiles,
@@ -63,7 +64,7 @@ import { originalAlsoFails } from './control-search.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
 import { type Format, inShard } from './option-values.ts';
-import { locatorFor, writeOutputs } from './outputs.ts';
+import { writeOutputs } from './outputs.ts';
 import type { RegressionRequest } from './request.ts';
 import { buildScopes, type CommandContext, interruptible, searchScopes } from './search-scopes.ts';
 
@@ -114,7 +115,7 @@ export async function runRegression(
   const plain = createColours(false);
   const lines = () =>
     changeSections(found, plain) + rows.map((row) => regressionLines(row, width, plain)).join('');
-  const rowSuites = () => rows.map((row) => suiteOfRow(row, specs, io.files));
+  const rowSuites = () => rows.map((row) => suiteOfRow(row, specs));
   await writeOutputs(
     request,
     {
@@ -167,10 +168,13 @@ function withGuarantees(spec: Spec): readonly (readonly [Spec, Guarantees])[] {
   return scopes === undefined ? [] : [[spec, guaranteesOf(spec, scopes)]];
 }
 
-const suiteOfRow = (row: RegressionRow, specs: readonly Spec[], files: Files) =>
+const suiteOfRow = (row: RegressionRow, specs: readonly Spec[]) =>
   isCheckError(row)
     ? suiteOfError(row)
-    : suiteOfRegression(row, locatorFor(specNamed(specs, row.report.result.spec), files));
+    : suiteOfRegression(
+        row,
+        createLocator(specNamed(specs, row.report.result.spec), row.report.result),
+      );
 
 /** The result of a variant proves nothing if the spec itself, which was checked before, fails the same property. */
 function compareWithSpec(row: RegressionRow, rows: readonly RegressionRow[]): RegressionRow {
@@ -244,7 +248,7 @@ async function checkAndCompare(
   const scope = deepScopesOf(spec).find((name) => name === report.result.scope);
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { report, command, files: [] };
-  const all = traceFiles(withRuleComments(trace, spec.file, files.read));
+  const all = traceFiles(withRuleComments(trace, spec));
   const isEquivalent = traceEquivalence(trace, spec, files);
   return { report, command, files: await compareFiles(all, request.update, files, isEquivalent) };
 }

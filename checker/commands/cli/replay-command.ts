@@ -37,7 +37,7 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
     : interruptible(io, (signal) => replaySchedule(saved, configuration, signal)));
   const trace =
     replayed.verdict === 'confirmed'
-      ? withRuleComments(replayed.trace, spec.file, io.files.read)
+      ? withRuleComments(replayed.trace, spec)
       : hasSchedules
         ? replayed.current
         : saved;

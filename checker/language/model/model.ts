@@ -38,6 +38,8 @@ export interface Model<S extends Subject, Parameters, R extends Rules = Rules> {
   readonly isAsync?: true;
   /** Whether it runs against real servers or live fakes, and so has no states. */
   readonly isLive?: true;
+  /** For async code, the function of each task. */
+  readonly tasks?: Readonly<Record<string, object>>;
   /** The names of the properties that it checks without being asked. */
   readonly builtInProperties?: readonly string[];
   /** Never set. It only carries the types of the parameters and of the state that properties see. */

@@ -1,6 +1,7 @@
 /** Implements `formula`, the API for liveness properties in linear temporal logic. */
 
 import { ModelError } from '../errors.ts';
+import { Declaration } from '../findings/declaration.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import type { Subject } from '../model/subject.ts';
 import { unknownName } from '../suggestions.ts';
@@ -59,6 +60,7 @@ export const formula = <S extends Subject>(
   const expected = { name: aString, build: aFunction };
   validateArguments(`formula ${JSON.stringify(name) ?? ''}`, expected, { name, build });
   const fairness = fairnessOf('formula', name, options);
+  const declaration = new Declaration();
   return {
     kind: 'formula',
     name,
@@ -66,7 +68,7 @@ export const formula = <S extends Subject>(
       const result = build(createOperators(model));
       validateArguments('formula', { result: OPERAND }, { result });
       const predicate = { type: 'formula', formula: toFormula(result) } as const;
-      return { kind: 'formula', name, predicate, fairness };
+      return { kind: 'formula', name, predicate, fairness, declaration };
     },
   };
 };

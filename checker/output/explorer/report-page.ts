@@ -3,14 +3,13 @@
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
-import type { ReadFile } from '../render/formats/source-locator.ts';
 import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';
 import { type Bundle, explorerPage, textPage } from './html.ts';
 import { type ExplorerPath, emptyPath } from './path.ts';
 import { pathOfTrace } from './path-of-trace.ts';
-import { locateHandlers } from './sources.ts';
+import { locateHandlers, type ReadFile } from './sources.ts';
 
 /** A finished check. */
 interface CheckedSpec {

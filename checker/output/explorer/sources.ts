@@ -1,15 +1,17 @@
 /** Collects the source locations of a model's handlers, so that the explorer can link each step to the code that it ran. */
 
 import { fromKeys } from '../../language/collections.ts';
+import { ignoringErrors } from '../../language/errors.ts';
 import type { SourceLocation } from '../../language/findings/source-location.ts';
 import { choicesOf, parameterOf } from '../../language/model/parameters.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import type { SpecSettings } from '../../language/spec/variant.ts';
 import { functionLocation } from '../../search/diagnostics/function-location.ts';
-import type { ReadFile } from '../render/formats/source-locator.ts';
+import { handlersOf } from '../render/formats/handlers.ts';
 import type { HandlerSources } from './page-data.ts';
-import { resultOrMessage } from './state-node.ts';
+
+/** Returns the contents of a file, or undefined if there is no such file. */
+export type ReadFile = (path: string) => string | undefined;
 
 /** The user can change settings in the page, so a handler that differs between the values of a setting gets no location. */
 export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerSources {
@@ -18,7 +20,10 @@ export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerS
     const alternatives = Object.entries(spec.model.parameters).flatMap(([name, declaration]) =>
       choicesOf(parameterOf(declaration)).map((value) => ({ [name]: value })),
     );
-    for (const [name, handler] of [{}, ...alternatives].flatMap((set) => handlersOf(spec, set))) {
+    const configurations = [{}, ...alternatives].flatMap(
+      (set) => ignoringErrors(() => configure(spec, { set })) ?? [],
+    );
+    for (const [name, handler] of configurations.flatMap(handlersOf)) {
       const key = `${spec.name} ${name}`;
       const location = (handler && functionLocation(handler)) ?? null;
       const { [key]: previous = location } = handlers;
@@ -28,22 +33,4 @@ export function locateHandlers(specs: readonly Spec[], read: ReadFile): HandlerS
   }
   const files = new Set(Object.values(handlers).flatMap((location) => location?.file ?? []));
   return { handlers, files: fromKeys([...files], read) };
-}
-
-type Handler = readonly [name: string, handler: object | undefined];
-
-function handlersOf(spec: Spec, set: SpecSettings): readonly Handler[] {
-  const model = resultOrMessage(() => configure(spec, { set }).model);
-  if (typeof model === 'string') return [];
-  const withPrefix = (prefix: string, byName: Readonly<Record<string, object | undefined>> = {}) =>
-    Object.entries(byName).map(([name, handler]): Handler => [`${prefix} ${name}`, handler]);
-  return [
-    ...model.actions.map(({ name, act, each }): Handler => [name, each?.act ?? act]),
-    ...Object.entries(model.roles).flatMap(([role, { actions, on, timers, recover }]) => [
-      ...withPrefix(role, { restart: recover }),
-      ...withPrefix(`${role} act`, actions),
-      ...withPrefix(`${role} deliver`, on),
-      ...withPrefix(`${role} timer`, timers),
-    ]),
-  ];
 }

@@ -1,6 +1,7 @@
 /** The properties `linearizable` and `sequentiallyConsistent`: invariants over the history that `calls()` records. */
 
 import { ModelError } from '../../language/errors.ts';
+import { Declaration } from '../../language/findings/declaration.ts';
 import type { ProtocolSubject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import { aString, createdWith, validateArguments } from '../../language/validators.ts';
@@ -59,6 +60,7 @@ function consistencyInvariant<Locals>(
   return {
     kind: 'invariant',
     name,
+    declaration: new Declaration(),
     predicate: {
       type: 'state',
       // The predicate needs no purity check by the engine: it runs only the object's code, which `MemoisedObject` checks.

@@ -1,6 +1,7 @@
 /** The public `refines` property, which checks that a model implements a simpler, abstract system. */
 
 import { ModelError } from '../../language/errors.ts';
+import { Declaration } from '../../language/findings/declaration.ts';
 import type { SystemInstance } from '../../language/model/instance.ts';
 import { aModel } from '../../language/model/model.ts';
 import {
@@ -63,10 +64,16 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
     // A spec only accepts properties of its own model, so the types of the map's arguments can be erased.
     map: map as Refinement['map'],
   });
+  const declaration = new Declaration();
   const steps: ParameterisedProperty<S, Parameters> = {
     kind: 'refinement',
     name,
-    withParameters: (values) => ({ kind: 'refinement', name, predicate: refinementAt(values) }),
+    withParameters: (values) => ({
+      kind: 'refinement',
+      name,
+      predicate: refinementAt(values),
+      declaration,
+    }),
   };
   if (keeps === undefined) {
     if (fairness === undefined) return steps;
@@ -91,6 +98,7 @@ export const refines = <S extends Subject, Parameters, State extends object, Abs
         return {
           kind: 'formula',
           name: fairnessName,
+          declaration,
           predicate: {
             type: 'formula',
             formula: definedBy(formula, preservedFairness),

@@ -1,58 +1,48 @@
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { createLocator } from '../../../../checker/output/render/formats/source-locator.ts';
+import { started } from '../../../commands/cli/started.ts';
+import { projectWith } from '../../../loading/door.ts';
 
-const files = new Map([
-  [
-    'specs/lock.ts',
-    `import { spec } from '../checker/index.ts';
-import { lock } from '../models/lock.ts';
-export const lockSpec = spec(lock, { properties: [invariant('one is inside', alone)] });`,
-  ],
-  [
-    'models/lock.ts',
-    `type Message = { readonly kind: 'ask' };
-const server = role({
-  on: {
-    ask: (queue, { from }) => step(queue.push(from)),
-    stop(queue) {
-    },
-  },
+const code = `import { each, invariant, rulebook, spec, vocabulary } from ${JSON.stringify(resolve('checker/index.ts'))};
+const { role, protocol, step, send, sendAll } = vocabulary<{ kind: 'ask' }, 'office' | 'buyer'>();
+const rules = rulebook({
+  /** Not what is overruled. */
+  isPolite: (sold: number) => sold >= 0,
+  /**
+   * The office
+   * has no ticket.
+   */
+  isFree: Number.isNaN,
 });
-const client = role({
-  actions: {
-    ask: (at) => at === 'idle' && step('waiting'),
-  },
-  on: {
-    stop: () => step('idle'),
-  },
-  timers: { lease: 3 },
-});`,
-  ],
-]);
-
-const { ofProperty, ofStep } = createLocator('specs/lock.ts', (path) => files.get(path));
-const unknown = { file: 'specs/lock.ts' };
-
-test('the location of a property is the line with its name', () => {
-  expect(ofProperty('one is inside')).toEqual({ file: 'specs/lock.ts', line: 3 });
-  expect(ofProperty('two are inside')).toEqual(unknown);
+const office = role<number>({
+  initial: () => 0,
+  on: { ask: (sold, { from }) => rules.isFree(sold) && step(1, send(from, { kind: 'ask' })) },
 });
-
-test('an action and a handler with the same name have different locations', () => {
-  const step = { process: 'client', from: 'server', message: { kind: 'ask' } };
-  expect(ofStep({ kind: 'act', process: 'client', action: 'ask' }).line).toBe(11);
-  expect(ofStep({ kind: 'deliver', ...step })).toEqual({ file: 'models/lock.ts', line: 4 });
+const buyer = role<string>({
+  initial: () => 'idle',
+  actions: { ask: (at, { all }) => at === 'idle' && step('waiting', sendAll(all('office'), { kind: 'ask' })) },
+  on: { ask: () => step('going') },
 });
-
-test('if two roles have the same handler, or no function runs, the location is the file of the spec', () => {
-  const step = { process: 'client', from: 'server', message: { kind: 'stop' } };
-  expect(ofStep({ kind: 'deliver', ...step })).toEqual(unknown);
-  expect(ofStep({ kind: 'loss', ...step })).toEqual(unknown);
-  expect(ofStep({ kind: 'timer', process: 'client', timer: 'lease' })).toEqual(unknown);
+const roles = () => ({ office: { count: 1, role: office }, buyer: { count: 1, role: buyer } });
+export const tickets = spec(protocol({ name: 'tickets', rules, roles }), {
+  about: 'none is sold', variants: { sells: { set: { isFree: true }, violates: 'nobody goes' } },
+  properties: [invariant('nobody goes', each('buyer', (at) => at !== 'going'))],
 });
+`;
 
-test('a spec whose file cannot be read', () => {
-  expect(createLocator('a.ts', () => undefined).ofProperty('one is inside')).toEqual({
-    file: 'a.ts',
+test('a counterexample has the lines of its property and its handlers, and quotes the rule that it breaks', async () => {
+  const project = projectWith({ 'tickets.ts': code });
+  const args = 'tickets --variant sells --workers 1 --output sarif=a.sarif'.split(' ');
+  const { out } = await started(args, 'check', {}, project);
+  expect(out).toContain('Correct rule: isFree: The office has no ticket.\n');
+  const sarif = readFileSync(join(project, 'a.sarif'), 'utf8');
+  const [{ locations, codeFlows }] = JSON.parse(sarif).runs[0].results;
+  const at = (startLine: number) => ({
+    physicalLocation: { artifactLocation: { uri: 'specs/tickets.ts' }, region: { startLine } },
   });
+  expect(locations).toEqual([at(24)]);
+  expect(codeFlows[0].threadFlows[0].locations).toMatchObject(
+    [18, 14, 19].map((line) => ({ location: at(line) })),
+  );
 });
