@@ -7,6 +7,14 @@ export const range = (start: number, end: number): number[] =>
 export const sumOf = <Item>(items: readonly Item[], measure: (item: Item) => number): number =>
   items.reduce((sum, item) => sum + measure(item), 0);
 
+/** Turns `[a, b, c, d]` into `[[a, b], [c, d]]`. */
+export function pairsOf<Item>(items: readonly Item[]): [Item, Item][] {
+  const pairs: [Item, Item][] = [];
+  for (let index = 0; index < items.length; index += 2)
+    pairs.push([items[index]!, items[index + 1]!]);
+  return pairs;
+}
+
 /** The first item with the smallest measure. */
 export const minBy = <Item>(
   items: readonly Item[],
@@ -57,7 +65,9 @@ export const ownValue = <Value>(object: Dictionary<Value>, key: string): Value |
 export const fromKeys = <Key extends string, Value>(
   keys: readonly Key[],
   valueFor: (key: Key) => Value,
-): Record<string, Value> => Object.fromEntries(keys.map((key) => [key, valueFor(key)]));
+): Record<Key, Value> =>
+  // `fromEntries` forgets the type of the keys.
+  Object.fromEntries(keys.map((key) => [key, valueFor(key)])) as Record<Key, Value>;
 
 export const mapValues = <Value, Result>(
   object: Dictionary<Value>,

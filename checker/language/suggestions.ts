@@ -1,6 +1,7 @@
 /** "Did you mean …?" suggestions for mistyped names in error messages. */
 
 import { closest, distance } from 'fastest-levenshtein';
+import { ModelError } from './errors.ts';
 
 /** The candidate most similar to a mistyped name, ignoring case; undefined if more than half of the letters differ. */
 export function nearestName(name: string, candidates: readonly string[]): string | undefined {
@@ -26,6 +27,17 @@ export function unknownName(kind: string, name: string, known: readonly string[]
   const names = known.length > MAX_LISTED ? [...known.slice(0, MAX_LISTED), '…'] : known;
   const list = known.length === 0 ? ' None are available.' : ` Choose from: ${names.join(', ')}.`;
   return `There is no ${kind} named "${name}".${suggestion(name, known) || list}`;
+}
+
+/** @param prefix begins the message @throws ModelError for the first of some names that is not known */
+export function requireKnown(
+  kind: string,
+  names: readonly string[],
+  known: readonly string[],
+  prefix = '',
+): void {
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) throw new ModelError(prefix + unknownName(kind, unknown, known));
 }
 
 /**

@@ -1,10 +1,9 @@
 /** Implements `formula`, the API for liveness properties in linear temporal logic. */
 
-import { ModelError } from '../errors.ts';
 import { Declaration } from '../findings/declaration.ts';
 import type { ModelInstance } from '../model/instance.ts';
 import type { Subject } from '../model/subject.ts';
-import { unknownName } from '../suggestions.ts';
+import { requireKnown } from '../suggestions.ts';
 import {
   a,
   aFunction,
@@ -125,7 +124,6 @@ function createOperators<S extends Subject>(model: ModelInstance): Operators<S> 
 }
 
 function processesOf(model: ModelInstance, role: string): readonly ProcessId[] {
-  const roles = Object.keys(model.roles);
-  if (!roles.includes(role)) throw new ModelError(unknownName('role', role, roles));
+  requireKnown('role', [role], Object.keys(model.roles));
   return model.processes.filter(({ roleName }) => roleName === role).map(({ id }) => id);
 }

@@ -3,7 +3,7 @@
 import { ModelError } from '../errors.ts';
 import { CODES } from '../findings/codes.ts';
 import type { Finding } from '../findings/finding.ts';
-import { unknownName } from '../suggestions.ts';
+import { requireKnown } from '../suggestions.ts';
 
 /** The reasons for accepting findings, by `CODE` or `CODE: SUBJECT`. */
 export type Accepted = Readonly<Record<string, string>>;
@@ -20,10 +20,7 @@ export const reasonToAccept = (accept: Accepted, finding: Finding): string | und
 export function validateAccept(spec: string, accept: Accepted): void {
   for (const [key, reason] of Object.entries(accept)) {
     const [code = ''] = key.split(': ', 1);
-    if (!Object.hasOwn(CODES, code))
-      throw new ModelError(
-        `${spec}: accept: ${unknownName('diagnostic code', code, Object.keys(CODES))}`,
-      );
+    requireKnown('diagnostic code', [code], Object.keys(CODES), `${spec}: accept: `);
     if (reason.trim() === '')
       throw new ModelError(
         `${spec}: accept gives no reason for "${key}". Say why the finding is harmless.`,

@@ -1,7 +1,7 @@
 /** Selects the scopes of a spec that a check searches. A scope is a named set of parameters, bounds and fault budgets. */
 
 import { ModelError } from '../errors.ts';
-import { unknownName } from '../suggestions.ts';
+import { requireKnown } from '../suggestions.ts';
 
 /** The part of a spec that says which scopes it has. */
 interface Scoped {
@@ -29,9 +29,7 @@ export function scopesOf(spec: Scoped, withDeep: boolean): readonly (string | un
 /** @throws ModelError if `deepScopes` names a scope that does not exist, or leaves none for an ordinary check */
 export function validateDeepScopes(specName: string, spec: Scoped): void {
   const names = Object.keys(spec.scopes);
-  const unknown = spec.deepScopes.find((name) => !names.includes(name));
-  if (unknown !== undefined)
-    throw new ModelError(`${specName}: deepScopes: ${unknownName('scope', unknown, names)}`);
+  requireKnown('scope', spec.deepScopes, names, `${specName}: deepScopes: `);
   if (spec.deepScopes.length > 0 && deepScopesOf(spec).length === names.length)
     throw new ModelError(
       `${specName}: deepScopes leaves no scope for an ordinary check. Add one, such as 'own settings': {}.`,

@@ -1,6 +1,6 @@
 /** Describes how a value has changed, for traces and error messages. Values are canonical JSON. */
 
-import { type Json, stringifyJson } from './canonical.ts';
+import { areEqualJson, type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
 import { decodeJson, type JsonObject } from './json.ts';
 
@@ -73,9 +73,9 @@ function diffLists(
   if (whole.length <= MAX_LIST_LENGTH) return [joinWithSpaces(path, whole)];
   const minLength = Math.min(before.length, after.length);
   let start = 0;
-  while (start < minLength && areEqual(before[start], after[start])) start++;
+  while (start < minLength && areEqualJson(before[start], after[start])) start++;
   let end = 0;
-  while (end < minLength - start && areEqual(before.at(-1 - end), after.at(-1 - end))) end++;
+  while (end < minLength - start && areEqualJson(before.at(-1 - end), after.at(-1 - end))) end++;
   const removed = before.slice(start, before.length - end);
   const added = after.slice(start, after.length - end);
   const [old, current] = [removed[0], added[0]];
@@ -111,9 +111,6 @@ function without(items: readonly Json[], others: readonly Json[]): readonly Json
   const keys = new Set(others.map(stringifyJson));
   return items.filter((item) => !keys.has(stringifyJson(item)));
 }
-
-const areEqual = (a: Json | undefined, b: Json | undefined): boolean =>
-  a !== undefined && b !== undefined && stringifyJson(a) === stringifyJson(b);
 
 const fieldPath = (path: string, name: string): string =>
   path === '' ? name : path.endsWith(':') ? `${path} ${name}` : `${path}.${name}`;

@@ -2,7 +2,7 @@ import { getOrCreate } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
-import { unknownName } from '../../language/suggestions.ts';
+import { requireKnown } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { JsonObject } from '../../language/values/json.ts';
 import { keyOfFields, type LogNames, matchesLogValue, toLogValue } from './log-values.ts';
@@ -104,9 +104,7 @@ function resolveNames(
       );
     return ids.map((id, index) => [id, roleNames[index]!] as const);
   });
-  const unknownRole = Object.keys(names).find((role) => !Object.hasOwn(roles, role));
-  if (unknownRole !== undefined)
-    throw new ModelError(unknownName('role', unknownRole, Object.keys(roles)));
+  requireKnown('role', Object.keys(names), Object.keys(roles));
   const strings = all.map(([, name]) => String(name));
   const duplicate = strings.find((text, index) => strings.indexOf(text) < index);
   if (duplicate !== undefined)

@@ -3,7 +3,7 @@
 import { ModelError } from '../../language/errors.ts';
 import type { Message } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
-import { unknownName } from '../../language/suggestions.ts';
+import { requireKnown, unknownName } from '../../language/suggestions.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { StoredJson } from '../../search/engine/stored-json.ts';
 import type { ProcessSteps, ReachedState } from '../log/process-steps.ts';
@@ -37,8 +37,7 @@ export function findProcessIndex(
 ): number {
   const ids = processes.filter(({ roleName }) => roleName === role).map(({ id }) => String(id));
   const selfId = self ?? ids[0] ?? role;
-  if (!ids.includes(selfId))
-    throw new ModelError(`${name}: ${unknownName(`process of role ${role}`, selfId, ids)}`);
+  requireKnown(`process of role ${role}`, [selfId], ids, `${name}: `);
   return processes.findIndex(({ id }) => String(id) === selfId);
 }
 

@@ -1,5 +1,6 @@
 /** Reads and recreates the contents of built-in objects, such as Maps, Dates and errors, so that snapshots can copy them. */
 
+import { pairsOf } from '../../../language/collections.ts';
 import { abortSearch } from '../../runtime/runtime.ts';
 import { abortSignal } from './abort-signal.ts';
 
@@ -23,13 +24,6 @@ const hasTag = (object: object, tag: string): boolean =>
 const withoutStack = (error: object) => Reflect.ownKeys(error).filter((key) => key !== 'stack');
 
 const noKeys = () => [];
-
-/** Turns `[a, b, c, d]` into `[[a, b], [c, d]]`. */
-export const pairsOf = <Item>(items: readonly Item[]): [Item, Item][] =>
-  Array.from({ length: items.length / 2 }, (_, index) => [
-    items[2 * index]!,
-    items[2 * index + 1]!,
-  ]);
 
 /** Stands for an element that a sparse array lacks. */
 const HOLE = Symbol.for('holds.hole');

@@ -4,7 +4,7 @@
  */
 
 import { isImmutable } from 'immutable';
-import { ModelError } from '../../../language/errors.ts';
+import { ignoringErrors, ModelError } from '../../../language/errors.ts';
 import { isLiteral } from '../../../language/values/malformed-values.ts';
 import { KINDS, type KindName, keysOf, kindOf } from './built-in-objects.ts';
 import { type Internable, nameOf } from './class-table.ts';
@@ -203,10 +203,6 @@ function stepInMap(contents: readonly unknown[], index: number): string | number
 
 /** The result of a getter; undefined if it throws or is not a primitive. */
 export function primitiveFrom(object: object, get: (() => unknown) | undefined): unknown {
-  try {
-    const value = get?.call(object);
-    return Object(value) === value || typeof value === 'symbol' ? undefined : value;
-  } catch {
-    return undefined;
-  }
+  const value = ignoringErrors(() => get?.call(object));
+  return Object(value) === value || typeof value === 'symbol' ? undefined : value;
 }

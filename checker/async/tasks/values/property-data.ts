@@ -1,9 +1,10 @@
 /** Converts the snapshot of a value to the plain, immutable data that properties read. */
 
 import { OrderedMap, OrderedSet } from 'immutable';
+import { pairsOf } from '../../../language/collections.ts';
 import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
-import { type KindName, pairsOf } from './built-in-objects.ts';
+import type { KindName } from './built-in-objects.ts';
 import { nameIn } from './class-table.ts';
 import { isLeaf, type JsonTree, type ObjectTree, primitiveOf, type TreeProperty } from './tree.ts';
 

@@ -1,5 +1,6 @@
 /** Enforces the time limit and Ctrl-C during long synchronous work, which no timer or event can interrupt. Loops poll `checkDeadline`. */
 
+import { DynamicVariable } from '../../../language/dynamic-variable.ts';
 import { DeadlinePassed } from '../../../language/errors.ts';
 import { runInMacrotask } from './macrotask.ts';
 import { isInterrupted, noteControl } from './running-call.ts';
@@ -18,7 +19,7 @@ export type Attempt<Result> =
 /** The default grace period, in seconds. It lets a search that was stopped still confirm what it has found. */
 const GRACE = 2;
 
-let current: Deadline | undefined;
+const current = new DynamicVariable<Deadline | undefined>(undefined);
 
 /**
  * Ends the current `Deadline.attempt` if its time is up. Every loop of the checker whose length depends on the model calls this, but never
@@ -26,7 +27,7 @@ let current: Deadline | undefined;
  */
 export function checkDeadline(): void {
   noteControl();
-  current?.check();
+  current.value?.check();
 }
 
 /** Applies the time limit and Ctrl-C to synchronous work. Once it notices either, all its attempts share one grace period. */
@@ -47,17 +48,13 @@ export class Deadline {
   /** Runs work until it returns or `checkDeadline` ends it. After one attempt has been ended, no other starts. */
   attempt<Result>(work: () => Result): Attempt<Result> {
     if (this.#cutoff !== undefined) return { cutoff: this.#cutoff };
-    const previous = current;
-    current = this;
     try {
-      const result = work();
+      const result = current.with(this, work);
       // The work may have caught the exception, and then its result is incomplete.
       return this.#cutoff === undefined ? { result } : { cutoff: this.#cutoff };
     } catch (error) {
       if (this.#cutoff === undefined) throw error;
       return { cutoff: this.#cutoff };
-    } finally {
-      current = previous;
     }
   }
 

@@ -1,4 +1,4 @@
-import { fromKeys } from '../../../../language/collections.ts';
+import { fromKeys, getOrCreate } from '../../../../language/collections.ts';
 import { PROXY_TARGET } from '../../../../language/values/state-value.ts';
 
 /**
@@ -17,11 +17,7 @@ export abstract class TrackedObject implements ProxyHandler<object> {
   /** Caches a computed field, so that reading it twice gives the same object. */
   protected cached(name: string, compute: () => unknown): unknown {
     this.#values ??= new Map();
-    const cachedValue = this.#values.get(name);
-    if (cachedValue !== undefined) return cachedValue;
-    const value = compute();
-    this.#values.set(name, value);
-    return value;
+    return getOrCreate(this.#values, name, compute);
   }
 
   get(_: object, name: string | symbol): unknown {

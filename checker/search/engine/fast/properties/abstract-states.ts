@@ -4,6 +4,7 @@ import { stringifyJson } from '../../../../language/values/canonical.ts';
 import { describeAction, validateAlternatives } from '../../../semantics/state-machine.ts';
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
+import { joinAlternatives } from '../memo/model-calls.ts';
 
 /**
  * The state graph of the abstract system in a refinement property (`refines`), built on demand. It interns the abstract states and memoises
@@ -17,10 +18,7 @@ export class AbstractStates {
   readonly #canonicalIds: number[] = [];
   readonly #byKey = new Map<string, number>();
   readonly #keyOf = (next: readonly number[]): string =>
-    next
-      .map((id) => this.serialise(id))
-      .sort()
-      .join(' or ') || 'nothing';
+    joinAlternatives(next.map((id) => this.serialise(id)));
   readonly #initial: ReadonlySet<number>;
   readonly #successors = new Map<number, ReadonlySet<number>>();
 
@@ -33,12 +31,8 @@ export class AbstractStates {
   /** States with equal canonical JSON share an id, because the model and the abstract system may use different Record classes. */
   idOf(state: object): number {
     const id = this.#states.idOf(state);
-    const cached = this.#canonicalIds[id];
-    if (cached !== undefined) return cached;
-    const key = this.serialise(id);
-    const first = getOrCreate(this.#byKey, key, () => id);
-    this.#canonicalIds[id] = first;
-    return first;
+    this.#canonicalIds[id] ??= getOrCreate(this.#byKey, this.serialise(id), () => id);
+    return this.#canonicalIds[id];
   }
 
   /** Returns equal strings exactly for equal states. */
@@ -56,12 +50,8 @@ export class AbstractStates {
   }
 
   #successorsOf(id: number): ReadonlySet<number> {
-    const cached = this.#successors.get(id);
-    if (cached !== undefined) return cached;
-    const { actions } = this.#abstract;
-    const successors = new Set(actions.flatMap((action) => this.#applyAction(id, action)));
-    this.#successors.set(id, successors);
-    return successors;
+    const apply = (action: SystemAction) => this.#applyAction(id, action);
+    return getOrCreate(this.#successors, id, () => new Set(this.#abstract.actions.flatMap(apply)));
   }
 
   #applyAction(id: number, action: SystemAction): readonly number[] {

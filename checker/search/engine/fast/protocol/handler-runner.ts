@@ -24,6 +24,7 @@ import { afterTimerChanges } from '../../../semantics/process-step.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { activeCloner } from '../memo/call-context.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
+import { joinAlternatives } from '../memo/model-calls.ts';
 import type { MessageBatch, ProtocolValues } from './protocol-values.ts';
 import { type RuntimeState, UP } from './runtime-states.ts';
 
@@ -64,10 +65,7 @@ export class HandlerRunner implements Handlers {
   readonly #calls: ModelCalls;
   readonly #initialSteps = new Map<number, readonly Step<unknown>[]>();
   readonly #formatResults = (results: readonly HandlerResult[]): string =>
-    results
-      .map((result) => this.#formatResult(result))
-      .sort()
-      .join(' or ') || 'nothing';
+    joinAlternatives(results.map((result) => this.#formatResult(result)));
 
   constructor(values: ProtocolValues, calls: ModelCalls) {
     this.#values = values;

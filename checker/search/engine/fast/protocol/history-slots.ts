@@ -1,5 +1,6 @@
 /** Stores a protocol's history (ghost) variable in slots of the fast engine's state vector, and memoises how each event updates it. */
 
+import { pairsOf } from '../../../../language/collections.ts';
 import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Json } from '../../../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../../../language/values/canonical-key.ts';
@@ -11,7 +12,7 @@ import { Memo } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
 import { type Field, type SlotLayout, Slots, toSingleSlot } from '../slots/slots.ts';
 import { trackedState } from '../slots/tracked-state.ts';
-import { formatWrites, pairsOf, type Writes, writesOf } from '../slots/writes.ts';
+import { formatWrites, type Writes, writesOf } from '../slots/writes.ts';
 
 /** The inputs of a history variable's `record`: the event, followed by the slots of the history. */
 class EventComponents implements Components {
@@ -136,7 +137,7 @@ export class HistorySlots {
   }
 
   /** The slots of the history that an event changes, with their new ids. */
-  record(state: Int32Array, event: number): ReturnType<typeof pairsOf> {
+  record(state: Int32Array, event: number): readonly (readonly [slot: number, id: number])[] {
     this.#events.event = event;
     return this.#record === undefined ? [] : pairsOf(this.#writes[this.#record.evaluate(state)]!);
   }

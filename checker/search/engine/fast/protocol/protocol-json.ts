@@ -4,19 +4,14 @@ import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
 import { jsonOfProtocolState } from '../../../semantics/protocol-state.ts';
 import type { StateJson } from '../../../semantics/transition.ts';
-import type { FaultStates } from './fault-states.ts';
-import type { HistorySlots } from './history-slots.ts';
 import type { ProtocolComponents } from './protocol-components.ts';
-import type { ProtocolValues } from './protocol-values.ts';
+import type { ProtocolTables } from './protocol-tables.ts';
 
 /** The tables that are needed to decode a state vector. */
-interface Decoders {
+interface Decoders extends Pick<ProtocolTables, 'values' | 'faultStates' | 'history'> {
   readonly instance: ProtocolInstance;
   readonly environment: Environment;
-  readonly values: ProtocolValues;
   readonly components: ProtocolComponents;
-  readonly faultStates: FaultStates;
-  readonly history: HistorySlots;
 }
 
 /** Decodes a state vector into canonical plain data, for error messages and traces. */

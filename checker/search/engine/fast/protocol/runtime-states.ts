@@ -3,6 +3,7 @@
  * with that of the local state.
  */
 
+import { getOrCreate } from '../../../../language/collections.ts';
 import type { Rising } from '../../../../language/values/rising.ts';
 import type { RunningTimers } from '../../../semantics/protocol-state.ts';
 
@@ -38,12 +39,11 @@ export class RuntimeStates {
     const names = Object.keys(timers).sort();
     const sorted = Object.fromEntries(names.map((name) => [name, timers[name] || 0]));
     const key = `${status} ${skew} ${clock} ${JSON.stringify(sorted)}`;
-    const cached = this.#ids.get(key);
-    if (cached !== undefined) return cached;
-    const runtime: RuntimeState = { status, timers: Object.freeze(sorted), skew, clock };
-    const id = this.#states.push(runtime) - 1;
-    this.#ids.set(key, id);
-    this.#idsByIdentity.set(runtime, id);
-    return id;
+    return getOrCreate(this.#ids, key, () => {
+      const runtime: RuntimeState = { status, timers: Object.freeze(sorted), skew, clock };
+      const id = this.#states.push(runtime) - 1;
+      this.#idsByIdentity.set(runtime, id);
+      return id;
+    });
   }
 }

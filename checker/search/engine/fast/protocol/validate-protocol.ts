@@ -8,7 +8,7 @@ import type { ProtocolInstance } from '../../../../language/model/instance.ts';
 import type { Configuration } from '../../../../language/spec/configuration.ts';
 import { rolesNamed } from '../../../../language/spec/environment.ts';
 import type { Environment } from '../../../../language/spec/faults.ts';
-import { unknownName } from '../../../../language/suggestions.ts';
+import { requireKnown } from '../../../../language/suggestions.ts';
 import { byzantineCandidates } from './fault-states.ts';
 import { MAX_PROCESSES } from './partitions.ts';
 
@@ -49,11 +49,12 @@ function validateRoles(
 function validateKinds({ name, roles }: ProtocolInstance, { connections }: Environment): void {
   if (connections === 'all') return;
   const kinds = Object.values(roles).flatMap(({ on = {} }) => Object.keys(on));
-  const unknown = connections.find((kind) => !kinds.includes(kind));
-  if (unknown !== undefined)
-    throw new ModelError(
-      `${name}: connections: ${unknownName('message that a role receives', unknown, [...new Set(kinds)])}`,
-    );
+  requireKnown(
+    'message that a role receives',
+    connections,
+    [...new Set(kinds)],
+    `${name}: connections: `,
+  );
 }
 
 /** @throws ModelError if Byzantine faults are enabled, but there are too many processes or no eligible role declares an alphabet */

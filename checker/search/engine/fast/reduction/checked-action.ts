@@ -1,5 +1,6 @@
+import { pairsOf } from '../../../../language/collections.ts';
 import type { ReadListener } from '../memo/memo.ts';
-import { pairsOf, type Writes } from '../slots/writes.ts';
+import type { Writes } from '../slots/writes.ts';
 import type { MemoisedAction } from '../system/memoised-action.ts';
 import { SymmetryCheck, type TransformedStates } from './symmetry-check.ts';
 

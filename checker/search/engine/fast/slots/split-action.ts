@@ -1,3 +1,4 @@
+import { ignoringErrors } from '../../../../language/errors.ts';
 import type { SystemAction } from '../../../../language/model/instance.ts';
 import { SET } from './key-slots.ts';
 import type { Field, Parts, Slots } from './slots.ts';
@@ -35,11 +36,7 @@ function fieldSelectedBy(members: (state: never) => unknown, slots: Slots): Fiel
       });
     return object;
   };
-  try {
-    // The cast is safe because the state has the fields of the function's own system.
-    const isSelected = members(objectWith(slots.parts) as never) === sentinel;
-    return isSelected && readFields.size === 1 ? [...readFields][0] : undefined;
-  } catch {
-    return undefined;
-  }
+  // The cast is safe because the state has the fields of the function's own system.
+  const isSelected = ignoringErrors(() => members(objectWith(slots.parts) as never) === sentinel);
+  return isSelected && readFields.size === 1 ? [...readFields][0] : undefined;
 }

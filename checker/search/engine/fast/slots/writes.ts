@@ -4,6 +4,7 @@
  * with one slot per key.
  */
 
+import { pairsOf } from '../../../../language/collections.ts';
 import { canonicalJson } from '../../../../language/values/canonical.ts';
 import { recordWholeRead } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
@@ -51,13 +52,6 @@ function writesOfSplit(location: string, field: Field, value: unknown, reader: R
     .filter(([slot, id]) => reader.read(slot) !== id)
     .sort(([a], [b]) => a - b)
     .flat();
-}
-
-export function pairsOf(writes: Writes): readonly (readonly [number, number])[] {
-  const pairs: [number, number][] = [];
-  for (let index = 0; index < writes.length; index += 2)
-    pairs.push([writes[index]!, writes[index + 1]!]);
-  return pairs;
 }
 
 /** Formats writes for error messages. Equal writes give equal strings. */

@@ -4,14 +4,18 @@
  */
 
 import type { SystemAction, SystemInstance } from '../../../../language/model/instance.ts';
-import { canonicalJson } from '../../../../language/values/canonical.ts';
 import { formatModelValue } from '../../../../language/values/format.ts';
-import { describeAction, validateAlternatives } from '../../../semantics/state-machine.ts';
+import {
+  describeAction,
+  transitionOf,
+  validateAlternatives,
+} from '../../../semantics/state-machine.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { Components, Reader } from '../memo/components.ts';
 import type { DecisionTree } from '../memo/decision-tree.ts';
 import { Memo, type ReadListener } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
+import { joinAlternatives } from '../memo/model-calls.ts';
 import { speculationIn } from '../slots/effect-analysis.ts';
 import type { Slots } from '../slots/slots.ts';
 import { splitAction } from '../slots/split-action.ts';
@@ -86,11 +90,7 @@ function memoisedSubactions(
   checkDeadline();
   const { name, argument, each, isBuiltIn } = action;
   const location = describeAction(model, action);
-  const label = labels.add(name, () =>
-    argument === undefined
-      ? { kind: 'action', action: name }
-      : { kind: 'action', action: name, member: canonicalJson(argument) },
-  );
+  const label = labels.add(name, () => transitionOf(action));
   const roots = each === undefined ? [action.act] : [each.arguments, each.act];
   const fn: ModelFunction<Alternatives> = {
     location,
@@ -98,10 +98,7 @@ function memoisedSubactions(
     speculation: slots.hasSplitSet ? speculationIn(roots, [argument, ...replacements]) : undefined,
     keyOf: (alternatives) => [alternatives.length, ...alternatives.map(String).sort()].join(';'),
     textOf: (alternatives) =>
-      alternatives
-        .map((writes) => formatWrites(slots, writes))
-        .sort()
-        .join(' or ') || 'nothing',
+      joinAlternatives(alternatives.map((writes) => formatWrites(slots, writes))),
   };
   const run = (act: SystemAction['act'], reader: Reader) =>
     // The cast is safe because the tracked state stands for a state of the action's own model.
