@@ -18,6 +18,7 @@ import {
   importsFrom,
   pages,
   words,
+  wordsOf,
   write,
 } from './pages.ts';
 
@@ -79,12 +80,6 @@ for (const { page, files } of followed) {
   written(files);
   if (page !== PAGE_WITH_SERVER) await modulesOf(files, (path) => path.startsWith('test/'));
 }
-
-/** Splits `npx holds COMMAND …` or `npm run COMMAND …` into arguments, dropping the `--` that npm consumes. */
-const wordsOf = (line: string): readonly string[] =>
-  [...line.matchAll(/'[^']*'|\S+/g)]
-    .map(([word]) => word.replaceAll("'", ''))
-    .filter((word) => word !== '--');
 
 describe.each(followed)('$page', ({ files, commands }) => {
   test.each(commands.filter(({ verdict, output }) => verdict ?? output))(

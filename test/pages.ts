@@ -85,6 +85,12 @@ export interface Command {
   readonly output: string | undefined;
 }
 
+/** Splits `npx holds COMMAND …` or `npm run COMMAND …` into arguments, dropping the `--` that npm consumes. */
+export const wordsOf = (line: string): readonly string[] =>
+  [...line.matchAll(/'[^']*'|\S+/g)]
+    .map(([word]) => word.replaceAll("'", ''))
+    .filter((word) => word !== '--');
+
 /** The files and commands of a reader who has followed a page. */
 interface Followed {
   readonly files: Files;

@@ -1,0 +1,58 @@
+// Compares each row of docs/claims.md with the committed results, which `catalogue.test.ts` compares with real searches.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { readResults } from '../checker/commands/result-files/results-json.ts';
+import { pages, wordsOf } from './pages.ts';
+
+const textOf = (path: string) => readFileSync(path, 'utf8');
+const results = readResults({ read: textOf }) ?? [];
+
+const rows = (pages.get('docs/claims.md') ?? '')
+  .split('\n')
+  .filter((line) => line.startsWith('| ') && !line.startsWith('| Claim |'))
+  .map((line) => {
+    const [, claim = '', verdict, command = '', link] =
+      /^\| (.+) \| \*\*(.+)\*\*.* \| \[?`(.+)`(?:\]\((.+)\))? \|$/.exec(line) ?? [];
+    const [spec, option, value] = wordsOf(command);
+    return { claim, verdict, spec, option, value, link };
+  });
+
+test('the page has the thirty claims of its title', () => {
+  expect(new Set(rows.map(({ claim }) => claim)).size).toBe(30);
+});
+
+describe.each(rows)('$claim', ({ verdict, spec, option, value, link }) => {
+  const result = results.find((one) => one.spec === spec);
+
+  test('is about a spec that holds', () => {
+    const statuses = new Set(result?.properties.map(({ status }) => status));
+    expect(statuses).toEqual(new Set(['holds', 'reached']));
+  });
+
+  if (option === '--variant') {
+    test('is refuted by its variant, whose diagram it links to', () => {
+      expect(['False', 'True only if']).toContain(verdict);
+      const variant = result?.variants.find(({ name }) => name === value);
+      expect(variant).toBeDefined();
+      const diagram = join('docs', link ?? '');
+      expect(textOf(diagram)).toContain('<svg');
+      expect(JSON.parse(textOf(diagram.replace(/\.svg$/, '.json')))).toMatchObject({
+        spec,
+        variant: value,
+        property: { name: variant?.violates, shows: 'violation' },
+      });
+    });
+  } else if (option === '--show') {
+    test('is refuted by a witness', () => {
+      expect({ verdict, link }).toEqual({ verdict: 'False', link: undefined });
+      expect(result?.properties.find(({ name }) => name === value)?.status).toBe('reached');
+    });
+  } else {
+    test('is true in a scope that was searched', () => {
+      expect({ verdict, link }).toEqual({ verdict: 'True', link: undefined });
+      expect([undefined, '--scope']).toContain(option);
+      expect([undefined, ...(result?.scopes.map(({ name }) => name) ?? [])]).toContain(value);
+    });
+  }
+});
