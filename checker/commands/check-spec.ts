@@ -4,15 +4,15 @@ import { sumOf } from '../language/collections.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import type { CheckReport } from '../output/report/outcome.ts';
 import { checkConfiguration } from '../search/check.ts';
-import { violates } from '../search/engine/combined-result.ts';
-import { Deadline } from '../search/engine/limits/deadline.ts';
-import { limitsAfter } from '../search/engine/limits/stopwatch.ts';
+import { violates } from '../search/combined-result.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
   type SearchLimits,
   type SearchOptions,
 } from '../search/engine/result.ts';
+import { Deadline } from '../search/limits/deadline.ts';
+import { limitsAfter } from '../search/limits/stopwatch.ts';
 import { combineScopeResults } from '../search/scope-results.ts';
 import type { SearchRunner } from '../search/search-runner.ts';
 import { startAll } from './batch.ts';

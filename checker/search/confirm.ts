@@ -10,9 +10,9 @@ import type { Configuration } from '../language/spec/configuration.ts';
 import { CloneCache } from '../language/values/clones.ts';
 import { assertPure } from './diagnostics/hidden-state/purity.ts';
 import type { EngineDecision, Exploration } from './engine/engine.ts';
-import type { Deadline } from './engine/limits/deadline.ts';
-import { setActivity } from './engine/limits/running-call.ts';
 import type { PropertyResult } from './engine/result.ts';
+import type { Deadline } from './limits/deadline.ts';
+import { setActivity } from './limits/running-call.ts';
 import {
   formatViolatingState,
   isWitness,

@@ -7,14 +7,10 @@ import type { Configuration } from '../language/spec/configuration.ts';
 import { patchBuiltIns } from '../language/values/forbidden-calls.ts';
 import { type AuditedExploration, auditSearch, markFoundByAudit } from './audit/audit.ts';
 import { confirmDecisions } from './confirm.ts';
-import { mergeEvidence } from './diagnostics/evidence.ts';
 import { watchRuleCalls } from './diagnostics/properties/rule-calls.ts';
 import { SearchDiagnosis } from './diagnostics/search-diagnosis.ts';
 import type { Engine, Exploration } from './engine/engine.ts';
-import { Deadline } from './engine/limits/deadline.ts';
-import { runInMacrotask } from './engine/limits/macrotask.ts';
-import { isOutOfMemory } from './engine/limits/run-within.ts';
-import { startStopwatch } from './engine/limits/stopwatch.ts';
+import { mergeEvidence } from './engine/evidence.ts';
 import {
   type EngineResult,
   type EngineStatistics,
@@ -22,6 +18,10 @@ import {
   type SearchOptions,
   undecided,
 } from './engine/result.ts';
+import { isOutOfMemory } from './engine/run-within.ts';
+import { Deadline } from './limits/deadline.ts';
+import { runInMacrotask } from './limits/macrotask.ts';
+import { startStopwatch } from './limits/stopwatch.ts';
 import { type MonitoredExploration, monitorOf } from './monitor.ts';
 import { boundStatistics } from './search-kind.ts';
 import { validateInitialStates } from './semantics/configured-system.ts';

@@ -2,8 +2,8 @@ import type { ModelInstance } from '../language/model/instance.ts';
 import type { Subject } from '../language/model/subject.ts';
 import type { Property } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
-import type { DiagnosticEvidence } from './diagnostics/evidence.ts';
 import type { Engine, Exploration } from './engine/engine.ts';
+import type { DiagnosticEvidence } from './engine/evidence.ts';
 import type { PropertyResult, SearchOptions } from './engine/result.ts';
 
 /**

@@ -1,11 +1,11 @@
 /** Merges the results of a spec's scopes into the single result that is reported, with its diagnostics and traces. */
 
 import type { Configuration } from '../language/spec/configuration.ts';
+import { combineResults } from './combined-result.ts';
 import { diagnose } from './diagnostics/diagnose.ts';
-import { combineResults } from './engine/combined-result.ts';
-import { Deadline } from './engine/limits/deadline.ts';
-import { runInMacrotask } from './engine/limits/macrotask.ts';
 import type { CheckResult, PropertyResult } from './engine/result.ts';
+import { Deadline } from './limits/deadline.ts';
+import { runInMacrotask } from './limits/macrotask.ts';
 import { traceOf } from './trace/build-trace.ts';
 import type { Trace } from './trace/trace.ts';
 import { buildTraceOutline } from './trace-outline.ts';

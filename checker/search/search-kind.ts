@@ -6,9 +6,9 @@ import type { Property } from '../language/property/property.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
 import { selectionOf } from '../language/spec/selection.ts';
 import type { SearchKindName } from './engine/kind-traits.ts';
-import { setActivity } from './engine/limits/running-call.ts';
-import { startStopwatch } from './engine/limits/stopwatch.ts';
 import type { CheckResult, SearchOptions, SearchResult } from './engine/result.ts';
+import { setActivity } from './limits/running-call.ts';
+import { startStopwatch } from './limits/stopwatch.ts';
 import type { SearchRunner } from './search-runner.ts';
 import { outcomeOf } from './verdict.ts';
 

@@ -1,8 +1,8 @@
 import { withPrefixSupport } from './continuation/search-after-prefix.ts';
-import { fastEngine } from './engine/fast/index.ts';
-import { referenceEngine } from './engine/reference/index.ts';
 import type { EngineResult } from './engine/result.ts';
 import { searchWithEngine } from './engine-pipeline.ts';
+import { fastEngine } from './fast-engine/index.ts';
+import { referenceEngine } from './reference-engine/index.ts';
 import type { SearchKind } from './search-kind.ts';
 
 /** The usual kind of search, which visits the reachable states one by one and decides every kind of property. */

@@ -1,7 +1,7 @@
 import type { Subject } from '../../checker/language/model/subject.ts';
 import { isLiveness, type Property } from '../../checker/language/property/property.ts';
 import type { Configuration } from '../../checker/language/spec/configuration.ts';
-import { ReferenceSearch } from '../../checker/search/engine/reference/search.ts';
+import { ReferenceSearch } from '../../checker/search/reference-engine/search.ts';
 import {
   exceededBound,
   isDeadlock,

@@ -1,4 +1,4 @@
-import { type SizeLimits, sizeLimits } from '../../checker/search/engine/fast/size-limits.ts';
+import { type SizeLimits, sizeLimits } from '../../checker/search/fast-engine/size-limits.ts';
 
 /** Runs searches with other size limits in the fast engine. No other search may run in this thread meanwhile. */
 export async function withSizeLimits<Result>(

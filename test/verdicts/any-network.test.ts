@@ -18,7 +18,7 @@ import {
   vocabulary,
   weak,
 } from '../../checker/index.ts';
-import { StateBuilder } from '../../checker/search/engine/fast/covering/state-builder.ts';
+import { StateBuilder } from '../../checker/search/covering/state-builder.ts';
 import { run } from '../commands/cli/fake-io.ts';
 
 afterEach(() => vi.restoreAllMocks());

@@ -6,7 +6,7 @@ import { traceFromJson, traceToJson } from '../../checker/output/render/trace-js
 import { createColours } from '../../checker/output/report/colours.ts';
 import { terminalReport } from '../../checker/output/report/terminal.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
-import { checkDeadline, Deadline } from '../../checker/search/engine/limits/deadline.ts';
+import { checkDeadline, Deadline } from '../../checker/search/limits/deadline.ts';
 import { combineScopeResults } from '../../checker/search/scope-results.ts';
 import { replayTrace } from '../../checker/search/trace/replay.ts';
 import { searching } from '../reference/agreement.ts';

@@ -11,8 +11,8 @@ import {
   system,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { fastEngine } from '../../checker/search/engine/fast/index.ts';
 import type { EngineName } from '../../checker/search/engine/result.ts';
+import { fastEngine } from '../../checker/search/fast-engine/index.ts';
 import { searching } from '../reference/agreement.ts';
 
 // These tests call the engine itself, because the audit would hide its faults.

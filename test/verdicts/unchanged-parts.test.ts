@@ -11,7 +11,7 @@ import {
   vocabulary,
 } from '../../checker/index.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { fastEngine } from '../../checker/search/engine/fast/index.ts';
+import { fastEngine } from '../../checker/search/fast-engine/index.ts';
 import { searching } from '../reference/agreement.ts';
 
 // In each model a late step changes `lead` and nothing else, which the property forbids. The engine represents the compared part by a proxy.

@@ -1,7 +1,7 @@
 /** Waiting for real servers: polling, waking on socket activity, and the limit that keeps a stalled check from hanging. */
 
 import { ModelError } from '../../language/errors.ts';
-import type { Cutoff } from '../../search/engine/limits/deadline.ts';
+import type { Cutoff } from '../../search/limits/deadline.ts';
 import { withoutPasswords } from './passwords.ts';
 
 export const sleep = (milliseconds: number): Promise<void> =>

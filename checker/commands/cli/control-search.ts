@@ -7,7 +7,7 @@ import { changesModel, type SpecSettings, type Variant } from '../../language/sp
 import { type CheckReport, failureToShow, isFailed } from '../../output/report/outcome.ts';
 import { accepts } from '../../search/check.ts';
 import { isSymbolic } from '../../search/engine/kind-traits.ts';
-import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
+import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { SearchFlags } from './request.ts';

@@ -14,7 +14,7 @@ import { pathOfTrace } from '../../output/explorer/path-of-trace.ts';
 import { modulesOf } from '../../output/explorer/report-page.ts';
 import { locateHandlers } from '../../output/explorer/sources.ts';
 import { commandLine } from '../../output/report/command-line.ts';
-import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
+import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { isLegacyAsyncTrace } from '../../search/trace/legacy-async-trace.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../io/io.ts';

@@ -10,7 +10,7 @@ import { exportedSpecs } from '../../language/spec/exported-specs.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import type { CheckError } from '../../output/report/check-error.ts';
-import { beginCall, endCall } from '../../search/engine/limits/running-call.ts';
+import { beginCall, endCall } from '../../search/limits/running-call.ts';
 import type { CommandRequest } from './request.ts';
 
 /** Modules with specs by the names of their files. Each function loads one, and returns its exports. */

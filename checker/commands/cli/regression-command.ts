@@ -47,7 +47,7 @@ import {
   type Guarantees,
   type SpecResults,
 } from '../../output/report/spec-results.ts';
-import { violates } from '../../search/engine/combined-result.ts';
+import { violates } from '../../search/combined-result.ts';
 import { runBatch } from '../batch.ts';
 import type { Files } from '../io/files.ts';
 import { compareFiles, traceEquivalence } from '../result-files/compare-files.ts';

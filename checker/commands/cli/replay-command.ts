@@ -9,7 +9,7 @@ import { traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
 import { accepts } from '../../search/check.ts';
-import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
+import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { replaySchedule, type ScheduleReplay } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';

@@ -25,7 +25,7 @@ import {
   registerModuleVariables,
   type Variables,
 } from '../../search/diagnostics/hidden-state/readable-variables.ts';
-import { publishCallsTo } from '../../search/engine/limits/running-call.ts';
+import { publishCallsTo } from '../../search/limits/running-call.ts';
 import { files } from './files.ts';
 import type { Io, Output } from './io.ts';
 import { allowedCores, allowedMegabytes } from './machine.ts';

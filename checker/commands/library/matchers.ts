@@ -17,7 +17,7 @@ import {
   MISSED_BY_ENGINE,
   progressNotes,
 } from '../../output/report/outcome.ts';
-import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
+import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { unitOfChecked } from '../../search/engine/kind-traits.ts';
 import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import { NO_EXCEPTION } from '../../search/trace/failure.ts';

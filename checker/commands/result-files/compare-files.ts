@@ -8,7 +8,7 @@ import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import type { ComparedFile } from '../../output/report/regression.ts';
-import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
+import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { isSameSchedule } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';

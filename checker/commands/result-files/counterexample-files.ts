@@ -6,7 +6,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson, traceToJson } from '../../output/render/trace-json.ts';
 import { PAGE_MARK } from '../../output/report/guarantees/spec-page.ts';
 import type { SavedFile } from '../../output/report/terminal.ts';
-import { setActivity } from '../../search/engine/limits/running-call.ts';
+import { setActivity } from '../../search/limits/running-call.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../io/files.ts';
 

@@ -8,7 +8,7 @@ import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
 
-/** The property by which a proxy that tracks reads (see `engine/fast/memo/`) returns its target. */
+/** The property by which a proxy that tracks reads (see `search/fast-engine/memo/`) returns its target. */
 export const PROXY_TARGET: unique symbol = Symbol('real');
 
 /**

@@ -13,7 +13,7 @@ import {
   mayExit,
 } from './nodes.mjs';
 
-/** The function that instrumented code calls with the id of a probe. `search/engine/fast/slots/allow-list.ts` also names it. */
+/** The function that instrumented code calls with the id of a probe. `search/fast-engine/slots/allow-list.ts` also names it. */
 const PROBE_FUNCTION = '$holdsRan';
 
 /** Marks a bracket that closes an insertion. */

@@ -2,7 +2,7 @@
 
 import { configure } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { runInMacrotask } from '../../search/engine/limits/macrotask.ts';
+import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import type { CheckError } from '../report/check-error.ts';
 import { type CheckReport, failureToShow } from '../report/outcome.ts';
 import { headlineRemarks, VERDICT_LABELS, verdictOf, warningCountText } from '../report/verdict.ts';

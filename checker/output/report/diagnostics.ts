@@ -7,7 +7,7 @@ import { groupBy } from '../../language/collections.ts';
 import type { FindingCode } from '../../language/findings/codes.ts';
 import { acceptKey } from '../../language/spec/accept.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { type Diagnostic, warningsOf } from '../../search/diagnostics/diagnostic.ts';
+import { type Diagnostic, warningsOf } from '../../search/engine/diagnostic.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import type { Colours } from './colours.ts';
 import { wrapAfter } from './layout.ts';

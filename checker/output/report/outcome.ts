@@ -5,10 +5,10 @@ import { CODES } from '../../language/findings/codes.ts';
 import { currentName } from '../../language/former-names.ts';
 import type { EnvironmentChoices } from '../../language/spec/environment.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
-import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
+import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { isSymbolic, KIND_TRAITS } from '../../search/engine/kind-traits.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from '../../search/engine/result.ts';
-import type { PrunedExecution } from '../../search/liveness/pruned-execution.ts';
+import type { PrunedExecution } from '../../search/trace/causes/pruned-execution.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { pluralise } from './numbers.ts';
 

@@ -4,7 +4,7 @@
 
 import type { Selection } from '../../language/spec/selection.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
-import { warningsOf } from '../../search/diagnostics/diagnostic.ts';
+import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
 import type { Colours } from './colours.ts';
 import { commandLine } from './command-line.ts';

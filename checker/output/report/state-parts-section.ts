@@ -4,8 +4,8 @@
  */
 
 import { FAULTS } from '../../language/spec/faults.ts';
-import type { StatePart } from '../../search/diagnostics/state-parts.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
+import type { StatePart } from '../../search/engine/state-parts.ts';
 import { manualPage } from './command-line.ts';
 import { clip, table, WIDTH, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';

@@ -8,7 +8,7 @@ import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
-import { checkDeadline } from '../engine/limits/deadline.ts';
+import { checkDeadline } from '../limits/deadline.ts';
 import { isDeadlock } from '../semantics/configured-system.ts';
 import { casesOf, isWitness, type PredicateInput } from '../semantics/evaluate-predicate.ts';
 import { type ModelExecution, statesOf } from '../trace/execution.ts';

@@ -12,11 +12,11 @@ import {
   type Exploration,
   emptyExploration,
 } from '../engine/engine.ts';
-import { Deadline } from '../engine/limits/deadline.ts';
-import { runInMacrotask } from '../engine/limits/macrotask.ts';
-import { stopConditionFor } from '../engine/limits/stop-condition.ts';
-import { limitsAfter, startStopwatch } from '../engine/limits/stopwatch.ts';
 import type { SearchOptions } from '../engine/result.ts';
+import { stopConditionFor } from '../engine/stop-condition.ts';
+import { Deadline } from '../limits/deadline.ts';
+import { runInMacrotask } from '../limits/macrotask.ts';
+import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
 import { replayPath } from '../trace/build-trace.ts';
 import { statesOf } from '../trace/execution.ts';
 import { confirmLasso } from '../trace/lasso.ts';

@@ -9,8 +9,8 @@ import { requireStates } from '../../language/model/live-model.ts';
 import { type Configuration, configure } from '../../language/spec/configuration.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { runInMacrotask } from '../engine/limits/macrotask.ts';
-import { runAttributed } from '../engine/limits/running-call.ts';
+import { runInMacrotask } from '../limits/macrotask.ts';
+import { runAttributed } from '../limits/running-call.ts';
 import { type ModelExecution, pathOf } from '../trace/execution.ts';
 import { findMatches, isLegacyAsyncTrace } from '../trace/legacy-async-trace.ts';
 import {

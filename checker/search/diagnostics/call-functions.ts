@@ -5,7 +5,7 @@ import { type Wrap, wrapModelFunctions } from '../../language/model/transform.ts
 import { type Predicate, predicatesOf } from '../../language/property/property.ts';
 import { wrapPredicate } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { checkDeadline } from '../engine/limits/deadline.ts';
+import { checkDeadline } from '../limits/deadline.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { casesOf, type PredicateInput } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';

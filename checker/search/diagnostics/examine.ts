@@ -4,6 +4,7 @@ import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
+import { type DiagnosticEvidence, mergeEvidence, Receivers } from '../engine/evidence.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { findViolation, isWitness } from '../semantics/evaluate-predicate.ts';
 import { findAmbiguousFairness } from '../semantics/fairness-class.ts';
@@ -11,8 +12,7 @@ import type { ModelState } from '../semantics/transition-system.ts';
 import { replayPath, startsOfPaths } from '../trace/build-trace.ts';
 import { lastStateOf, type ModelExecution, statesOf } from '../trace/execution.ts';
 import type { SearchPath } from '../trace/trace.ts';
-import { type DiagnosticEvidence, mergeEvidence } from './evidence.ts';
-import { findUnhandledMessages, Receivers } from './model/unhandled-messages.ts';
+import { findUnhandledMessages } from './model/unhandled-messages.ts';
 import { findUnknownFields } from './model/unknown-fields.ts';
 import { readsNothing } from './properties/reads-nothing.ts';
 

@@ -7,7 +7,7 @@ import { wrapProperty } from '../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { type AnyFunction, asWrapperOf } from '../../language/values/wrappers.ts';
 import type { Exploration } from '../engine/engine.ts';
-import { type DiagnosticEvidence, mergeEvidence, reportUnless } from './evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../engine/evidence.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
 import { IgnoredMessageMonitor } from './model/ignored-messages.ts';
 import { watchRoles } from './model/role-watch.ts';

@@ -1,6 +1,6 @@
 import { sumOf } from '../../language/collections.ts';
-import { mergeEvidence } from '../diagnostics/evidence.ts';
-import { totalsOf } from '../engine/combined-result.ts';
+import { totalsOf } from '../combined-result.ts';
+import { mergeEvidence } from '../engine/evidence.ts';
 import type { CheckResult } from '../engine/result.ts';
 import { outcomeOf } from '../verdict.ts';
 

@@ -1,9 +1,9 @@
 /** Guided search looks for deep bugs in a series of independent, bounded searches of states: its rounds. */
 
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { violates } from '../engine/combined-result.ts';
-import { limitsAfter, startStopwatch } from '../engine/limits/stopwatch.ts';
+import { violates } from '../combined-result.ts';
 import type { GuidedResult, SearchOptions } from '../engine/result.ts';
+import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
 import { checkWith, type SearchKind } from '../search-kind.ts';
 import { stateSearch } from '../state-search.ts';
 import { combineRounds, WITHOUT_DETAILS } from './combine-rounds.ts';

@@ -5,8 +5,7 @@
 
 import { sumOf } from '../../language/collections.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { violates } from '../engine/combined-result.ts';
-import { limitsAfter, startStopwatch } from '../engine/limits/stopwatch.ts';
+import { violates } from '../combined-result.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
@@ -14,6 +13,7 @@ import {
   type SearchProgress,
   type Stop,
 } from '../engine/result.ts';
+import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { combineRounds } from './combine-rounds.ts';
 import { roundAt } from './portfolio.ts';

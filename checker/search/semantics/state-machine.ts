@@ -9,7 +9,7 @@ import { canonicalJson } from '../../language/values/canonical.ts';
 import { canonicalKey, isPlain } from '../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
-import { checkDeadline } from '../engine/limits/deadline.ts';
+import { checkDeadline } from '../limits/deadline.ts';
 import { cloneFields } from './clone-fields.ts';
 import { noteCall } from './model-calls.ts';
 import type { StateJson, Transition } from './transition.ts';

@@ -9,7 +9,6 @@ import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, type Refinement } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { areEqualJson, type Json, stringifyJson } from '../../language/values/canonical.ts';
-import { prunedConclusion } from '../liveness/pruned-execution.ts';
 import { exceededBound, isDeadlock } from '../semantics/configured-system.ts';
 import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
@@ -21,6 +20,7 @@ import {
   traceOfExecution,
   traceStep,
 } from './build-trace.ts';
+import { prunedConclusion } from './causes/pruned-execution.ts';
 import {
   type DeadEnd,
   followTransitions,

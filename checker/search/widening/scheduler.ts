@@ -3,7 +3,7 @@
  * is up.
  */
 
-import { violates } from '../engine/combined-result.ts';
+import { violates } from '../combined-result.ts';
 import { type CheckResult, RESULT_NOT_NEEDED } from '../engine/result.ts';
 import { chooseNextSearch, type ExhaustiveSearches, type NextSearch } from './exhaustive-plan.ts';
 import type { GuidedPlan } from './guided-plan.ts';

@@ -5,7 +5,7 @@
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { violates } from '../engine/combined-result.ts';
+import { violates } from '../combined-result.ts';
 import type { CheckResult } from '../engine/result.ts';
 import type { ExhaustiveSearches } from './exhaustive-plan.ts';
 import { runPlannedSearch, type SearchContext } from './planned-search.ts';

@@ -7,7 +7,7 @@ import { sumOf } from '../../language/collections.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { accepts } from '../check.ts';
-import { violates } from '../engine/combined-result.ts';
+import { violates } from '../combined-result.ts';
 import { isSymbolic } from '../engine/kind-traits.ts';
 import type { CheckResult } from '../engine/result.ts';
 import type { ExhaustiveSearches } from './exhaustive-plan.ts';

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { eventLoop } from '../../../checker/index.ts';
 import { randomNumbers } from '../../../checker/language/values/random-numbers.ts';
-import { runInMacrotask } from '../../../checker/search/engine/limits/macrotask.ts';
+import { runInMacrotask } from '../../../checker/search/limits/macrotask.ts';
 import {
   type Callback,
   Execution,

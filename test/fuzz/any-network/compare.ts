@@ -1,11 +1,11 @@
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { combinationsOf } from '../../../checker/language/values/combinations.ts';
 import { confirmDecisions } from '../../../checker/search/confirm.ts';
-import { compile } from '../../../checker/search/engine/fast/compile.ts';
-import { buildExploration } from '../../../checker/search/engine/fast/covering/index.ts';
-import { CoveringSearch, tuning } from '../../../checker/search/engine/fast/covering/search.ts';
-import { Deadline } from '../../../checker/search/engine/limits/deadline.ts';
+import { buildExploration } from '../../../checker/search/covering/index.ts';
+import { CoveringSearch, tuning } from '../../../checker/search/covering/search.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
+import { compile } from '../../../checker/search/fast-engine/compile.ts';
+import { Deadline } from '../../../checker/search/limits/deadline.ts';
 import type { RandomSource } from '../random-source.ts';
 import { type Unreduced, unreducedSearch, viewOf } from './unreduced.ts';
 

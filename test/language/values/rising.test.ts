@@ -5,7 +5,7 @@ import { canonicalJson } from '../../../checker/language/values/canonical.ts';
 import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
 import { CloneCache } from '../../../checker/language/values/clones.ts';
 import { toStateValue } from '../../../checker/language/values/state-value.ts';
-import { Interner } from '../../../checker/search/engine/fast/memo/interner.ts';
+import { Interner } from '../../../checker/search/fast-engine/memo/interner.ts';
 
 const Term = rising('term');
 const { first, none } = Term;

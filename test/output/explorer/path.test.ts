@@ -12,7 +12,7 @@ import { pathOfTrace } from '../../../checker/output/explorer/path-of-trace.ts';
 import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts';
 import { traceOfPath } from '../../../checker/output/explorer/trace-of-path.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
-import { runInMacrotask } from '../../../checker/search/engine/limits/macrotask.ts';
+import { runInMacrotask } from '../../../checker/search/limits/macrotask.ts';
 import { allSpecs } from '../../all-specs.ts';
 
 test('a URL preserves the whole path', () => {

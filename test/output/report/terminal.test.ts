@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { createColours } from '../../../checker/output/report/colours.ts';
 import { stateFieldLines } from '../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../checker/output/report/terminal.ts';
+import { combineResults } from '../../../checker/search/combined-result.ts';
 import { reductionFindings } from '../../../checker/search/diagnostics/reductions.ts';
-import { combineResults } from '../../../checker/search/engine/combined-result.ts';
 import type { Stop } from '../../../checker/search/engine/result.ts';
 import { harmless, holding, stopped, surprising, violated } from './results.ts';
 

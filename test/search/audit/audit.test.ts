@@ -14,10 +14,10 @@ import {
   system,
   weak,
 } from '../../../checker/index.ts';
-import { PropertyChecker } from '../../../checker/search/engine/fast/properties/property-checker.ts';
-import { Expander } from '../../../checker/search/engine/fast/search/expander.ts';
-import { VisitedSet } from '../../../checker/search/engine/fast/search/visited-set.ts';
-import { MemoisedAction } from '../../../checker/search/engine/fast/system/memoised-action.ts';
+import { Expander } from '../../../checker/search/fast-engine/core/expander.ts';
+import { VisitedSet } from '../../../checker/search/fast-engine/core/visited-set.ts';
+import { PropertyChecker } from '../../../checker/search/fast-engine/properties/property-checker.ts';
+import { MemoisedAction } from '../../../checker/search/fast-engine/system/memoised-action.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 
 // The tests plant faults in the fast engine.

@@ -18,7 +18,7 @@ import {
   vocabulary,
   weak,
 } from '../../../checker/index.ts';
-import { warningsOf } from '../../../checker/search/diagnostics/diagnostic.ts';
+import { warningsOf } from '../../../checker/search/engine/diagnostic.ts';
 
 const WITHOUT_PROPERTIES = {
   about: '',

@@ -14,7 +14,7 @@ import {
   vocabulary,
 } from '../../../checker/index.ts';
 import { CODES } from '../../../checker/language/findings/codes.ts';
-import { warningsOf } from '../../../checker/search/diagnostics/diagnostic.ts';
+import { warningsOf } from '../../../checker/search/engine/diagnostic.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 import { cachedSum } from './cached-helper.ts';
 import { subjectsOf } from './subjects.ts';

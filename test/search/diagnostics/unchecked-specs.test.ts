@@ -10,7 +10,7 @@ import {
   spec,
   system,
 } from '../../../checker/index.ts';
-import { warningsOf } from '../../../checker/search/diagnostics/diagnostic.ts';
+import { warningsOf } from '../../../checker/search/engine/diagnostic.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 
 const codesOf = async (subject: Spec) => warningsOf(await check(subject)).map(({ code }) => code);

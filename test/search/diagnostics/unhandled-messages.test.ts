@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { each, invariant, type Spec, spec, vocabulary } from '../../../checker/index.ts';
-import type { Diagnostic } from '../../../checker/search/diagnostics/diagnostic.ts';
+import type { Diagnostic } from '../../../checker/search/engine/diagnostic.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 
 type Message = { readonly kind: 'reserve' | 'confirm' | 'confirmed' | 'bill' };

@@ -13,7 +13,7 @@ import {
 } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
-import { confirmedFindings } from '../../../checker/search/diagnostics/evidence.ts';
+import { confirmedFindings } from '../../../checker/search/engine/evidence.ts';
 import { searching } from '../../reference/agreement.ts';
 import { subjectsOf } from './subjects.ts';
 import {

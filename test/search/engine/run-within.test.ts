@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runWithin } from '../../../checker/search/engine/limits/run-within.ts';
+import { runWithin } from '../../../checker/search/engine/run-within.ts';
 
 test('a time limit does not include the time for restoring a search from its folder', async () => {
   const searchFor = async (restored: number) => {

@@ -1,7 +1,7 @@
 import { List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { canonicalJson } from '../../../checker/language/values/canonical.ts';
-import { statePartsOf } from '../../../checker/search/diagnostics/state-parts.ts';
+import { statePartsOf } from '../../../checker/search/engine/state-parts.ts';
 
 const stateWith = (round: number) => ({
   'client-1': { round, answers: canonicalJson(Set([1, round])) },

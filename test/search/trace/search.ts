@@ -1,5 +1,5 @@
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
-import { ReferenceSearch } from '../../../checker/search/engine/reference/search.ts';
+import { ReferenceSearch } from '../../../checker/search/reference-engine/search.ts';
 import { reasonOf } from '../../../checker/search/semantics/evaluate-predicate.ts';
 import { traceOfExecution } from '../../../checker/search/trace/build-trace.ts';
 import { finalInput } from '../../../checker/search/trace/replay.ts';

@@ -1,7 +1,7 @@
 import type { Probe, Span } from '../../../loading/user-code.mjs';
 import { hitsIn } from '../../../search/diagnostics/coverage/branches.ts';
-import { instrumentation } from '../../../search/diagnostics/coverage/instrumentation.ts';
 import type { CheckResult } from '../../../search/engine/result.ts';
+import { instrumentation } from '../../../search/probes/instrumentation.ts';
 
 /**
  * Formats the branch coverage that checks reached in the user's model as an LCOV tracefile, for coverage viewers. Every count is 0 or 1,

@@ -1,6 +1,6 @@
 import { rulebookLocation } from '../../../language/model/rules.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
-import { instrumentation } from '../../../search/diagnostics/coverage/instrumentation.ts';
+import { instrumentation } from '../../../search/probes/instrumentation.ts';
 import { brokenRules } from '../../../search/trace/phrases.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 

@@ -1,7 +1,7 @@
 /** Converts results to test suites and cases, the common input of the CI formats (JUnit, SARIF and GitHub). */
 
 import { escapeInvisible, escapeInvisibleInLines } from '../../../language/values/escape.ts';
-import { type Diagnostic, warningsOf } from '../../../search/diagnostics/diagnostic.ts';
+import { type Diagnostic, warningsOf } from '../../../search/engine/diagnostic.ts';
 import type { PropertyResult } from '../../../search/engine/result.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import type { CheckError } from '../../report/check-error.ts';

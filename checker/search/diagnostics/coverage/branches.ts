@@ -3,8 +3,8 @@
 import type { SourceLocation } from '../../../language/findings/source-location.ts';
 import type { BranchCondition, Probe } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
+import { probesOfModules } from '../../probes/instrumentation.ts';
 import { isWitness } from '../../semantics/evaluate-predicate.ts';
-import { instrumentation } from './instrumentation.ts';
 
 /** A branch that never ran, although the code before it did. */
 export interface UnreachedBranch {
@@ -22,10 +22,6 @@ export const hitsIn = (results: readonly CheckResult[]): readonly number[] => [
     ),
   ),
 ];
-
-/** All probes of the modules that contain these probes. */
-export const probesOfModules = (hits: readonly number[]): readonly Probe[] =>
-  instrumentation()?.code.moduleProbes(hits) ?? [];
 
 /**
  * Finds the outermost branches that ran in none of the searches, and whose guards depend on the state. Each property must run its own

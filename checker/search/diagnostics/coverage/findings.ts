@@ -6,12 +6,9 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { joinNames } from '../../../language/values/format.ts';
 import type { BranchCondition } from '../../../loading/user-code.mjs';
 import type { CheckResult } from '../../engine/result.ts';
-import {
-  findUnreachedBranches,
-  hitsIn,
-  probesOfModules,
-  type UnreachedBranch,
-} from './branches.ts';
+import { causeOf, truncateGuard } from '../../probes/conditions.ts';
+import { probesOfModules } from '../../probes/instrumentation.ts';
+import { findUnreachedBranches, hitsIn, type UnreachedBranch } from './branches.ts';
 
 /**
  * The branches that ran in no scope. Every search must be complete.
@@ -86,33 +83,9 @@ function notMeasured(results: readonly CheckResult[]): Finding {
   };
 }
 
-/** Why a branch did not run. */
-export function causeOf({ kind, text }: BranchCondition): string {
-  const quoted = `\`${truncateGuard(text)}\``;
-  switch (kind) {
-    case 'true':
-      return `${quoted} was never true`;
-    case 'false':
-      return `${quoted} was always true`;
-    case 'case':
-      return `no value matched ${quoted}`;
-    case 'loop':
-      return `${quoted} was always empty`;
-    case 'callback':
-      return `${quoted} never called its callback`;
-    case 'rest':
-      return `the statement with ${quoted} always exited early`;
-  }
-}
-
 /** The subject by which a spec accepts the warning. It has no line number, so that it survives edits elsewhere in the file. */
 const subjectOf = ({ kind, text, name }: BranchCondition): string =>
   `${kind === 'case' ? 'case ' : ''}${truncateGuard(text)}${name === undefined ? '' : ` in ${name}`}`;
-
-const MAX_GUARD_LENGTH = 60;
-
-const truncateGuard = (text: string): string =>
-  text.length > MAX_GUARD_LENGTH ? `${text.slice(0, MAX_GUARD_LENGTH - 3).trimEnd()}...` : text;
 
 /** Summarises coverage for the report of a pass, as in `every branch of models/raft.ts ran`; undefined if there is nothing to report. */
 export function coverageSummary(

@@ -3,24 +3,21 @@
 import { getOrCreate, mapValues } from '../../../language/collections.ts';
 import { ignoringErrors } from '../../../language/errors.ts';
 import type { ModelInstance, SystemAction } from '../../../language/model/instance.ts';
-import { abortSpeculation } from '../../../language/model/rules.ts';
 import type { Subject } from '../../../language/model/subject.ts';
 import { wrapModelFunctions } from '../../../language/model/transform.ts';
 import type { Property } from '../../../language/property/property.ts';
 import { wrapProperty } from '../../../language/property/wrap-predicates.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { type AnyFunction, asWrapperOf } from '../../../language/values/wrappers.ts';
+import type { AnyFunction } from '../../../language/values/wrappers.ts';
+import type { Coverage } from '../../engine/evidence.ts';
+import {
+  idsIn,
+  instrumentation,
+  type ProbeSink,
+  recordHits,
+} from '../../probes/instrumentation.ts';
 import { reasonOf } from '../../semantics/evaluate-predicate.ts';
 import type { ModelExecution } from '../../trace/execution.ts';
-import { instrumentation, type ProbeSink } from './instrumentation.ts';
-
-/** The ids of the probes that ran in a search, as plain data. */
-export interface Coverage {
-  /** In the model's actions, handlers and history. */
-  readonly model: readonly number[];
-  /** In each property, by its name. */
-  readonly properties: Readonly<Record<string, readonly number[]>>;
-}
 
 /**
  * Records the branches that one search runs. Probes count only inside the functions of the configuration that `instrument` returns, so
@@ -41,7 +38,6 @@ export class CoverageRecorder {
   private constructor(sink: ProbeSink) {
     this.#sink = sink;
     this.#model = new Uint8Array(sink.hits.length);
-    sink.onFirstHit = onFirstHit;
   }
 
   instrument(configuration: Configuration): Configuration {
@@ -51,7 +47,7 @@ export class CoverageRecorder {
         property.name,
         () => new Uint8Array(this.#model.length),
       );
-      return wrapProperty(property, (fn) => this.#recordHits(hits, fn));
+      return wrapProperty(property, (fn) => recordHits(this.#sink, hits, fn));
     });
     this.#stepInvariants = properties.filter(({ kind }) => kind === 'step-invariant');
     return { ...configuration, model: this.#instrumentModel(configuration.model), properties };
@@ -73,68 +69,33 @@ export class CoverageRecorder {
       }
   }
 
-  /** The probes that a single call reaches, apart from any search. */
-  probesReachedBy(call: () => unknown): number[] {
-    const hits = new Uint8Array(this.#model.length);
-    this.#recordHits(hits, call)();
-    return idsIn(hits);
-  }
-
   get coverage(): Coverage {
     const properties = Array.from(this.#properties, ([name, hits]) => [name, idsIn(hits)]);
     return { model: idsIn(this.#model), properties: Object.fromEntries(properties) };
   }
 
   #instrumentModel(model: ModelInstance): ModelInstance {
-    const recordHits = <F extends AnyFunction>(fn: F) => this.#recordHits(this.#model, fn);
+    const recorded = <F extends AnyFunction>(fn: F) => recordHits(this.#sink, this.#model, fn);
     const initials = new Set<AnyFunction>(Object.values(model.roles).map(({ initial }) => initial));
     const withRoles = wrapModelFunctions({ ...model, actions: [] }, (_, fn) =>
-      initials.has(fn) ? fn : recordHits(fn),
+      initials.has(fn) ? fn : recorded(fn),
     );
     const actions = model.actions.map(
       ({ act, each, choices, ...action }): SystemAction => ({
         ...action,
-        act: recordHits(act),
-        ...(each && { each: { arguments: recordHits(each.arguments), act: recordHits(each.act) } }),
-        ...(choices && { choices: recordHits(choices) }),
+        act: recorded(act),
+        ...(each && { each: { arguments: recorded(each.arguments), act: recorded(each.act) } }),
+        ...(choices && { choices: recorded(choices) }),
       }),
     );
     const { history } = model;
     // A built-in history variable has no code of the user's.
     if (history === undefined || history.isBuiltIn) return { ...withRoles, actions };
-    const observers = mapValues(history.observers, (fn) => fn && recordHits(fn));
+    const observers = mapValues(history.observers, (fn) => fn && recorded(fn));
     return {
       ...withRoles,
       actions,
-      history: { ...history, observers, record: recordHits(history.record) },
+      history: { ...history, observers, record: recorded(history.record) },
     };
   }
-
-  #recordHits<F extends AnyFunction>(hits: Uint8Array, fn: F): F {
-    const sink = this.#sink;
-    return asWrapperOf(fn, (...args) => {
-      const outer = sink.hits;
-      sink.hits = hits;
-      try {
-        return fn(...args);
-      } finally {
-        sink.hits = outer;
-      }
-    });
-  }
-}
-
-/**
- * The engine may call an action speculatively, for an element of a collection that might not exist. If such a call reaches new code, it is
- * abandoned, and repeated only if the element exists. So the branch counts exactly if some state runs it, even though the engine memoises.
- */
-function onFirstHit(this: ProbeSink, id: number): void {
-  abortSpeculation();
-  this.hits[id] = 1;
-}
-
-function idsIn(hits: Uint8Array): number[] {
-  const ids: number[] = [];
-  for (let id = hits.indexOf(1); id >= 0; id = hits.indexOf(1, id + 1)) ids.push(id);
-  return ids;
 }

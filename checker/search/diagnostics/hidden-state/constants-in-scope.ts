@@ -7,7 +7,7 @@ import type { ModelConstants } from '../../../language/values/clones.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
 import { isRising } from '../../../language/values/rising.ts';
 import { unwrapFunction } from '../../../language/values/wrappers.ts';
-import { checkDeadline } from '../../engine/limits/deadline.ts';
+import { checkDeadline } from '../../limits/deadline.ts';
 import { withScopes } from './closure-inspection.ts';
 import { isProxy } from './hidden-contents.ts';
 import { readableVariables } from './readable-variables.ts';

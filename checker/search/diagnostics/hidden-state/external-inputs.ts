@@ -6,7 +6,7 @@ import { crc32 } from 'node:zlib';
 import { ignoringErrors, ModelError } from '../../../language/errors.ts';
 import { isObject } from '../../../language/validators.ts';
 import { describeEncodingError } from '../../../loading/encoding.mjs';
-import { isCalling } from '../../engine/limits/running-call.ts';
+import { isCalling } from '../../limits/running-call.ts';
 
 /** The digests of the inputs of a program, by descriptions such as `the file limits.json`. */
 export type InputDigests = Readonly<Record<string, string>>;

@@ -2,7 +2,7 @@
 
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../../engine/evidence.ts';
 import { functionLocation } from '../function-location.ts';
 import { hasNoParameters } from '../has-no-parameters.ts';
 

@@ -17,8 +17,8 @@ import {
   USE_MUTABLE_ROLE,
 } from '../../../language/model/rejections.ts';
 import type { AnyFunction } from '../../../language/values/wrappers.ts';
-import { checkDeadline } from '../../engine/limits/deadline.ts';
-import { runAttributed } from '../../engine/limits/running-call.ts';
+import { checkDeadline } from '../../limits/deadline.ts';
+import { runAttributed } from '../../limits/running-call.ts';
 
 const MODULE_STATE_HINT =
   'A model must be pure. Look for a module variable or a static field that a step changes, and move it into a field of an object that initial returns.';

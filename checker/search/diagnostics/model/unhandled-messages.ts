@@ -1,23 +1,14 @@
 /** Warns about messages that no receiver handles, which usually means a misspelt kind or the wrong receiver. */
 
-import { getOrCreate } from '../../../language/collections.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import { suggestion } from '../../../language/suggestions.ts';
 import { joinNames } from '../../../language/values/format.ts';
-import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
-
-/** The roles to which each kind of message was sent. */
-export class Receivers {
-  readonly #roles = new Map<string, Set<string>>();
-
-  add(kind: string, role: string): void {
-    getOrCreate(this.#roles, kind, () => new Set()).add(role);
-  }
-
-  *[Symbol.iterator](): Iterator<readonly [kind: string, roles: readonly string[]]> {
-    for (const [kind, roles] of this.#roles) yield [kind, [...roles].sort()];
-  }
-}
+import {
+  type DiagnosticEvidence,
+  mergeEvidence,
+  type Receivers,
+  reportUnless,
+} from '../../engine/evidence.ts';
 
 /**
  * Finds the kinds of messages that were sent only to roles without a handler for them. The evidence also lists the handled kinds, which

@@ -8,7 +8,7 @@ import {
   Step,
   toAlternatives,
 } from '../../../language/model/effects.ts';
-import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../../engine/evidence.ts';
 import { formatCallSites } from './call-sites.ts';
 
 /** The number of calls of a function that are tracked. Later calls are tracked only if it creates more effects than it returns. */

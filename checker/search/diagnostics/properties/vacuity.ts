@@ -2,8 +2,8 @@
 
 import type { Finding } from '../../../language/findings/finding.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../../engine/evidence.ts';
 import type { CheckResult, PropertyResult } from '../../engine/result.ts';
-import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../evidence.ts';
 
 /** The properties that hold vacuously in every scope. */
 export const vacuousProperties = ({ properties }: CheckResult): readonly Finding[] =>

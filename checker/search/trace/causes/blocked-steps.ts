@@ -6,9 +6,8 @@ import { collectOverriddenCalls } from '../../../language/model/rules.ts';
 import type { Fairness } from '../../../language/property/fairness.ts';
 import { formatJson, joinNames } from '../../../language/values/format.ts';
 import type { Probe } from '../../../loading/user-code.mjs';
-import { probesOfModules } from '../../diagnostics/coverage/branches.ts';
-import { obstaclesOf } from '../../diagnostics/coverage/obstacles.ts';
-import { CoverageRecorder } from '../../diagnostics/coverage/recorder.ts';
+import { obstaclesOf } from '../../probes/conditions.ts';
+import { probesOfModules, probesReachedBy } from '../../probes/instrumentation.ts';
 import { FairTerms } from '../../semantics/fairness-class.ts';
 import { collectCalls, type ModelCall } from '../../semantics/model-calls.ts';
 import { formatReads } from '../../semantics/read-tracker.ts';
@@ -55,7 +54,6 @@ export function describeBlockedSteps(
  * `isDeclined` if it is enabled.
  */
 function attemptsIn(execution: ModelExecution, loop: number) {
-  const recorder = CoverageRecorder.create();
   const inCycle = new Set(execution.steps.slice(loop).map(keyOf));
   return statesOf(execution).flatMap((state, index) => {
     const [successors, calls] = collectCalls(() => changingSuccessors(execution, state));
@@ -65,7 +63,7 @@ function attemptsIn(execution: ModelExecution, loop: number) {
       const step = keyOf(call) === taken ? index + 1 : 0;
       const isWanted = index < loop ? step && !isAction(call) : step || !inCycle.has(keyOf(call));
       if (!isWanted) return [];
-      const reached = recorder?.probesReachedBy(() => call.run(call.input)) ?? [];
+      const reached = probesReachedBy(() => call.run(call.input));
       const isDeclined = !step && successors.map(keyOf).includes(keyOf(call));
       return { ...call, step, reached, hasEffect: step > 0 && !!effect, isDeclined, view };
     });

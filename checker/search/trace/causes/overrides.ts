@@ -5,7 +5,7 @@ import { jsonOfAnything, stringifyJson } from '../../../language/values/canonica
 import { formatJson } from '../../../language/values/format.ts';
 import { decodeJson } from '../../../language/values/json.ts';
 import { uniqueBy } from '../../../language/values/sort-by-key.ts';
-import { probesOfModules } from '../../diagnostics/coverage/branches.ts';
+import { probesOfModules } from '../../probes/instrumentation.ts';
 import type { OverrideJson } from '../trace.ts';
 
 /** The distinct calls of rules that a variant overrides, with both results. Short arguments follow the rule, with their names if its source is known. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { check } from '../../../../checker/commands/library/check.ts';
-import type { Diagnostic } from '../../../../checker/search/diagnostics/diagnostic.ts';
+import type { Diagnostic } from '../../../../checker/search/engine/diagnostic.ts';
 import { folder, started } from '../../../commands/cli/started.ts';
 import { scopesSpec } from './mistakes.ts';
 

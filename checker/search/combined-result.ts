@@ -1,0 +1,180 @@
+/**
+ * A spec is searched once for each of its scopes. This file combines those results into the single verdict and totals that are reported.
+ */
+
+import { addCount, groupBy, minBy, sumOf } from '../language/collections.ts';
+import { mergeRuleCoverage } from '../language/model/rules.ts';
+import { isSymbolic } from './engine/kind-traits.ts';
+import type { Audit, CheckResult, PropertyResult, Restored } from './engine/result.ts';
+import { isWitness } from './semantics/evaluate-predicate.ts';
+import { outcomeOf } from './verdict.ts';
+
+/**
+ * Combines the results of several scopes of one spec or variant. The first search with a violation decides, preferring a violation of the
+ * expected property. Otherwise, a property holds if it holds in every scope, and a witness is reached if any scope reaches it. Optional
+ * details come from the first scope that has them.
+ * @param results one for each scope that was searched, and at least one
+ * @param expected the property that a variant must violate
+ * @param keepGoing whether the searches continued after a violation
+ */
+export function combineResults(
+  results: readonly CheckResult[],
+  expected?: string,
+  keepGoing = false,
+): CheckResult {
+  const ordinary = ordinarySearches(results);
+  const [first] = ordinary;
+  if (first === undefined) throw new Error('no scope was searched');
+  if (results.length === 1) return first;
+  const violations = results.filter(({ outcome }) => outcome === 'violated');
+  const decisive = violations.find((result) => violates(result, expected)) ?? violations[0];
+  if (decisive !== undefined && !keepGoing) return { ...decisive, scopes: results };
+  const totals = totalsOf(results);
+  const complete = results.every((result) => result.complete);
+  const sum = (count: (result: CheckResult) => number) => sumOf(ordinary, count);
+  const { scope: _, whyUnreduced: __, coverage: ___, ...common } = first;
+  const firstOf = <Field extends keyof CheckResult>(field: Field) =>
+    results.find((result) => result[field] !== undefined)?.[field];
+  const reduction = ordinary.find(({ symmetry }) => symmetry)?.symmetry ?? false;
+  const allSampled = results.flatMap(({ symmetry }) => (symmetry ? (symmetry.sampled ?? []) : []));
+  // Only the last scope can be incomplete.
+  const last = results.at(-1)?.reexecution;
+  const caveats = results.flatMap(({ reexecution }) => reexecution?.caveats ?? []);
+  return {
+    ...common,
+    ...totals,
+    scopes: results,
+    outcome: outcomeOf({ ...totals, complete }),
+    complete,
+    stopped: firstOf('stopped'),
+    symmetry: reduction && {
+      ...reduction,
+      unreduced: sum(({ symmetry, states }) => (symmetry === false ? states : symmetry.unreduced)),
+      isProven: results.every(({ symmetry }) => symmetry === false || symmetry.isProven),
+      ...(allSampled.length > 0 && { sampled: [...new Set(allSampled)] }),
+    },
+    seconds: sumOf(results, ({ seconds }) => seconds),
+    bytesPerState: sum(({ bytesPerState, states }) => bytesPerState * states) / totals.states,
+    sampledCalls: [...new Set(results.flatMap(({ sampledCalls = [] }) => sampledCalls))],
+    ...(first.rounds !== undefined && { rounds: sum(({ rounds = 0 }) => rounds) }),
+    limits: [],
+    asymmetry: firstOf('asymmetry'),
+    isUnchecked: firstOf('isUnchecked'),
+    frontier: firstOf('frontier'),
+    levels: firstOf('levels'),
+    parts: firstOf('parts'),
+    hashBits: firstOf('hashBits'),
+    restored: sumRestored(results),
+    memoryNeeded: firstOf('memoryNeeded'),
+    isOutdated: results.some(({ isOutdated }) => isOutdated) || undefined,
+    hotFunction: firstOf('hotFunction'),
+    hotReason: results.find(({ hotFunction }) => hotFunction !== undefined)?.hotReason,
+    audit: combineAudits(results),
+    ...(last && { reexecution: { ...last, caveats: [...new Set(caveats)] } }),
+  };
+}
+
+/** The totals of several searches, whether scopes or rounds. The states of a symbolic search are not added to ordinary ones. */
+export function totalsOf(results: readonly CheckResult[]) {
+  const ordinary = ordinarySearches(results);
+  return {
+    states: sumOf(ordinary, ({ states }) => states),
+    transitions: sumOf(ordinary, ({ transitions }) => transitions),
+    depth: Math.max(...ordinary.map(({ depth }) => depth)),
+    modelRuns: sumOf(ordinary, ({ modelRuns = 0 }) => modelRuns),
+    properties: combineProperties(results),
+    actions: sumActionCounts(results),
+    rules: mergeRuleCoverage(results.map(({ rules = {} }) => rules)),
+  };
+}
+
+/** The searches that are not symbolic, or all of them if there are no others. */
+function ordinarySearches(results: readonly CheckResult[]): readonly CheckResult[] {
+  const ordinary = results.filter((result) => !isSymbolic(result));
+  return ordinary.length > 0 ? ordinary : results;
+}
+
+/**
+ * Names the processes that reached a witness (`by`). The scope with the shortest trace may have only one process of a role, which has no
+ * number. A scope with several is preferred, because it shows that the others need not have reached the witness.
+ */
+export const reachedBy = (
+  { scopes = [] }: CheckResult,
+  { name, by }: PropertyResult,
+): string | undefined =>
+  [
+    by,
+    ...scopes.map(({ properties }) => properties.find((property) => property.name === name)?.by),
+  ].find((processes) => processes !== undefined && /-\d/.test(processes)) ?? by;
+
+/** The descriptions of the model's own bounds that pruned a transition in any scope. */
+export const describePruningBounds = ({ limits, scopes = [] }: CheckResult): readonly string[] => [
+  ...new Set(
+    [limits, ...scopes.map((scope) => scope.limits)]
+      .flat()
+      .flatMap(({ cut: prunedCount, words: description }) =>
+        prunedCount > 0 && description !== undefined ? [description] : [],
+      ),
+  ),
+];
+
+/** Combines the audits of all scopes. Returns undefined unless every scope has one. */
+function combineAudits(results: readonly CheckResult[]): Audit | undefined {
+  const all = results.flatMap(({ audit }) => audit ?? []);
+  if (all.length < results.length) return undefined;
+  return {
+    states: sumOf(all, ({ states }) => states),
+    isWhole: all.every(({ isWhole }) => isWhole),
+  };
+}
+
+/** The totals that all searches have restored from their folders. */
+function sumRestored(results: readonly CheckResult[]): Restored | undefined {
+  const all = results.flatMap(({ restored }) => restored ?? []);
+  if (all.length === 0) return undefined;
+  return {
+    states: sumOf(all, ({ states }) => states),
+    seconds: sumOf(all, ({ seconds }) => seconds),
+  };
+}
+
+/** Whether a result violates the named property, or any property if no name is given. */
+export const violates = ({ properties }: CheckResult, name?: string): boolean =>
+  properties.some(
+    (property) => property.status === 'violated' && (name === undefined || property.name === name),
+  );
+
+/** A built-in property has a result only in the scopes that violate it. */
+export function combineProperties(results: readonly CheckResult[]): readonly PropertyResult[] {
+  const ordinary = ordinarySearches(results);
+  // A witness that needs unlimited faults says nothing about a stricter network.
+  const all = results.flatMap((result) =>
+    result.properties
+      .filter(({ kind }) => !isWitness(kind) || ordinary.includes(result))
+      .map((property) => ({ ...property, scope: result.scope })),
+  );
+  return Array.from(groupBy(all, ({ name }) => name).values(), combineProperty);
+}
+
+/** Combines the results of one property, preferring the shortest trace to a violation or witness. */
+function combineProperty(all: readonly PropertyResult[]): PropertyResult {
+  const candidates = all.every(({ isSkipped }) => isSkipped)
+    ? all
+    : all.filter((property) => !property.isSkipped);
+  const conclusive = candidates.filter(
+    ({ status }) => status === 'reached' || status === 'violated',
+  );
+  const shortest = minBy(conclusive, ({ path }) => path?.steps.length ?? 0);
+  const undecided = candidates.find(({ status }) => status === 'undecided');
+  // A property is vacuous only if it is vacuous in every scope.
+  const nonVacuous = candidates.find(({ untested }) => untested === undefined);
+  return shortest ?? undecided ?? nonVacuous ?? candidates[0]!;
+}
+
+/** How often each action was `taken` in all searches. */
+function sumActionCounts(results: readonly CheckResult[]): CheckResult['actions'] {
+  const counts = new Map<string, number>();
+  for (const { actions } of results)
+    for (const action of actions) addCount(counts, action.name, action.taken);
+  return [...counts].map(([name, count]) => ({ name, taken: count }));
+}

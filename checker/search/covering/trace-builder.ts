@@ -1,0 +1,88 @@
+/**
+ * Turns the executions that the search for `network: 'any'` finds into traces of the engine. Those executions treat every running timer as
+ * due, so this file adds the ticks that their timers need.
+ */
+
+import { isDeepStrictEqual } from 'node:util';
+import type { FunctionFailed } from '../../language/errors.ts';
+import type { CompiledModel } from '../fast-engine/compiled-model.ts';
+import { endOf, type VectorTrace } from '../fast-engine/core/path.ts';
+import { withoutChecks } from '../fast-engine/memo/call-context.ts';
+import { LazyGraph } from '../fast-engine/shortening/lazy-graph.ts';
+import type { VectorSuccessor } from '../fast-engine/steps/steps.ts';
+import type { ConcreteExecution } from './execution.ts';
+import { withTimersDue } from './timers.ts';
+
+/** Builds traces, and remembers the first exception that it meets. */
+export class TraceBuilder {
+  failure: { readonly error: FunctionFailed; readonly trace: VectorTrace } | undefined;
+  readonly #compiled: CompiledModel;
+  readonly #graph: LazyGraph;
+
+  constructor(compiled: CompiledModel) {
+    this.#compiled = compiled;
+    this.#graph = new LazyGraph(compiled);
+  }
+
+  /** Undefined if a function throws along the path, because no trace can pass such a state. */
+  traceOf({ start, labels }: ConcreteExecution): VectorTrace | undefined {
+    const trace = { start: this.#compiled.initial[start]!, steps: [] as VectorSuccessor[] };
+    for (const label of labels) {
+      const { steps, failure } = this.#expand(this.#onceDue(endOf(trace)));
+      if (failure !== undefined) {
+        this.#failAfter(trace, failure);
+        return undefined;
+      }
+      const model = steps.find((step) => step.label === label)!;
+      while (this.#stepLike(model, endOf(trace)) === undefined)
+        trace.steps.push(this.#tickFrom(endOf(trace)));
+      trace.steps.push(this.#stepLike(model, endOf(trace))!);
+    }
+    return trace;
+  }
+
+  /** Records that a function throws at the end of an execution. */
+  addFailure(execution: ConcreteExecution, error: FunctionFailed): void {
+    const trace = this.traceOf(execution);
+    if (trace !== undefined) this.#failAfter(trace, error);
+  }
+
+  /** If it is the handler of a timer that throws, the trace continues until that timer is due. */
+  #failAfter({ start, steps }: VectorTrace, error: FunctionFailed): void {
+    const trace = { start, steps: [...steps] };
+    const failureAtEnd = () => this.#expand(endOf(trace)).failure;
+    if (this.#expand(this.#onceDue(endOf(trace))).failure !== undefined)
+      while (failureAtEnd() === undefined) trace.steps.push(this.#tickFrom(endOf(trace)));
+    this.failure ??= { error: failureAtEnd() ?? error, trace };
+  }
+
+  /** The step from a state that differs from `model` only in the remaining ticks. There is none if it fires a timer that is not yet due. */
+  #stepLike(model: VectorSuccessor, state: Int32Array): VectorSuccessor | undefined {
+    const { labels } = this.#compiled;
+    const target = this.#onceDue(model.state);
+    return this.#expand(state).steps.find(
+      (step) =>
+        isDeepStrictEqual(this.#onceDue(step.state), target) &&
+        isDeepStrictEqual(labels.transitionOf(step.label), labels.transitionOf(model.label)),
+    );
+  }
+
+  #tickFrom(state: Int32Array): VectorSuccessor {
+    const { labels } = this.#compiled;
+    const { steps } = this.#expand(state);
+    return steps.findLast(({ label }) => labels.transitionOf(label)?.kind === 'tick')!;
+  }
+
+  /** A state after so many ticks that all running timers are due. */
+  #onceDue(state: Int32Array): Int32Array {
+    const { processStates, values } = this.#compiled.protocol!;
+    return state.map((id, slot) => {
+      const states = processStates[slot];
+      return states?.idOf(withTimersDue(values, states.localOf(id)), states.inboxOf(id)) ?? id;
+    });
+  }
+
+  #expand(state: Int32Array) {
+    return withoutChecks(() => this.#graph.expand(state));
+  }
+}

@@ -1,0 +1,14 @@
+import type { Configuration } from '../../language/spec/configuration.ts';
+import type { CoverageFunction } from '../engine/coverage-items.ts';
+import type { SlotLayout } from './slots/slots.ts';
+
+/** The input from which the fast engine compiles a model: a spec's configuration, with the engine's choices for the search. */
+export interface EngineConfiguration extends Configuration {
+  readonly layout?: SlotLayout;
+  /** Whether symmetry is tested in every state rather than in a sample. */
+  readonly provesSymmetry?: boolean;
+  /** Names the coverage items of each transition, for test generation. */
+  readonly coverageOf?: CoverageFunction | undefined;
+  /** Whether the search only looks for counterexamples, and proves nothing. */
+  readonly isPartial?: boolean | undefined;
+}

@@ -1,0 +1,176 @@
+/**
+ * Decides the liveness properties after a search by the fast engine. It evaluates their predicates in each state, builds the state graph,
+ * and passes both to the algorithms that look for a fair cycle.
+ */
+
+import { isLiveness } from '../../../language/property/property.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import type { EngineDecision } from '../../engine/engine.ts';
+import { BitSet } from '../../liveness/bit-set.ts';
+import { decide, type LivenessVerdict as Verdict } from '../../liveness/decide.ts';
+import { decideFormula } from '../../liveness/decide-formula.ts';
+import type { FairnessConstraints, Graph } from '../../liveness/graph.ts';
+import { mayBePending, type Obligation } from '../../liveness/obligation.ts';
+import { FairTerms } from '../../semantics/fairness-class.ts';
+import { type LassoPath, lassoPathOf } from '../core/path.ts';
+import { PREDICATE_SLICE, type Search } from '../core/search.ts';
+import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
+import { fairClasses } from './fair-classes.ts';
+import { evaluatePredicates } from './formula-valuation.ts';
+import { buildStateGraph } from './state-graph.ts';
+
+export type LivenessDecision =
+  | Exclude<EngineDecision, { kind: 'found' }>
+  | ({ readonly kind: 'found' } & LassoPath);
+
+export const isDecided = (
+  results: ReadonlyMap<number, LivenessDecision>,
+  property: number,
+): boolean => (results.get(property) ?? { kind: 'undecided' }).kind !== 'undecided';
+
+/**
+ * Decides the liveness properties on the first `states` states of a search. The caller may abandon the generator at any yield, in which
+ * case the properties that are not yet in `results` are undecided.
+ * @param results receives the decision on each property, by number. Earlier decisions are kept
+ */
+export function* decideLiveness(
+  configuration: Configuration,
+  search: Search,
+  results: Map<number, LivenessDecision>,
+  states: number = search.states,
+): Generator<void, void, void> {
+  const { compiled } = search;
+  const obligations = yield* evaluateObligations(configuration, search, states);
+  const { formulas } = compiled.propertyChecker;
+  const needsEdges = (state: number) =>
+    formulas.length > 0 || obligations.some((obligation) => mayBePending(obligation, state));
+  const graph = yield* buildStateGraph(search, states, needsEdges);
+  for (const [property, { name, kind, fairness = [] }] of configuration.properties.entries()) {
+    if (!isLiveness(kind) || isDecided(results, property)) continue;
+    const constraints = fairClasses(compiled, fairness, new FairTerms(configuration.model));
+    const formula = formulas.find((candidate) => candidate.property === property);
+    const ownObligations = obligations.filter((obligation) => obligation.property === property);
+    const decision =
+      formula === undefined
+        ? yield* decideAll(graph, constraints, ownObligations)
+        : yield* decideFormula(
+            graph,
+            constraints,
+            name,
+            formula.formula,
+            yield* evaluatePredicates(search, graph, formula),
+          );
+    results.set(property, decisionOf(configuration, search, graph, decision));
+  }
+}
+
+/** Decides a property from its obligations, of which there is one for each process or pair of processes. */
+function* decideAll(
+  graph: Graph,
+  constraints: FairnessConstraints,
+  obligations: readonly Obligation[],
+): Generator<void, Verdict, void> {
+  let decision: Verdict = { verdict: 'holds' };
+  for (const obligation of obligations) {
+    const verdict = decide(graph, constraints, obligation);
+    // Do not yield before a violation is stored, because the time limit may already have passed.
+    if (verdict.verdict === 'violated') return verdict;
+    if (verdict.verdict !== 'holds') decision = verdict;
+    yield;
+  }
+  return decision;
+}
+
+function* evaluateObligations(
+  { properties }: Configuration,
+  search: Search,
+  states: number,
+): Generator<void, readonly EvaluatedObligation[], void> {
+  const obligations = search.compiled.propertyChecker.obligations.map(
+    (predicate) =>
+      new EvaluatedObligation(predicate, operatorOf(properties[predicate.property]!), states),
+  );
+  for (let state = 0; state < states; state++) {
+    const vector = search.moveTo(state, 2 * states - state);
+    for (const obligation of obligations) obligation.evaluate(state, vector);
+    if (state % PREDICATE_SLICE === 0) yield;
+  }
+  return obligations;
+}
+
+/** A liveness obligation whose predicates are evaluated once per state. */
+class EvaluatedObligation implements Obligation {
+  readonly property: number;
+  readonly operator: Obligation['operator'];
+  isEverTriggered = false;
+  readonly #predicate: LivenessPredicate;
+  readonly #goalStates: BitSet;
+  readonly #triggerStates: BitSet;
+
+  constructor(predicate: LivenessPredicate, operator: Obligation['operator'], states: number) {
+    this.property = predicate.property;
+    this.operator = operator;
+    this.#predicate = predicate;
+    this.#goalStates = new BitSet(states);
+    this.#triggerStates = new BitSet(states);
+  }
+
+  readonly isMet = (state: number): boolean => this.#goalStates.has(state);
+  readonly isTriggered = (state: number): boolean => this.#triggerStates.has(state);
+
+  evaluate(state: number, vector: Int32Array): void {
+    const isMet = this.#predicate.isMet(vector);
+    if (isMet) this.#goalStates.add(state);
+    // An obligation that is met in the state that triggers it is discharged at once, so only `isEverTriggered` matters.
+    if ((isMet && this.isEverTriggered) || !this.#predicate.isTriggered(vector)) return;
+    this.isEverTriggered = true;
+    if (!isMet) this.#triggerStates.add(state);
+  }
+}
+
+function operatorOf({ kind }: Configuration['properties'][number]): Obligation['operator'] {
+  if (!isLiveness(kind) || kind === 'formula')
+    throw new Error('only liveness properties have obligations');
+  return kind;
+}
+
+function decisionOf(
+  configuration: Configuration,
+  search: Search,
+  graph: Graph,
+  verdict: Verdict,
+): LivenessDecision {
+  switch (verdict.verdict) {
+    case 'holds':
+      return { kind: search.stopped === undefined ? 'nothing' : 'undecided' };
+    case 'undecided':
+      return {
+        kind: 'undecided',
+        ...explainUndecided(configuration, search, verdict.isEverTriggered),
+      };
+    case 'violated':
+      return { kind: 'found', ...lassoPathOf(search, graph, verdict.lasso) };
+  }
+}
+
+/** Explains why bounds leave a property undecided. A search that ended early needs no reason here, because the report gives it once. */
+function explainUndecided(
+  { bounds }: Configuration,
+  { expander, stopped }: Search,
+  isEverTriggered: boolean,
+): { readonly reason?: string } {
+  if (stopped !== undefined) return {};
+  const { pruned } = expander;
+  const pruningBounds = bounds.filter((_, bound) => (pruned[bound] ?? 0) > 0);
+  const names = pruningBounds.map(({ name }) => name).join(' or ');
+  const hasGuard = pruningBounds.some(({ measure }) => ['each', 'state'].includes(measure.type));
+  const cause = `an execution can reach a state in which a bound (${names}) prunes a transition, so its continuation is unknown${hasGuard ? GUARD_ADVICE : ''}`;
+  return {
+    reason: isEverTriggered
+      ? `before it is settled, ${cause}`
+      : `no state within the bounds triggers it, and ${cause}`,
+  };
+}
+
+const GUARD_ADVICE =
+  '. To make it decidable, replace the bound with a guard in the action (next <= limit && …), so that executions end at the limit';

@@ -1,0 +1,92 @@
+/**
+ * Prepares the goals and triggers of liveness properties such as `leadsTo`, as memoised predicates that the liveness check evaluates on
+ * every state.
+ */
+
+import { ModelError } from '../../../language/errors.ts';
+import type { Subject } from '../../../language/model/subject.ts';
+import { isLiveness, type Predicate, type Property } from '../../../language/property/property.ts';
+import type { ModelCalls } from '../memo/model-calls.ts';
+import type { TransformedStates } from '../reduction/symmetry-check.ts';
+import {
+  memoisedPredicate,
+  predicateCheck,
+  processTuplesOf,
+  type StateDecoder,
+} from './predicates.ts';
+
+/** The predicates of a liveness property, for one process, one pair of processes, or the whole state. */
+export interface LivenessPredicate {
+  readonly property: number;
+  /** Whether the state satisfies the property's goal. */
+  isMet(state: Int32Array): boolean;
+  /** Whether the state satisfies the trigger of a `leads-to` property. It is always true for other kinds. */
+  isTriggered(state: Int32Array): boolean;
+}
+
+/** Evaluates a predicate for a process or pair. */
+type Evaluate = (state: Int32Array, tuple: readonly number[]) => boolean;
+
+/** Memoises a state predicate, and checks that it is invariant under the transformations by which states are reduced. */
+export function memoiseStatePredicate(
+  location: string,
+  predicate: Predicate,
+  decoder: StateDecoder,
+  calls: ModelCalls,
+  reductions: readonly TransformedStates[],
+): Evaluate {
+  const memo = memoisedPredicate(location, predicate, true, decoder, calls);
+  const tuples = processTuplesOf(predicate, decoder);
+  const checks = reductions.map((states) => predicateCheck(location, memo, tuples, states, String));
+  return (state, tuple) => {
+    for (const check of checks) check.evaluate(state);
+    return memo.evaluate(state, predicate.type === 'state' ? [] : tuple) === 1;
+  };
+}
+
+/** Instantiates each liveness property for every process, every pair of processes, or the whole state. */
+export const livenessPredicatesOf = (
+  model: string,
+  properties: readonly Property<Subject>[],
+  decoder: StateDecoder,
+  calls: ModelCalls,
+  reductions: readonly TransformedStates[],
+): readonly LivenessPredicate[] =>
+  properties.flatMap(({ kind, name, predicate, trigger }, property): LivenessPredicate[] => {
+    if (!isLiveness(kind) || kind === 'formula') return [];
+    const location = `${model}: property "${name}"`;
+    const memoise = (part: Predicate) =>
+      memoiseStatePredicate(location, part, decoder, calls, reductions);
+    const goalHolds = memoise(predicate);
+    const triggerHolds = trigger === undefined ? () => true : memoise(trigger);
+    return subjectsOf(location, predicate, trigger ?? predicate, decoder).map((tuple) => ({
+      property,
+      isMet: (state) => goalHolds(state, tuple),
+      isTriggered: (state) => triggerHolds(state, tuple),
+    }));
+  });
+
+/**
+ * The processes or pairs that a property quantifies over. Either predicate may instead be over the whole state.
+ * @throws ModelError if the trigger and the goal quantify over different processes
+ */
+function subjectsOf(
+  location: string,
+  goal: Predicate,
+  trigger: Predicate,
+  decoder: StateDecoder,
+): readonly (readonly number[])[] {
+  const [first, second] = [goal, trigger].filter(({ type }) => type !== 'state');
+  if (first === undefined) return [[]];
+  if (second !== undefined && (second.type !== first.type || roleOf(first) !== roleOf(second)))
+    throw new ModelError(
+      `${location} leads from ${describeSubject(trigger)} to ${describeSubject(goal)}. The trigger and the goal must refer to the same processes.`,
+    );
+  return processTuplesOf(first, decoder);
+}
+
+const roleOf = (predicate: Predicate): string | undefined =>
+  'role' in predicate ? predicate.role : undefined;
+
+const describeSubject = (predicate: Predicate): string =>
+  `${predicate.type === 'pair' ? 'each two' : 'each'} ${roleOf(predicate)}`;

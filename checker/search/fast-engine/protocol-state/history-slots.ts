@@ -1,0 +1,172 @@
+/** Stores a protocol's history (ghost) variable in slots of the fast engine's state vector, and memoises how each event updates it. */
+
+import { pairsOf } from '../../../language/collections.ts';
+import type { ProtocolInstance } from '../../../language/model/instance.ts';
+import type { Json } from '../../../language/values/canonical.ts';
+import { canonicalKey, isPlain } from '../../../language/values/canonical-key.ts';
+import { initialStepCombinations } from '../../semantics/process-step.ts';
+import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
+import { componentsReadBy } from '../memo/decision-tree.ts';
+import type { Interner } from '../memo/interner.ts';
+import { Memo } from '../memo/memo.ts';
+import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
+import { type Field, type SlotLayout, Slots, toSingleSlot } from '../slots/slots.ts';
+import { trackedState } from '../slots/tracked-state.ts';
+import { formatWrites, type Writes, writesOf } from '../slots/writes.ts';
+
+/** The inputs of a history variable's `record`: the event, followed by the slots of the history. */
+class EventComponents implements Components {
+  /** Set this before calling `idOf`. */
+  event = 0;
+  readonly #firstSlot: number;
+
+  /** @param firstSlot the offset of the history in a state vector */
+  constructor(firstSlot: number) {
+    this.#firstSlot = firstSlot;
+  }
+
+  idOf(vectors: Int32Array, index: number, component: number): number {
+    return component === 0 ? this.event : vectors[index + this.#firstSlot + component - 1]!;
+  }
+
+  // The slots of a history have no fields.
+  fieldOf(id: number): number {
+    return id;
+  }
+
+  storeField(): void {}
+}
+
+/** The name of the only field of a history that is not a plain object. */
+const WHOLE = 'history';
+
+/** The names of the fields of a plain object; undefined for any other value. */
+const fieldNames = (value: unknown): string | undefined =>
+  isPlain(value) ? JSON.stringify(Object.keys(value).sort()) : undefined;
+
+/**
+ * Divides a history variable into slots, like the state of a state-machine model: a plain object by field, a Map of process ids by key, and
+ * any other value as one slot. The model's `record` is memoised by the event and the slots that it reads.
+ */
+export class HistorySlots {
+  readonly count: number;
+  readonly #slots: Slots | undefined;
+  /** The field names, if the history is always a plain object with the same fields. */
+  readonly #names: string | undefined;
+  readonly #initial: readonly Readonly<Record<string, unknown>>[];
+  readonly #record: Memo | undefined;
+  readonly #events: EventComponents;
+  readonly #firstSlot: number;
+  /** The writes of events, indexed by the results of `#record`. */
+  readonly #writes: Writes[] = [];
+
+  constructor(
+    protocol: ProtocolInstance,
+    events: Interner,
+    calls: ModelCalls,
+    layout?: SlotLayout,
+  ) {
+    const { name: model, history, processes } = protocol;
+    const initial =
+      history === undefined
+        ? []
+        : initialStepCombinations(protocol).map((starts) =>
+            history.initial(starts.map(({ next }) => next)),
+          );
+    const names = fieldNames(initial[0]);
+    const isDivided =
+      !layout?.whole.includes(WHOLE) && initial.every((value) => fieldNames(value) === names);
+    this.#names = isDivided ? names : undefined;
+    this.#initial = initial.map((value) => (this.#isObject ? Object(value) : { [WHOLE]: value }));
+    const slots = history === undefined ? undefined : new Slots(model, this.#initial, layout);
+    this.#slots = slots;
+    // The history follows the processes and the fault state.
+    this.#firstSlot = processes.length + 1;
+    this.#events = new EventComponents(this.#firstSlot);
+    if (history !== undefined && slots !== undefined) {
+      const location = `${model}: history record`;
+      const modelFunction: ModelFunction<Writes> = {
+        location,
+        keyOf: String,
+        textOf: (writes) => formatWrites(slots, writes),
+        isBuiltIn: history.isBuiltIn,
+      };
+      this.#record = new Memo(this.#events, (reader) => {
+        const event = reader.read(0);
+        // Component 0 is the event.
+        const record = () =>
+          history.record(this.value(new RenumberedReader(reader, 1)), events.inputOf(event));
+        const writes = calls.call(
+          modelFunction,
+          () => this.#writesOf(location, slots, record()),
+          () => `a history and ${canonicalKey(events.valueOf(event))}`,
+        );
+        return this.#writes.push(writes) - 1;
+      });
+    }
+    this.count = slots?.count ?? 0;
+  }
+
+  get #isObject(): boolean {
+    return this.#names !== undefined;
+  }
+
+  /** The history's slots in the initial state with this index in `initialStepCombinations`. */
+  initial(index: number): readonly number[] {
+    return this.#slots?.vectorOf(this.#initial[index]!) ?? [];
+  }
+
+  /** The slots of any value that the history can have. */
+  slotsOf(history: unknown): readonly number[] {
+    return this.#slots?.vectorOf(this.#isObject ? Object(history) : { [WHOLE]: history }) ?? [];
+  }
+
+  get fields(): readonly Field[] {
+    return this.#slots?.fields ?? [];
+  }
+
+  hasKeyContaining(substrings: readonly string[]): boolean {
+    return this.#slots?.hasKeyContaining(substrings) ?? false;
+  }
+
+  /** A copy of a state with the event recorded in its history. */
+  after(state: Int32Array, event: number): Int32Array {
+    const next = state.slice();
+    for (const [slot, id] of this.record(state, event)) next[this.#firstSlot + slot] = id;
+    return next;
+  }
+
+  /** The slots of the history that an event changes, with their new ids. */
+  record(state: Int32Array, event: number): readonly (readonly [slot: number, id: number])[] {
+    this.#events.event = event;
+    return this.#record === undefined ? [] : pairsOf(this.#writes[this.#record.evaluate(state)]!);
+  }
+
+  /** The slots that `record` has read so far. */
+  get read(): readonly number[] {
+    const components = this.#record === undefined ? [] : componentsReadBy(this.#record.tree);
+    // Component 0 is the event.
+    return components.flatMap((component) => (component === 0 ? [] : component - 1));
+  }
+
+  /** The history as a read-tracking value. Component 0 of `reader` must be its first slot. */
+  value(reader: Reader): unknown {
+    if (this.#slots === undefined) return undefined;
+    const state = trackedState(this.#slots, reader);
+    return this.#isObject ? state : Reflect.get(state, WHOLE);
+  }
+
+  jsonOf(idOf: (slot: number) => number): Json | undefined {
+    const fields = (this.#slots?.fields ?? []).map(
+      (field) => [field.name, this.#slots?.jsonOf(field, idOf) ?? null] as const,
+    );
+    if (this.#isObject) return Object.fromEntries(fields);
+    return fields[0]?.[1];
+  }
+
+  /** @throws LayoutChange if the history stops being a plain object, or gains or loses a field */
+  #writesOf(location: string, slots: Slots, next: unknown): Writes {
+    if (this.#isObject && fieldNames(next) !== this.#names) throw toSingleSlot(location, WHOLE);
+    return writesOf(slots, location, this.#isObject ? Object(next) : { [WHOLE]: next });
+  }
+}

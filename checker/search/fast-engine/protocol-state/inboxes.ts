@@ -1,0 +1,145 @@
+/**
+ * The network of a protocol in the fast engine. The messages in flight to a process, its inbox, are interned as one integer, and each
+ * operation (send, deliver, lose, duplicate) maps one inbox id to another.
+ */
+
+import type { Environment } from '../../../language/spec/faults.ts';
+import { TupleInterner } from '../memo/tuple-interner.ts';
+
+/** The settings of the network that determine the content and the order of inboxes. */
+type Network = Pick<Environment, 'network' | 'equalMessages' | 'capacity'>;
+
+/**
+ * Interns inboxes as tuples of envelope ids. An unordered network sorts them by id, so that equal multisets share a tuple. A FIFO network
+ * sorts them by sender, keeping each sender's messages in sending order.
+ */
+export class Inboxes {
+  readonly #tuples = new TupleInterner();
+  readonly #network: Network;
+  readonly #senderOf: (envelope: number) => number;
+  readonly #isOverConnection: (envelope: number) => boolean;
+
+  /** @param isOverConnection whether a message is lost when its sender or receiver crashes */
+  constructor(
+    network: Network,
+    senderOf: (envelope: number) => number,
+    isOverConnection: (envelope: number) => boolean = () => false,
+  ) {
+    this.#network = network;
+    this.#senderOf = senderOf;
+    this.#isOverConnection = isOverConnection;
+  }
+
+  readonly empty = 0;
+
+  envelopesOf(inbox: number): readonly number[] {
+    return this.#tuples.tupleOf(inbox);
+  }
+
+  /** The positions of the messages that may be delivered next. */
+  deliverable(inbox: number): readonly number[] {
+    if (this.#network.network === 'unordered') return this.distinct(inbox);
+    return positions(
+      this.envelopesOf(inbox),
+      (envelope, before) => this.#senderOf(envelope) !== this.#senderOf(before),
+    );
+  }
+
+  /** Drops the messages that were sent over connections, either from one process or from all. */
+  disconnected(inbox: number, from?: number): number {
+    return this.#tuples.idOf(
+      this.envelopesOf(inbox).filter(
+        (envelope) =>
+          (from !== undefined && this.#senderOf(envelope) !== from) ||
+          !this.#isOverConnection(envelope),
+      ),
+    );
+  }
+
+  /** Drops the messages of the senders in a bit mask. */
+  withoutSenders(inbox: number, senders: number): number {
+    return this.#tuples.idOf(
+      this.envelopesOf(inbox).filter(
+        (envelope) => (senders & (1 << this.#senderOf(envelope))) === 0,
+      ),
+    );
+  }
+
+  /** The positions of the messages that may be lost or duplicated: the first in each group of equal messages. */
+  distinct(inbox: number): readonly number[] {
+    return positions(this.envelopesOf(inbox), (envelope, before) => envelope !== before);
+  }
+
+  without(inbox: number, position: number): number {
+    return this.#tuples.idOf(this.envelopesOf(inbox).toSpliced(position, 1));
+  }
+
+  /** Duplicates the message at a position, unless its channel is full. */
+  duplicated(inbox: number, position: number): number {
+    const envelopes = this.envelopesOf(inbox);
+    if (this.#isFull(inbox, envelopes[position]!)) return inbox;
+    if (this.#network.network === 'unordered') return this.#with(inbox, envelopes[position]!);
+    return this.#tuples.idOf(envelopes.toSpliced(position, 0, envelopes[position]!));
+  }
+
+  /** Applies a `MessageBatch` to an inbox. It must drop the same messages as `withSent` in `semantics/inbox.ts`. */
+  withSent(inbox: number, sent: readonly number[]): number {
+    if (sent[0]! < 0) return this.disconnected(inbox, -1 - sent[0]!);
+    const { equalMessages, capacity } = this.#network;
+    if (equalMessages === 'kept' && capacity === Infinity) return this.with(inbox, sent);
+    return sent.reduce(
+      (before, envelope) =>
+        this.#isAlreadyInFlight(before, envelope) || this.#isFull(before, envelope)
+          ? before
+          : this.#with(before, envelope),
+      inbox,
+    );
+  }
+
+  #isAlreadyInFlight(inbox: number, envelope: number): boolean {
+    const { network, equalMessages } = this.#network;
+    if (equalMessages === 'kept') return false;
+    return network === 'fifo'
+      ? this.#channel(inbox, envelope).at(-1) === envelope
+      : this.envelopesOf(inbox).includes(envelope);
+  }
+
+  #isFull(inbox: number, envelope: number): boolean {
+    const { capacity } = this.#network;
+    return capacity !== Infinity && this.#channel(inbox, envelope).length >= capacity;
+  }
+
+  /** The messages in flight from the sender of an envelope. */
+  #channel(inbox: number, envelope: number): readonly number[] {
+    const sender = this.#senderOf(envelope);
+    return this.envelopesOf(inbox).filter((other) => this.#senderOf(other) === sender);
+  }
+
+  /** Adds envelopes in order, ignoring channel capacity and equal messages. */
+  with(inbox: number, sent: readonly number[]): number {
+    return sent.reduce((before, envelope) => this.#with(before, envelope), inbox);
+  }
+
+  #with(inbox: number, envelope: number): number {
+    const envelopes = this.envelopesOf(inbox);
+    const rank = this.#rankOf(envelope);
+    const position = envelopes.findLastIndex((other) => this.#rankOf(other) <= rank) + 1;
+    return this.#tuples.idOf(envelopes.toSpliced(position, 0, envelope));
+  }
+
+  #rankOf(envelope: number): number {
+    return this.#network.network === 'unordered' ? envelope : this.#senderOf(envelope);
+  }
+}
+
+/** The positions at which a group starts. `starts` compares each envelope with its predecessor. */
+function positions(
+  envelopes: readonly number[],
+  starts: (envelope: number, before: number) => boolean,
+): readonly number[] {
+  const indices: number[] = [];
+  for (let position = 0; position < envelopes.length; position++)
+    if (position === 0 || starts(envelopes[position]!, envelopes[position - 1]!))
+      indices.push(position);
+  return indices;
+}

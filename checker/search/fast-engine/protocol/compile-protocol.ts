@@ -1,0 +1,156 @@
+/** Compiles a protocol for the fast engine, in which a state is a vector of integer ids and every handler is memoised. */
+
+import type { ProtocolInstance } from '../../../language/model/instance.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import { stringifyJson } from '../../../language/values/canonical.ts';
+import { checkDeadline } from '../../limits/deadline.ts';
+import type { CompiledModel } from '../compiled-model.ts';
+import type { EngineConfiguration } from '../engine-configuration.ts';
+import { decomposeProtocol } from '../guided/decomposition.ts';
+import type { StateDecoder } from '../properties/predicates.ts';
+import { PropertyChecker } from '../properties/property-checker.ts';
+import { StateBounds } from '../properties/state-bounds.ts';
+import type { ProtocolValues } from '../protocol-state/protocol-values.ts';
+import { createReductions } from '../reduction/representatives.ts';
+import { ProtocolNormalisation } from '../reduction/rising/protocol-normalisation.ts';
+import { familiesOf } from '../reduction/rising/range-bounds.ts';
+import type { ProtocolSymmetry } from '../reduction/symmetry/protocol-symmetry.ts';
+import { permutedStates, shiftedStates } from '../reduction/symmetry-check.ts';
+import { EnvironmentSteps } from './environment-steps.ts';
+import { LocalTransitions } from './local-transitions.ts';
+import { ProtocolComponents } from './protocol-components.ts';
+import { decodeProtocolState } from './protocol-json.ts';
+import { ProtocolSteps } from './protocol-steps.ts';
+import { createTables, type ProtocolTables } from './protocol-tables.ts';
+import { TransitionLists } from './transition-lists.ts';
+import { validateProtocol } from './validate-protocol.ts';
+
+/**
+ * Compiles a protocol for the environment, bounds and properties of a configuration.
+ * @param symmetric whether to apply symmetry reduction
+ * @param isShifting whether to normalise rising numbers
+ * @throws ModelError if the configuration does not fit the protocol
+ */
+export function compileProtocol(
+  instance: ProtocolInstance,
+  configuration: EngineConfiguration,
+  symmetric: boolean,
+  isShifting: boolean,
+): CompiledModel {
+  const { environment, bounds, properties } = configuration;
+  validateProtocol(instance, configuration);
+  const tables = createTables(instance, configuration, symmetric);
+  const { calls, labels, values, processStates, faultStates, history, fields, symmetry } = tables;
+  const normalisation = normalisationOf(configuration, tables);
+  const { shift, orbits } = createReductions(configuration, symmetry, normalisation, isShifting);
+  const environmentSteps = new EnvironmentSteps(environment, tables);
+  const components = new ProtocolComponents(processStates, values, faultStates, history, fields);
+  const transformations = [symmetry ?? [], shift ?? []].flat();
+  const local = new LocalTransitions(configuration, instance, tables, components, transformations);
+  const transitionLists = new TransitionLists(instance, environment, tables, local);
+  const jsonOf = (state: Int32Array) =>
+    decodeProtocolState({ instance, environment, values, components, faultStates, history }, state);
+  const transformed = transformedStatesOf(symmetry, shift, components, jsonOf);
+  const view = predicateViewOf(instance, values, components);
+  const stateBounds = new StateBounds(instance.name, bounds, calls, view, transformed);
+  const inFlight = bounds.find(({ measure }) => measure.type === 'in-flight');
+  const historyChecks = transformations.map(({ record }) => record);
+  const maxInFlight = inFlight?.limit ?? Infinity;
+  const stepTables = { ...tables, transitionLists, historyChecks, maxInFlight };
+  const width = processStates.length + 1 + history.count;
+  const propertyChecker = new PropertyChecker(
+    instance.name,
+    properties,
+    view,
+    calls,
+    width,
+    labels,
+    transformed,
+    orbits,
+  );
+  return {
+    width,
+    slots: width + processStates.length,
+    // The extra bound stands for transitions that are pruned because a function threw.
+    bounds: bounds.length + 1,
+    initial: initialStates(local, tables),
+    // A `--disk` search logs the calls to these objects, and replays them when it resumes.
+    logged: [transitionLists, values.inboxes, history, ...historyChecks, ...new Set(processStates)],
+    createSteps: (memory) => new ProtocolSteps(memory, stepTables),
+    environment: environmentSteps.hasSteps ? environmentSteps : undefined,
+    stateBounds,
+    symmetry,
+    transformations,
+    orbits,
+    propertyChecker,
+    messageOf: (label) => {
+      const id = labels.messageOf(label);
+      return id === undefined ? undefined : { id, families: shift?.images.familiesIn(id) ?? 0 };
+    },
+    calls,
+    labels,
+    jsonOf,
+    decomposition: decomposeProtocol(tables),
+    hasKeyContaining: (substrings) =>
+      history.hasKeyContaining(substrings) || values.hasKeyContaining(substrings),
+    sent: values.sent,
+    protocol: { ...tables, local, components, decoder: view, transformed },
+    unsentFields: () => values.unsentFieldFindings(),
+  };
+}
+
+/** The permuted and shifted states on which properties and bounds are tested. The symmetry comes first. */
+function transformedStatesOf(
+  symmetry: ProtocolSymmetry | undefined,
+  shift: ProtocolNormalisation | undefined,
+  components: ProtocolComponents,
+  jsonOf: CompiledModel['jsonOf'],
+) {
+  const describe = (state: Int32Array) => stringifyJson(jsonOf(state));
+  return [
+    symmetry && permutedStates(symmetry, components, describe),
+    shift && shiftedStates(shift, components, describe),
+  ].filter((states) => states !== undefined);
+}
+
+/** @throws Asymmetry if the set of initial states is not closed under permutation */
+function initialStates(
+  local: LocalTransitions,
+  { processStates, history, symmetry }: ProtocolTables,
+): readonly Int32Array[] {
+  const all = local.initial().map((starts, index) => {
+    checkDeadline();
+    const ids = starts.map((start, process) =>
+      processStates[process]!.idOf(start.local, start.inbox),
+    );
+    return Int32Array.from([...ids, 0, ...history.initial(index)]);
+  });
+  symmetry?.testInitial(all);
+  return all;
+}
+
+/** Returns undefined if no bound refers to rising numbers. */
+function normalisationOf(
+  configuration: Configuration,
+  { values, processStates, history }: ProtocolTables,
+): ProtocolNormalisation | undefined {
+  const families = familiesOf(configuration);
+  const { network } = configuration.environment;
+  return families.length === 0
+    ? undefined
+    : new ProtocolNormalisation(families, values, processStates, history, network);
+}
+
+const predicateViewOf = (
+  { processes }: ProtocolInstance,
+  values: ProtocolValues,
+  components: ProtocolComponents,
+): StateDecoder => ({
+  components,
+  state: (read) => components.localStates(read),
+  world: (read) => components.world(read),
+  processes: (role) =>
+    processes.flatMap(({ roleName }, component) => (roleName === role ? [component] : [])),
+  id: (component) => values.process(component).id,
+  local: (reader, component) => components.local(reader, component),
+});

@@ -1,0 +1,87 @@
+/**
+ * Checks the properties that a spec states about every step of a role's processes, such as "a term never decreases". Each predicate is
+ * memoised by the fields of the local states that it reads.
+ */
+
+import type { Subject } from '../../../language/model/subject.ts';
+import type { EachStep, StepKind } from '../../../language/property/property.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { isWitness } from '../../semantics/evaluate-predicate.ts';
+import type { Components, Reader } from '../memo/components.ts';
+import { Memo } from '../memo/memo.ts';
+import type { ModelCalls } from '../memo/model-calls.ts';
+import type { ProtocolValues } from '../protocol-state/protocol-values.ts';
+import type { ProtocolComponents } from './protocol-components.ts';
+
+/** The components of a step: the local states before and after it, the process, and the kind of step. */
+const stepComponents = (components: Components): Components => ({
+  idOf: (vectors, offset, component) => vectors[offset + component]!,
+  fieldOf: (id, field) => components.fieldOf(id, field),
+  storeField: (id, field) => components.storeField(id, field),
+});
+const [BEFORE, AFTER, SELF, KIND] = [0, 1, 2, 3] as const;
+
+const KINDS: readonly StepKind[] = ['act', 'deliver', 'crash', 'restart', 'timer'];
+
+export class StepPredicate {
+  readonly #properties: readonly {
+    readonly property: number;
+    readonly role: string;
+    readonly memo: Memo;
+  }[];
+  readonly #step = new Int32Array(4);
+
+  constructor(
+    { spec, properties }: Configuration,
+    values: ProtocolValues,
+    components: ProtocolComponents,
+    calls: ModelCalls,
+  ) {
+    this.#properties = properties.flatMap(({ name, kind, predicate }, property) => {
+      if (predicate.type !== 'step') return [];
+      const location = `${spec}: property "${name}"`;
+      const memo = new Memo(stepComponents(components), (reader) => {
+        const result = calls.call(
+          { location, keyOf: String },
+          () => holds(predicate, values, components, reader),
+          () =>
+            [BEFORE, AFTER]
+              .map((component) => canonicalKey(values.local(reader.peek(component))))
+              .join(' then '),
+        );
+        return result === isWitness(kind) ? 1 : 0;
+      });
+      return [{ property, role: predicate.role, memo }];
+    });
+  }
+
+  /** The indices of the properties that a step violates or witnesses. */
+  matchingProperties(
+    role: string,
+    process: number,
+    before: number,
+    after: number,
+    kind: StepKind,
+  ): readonly number[] {
+    this.#step.set([before, after, process, KINDS.indexOf(kind)]);
+    return this.#properties
+      .filter((entry) => entry.role === role && entry.memo.evaluate(this.#step) === 1)
+      .map(({ property }) => property);
+  }
+}
+
+const holds = (
+  { holds: predicate }: EachStep<Subject>,
+  values: ProtocolValues,
+  components: ProtocolComponents,
+  reader: Reader,
+): boolean =>
+  predicate(components.local(reader, BEFORE), components.local(reader, AFTER), {
+    get self() {
+      return values.process(reader.read(SELF)).id;
+    },
+    get kind() {
+      return KINDS[reader.read(KIND)]!;
+    },
+  }) === true;

@@ -1,0 +1,129 @@
+/**
+ * Applies the state-space reductions during a search: each successor is replaced by the representative of all states that differ from it
+ * only by a permutation of symmetric processes or by a shift of rising numbers. It also enforces the bounds on the range of those numbers.
+ */
+
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import type { Normalisation } from './rising/normalisation.ts';
+import { type RangeBound, rangeBoundsOf } from './rising/range-bounds.ts';
+import { ABSENT } from './rising/shifted-values.ts';
+import type { Symmetry } from './symmetry/symmetry.ts';
+
+/** The reductions of a model: normalisation, then symmetry. The two commute. */
+interface Reductions {
+  readonly symmetry: Symmetry | undefined;
+  readonly normalisation: Normalisation | undefined;
+  /** Whether states are normalised. If not, `normalisation` is used only to check the range bounds. */
+  readonly isShifting: boolean;
+  readonly rangeBounds: readonly RangeBound[];
+  /** Whether unreduced successors are kept too, for step properties. */
+  readonly keepsSteps: boolean;
+}
+
+/** Replaces states by their representatives under symmetry and normalisation. */
+export class Representatives {
+  /** For each successor of the current state, a bit mask of the families whose minimum has risen. Requires `recordRaisedFamilies`. */
+  readonly raisedFamilies: number[] = [];
+  #recordsRaised = false;
+  readonly #symmetry: Symmetry | undefined;
+  readonly #normalisation: Normalisation | undefined;
+  readonly #reductions: Reductions;
+  #successors: { readonly after: Int32Array; readonly representative: Int32Array }[] = [];
+
+  constructor(reductions: Reductions) {
+    this.#reductions = reductions;
+    this.#symmetry = reductions.symmetry;
+    this.#normalisation = reductions.isShifting ? reductions.normalisation : undefined;
+  }
+
+  /** Whether `exceededBound` must be called. */
+  get hasRangeBounds(): boolean {
+    return this.#reductions.rangeBounds.length > 0;
+  }
+
+  /** Enables the recording of `raisedFamilies`. */
+  recordRaisedFamilies(): void {
+    this.#recordsRaised = true;
+  }
+
+  /** Starts the expansion of another state. */
+  begin(): void {
+    if (this.#successors.length > 0) this.#successors = [];
+    if (this.#recordsRaised) this.raisedFamilies.length = 0;
+  }
+
+  /** The index of the first range bound that a state exceeds, or -1. */
+  exceededBound(state: Int32Array): number {
+    const { normalisation, rangeBounds } = this.#reductions;
+    if (normalisation === undefined) return -1;
+    const { states } = normalisation;
+    for (const { bound, family, limit, isFromZero } of rangeBounds) {
+      const max = states.maxIn(state, family);
+      if (max > limit && (isFromZero || max - states.minIn(state, family) > limit)) return bound;
+    }
+    return -1;
+  }
+
+  /** Replaces a successor of the current state with its representative, in place. */
+  canonicalize(state: Int32Array): void {
+    const after = this.#reductions.keepsSteps ? state.slice() : undefined;
+    const familyMask = this.#reduce(state);
+    if (this.#recordsRaised) this.raisedFamilies.push(familyMask);
+    if (after !== undefined) this.#successors.push({ after, representative: state.slice() });
+  }
+
+  /** The unreduced successors of the current state that have this representative. If none was reduced, a successor stands for itself. */
+  representedBy(state: Int32Array): readonly Int32Array[] {
+    if (this.#successors.length === 0) return [state];
+    return this.#successors
+      .filter(({ representative }) => representative.every((id, slot) => state[slot] === id))
+      .map(({ after }) => after);
+  }
+
+  /** Returns the representative of any state, without recording it as a successor. */
+  representativeOf(state: Int32Array): Int32Array {
+    const copy = state.slice();
+    this.#reduce(copy);
+    return copy;
+  }
+
+  /** A bit mask of the families whose minimum increases in a step. */
+  familiesRaisedBetween(before: Int32Array, after: Int32Array): number {
+    const normalisation = this.#normalisation;
+    if (normalisation === undefined) return 0;
+    return normalisation.families.reduce((bits, _, family) => {
+      const min = normalisation.states.minIn(after, family);
+      const minBefore = normalisation.states.minIn(before, family);
+      const isRaised = min !== ABSENT && min > (minBefore === ABSENT ? 0 : minBefore);
+      return isRaised ? bits | (1 << family) : bits;
+    }, 0);
+  }
+
+  #reduce(state: Int32Array): number {
+    const familyMask = this.#normalisation?.states.normalize(state) ?? 0;
+    this.#symmetry?.states.canonicalize(state);
+    return familyMask;
+  }
+}
+
+/** Sets up symmetry reduction and normalisation. Without `isShifting`, `shift` is undefined and `orbits` only enforces the range bounds. */
+export const createReductions = <Shift extends Normalisation>(
+  configuration: Configuration,
+  symmetry: Symmetry | undefined,
+  normalisation: Shift | undefined,
+  isShifting: boolean,
+) => ({
+  shift: isShifting ? normalisation : undefined,
+  orbits:
+    symmetry === undefined && normalisation === undefined
+      ? undefined
+      : new Representatives({
+          symmetry,
+          normalisation,
+          isShifting,
+          rangeBounds: rangeBoundsOf(configuration),
+          keepsSteps: configuration.properties.some(
+            ({ predicate }) => predicate.type === 'transition',
+          ),
+        }),
+});

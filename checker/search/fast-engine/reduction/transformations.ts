@@ -1,0 +1,47 @@
+/** The common interface of the two reductions, symmetry and rising numbers, through which the engine tests that a model respects them. */
+
+import type { ModelError } from '../../../language/errors.ts';
+import type { ProtocolImages } from './protocol-images.ts';
+
+/**
+ * The transformations under which a model must be equivariant: permutations of symmetric ids, or shifts of rising numbers. Each has an
+ * integer id, and 0 is the identity.
+ */
+export interface Transformations {
+  /** The transformations that are tested. */
+  readonly samples: readonly number[];
+  /** Whether `samples` has every transformation but the identity, so that the images of a tested input need no tests of their own. */
+  readonly isExhaustive: boolean;
+  /** The number of transformations that `testAll` would add to the samples. */
+  readonly untested: number;
+  /** Extends the samples to all transformations, or up to a limit if there are infinitely many. */
+  testAll(): void;
+  /** Whether the set of initial states must be invariant too. */
+  readonly keepsInitial: boolean;
+  /** The suffix, in an error message, of a result that was mapped back to the original ids or numbers. */
+  readonly mappedBackSuffix: string;
+  /**
+   * Describes a violation of equivariance.
+   * @param isExposedBy whether another transformation also exposes the violation
+   */
+  violationOf(transform: number, isExposedBy: (transform: number) => boolean): Violation;
+}
+
+/** The parts of an error message that depend on the kind of transformation. */
+export interface Violation {
+  /** The function's defect, such as `treats a and b differently`. */
+  readonly defect: string;
+  /** The change to the input, such as `transformed (a is now b, b is now a)`. */
+  readonly change: string;
+  readonly remedy: string;
+  readonly ErrorClass: typeof ModelError;
+}
+
+/** Transformations of a protocol's states. */
+export interface ProtocolTransformations extends Transformations {
+  readonly images: ProtocolImages;
+  readonly states: {
+    /** Writes the transformed state into `into`. */
+    imageOf(state: Int32Array, transform: number, into: Int32Array): unknown;
+  };
+}

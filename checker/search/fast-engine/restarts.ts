@@ -1,0 +1,124 @@
+/**
+ * The fast engine starts with the most compact representation of states that may work, and starts again if the model proves it wrong. This
+ * file has the loop, and every reason for a restart.
+ */
+
+import { Asymmetry } from '../../language/errors.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { type Exploration, emptyExploration } from '../engine/engine.ts';
+import type { SearchOptions } from '../engine/result.ts';
+import { startMemoryGauge } from '../engine/run-within.ts';
+import { Deadline } from '../limits/deadline.ts';
+import { runInMacrotask } from '../limits/macrotask.ts';
+import { startStopwatch } from '../limits/stopwatch.ts';
+import { compile } from './compile.ts';
+import type { CompiledModel } from './compiled-model.ts';
+import { type Search, withFixedPath } from './core/search.ts';
+import type { Folder } from './disk/folder.ts';
+import { openFolder } from './disk/open-folder.ts';
+import type { EngineConfiguration } from './engine-configuration.ts';
+import { SlotOverflow } from './kernel/kernel-memory.ts';
+import { isAsymmetryAllowed } from './reduction/applicability.ts';
+import { initialLayout, layoutAfter } from './slots/layout.ts';
+import { LayoutChange, type SlotLayout } from './slots/slots.ts';
+
+/** The choices with which one attempt runs. */
+export interface SearchAttempt {
+  readonly configuration: EngineConfiguration & { readonly layout: SlotLayout };
+  readonly options: SearchOptions;
+  readonly folder: Folder | undefined;
+  /** The time since the first attempt began. */
+  readonly seconds: () => number;
+  /** Why symmetry reduction has been turned off. */
+  readonly asymmetry?: string;
+  /** What remains of an attempt whose slots were too narrow. */
+  readonly overflow?: Pick<Search, 'compiled' | 'discoveries' | 'slotSize'> | undefined;
+  /** An attempt records its search here, so that a restart can keep the memoised model and the discoveries. */
+  search?: Search | undefined;
+}
+
+type RunAttempt = (compiled: CompiledModel, attempt: SearchAttempt) => Promise<Exploration>;
+
+/** Compiles a model and has `run` search it, until an attempt needs no restart. */
+export async function exploreWithRestarts(
+  configuration: Configuration,
+  options: SearchOptions,
+  run: RunAttempt,
+): Promise<Exploration> {
+  const seconds = startStopwatch();
+  const folder = await openFolder(configuration, options);
+  const memoryGrowth = startMemoryGauge();
+  try {
+    let attempt = firstAttempt(configuration, { options, folder, seconds });
+    for (;;) {
+      try {
+        return conclude(await compileAndRun(attempt, run), attempt, memoryGrowth());
+      } catch (error) {
+        attempt = restartAfter(error, attempt);
+      }
+    }
+  } finally {
+    folder?.close();
+  }
+}
+
+/** @throws the error, unless it is a reason for a restart */
+function restartAfter(error: unknown, { search, ...attempt }: SearchAttempt): SearchAttempt {
+  const { configuration, options, folder, seconds } = attempt;
+  // A value has an id that does not fit the bytes of a slot.
+  if (error instanceof SlotOverflow && search !== undefined && search.slotSize < 4) {
+    const { compiled, slotSize, discoveries } = search;
+    // The paths are computed now, so that the memory of this search can be freed.
+    return {
+      ...attempt,
+      overflow: { compiled, slotSize, discoveries: discoveries.map(withFixedPath) },
+    };
+  }
+  // A collection is worth splitting into slots, or no longer fits its slots.
+  if (error instanceof LayoutChange) {
+    folder?.clear();
+    const layout = layoutAfter(configuration.layout, error);
+    return { ...attempt, configuration: { ...configuration, layout }, overflow: undefined };
+  }
+  // The declared symmetry is wrong. A search on disk must continue with the reduction that it began with.
+  if (
+    error instanceof Asymmetry &&
+    isAsymmetryAllowed(configuration) &&
+    !folder &&
+    !attempt.asymmetry
+  ) {
+    const unreduced = { options: { ...options, symmetry: false }, folder, seconds };
+    return { ...firstAttempt(configuration, unreduced), asymmetry: error.message };
+  }
+  throw error;
+}
+
+function firstAttempt(
+  configuration: Configuration,
+  attempt: Pick<SearchAttempt, 'options' | 'folder' | 'seconds'>,
+): SearchAttempt {
+  const { coverageOf, isPartial, symmetry } = attempt.options;
+  const layout = attempt.folder?.saved?.layout ?? initialLayout(configuration, attempt.options);
+  const choices = { coverageOf, isPartial, provesSymmetry: symmetry === 'prove', layout };
+  return { ...attempt, configuration: { ...configuration, ...choices } };
+}
+
+async function compileAndRun(attempt: SearchAttempt, run: RunAttempt): Promise<Exploration> {
+  const { configuration, options, seconds, overflow } = attempt;
+  if (overflow !== undefined) return run(overflow.compiled, attempt);
+  const deadline = new Deadline((options.limits.seconds ?? Infinity) - seconds(), options.signal);
+  const { result: compiled, cutoff } = await runInMacrotask(() =>
+    deadline.attempt(() => compile(configuration, options)),
+  );
+  return cutoff === undefined ? run(compiled, attempt) : emptyExploration(configuration, cutoff);
+}
+
+function conclude(result: Exploration, { asymmetry }: SearchAttempt, growth: number): Exploration {
+  // Interned values and memo tables can take far more than the visited set. A process that reuses freed memory does not grow.
+  const bytesPerState = Math.max(result.bytesPerState, growth / Math.max(1, result.states));
+  return {
+    ...result,
+    ...(result.stopped !== undefined && { bytesPerState }),
+    ...(asymmetry !== undefined && { asymmetry, whyUnreduced: 'it is wrong' }),
+  };
+}

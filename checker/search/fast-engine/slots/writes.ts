@@ -1,0 +1,69 @@
+/**
+ * Translates the changes that an action of a state-machine model returns into writes to the state vector, whose entries (slots) are the ids
+ * of interned values. The search memoises these writes, and applies them without calling the action again. A split field is a collection
+ * with one slot per key.
+ */
+
+import { pairsOf } from '../../../language/collections.ts';
+import { canonicalJson } from '../../../language/values/canonical.ts';
+import { recordWholeRead } from '../memo/call-context.ts';
+import type { Reader } from '../memo/components.ts';
+import { assignmentsTo, type Field, type Slots, writeOf, writesOfValue } from './slots.ts';
+import { trackedCollectionOf } from './tracked-collection.ts';
+import { trackedProcessMapOf } from './tracked-process-map.ts';
+
+/** The changes that a transition makes to a state vector, as alternating slots and new ids. */
+export type Writes = readonly number[];
+
+/**
+ * Translates new field values into writes. A keyed field that was updated key by key writes only the changed keys.
+ * @throws ModelError if the initial state lacks a field
+ */
+export function writesOf(slots: Slots, location: string, changes: object, reader?: Reader): Writes {
+  let writes: Writes = [];
+  for (const name of Object.keys(changes)) {
+    const part = slots.partNamed(location, name);
+    for (const [field, value] of assignmentsTo(location, part, Reflect.get(changes, name))) {
+      const fieldWrites =
+        field.split && reader
+          ? writesOfSplit(location, field, value, reader)
+          : writesOfField(location, field, value);
+      writes = writes.length === 0 ? fieldWrites : writes.concat(fieldWrites);
+    }
+  }
+  return writes;
+}
+
+function writesOfField(location: string, field: Field, value: unknown): Writes {
+  const handler = trackedProcessMapOf(value);
+  // A Map that comes from another field is written as a whole.
+  return handler?.field === field ? handler.writes() : writesOfValue(location, field, value);
+}
+
+/** Writes only the slots that change. A collection that does not derive from the field therefore reads all its slots. */
+function writesOfSplit(location: string, field: Field, value: unknown, reader: Reader) {
+  const handler = trackedCollectionOf(value);
+  const isDerived = handler !== undefined && handler.split === field.split;
+  if (!isDerived) recordWholeRead(field.name, 'a new collection in its place');
+  const pairs = isDerived
+    ? handler.changes.map(([key, item]) => writeOf(location, field, [key, item]))
+    : pairsOf(writesOfValue(location, field, value)).slice(0, field.split!.keys.length);
+  return pairs
+    .filter(([slot, id]) => reader.read(slot) !== id)
+    .sort(([a], [b]) => a - b)
+    .flat();
+}
+
+/** Formats writes for error messages. Equal writes give equal strings. */
+export const formatWrites = (slots: Slots, writes: Writes): string =>
+  pairsOf(writes)
+    .map(([slot, id]) => {
+      // Every slot belongs to a field.
+      const field = slots.fields.findLast((candidate) => candidate.slot <= slot)!;
+      if (field.split !== undefined) {
+        const key = JSON.stringify(canonicalJson(field.split.keys[slot - field.slot]));
+        return `${field.name} of ${key} = ${id === 0 ? 'nothing' : JSON.stringify(field.values.jsonOf(id))}`;
+      }
+      return `${field.name}${field.keys === undefined ? '' : ` of ${field.keys[slot - field.slot]}`} = ${JSON.stringify(field.values.jsonOf(id))}`;
+    })
+    .join(', ');

@@ -1,0 +1,113 @@
+/**
+ * The search identifies each kind of transition by an integer label. This table maps a label back to its description for traces, the action
+ * under which it is counted, and the step properties that it violates or witnesses.
+ */
+
+import { addCount } from '../../../language/collections.ts';
+import type { FunctionFailed } from '../../../language/errors.ts';
+import type { TransitionSummary } from '../../engine/coverage-items.ts';
+import type { SearchStatistics } from '../../engine/result.ts';
+import type { Transition } from '../../semantics/transition.ts';
+import type { CoverageItems } from './coverage-numbers.ts';
+
+const NONE: readonly number[] = [];
+
+/** The data that all transitions with one label share. */
+interface LabelInfo {
+  /** The numbers of the step properties that they violate or witness. */
+  readonly properties?: readonly number[];
+  /** The id of the message that they concern, or -1. */
+  readonly message?: number;
+  /** The exception that a function of a protocol throws in them. */
+  readonly failure?: FunctionFailed | undefined;
+  /** The details of the transition, which only a search for coverage items needs. */
+  readonly summary?: Omit<TransitionSummary, 'name'> | undefined;
+}
+
+/** There is one label for each thing that can happen in a local state. */
+export class StepLabels {
+  readonly #transitions: (() => Transition)[] = [];
+  readonly #actions: string[] = [];
+  /** The remaining properties that each label violates or witnesses. Labels without any have no entry. */
+  readonly #remaining = new Map<number, readonly number[]>();
+  /** Like `#remaining`, but includes the properties that have been dropped. */
+  readonly #allProperties = new Map<number, readonly number[]>();
+  readonly #dropped = new Set<number>();
+  readonly #messages: number[] = [];
+  readonly #failures = new Map<number, FunctionFailed>();
+  readonly coverageItems: CoverageItems | undefined;
+
+  constructor(items?: CoverageItems) {
+    this.coverageItems = items;
+  }
+
+  /** Adds a label and returns its number. @param action the name under which it is counted */
+  add(action: string, transition: () => Transition, info: LabelInfo = {}): number {
+    const { properties = NONE, message = -1, failure, summary = { sent: [] } } = info;
+    const label = this.#transitions.push(transition) - 1;
+    this.#messages.push(message);
+    this.#actions.push(action);
+    if (failure) this.#failures.set(label, failure);
+    const items = this.coverageItems?.numbersOf({ name: action, ...summary });
+    const all = items ? [...properties, ...items] : properties;
+    if (all.length > 0) {
+      this.#allProperties.set(label, all);
+      this.#setRemaining(label, all);
+    }
+    return label;
+  }
+
+  /** Whether any label violates or witnesses a remaining property. In most searches this soon becomes false. */
+  get hasProperties(): boolean {
+    return this.#remaining.size > 0;
+  }
+
+  /** Stops reporting a property once a violation or witness has been found. */
+  drop(property: number): void {
+    this.#dropped.add(property);
+    for (const [label, properties] of this.#remaining) this.#setRemaining(label, properties);
+  }
+
+  #setRemaining(label: number, properties: readonly number[]): void {
+    const remaining = properties.filter((property) => !this.#dropped.has(property));
+    if (remaining.length > 0) this.#remaining.set(label, remaining);
+    else this.#remaining.delete(label);
+  }
+
+  /** The id of the message that the transitions with this label concern, if any. */
+  messageOf(label: number): number | undefined {
+    const message = this.#messages[label] ?? -1;
+    return message < 0 ? undefined : message;
+  }
+
+  failureOf(label: number): FunctionFailed | undefined {
+    return this.#failures.get(label);
+  }
+
+  transitionOf(label: number): Transition | undefined {
+    return this.#transitions[label]?.();
+  }
+
+  propertiesOf(label: number): readonly number[] {
+    return this.#remaining.get(label) ?? NONE;
+  }
+
+  /** Unlike `propertiesOf`, this also considers properties that have been dropped. */
+  hasProperty(label: number, property: number): boolean {
+    return this.#allProperties.get(label)?.includes(property) === true;
+  }
+
+  isTimer(label: number): boolean {
+    return this.#actions[label]?.startsWith('timer ') === true;
+  }
+
+  /** How often each action was taken. The actions in `names` come first and in that order, even if they were never taken. */
+  coverage(
+    names: readonly string[],
+    countOf: (label: number) => number,
+  ): SearchStatistics['actions'] {
+    const counts = new Map(names.map((name) => [name, 0]));
+    for (const [label, name] of this.#actions.entries()) addCount(counts, name, countOf(label));
+    return [...counts].map(([name, count]) => ({ name, taken: count }));
+  }
+}

@@ -1,0 +1,58 @@
+/**
+ * Gathers statistics on a search that stopped at a limit, so that the report can show which parts of the state make the state space large.
+ */
+
+import type { EngineStatistics } from '../engine/result.ts';
+import { type StatePart, statePartsOf } from '../engine/state-parts.ts';
+import type { CompiledModel } from './compiled-model.ts';
+import type { Search } from './core/search.ts';
+import type { Field } from './slots/slots.ts';
+
+/** The size of the frontier and of each level, and the number of values that each part of the state takes. */
+export function unfinishedStatistics(
+  search: Search,
+): Pick<EngineStatistics, 'frontier' | 'levels' | 'parts'> {
+  const { levels, frontier, size, states } = search;
+  // The last round may have found states beyond the limit, which are not counted.
+  return {
+    levels,
+    frontier: Math.max(0, frontier - (size - states)),
+    parts: measureStateParts(search),
+  };
+}
+
+/** The parts of a sample of the states. A field whose values the engine has counted gets that count instead of the sample's. */
+function measureStateParts({ compiled, samples, states }: Search): readonly StatePart[] {
+  const sample = downsample(compiled, samples.states.slice(0, Math.ceil(states / samples.stride)));
+  const parts = statePartsOf(sample.map((state) => compiled.jsonOf(state)));
+  if (sample.length === states) return parts;
+  const fields = compiled.slotLayout?.fields ?? [];
+  const varyingFields = fields.filter((field) => !isSingleSlot(field) || field.values.size > 1);
+  return parts.map((part) => {
+    const field = fields.find(({ name }) => name === part.name);
+    if (field !== undefined && isSingleSlot(field))
+      return { ...part, values: Math.min(field.values.size, states) };
+    // If only one field varies, each state has its own value of it.
+    if (varyingFields.length === 1 && varyingFields[0] === field)
+      return { ...part, values: states };
+    return { ...part, sample: sample.length };
+  });
+}
+
+/** The approximate limit on the total size of a sample, in characters of JSON. Its analysis follows the time limit, so it must be brief. */
+const MAX_SAMPLE_SIZE = 2 ** 19;
+
+/**
+ * Selects evenly spaced states from a sample of large ones. The last state, which tends to be the largest, serves as the estimate of their
+ * size.
+ */
+function downsample(compiled: CompiledModel, states: readonly Int32Array[]): readonly Int32Array[] {
+  const last = states.at(-1);
+  if (last === undefined) return states;
+  const size = states.length * JSON.stringify(compiled.jsonOf(last)).length;
+  const stride = Math.ceil(size / MAX_SAMPLE_SIZE);
+  return states.filter((_, index) => index % stride === 0);
+}
+
+/** Whether a field is one entry (slot) of the state vector, rather than one per key. Only such a field is interned as a whole. */
+const isSingleSlot = ({ keys, split }: Field): boolean => keys === undefined && split === undefined;

@@ -1,0 +1,108 @@
+/** Explains an undecided liveness property with an example: an execution that a bound prunes while the property is still pending. */
+
+import type { Subject } from '../../../language/model/subject.ts';
+import type { Predicate, Property } from '../../../language/property/property.ts';
+import type { Configuration, ConfiguredBound } from '../../../language/spec/configuration.ts';
+import { checkDeadline } from '../../limits/deadline.ts';
+import { exceededBound, transitionSystemOf } from '../../semantics/configured-system.ts';
+import { casesOf } from '../../semantics/evaluate-predicate.ts';
+import type { StateView } from '../../semantics/state-view.ts';
+import type { Successor } from '../../semantics/transition-system.ts';
+import { descriptionOf } from '../../semantics/transition-text.ts';
+import { type TraceConclusion, traceOfExecution } from '../build-trace.ts';
+import { executionTo, type SearchTreeNode } from '../execution.ts';
+import type { Trace } from '../trace.ts';
+
+/** The reference semantics is slow. After this many transitions the search continues depth-first, and after twice as many it gives up. */
+const MAX_BREADTH_FIRST = 20_000;
+
+/** An execution whose next step a bound prunes. */
+export interface PrunedExecution {
+  readonly trace: Trace;
+  readonly bound: ConfiguredBound;
+  readonly isShortest: boolean;
+}
+
+/** A state, and for each process or pair whether the property is still pending there. */
+interface Node extends SearchTreeNode {
+  readonly pending: readonly boolean[];
+}
+
+/**
+ * An execution that a bound prunes before a liveness property is settled. If there is none, because nothing within the bounds triggers the
+ * property, any pruned execution. Undefined if the search gives up.
+ */
+export function findPrunedExecution(
+  configuration: Configuration,
+  property: Property<Subject>,
+): PrunedExecution | undefined {
+  const system = transitionSystemOf(configuration);
+  const visited = new Set<string>();
+  const queue: Node[] = [];
+  const add = (node: SearchTreeNode, before?: Node) => {
+    const pending = pendingIn(property, node.view, before?.pending);
+    const key = `${pending} ${system.key(node.state)}`;
+    if (!visited.has(key)) queue.push({ ...node, pending });
+    visited.add(key);
+  };
+  for (const state of system.initial) add({ state, view: system.view(state) });
+  let found: PrunedExecution | undefined;
+  let transitions = 0;
+  /** Returns whether a bound prunes a step here while the property is pending. */
+  const expand = (from: Node): boolean => {
+    const isShortest = transitions < MAX_BREADTH_FIRST;
+    const isPending = from.pending.includes(true);
+    return system.successors(from.state).some((successor) => {
+      transitions++;
+      const view = system.view(successor.target);
+      const bound = exceededBound(configuration, successor.target, view);
+      if (bound === undefined)
+        add({ state: successor.target, view, incoming: { from, successor } }, from);
+      else if (isPending || found === undefined) {
+        const conclusion = prunedConclusion(property, successor, bound);
+        found = {
+          trace: traceOfExecution(configuration, executionTo(system, from), conclusion),
+          bound,
+          isShortest,
+        };
+      }
+      return bound !== undefined && isPending;
+    });
+  };
+  for (let next = 0; next < queue.length && transitions < 2 * MAX_BREADTH_FIRST; checkDeadline())
+    if (expand(transitions < MAX_BREADTH_FIRST ? queue[next++]! : queue.pop()!)) break;
+  return found;
+}
+
+/** The conclusion of a trace whose next step a bound prunes. */
+export const prunedConclusion = (
+  { name, kind }: Property<Subject>,
+  { transition }: Successor,
+  bound: ConfiguredBound,
+): TraceConclusion => ({
+  name,
+  kind,
+  isPruned: true,
+  reason: `the bound ${bound.label} ≤ ${bound.limit} prunes the next step (${descriptionOf(transition)})`,
+});
+
+/** For each process or pair, whether the property is pending. Only `eventually` and `leadsTo` can be settled by a finite execution. */
+function pendingIn(
+  { kind, predicate, trigger }: Property<Subject>,
+  state: StateView,
+  before: readonly boolean[] | undefined,
+): readonly boolean[] {
+  if (kind !== 'eventually' && kind !== 'leads-to') return [true];
+  const truthOf = (atom: Predicate) =>
+    Array.from(casesOf(atom, { state }), ({ verdict }) => verdict === true);
+  const [satisfied, triggered] = [
+    truthOf(predicate),
+    trigger ? truthOf(trigger) : [before === undefined],
+  ];
+  return Array.from(
+    { length: Math.max(satisfied.length, triggered.length) },
+    (_, index) =>
+      Boolean(before?.[index] || (triggered[index] ?? triggered[0])) &&
+      !(satisfied[index] ?? satisfied[0]),
+  );
+}

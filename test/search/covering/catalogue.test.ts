@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { configure } from '../../../checker/language/spec/configuration.ts';
+import { checkConfiguration } from '../../../checker/search/check.ts';
+import { asyncCommitSpec } from '../../../specs/field-bugs/async-commit.ts';
+import { gossipDetectorSpec } from '../../../specs/gossip-detector.ts';
+import { lockServerSpec } from '../../../specs/lock-server.ts';
+import { paxosSpec } from '../../../specs/paxos.ts';
+import { raftSpec } from '../../../specs/raft.ts';
+import { searching } from '../../reference/agreement.ts';
+
+const set = { network: 'any', crash: 'unlimited', restart: 'unlimited' };
+const options = searching('bfs', { symmetry: true, limits: { states: 10_000 } });
+
+// These counts rise if any of the five reductions stops reducing.
+test.each([
+  { spec: raftSpec, states: 961 },
+  { spec: paxosSpec, states: 129 },
+])('$spec.name has $states covering states', async ({ spec, states }) => {
+  const result = await checkConfiguration(configure(spec, { set }), options);
+  expect(result).toMatchObject({ complete: true, states });
+  expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
+});
+
+test('the counterexample of a vote that is not durable is as short as in the ordinary scope', async () => {
+  const { properties } = await checkConfiguration(
+    configure(raftSpec, { set, variant: 'vote-not-durable' }),
+    options,
+  );
+  const saved = await import('../../../counterexamples/raft/vote-not-durable.json', {
+    with: { type: 'json' },
+  });
+  expect(properties[0]?.path?.steps).toHaveLength(saved.default.steps.length);
+});
+
+test('a violation is found although duplicates fill a queue without end', async () => {
+  const { properties } = await checkConfiguration(
+    configure(lockServerSpec, { set: { network: 'any' } }),
+    options,
+  );
+  expect(properties[0]).toMatchObject({ name: 'two clients are never inside', status: 'violated' });
+  expect(properties[0]?.path?.steps).toHaveLength(10);
+});
+
+test('a gossip detector that is not synchronous suspects a live node, and forgets that in a crash', async () => {
+  const settings = { nodes: 2, heartbeats: 2, crash: 1, synchronous: false };
+  for (const network of ['any', 'unordered']) {
+    const configuration = configure(gossipDetectorSpec, { set: { ...settings, network } });
+    const { properties } = await checkConfiguration(configuration, { ...options, keepGoing: true });
+    const forgetting = properties.find(({ name }) => name.startsWith('a node is trusted again'));
+    expect(forgetting?.status).toBe('violated');
+    expect(forgetting?.path?.steps.map(({ transition }) => transition.kind).join(' ')).toBe(
+      'tick tick tick tick timer crash',
+    );
+  }
+});
+
+// A writer mistakes a duplicate of its start timestamp for its commit timestamp, and so commits a write that it has not invoked.
+test.each([{ network: 'any' }, { duplication: 1 }])(
+  'async commit relies on exactly-once delivery, and fails with %o',
+  async (set) => {
+    await expect(checkConfiguration(configure(asyncCommitSpec, { set }), options)).rejects.toThrow(
+      'completes a call that it never invoked',
+    );
+  },
+);

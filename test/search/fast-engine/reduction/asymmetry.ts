@@ -1,0 +1,18 @@
+import type { Spec } from '../../../../checker/index.ts';
+import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
+import { searching } from '../../../reference/agreement.ts';
+
+/** The error, or the warning, for a spec that declares processes as symmetric, but treats them differently. */
+export async function errorOf(asymmetric: Spec): Promise<string> {
+  // Without symmetry the spec is valid.
+  await checkConfiguration(configure(asymmetric), searching('bfs', { keepGoing: true }));
+  const reduced = searching('bfs', { symmetry: true, keepGoing: true });
+  const result = await checkConfiguration(configure(asymmetric), reduced).catch(
+    (error: Error) => error,
+  );
+  return (result instanceof Error ? result.message : result.asymmetry) ?? 'nothing';
+}
+
+export const firstLine = async (asymmetric: Spec): Promise<string> =>
+  (await errorOf(asymmetric)).split('\n')[0] ?? '';
