@@ -295,7 +295,14 @@ test.each<readonly [string, () => unknown]>([
     () => checked({}, untyped('observe', called, { initial: 0, note: {}, record: isTrue })),
   ],
   ['a step with an effect that is none', () => Reflect.apply(step, undefined, [1, 5])],
-  ['a message to a role', () => Reflect.apply(send, undefined, ['node', { kind: 'ping' }])],
+  [
+    'a message to the name of a process',
+    () => Reflect.apply(send, undefined, ['node-1', { kind: 'ping' }]),
+  ],
+  [
+    'a message to all of a name',
+    () => Reflect.apply(sendAll, undefined, ['node', { kind: 'ping' }]),
+  ],
   [
     'a message to all of one process',
     () => Reflect.apply(sendAll, undefined, [processes('node', 1)[0], { kind: 'ping' }]),

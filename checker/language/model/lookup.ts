@@ -20,6 +20,20 @@ export function idsOfRole(
 }
 
 /**
+ * Names a receiver that is not a process of the protocol, and says why, to end a sentence such as "client sends ask to …".
+ * @throws ModelError if it looks like the misspelt name of a role
+ */
+export function describeUnknownReceiver(
+  protocol: Pick<ProtocolInstance, 'name' | 'roles' | 'processes'>,
+  to: ProcessId,
+): string {
+  const count = String(to) === to.role ? idsOfRole(protocol, to.role).length : 0;
+  return count > 1
+    ? `'${to}', but that role has ${count} processes. Use send(id, message) for one of them, or sendAll(all('${to}'), message).`
+    : `${to}, which is not a process of ${protocol.name}.`;
+}
+
+/**
  * The ticks until a timer is due; undefined if it is not running.
  * @param running the timers of a process that are running
  * @throws ModelError if the name looks misspelt. Other unknown timers may exist with other parameters.
