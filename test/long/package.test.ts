@@ -60,7 +60,9 @@ function written(name: string, files: Readonly<Record<string, string>>): string 
 }
 
 const { version, devDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
-const PACKED = join(folder, `holds-${version}.tgz`);
+/** The project that `npm run init` creates. The others install its packed file. */
+const FIRST = join(folder, 'new/first');
+const PACKED = join(FIRST, `holds-${version}.tgz`);
 const TOOLS = `typescript@${devDependencies.typescript} vitest@${devDependencies.vitest}`;
 
 const NPM = 'npx --yes --package=node@24.21.0 --package=npm@12.2.3 npm';
@@ -82,7 +84,17 @@ test('holds', { timeout: 120_000 }, async () => {
 });
 `;
 
-beforeAll(() => void done(process.cwd(), `npm pack --pack-destination ${folder}`), 120_000);
+beforeAll(() => void done(process.cwd(), `npm run init -- ${FIRST}`), 600_000);
+
+test('after npm run init, the next command is a passing check', { timeout: 120_000 }, () => {
+  expect(done(FIRST, 'npx --no holds check lock-server')).toContain('HOLDS  lock-server');
+  expect(readFileSync(join(FIRST, 'specs/lock-server.ts'), 'utf8')).not.toContain('section:');
+  // `npm ci` needs the lock file to agree with package.json.
+  const read = (name: string) => JSON.parse(readFileSync(join(FIRST, name), 'utf8'));
+  const { dependencies } = read('package.json');
+  expect(Object.keys(dependencies)).toEqual(['holds', 'immutable']);
+  expect(read('package-lock.json').packages[''].dependencies).toEqual(dependencies);
+});
 
 test('npx holds finds the catalogue in a clone, whose specs import the sources', () => {
   const { bin } = JSON.parse(readFileSync('package.json', 'utf8'));

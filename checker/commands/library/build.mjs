@@ -20,7 +20,7 @@ for (const project of ['tsconfig.build.json', 'checker/output/explorer/page/tsco
 /** Matches JavaScript modules, the WebAssembly kernel, the explorer's style sheet, the text of `init --agents` and nested manifests. */
 const isCopied = (name) =>
   /(\.([cm]js|wasm|css)|agents-section\.md|package\.json)$/.test(name) &&
-  !name.endsWith('build.mjs');
+  !/(build|set-up-project)\.mjs$/.test(name);
 
 for (const name of readdirSync(FROM, { recursive: true })) {
   if (!isCopied(name)) continue;
@@ -130,7 +130,10 @@ for (const folder of ['models', 'specs'])
     if (name.endsWith('.ts'))
       writeExample(join(folder, name), readFileSync(join(folder, name), 'utf8'));
 
-/** Writes a model or a spec as a user of the package has it: every TypeScript project accepts imports of `.js`. */
+/**
+ * Writes a model or a spec as a user of the package has it: every TypeScript project accepts imports of `.js`, and the numbered `section`
+ * belongs to the catalogue.
+ */
 function writeExample(path, code) {
   const file = join(EXAMPLES, path);
   mkdirSync(dirname(file), { recursive: true });
@@ -138,6 +141,7 @@ function writeExample(path, code) {
     file,
     code
       .replace(/'(\.\.\/)+checker\/index\.ts'/, "'holds'")
+      .replaceAll(/^ +section: '.*',\r?\n/gm, '')
       .replaceAll(/(?<=^.* from '\..*)\.ts(?=';$)/gm, '.js'),
   );
 }

@@ -12,7 +12,7 @@ import { writeAll } from './write-all.mjs';
 /** The examples of the package: models/ and specs/. The repository has them at its top instead. */
 const EXAMPLES = fileURLToPath(new URL('../../examples', import.meta.url));
 
-const DEFAULT_EXAMPLE = 'lock-server';
+export const DEFAULT_EXAMPLE = 'lock-server';
 
 /** The compiler settings for type-checking models. */
 const TSCONFIG = `{
@@ -52,7 +52,11 @@ export function init(args) {
   const { example, agents } = command.opts();
   try {
     if (agents) writeAgentsSection();
-    else writeExample(example);
+    else {
+      const { install, run } = managerOf(process.env.npm_config_user_agent);
+      const first = writeExample(example) ? `${install}\n      ` : '';
+      process.stdout.write(`\nNext: ${first}${run} holds check ${example}\n`);
+    }
   } catch (error) {
     process.stderr.write(`${error.message.split('\n', 1)[0]} Nothing was written.\n`);
     process.exitCode = 2;
@@ -73,7 +77,8 @@ function writeAgentsSection() {
     );
 }
 
-function writeExample(example) {
+/** Writes an example into the current folder. Returns whether package.json has gained a dependency, which must then be installed. */
+export function writeExample(example) {
   const spec = `specs/${example}.ts`;
   const files = new Map();
   const isForNode = allowsImportsOfTypeScript();
@@ -94,9 +99,7 @@ function writeExample(example) {
   const [indent = '  '] = /^[ \t]+(?=")/m.exec(manifest) ?? [];
   if (updated !== parsed) files.set('package.json', `${JSON.stringify(updated, null, indent)}\n`);
   writeAll(files);
-  const { install, run } = managerOf(process.env.npm_config_user_agent);
-  const first = updated === parsed ? '' : `${install}\n      `;
-  process.stdout.write(`\nNext: ${first}${run} holds check ${example}\n`);
+  return updated !== parsed;
 }
 
 /**
@@ -131,7 +134,7 @@ function exampleNames() {
   const folder = join(EXAMPLES, 'specs');
   if (!existsSync(folder)) {
     process.stderr.write(
-      'holds init is for projects that have installed Holds. This is the Holds repository, which already contains every example.\n',
+      'This is the Holds repository, which already contains every example. To set up another project, run: npm run init -- ../my-project\n',
     );
     process.exit(2);
   }
