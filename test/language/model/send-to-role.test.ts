@@ -37,7 +37,7 @@ function asking(regions: number, receiver: 'region' = 'region') {
 test('the name of a role addresses its only process', async () => {
   const { asked, covering, inService } = asking(1);
   expect(await resultsOf(asked)).toEqual(['violated after 2', 'violated after 2']);
-  expect(await covering()).toMatchObject({ outcome: 'violated', covering: expect.anything() });
+  expect(await covering()).toMatchObject({ outcome: 'violated', kind: 'covering' });
   expect(inService()).toEqual([{ from: 'client-1', to: 'region', message: { kind: 'ask' } }]);
 });
 
