@@ -54,6 +54,7 @@ const overview = (): string =>
     ...Object.entries(ALL_COMMANDS).map(([name, { summary }]) => `  ${name.padEnd(9)}${summary}`),
     '',
     `For the options of a command, run ${executable()} <command> --help, or see ${manualPage('commands')}.`,
+    `${executable()} --version prints the version.`,
     '',
   ].join('\n');
 

@@ -20,6 +20,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { manifest } from '../../loading/manifest.mjs';
 import { start } from '../../loading/start-program.mjs';
 
 const SPECS = 'specs';
@@ -33,7 +34,8 @@ const SOURCE = new URL('../../../checker/commands/cli/holds.mjs', import.meta.ur
 
 // `npm run` needs a `--` before options, so people also write it for `npx`.
 const [command = 'check', ...args] = process.argv.slice(2).filter((argument) => argument !== '--');
-if (command === 'init') (await import('../library/init.mjs')).init(args);
+if (command === '--version') process.stdout.write(`${manifest.version}\n`);
+else if (command === 'init') (await import('../library/init.mjs')).init(args);
 else if (command === 'worker') await start(holdsModule('../queue/worker'), args);
 else {
   const names = args.map(resolveModuleArgument);

@@ -12,6 +12,7 @@ import { formatLogReport, isValidLog, mismatchTrace } from '../../systems/log/re
 import { validateLog } from '../../systems/log/validate-log.ts';
 import { writeLog } from '../../systems/log/write.ts';
 import type { Io } from '../io/io.ts';
+import { formatJsonOutput } from '../io/version.ts';
 import {
   folderOf,
   saveFiles,
@@ -56,7 +57,7 @@ export async function runLog(
   const trace = mismatchTrace(comparison);
   const text = trace && traceToText(trace);
   const notices = format === 'json' ? io.err : io.out;
-  if (format === 'json') io.out.write(`${JSON.stringify(logResultToJson(comparison), null, 2)}\n`);
+  if (format === 'json') io.out.write(formatJsonOutput(logResultToJson(comparison)));
   else io.out.write(formatLogReport(comparison, createColours(io.out.isTerminal), text));
   const plainReport = formatLogReport(comparison, createColours(false), text);
   const saved = await saveFiles(filesOfLog(trace, report, plainReport, io), io.files);

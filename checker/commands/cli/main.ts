@@ -2,7 +2,7 @@
 
 import { UsageError } from '../../language/errors.ts';
 import { suggestion } from '../../language/suggestions.ts';
-import { escapeInvisibleInLines, formatJsonFile } from '../../language/values/escape.ts';
+import { escapeInvisibleInLines } from '../../language/values/escape.ts';
 import { errorText } from '../../output/report/check-error.ts';
 import { jsonSpecList, specList } from '../../output/report/spec-list.ts';
 import { checkConfiguration } from '../../search/check.ts';
@@ -12,6 +12,7 @@ import { startStopwatch } from '../../search/limits/stopwatch.ts';
 import type { SearchRunner } from '../../search/search-runner.ts';
 import { writeRuns } from '../../systems/driving/write-runs.ts';
 import type { Io } from '../io/io.ts';
+import { formatJsonOutput } from '../io/version.ts';
 import { SearchPool } from '../processes/search-pool.ts';
 import { type QueueCounts, Submission } from '../queue/submit.ts';
 import { recordNameCollisions } from '../result-files/counterexample-files.ts';
@@ -173,7 +174,7 @@ async function dispatch(
       return runHistory(request, loaded, io);
     case 'list':
       io.out.write(
-        request.format === 'json' ? formatJsonFile(jsonSpecList(specs)) : specList(specs),
+        request.format === 'json' ? formatJsonOutput(jsonSpecList(specs)) : specList(specs),
       );
       return exitCodeWithErrors(errors, EXIT.ok);
     case 'help':

@@ -9,7 +9,6 @@ import { deepScopesOf } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { changesModel } from '../../language/spec/variant.ts';
-import { formatJsonFile } from '../../language/values/escape.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { createLocator } from '../../output/render/formats/source-locator.ts';
 import {
@@ -50,6 +49,7 @@ import {
 import { violates } from '../../search/combined-result.ts';
 import { runBatch } from '../batch.ts';
 import type { Files } from '../io/files.ts';
+import { formatJsonOutput } from '../io/version.ts';
 import { compareFiles, traceEquivalence } from '../result-files/compare-files.ts';
 import {
   findObsoleteFiles,
@@ -109,7 +109,7 @@ export async function runRegression(
   const run = { rows, planned, sharedFiles: common, obsolete, changes };
   const report = (format: Format, palette: Colours) =>
     format === 'json'
-      ? formatJsonFile(jsonRegression(run))
+      ? formatJsonOutput(jsonRegression(run))
       : regressionSummary(run, palette) + obsoleteText(obsolete, removes);
   io.out.write(report(request.format, colours));
   const plain = createColours(false);

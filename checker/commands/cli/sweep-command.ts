@@ -2,13 +2,13 @@ import { ModelError, UsageError } from '../../language/errors.ts';
 import { withCurrentNames, withFormerNames } from '../../language/former-names.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { combinationsOf } from '../../language/values/combinations.ts';
-import { formatJsonFile } from '../../language/values/escape.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { checkName } from '../../output/report/regression.ts';
 import { jsonSweep, type SweepRow, sweepTable } from '../../output/report/sweep.ts';
 import { runBatch } from '../batch.ts';
+import { formatJsonOutput } from '../io/version.ts';
 import { EXIT, type ExitCode, exitCodeOf, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { type LoadedSpecs, selectSpecs } from './load-specs.ts';
 import type { SweepRequest } from './request.ts';
@@ -64,7 +64,7 @@ export async function runSweep(
   });
   io.out.write(
     request.format === 'json'
-      ? formatJsonFile(jsonSweep(subject, rows))
+      ? formatJsonOutput(jsonSweep(subject, rows))
       : sweepTable(checkName(subject), rows, createColours(io.out.isTerminal)),
   );
   if (isInterrupted) return EXIT.interrupted;

@@ -3,6 +3,15 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { formatJsonFile } from '../../language/values/escape.ts';
+
+/** The version of the package, such as `1.0.0`. */
+export const packageVersion = (): string =>
+  createRequire(import.meta.url)('../../../package.json').version;
+
+/** The output of `--format json`. Files that projects commit lack the version, so that an upgrade does not change them. */
+export const formatJsonOutput = (data: object): string =>
+  formatJsonFile({ version: packageVersion(), ...data });
 
 /**
  * The version of this Holds with a digest of its files. Commands and workers must have the same, because the bundled program contains the code of
@@ -10,11 +19,10 @@ import { fileURLToPath } from 'node:url';
  */
 export function holdsVersion(): string {
   const folder = fileURLToPath(new URL('../../', import.meta.url));
-  const { version } = createRequire(import.meta.url)('../../../package.json');
   const hash = createHash('sha256');
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
     const file = join(folder, name);
     if (statSync(file).isFile()) hash.update(name).update(readFileSync(file));
   }
-  return `${version}-${hash.digest('hex').slice(0, 8)}`;
+  return `${packageVersion()}-${hash.digest('hex').slice(0, 8)}`;
 }

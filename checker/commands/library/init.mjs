@@ -5,6 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command, Option } from 'commander';
 import { describeEncodingError } from '../../loading/encoding.mjs';
+import { manifest as holdsManifest } from '../../loading/manifest.mjs';
 import { managerOf } from '../../loading/package-commands.mjs';
 import { withAgentsSection } from './agents-section.mjs';
 import { writeAll } from './write-all.mjs';
@@ -160,9 +161,6 @@ function withImmutable(manifest) {
   const section = sections.find((key) => manifest[key]?.holds !== undefined);
   if (section === undefined || sections.some((key) => manifest[key]?.immutable !== undefined))
     return manifest;
-  const holdsManifest = JSON.parse(
-    readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'),
-  );
   return {
     ...manifest,
     [section]: { ...manifest[section], immutable: holdsManifest.dependencies.immutable },

@@ -6,9 +6,10 @@ import '../../loading/node-version.mjs';
 import { execSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
+import { manifest as holdsManifest } from '../../loading/manifest.mjs';
 
 const CLONE = realpathSync('.');
-const PACKED = `holds-${JSON.parse(readFileSync('package.json', 'utf8')).version}.tgz`;
+const PACKED = `holds-${holdsManifest.version}.tgz`;
 const OTHER_LOCK_FILES = ['pnpm-lock.yaml', 'yarn.lock', 'bun.lock', 'bun.lockb'];
 
 try {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { packageVersion } from '../../../checker/commands/io/version.ts';
 import { LimitReached, ModelError } from '../../../checker/language/errors.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
 import { run } from './fake-io.ts';
@@ -161,7 +162,7 @@ test('an error of Holds itself: 70, with its stack', async () => {
   };
   const { code, out, err } = await run(['check', 'room'], [roomSpec], { check });
   expect({ code, out }).toEqual({ code: 70, out: '' });
-  expect(err).toContain('This is a bug in Holds');
+  expect(err).toContain(`This is a bug in Holds ${packageVersion()}.`);
   expect(err).toContain('RangeError: index 12 out of range\n    at ');
 });
 

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { packageVersion } from '../../../checker/commands/io/version.ts';
 import { behaviour, invariant, type Spec, spec, system } from '../../../checker/index.ts';
 import { run } from './fake-io.ts';
 import { mildSpec, roomSpec } from './small-specs.ts';
@@ -143,7 +144,9 @@ test('a file with an invalid spec: the others are checked, and each is one JSON 
     'mild',
     'room',
   ]);
-  expect(reports[1]).toMatchInlineSnapshot(`
+  const { version, ...rejected } = reports[1];
+  expect(version).toBe(packageVersion());
+  expect(rejected).toMatchInlineSnapshot(`
     {
       "complete": false,
       "error": "clock: action "tick": A state or message is an instance of Date. Use Immutable.js collections, plain data and process ids.",

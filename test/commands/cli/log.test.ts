@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { packageVersion } from '../../../checker/commands/io/version.ts';
 import { lockServerLog, RUN } from '../../systems/log/lock-server-log.ts';
 import { run } from './fake-io.ts';
 
@@ -36,10 +37,11 @@ test('--format json prints one object, with all figures', async () => {
   const wrong = RUN.slice(4).with(1, { ...RUN[5]!, phase: 'inside' });
   const { code, out } = await compared(textOf(wrong), ' --format json');
   expect(code).toBe(1);
-  const { properties, ...figures } = JSON.parse(out);
+  const { properties, version, ...figures } = JSON.parse(out);
   expect(properties).toContainEqual({
     ...{ name: 'two clients are never inside', kind: 'invariant', status: 'holds' },
   });
+  expect(version).toBe(packageVersion());
   expect(figures).toMatchInlineSnapshot(`
     {
       "differences": [

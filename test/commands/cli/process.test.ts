@@ -1,7 +1,16 @@
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { folder, folderWithSpecs, programOf, started } from './started.ts';
+
+test('--version and JSON output give the version of package.json', async () => {
+  const { version } = JSON.parse(readFileSync('package.json', 'utf8'));
+  const holds = ['checker/commands/cli/holds.mjs', '--version'];
+  expect(execFileSync(process.execPath, holds, { encoding: 'utf8' })).toBe(`${version}\n`);
+  const { out } = await started(['lock-server', '--format', 'json']);
+  expect(JSON.parse(out)).toMatchObject({ version, outcome: 'holds' });
+});
 
 test('the list of specs', async () => {
   const { code, out, err } = await started([]);

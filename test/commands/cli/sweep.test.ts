@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { packageVersion } from '../../../checker/commands/io/version.ts';
 import { behaviour, integer, invariant, spec, system } from '../../../checker/index.ts';
 import { run } from './fake-io.ts';
 import { roomSpec } from './small-specs.ts';
@@ -29,7 +30,9 @@ test('--sweep can be combined with --set, --variant, limits and --format json', 
   const options = '--variant unlocked --set inside=1 --max-states 3 --format json';
   const { code, out } = await swept(`--sweep guests=2,3 ${options}`);
   expect(code).toBe(3);
-  expect(JSON.parse(out)).toMatchInlineSnapshot(`
+  const { version, ...sweep } = JSON.parse(out);
+  expect(version).toBe(packageVersion());
+  expect(sweep).toMatchInlineSnapshot(`
     {
       "combinations": [
         {
