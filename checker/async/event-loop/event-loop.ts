@@ -37,7 +37,7 @@ class VirtualLoop implements Runtime, RunningLoop {
   readonly #order = new TimerOrder();
   readonly #errors: unknown[] = [];
   /** The stack at the start of the traced callback, and its delay. */
-  #traced: { readonly stack: Error; readonly delay: number } | undefined;
+  #traced: { readonly stack: Pick<Error, 'stack'>; readonly delay: number } | undefined;
 
   constructor({ traced, ...options }: LoopOptions) {
     requireGlobals();
@@ -101,7 +101,7 @@ class VirtualLoop implements Runtime, RunningLoop {
 }
 
 /** The line that has started a timer. A package often only wraps `setTimeout`, so its caller in another file is named, too. */
-function originOf(stack: Error): { readonly at?: string; readonly via?: string } {
+function originOf(stack: Pick<Error, 'stack'>): { readonly at?: string; readonly via?: string } {
   const [start, ...outer] = userFrames(stack);
   if (start === undefined) return {};
   const shorten = (location: string) => location.split('node_modules/').at(-1)!;

@@ -3,7 +3,7 @@
  * uses stack traces to count only the user's own.
  */
 
-import { userFrames } from '../../language/findings/stack.ts';
+import { captureStack, userFrames } from '../../language/findings/stack.ts';
 import { RandomChoices } from '../../language/sources/random-choices.ts';
 import { builtIn } from '../runtime/shared.ts';
 
@@ -12,14 +12,7 @@ import { builtIn } from '../runtime/shared.ts';
  * which is slow.
  */
 export function isCalledByUser(callees: readonly (CallableFunction | undefined)[]): () => boolean {
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = 1;
-  const callers = callees.map((callee) => {
-    const caller = {};
-    Error.captureStackTrace(caller, callee);
-    return caller;
-  });
-  Error.stackTraceLimit = stackTraceLimit;
+  const callers = callees.map((callee) => captureStack(1, callee));
   let isUser: boolean | undefined;
   return () => (isUser ??= callers.some((caller) => userFrames(caller).length > 0));
 }

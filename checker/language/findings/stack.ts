@@ -47,13 +47,15 @@ export function userFrames(error: unknown): readonly StackFrame[] {
 /** Enough frames to reach the user's code from within Holds and Immutable.js. */
 const STACK_DEPTH = 40;
 
-/** An error with the current stack. */
-export function captureStack(): Error {
+/** An object with the current stack. @param callee a running function, whose frame and inner frames are left out */
+export function captureStack(depth = STACK_DEPTH, callee?: CallableFunction): { stack?: string } {
   const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = STACK_DEPTH;
-  const error = new Error();
+  Error.stackTraceLimit = depth;
+  // Not every browser has `captureStackTrace`.
+  const holder = callee ? {} : new Error();
+  if (callee) Error.captureStackTrace(holder, callee);
   Error.stackTraceLimit = stackTraceLimit;
-  return error;
+  return holder;
 }
 
 /** Captures the stack, and returns a function that finds the innermost call in the user's code. Only that function is expensive. */
@@ -70,11 +72,7 @@ export function callerLocation(): () => SourceLocation | undefined {
  * Node.js. Only that function is expensive.
  */
 export function isCalledByUser(callee: (...args: never[]) => unknown): () => boolean {
-  const { stackTraceLimit } = Error;
-  const call = {};
-  Error.stackTraceLimit = 1;
-  Error.captureStackTrace(call, callee);
-  Error.stackTraceLimit = stackTraceLimit;
+  const call = captureStack(1, callee);
   // Code made by `eval` or `new Function` has no file.
   return () => framesOf(call).some((frame) => frame.name === 'eval' || locationOf(frame));
 }
@@ -114,12 +112,7 @@ let ownFrame: Frame | undefined;
 
 /** The script that contains this module. Unlike `import.meta.url`, a stack shows it in every kind of bundle and test runner. */
 function ownScript(): string {
-  if (ownFrame === undefined) {
-    const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = 1;
-    [ownFrame] = framesOf(new Error());
-    Error.stackTraceLimit = stackTraceLimit;
-  }
+  ownFrame ??= framesOf(captureStack(1))[0];
   return ownFrame?.script ?? '';
 }
 

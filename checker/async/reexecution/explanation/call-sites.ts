@@ -2,7 +2,7 @@
 
 import { getOrCreate, minBy } from '../../../language/collections.ts';
 import { formatLocation, type SourceLocation } from '../../../language/findings/source-location.ts';
-import { userFrames } from '../../../language/findings/stack.ts';
+import { captureStack, userFrames } from '../../../language/findings/stack.ts';
 import { currentOwner } from '../../runtime/live-context.ts';
 import { builtIn } from '../../runtime/shared.ts';
 import type { RequestStack } from '../../servers/contract.ts';
@@ -16,7 +16,7 @@ const STACK_DEPTH = 50;
 
 /** A stack, and the one that has created the promise or callback in which it runs. */
 interface Capture {
-  readonly error: Error;
+  readonly error: { readonly stack?: string };
   readonly parent: Capture | undefined;
 }
 
@@ -48,13 +48,8 @@ export class CallSites {
   }
 
   #capture(): Capture {
-    const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = STACK_DEPTH;
-    const capture = {
-      error: new Error(),
-      parent: hooks && this.#byResource.get(hooks.executionAsyncResource()),
-    };
-    Error.stackTraceLimit = stackTraceLimit;
+    const parent = hooks && this.#byResource.get(hooks.executionAsyncResource());
+    const capture = { error: captureStack(STACK_DEPTH), parent };
     this.#recent.push(capture);
     return capture;
   }

@@ -1,3 +1,5 @@
+import { captureStack } from '../../../language/findings/stack.ts';
+
 /**
  * Formats the innermost `count` V8 stack frames that called a running function. Diagnostics use the result to distinguish call sites in the
  * user's code, which is much cheaper than resolving a source location.
@@ -7,13 +9,10 @@ export function formatCallSites(
   count: number,
   describe: (calls: readonly NodeJS.CallSite[]) => string,
 ): string {
-  const { prepareStackTrace, stackTraceLimit } = Error;
-  const holder = { stack: '' };
-  Error.stackTraceLimit = count;
+  const { prepareStackTrace } = Error;
   Error.prepareStackTrace = (_, calls) => describe(calls);
   // Only functions are passed.
-  Error.captureStackTrace(holder, callee as () => void);
-  const { stack } = holder;
-  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  const { stack = '' } = captureStack(count, callee as () => void);
+  Object.assign(Error, { prepareStackTrace });
   return stack;
 }
