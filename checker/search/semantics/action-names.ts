@@ -1,4 +1,5 @@
 import { filterEntries } from '../../language/collections.ts';
+import type { ModelInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
 import { nameOfAction } from './transition-text.ts';
@@ -37,6 +38,23 @@ export function actionNames({ model, environment }: Configuration): readonly str
       ...(hasClocks && drift > 0 ? ['clock tick'] : []),
       ...faults,
       ...Object.keys(filterEntries(environmentSteps, ([, isPossible]) => isPossible)),
+    ]),
+  ];
+}
+
+type Functions = Readonly<Record<string, object | undefined>>;
+
+/** The functions of a model, each with the name of the transitions that run it, and its role if it has one. */
+export function functionsOf({ actions, roles }: ModelInstance) {
+  const named = (role: string, functions: Functions = {}, nameOf: (name: string) => string) =>
+    Object.entries(functions).map(([name, fn]) => ({ role, name: nameOf(name), fn }));
+  return [
+    ...actions.map(({ name, act, each }) => ({ role: '', name, fn: each?.act ?? act })),
+    ...Object.entries(roles).flatMap(([name, role]) => [
+      ...named(name, role.actions, nameOfAction),
+      ...named(name, role.on, (kind) => `receive ${kind}`),
+      ...named(name, role.timers, (timer) => `timer ${timer}`),
+      { role: name, name: 'restart', fn: role.recover },
     ]),
   ];
 }

@@ -1,12 +1,11 @@
 /** Warns about the parts of a model that a complete check never exercised, because whatever depends on them is untested. */
 
 import type { Finding } from '../../../language/findings/finding.ts';
-import type { ModelInstance } from '../../../language/model/instance.ts';
 import { generatedTransitions } from '../../../language/model/mutable/pure-role.ts';
 import { mergeRuleCoverage, type Rule, uniqueJson } from '../../../language/model/rules.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { CheckResult } from '../../engine/result.ts';
-import { nameOfAction } from '../../semantics/transition-text.ts';
+import { functionsOf } from '../../semantics/action-names.ts';
 import { functionLocation } from '../function-location.ts';
 import { ruleInProperty } from '../properties/rule-calls.ts';
 
@@ -30,9 +29,9 @@ function unusedActions(
     if (isOptional) unused.delete(name);
   for (const role of configurations.flatMap(({ model }) => Object.values(model.roles)))
     for (const name of generatedTransitions(role)) unused.delete(name);
-  const functions = new Map(configurations.flatMap(({ model }) => functionsByAction(model)));
+  const functions = configurations.flatMap(({ model }) => functionsOf(model));
   return Array.from(unused, (name) => {
-    const fn = functions.get(name);
+    const fn = functions.findLast((entry) => entry.name === name && entry.fn)?.fn;
     return {
       code: 'action-never-taken',
       subject: name,
@@ -42,21 +41,6 @@ function unusedActions(
       remedy: 'Check the conditions that lead to it, or add a scope in which it can happen.',
     };
   });
-}
-
-/** The functions of a model, by the names under which their transitions are counted. */
-function functionsByAction({ actions, roles }: ModelInstance) {
-  const byName = (functions: object = {}, nameOf: (name: string) => string) =>
-    Object.entries(functions).map(([name, fn]) => [nameOf(name), fn] as const);
-  return [
-    ...actions.map(({ name, act, each }) => [name, each?.act ?? act] as const),
-    ...Object.values(roles).flatMap((role) => [
-      ...byName(role.actions, nameOfAction),
-      ...byName(role.on, (kind) => `receive ${kind}`),
-      ...byName(role.timers, (timer) => `timer ${timer}`),
-      ...byName(role.recover && { recover: role.recover }, () => 'restart'),
-    ]),
-  ];
 }
 
 function constantRules(
