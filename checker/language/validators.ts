@@ -93,7 +93,7 @@ export const listOf =
   (item: Validator): Validator =>
   (value, path) =>
     Array.isArray(value)
-      ? firstProblem(value, (element, index) => item(element, `${path}[${index}]`))
+      ? Array.from(value, (element, index) => item(element, `${path}[${index}]`)).find(Boolean)
       : a('an array', () => false)(value, path);
 
 /** Accepts an object with any keys, if `item` accepts all its values. */
@@ -101,16 +101,18 @@ export const recordOf =
   (item: Validator): Validator =>
   (value, path) =>
     aPlainObject(value, path) ??
-    firstProblem(Object.entries(Object(value)), ([name, field]) => item(field, `${path}.${name}`));
+    Object.entries(Object(value))
+      .map(([name, field]) => item(field, `${path}.${name}`))
+      .find(Boolean);
 
 /** An object with these fields, and any others. */
 export const havingFields =
   (validators: Readonly<Record<string, Validator>>): Validator =>
   (value, path) =>
     aPlainObject(value, path) ??
-    firstProblem(Object.entries(validators), ([name, field]) =>
-      field(Reflect.get(Object(value), name), `${path}.${name}`),
-    );
+    Object.entries(validators)
+      .map(([name, field]) => field(Object(value)[name], `${path}.${name}`))
+      .find(Boolean);
 
 /** An object with these fields and no others. */
 export const fields =
@@ -128,14 +130,3 @@ const aPlainObject = a(
   'an object with named fields',
   (value) => isObject(value) && isLiteral(value),
 );
-
-function firstProblem<Item>(
-  items: readonly Item[],
-  problemIn: (item: Item, index: number) => string | undefined,
-): string | undefined {
-  for (const [index, item] of items.entries()) {
-    const problem = problemIn(item, index);
-    if (problem !== undefined) return problem;
-  }
-  return undefined;
-}

@@ -1,7 +1,7 @@
 /** Names, writes and lists the files in counterexamples/, where each trace is saved as JSON with its diagrams. */
 
 import { createHash } from 'node:crypto';
-import { ignoringErrors, thrownMessage, UsageError } from '../../language/errors.ts';
+import { ignoringErrors, thrownMessage } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson, traceToJson } from '../../output/render/trace-json.ts';
 import { PAGE_MARK } from '../../output/report/guarantees/spec-page.ts';
@@ -129,20 +129,13 @@ export function findObsoleteFiles(
   const all = listSavedFiles(files);
   const others = all.filter((path) => path.endsWith('.json') && !expected.has(path.slice(0, -5)));
   const traces = others.flatMap((path) => {
-    try {
-      const { spec, variant, property } = traceFromJson(files.read(path) ?? '');
-      const basePath = pathOf(spec, variant ?? property.name);
-      const isSelected = known.hasAllSpecs || specs.some(({ name }) => name === spec);
-      return isSelected && path === `${basePath}.json`
-        ? EXTENSIONS.map((extension) => `${basePath}.${extension}`).filter((file) =>
-            all.includes(file),
-          )
-        : [];
-    } catch (error) {
-      // Not a trace, so not written by Holds.
-      if (error instanceof UsageError) return [];
-      throw error;
-    }
+    const trace = ignoringErrors(() => traceFromJson(files.read(path) ?? ''));
+    // Holds has not written a file that is not a trace.
+    if (trace === undefined) return [];
+
+    const isSelected = known.hasAllSpecs || specs.some(({ name }) => name === trace.spec);
+    const own = EXTENSIONS.map((extension) => `${defaultPath(trace)}.${extension}`);
+    return isSelected && own.includes(path) ? own.filter((file) => all.includes(file)) : [];
   });
   const pages = specs.map(({ name }) => `${folderOf(name)}/${PAGE}`);
   const isStrayPage = (path: string) => !pages.includes(path) && isOwnPage(path, files);

@@ -15,6 +15,7 @@ import {
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, type RecordType, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
+import { sortedBy } from './sort-by-key.ts';
 
 /** The deeply frozen values, each with its cached key. One map serves both purposes, because the lookup is the expensive part. */
 const keys = new WeakMap<object, string>();
@@ -188,11 +189,8 @@ function fieldsOfType(type: RecordType): readonly LabelledField[] {
   const cached = labelledFields.get(type);
   if (cached !== undefined) return cached;
   const name = { field: undefined, label: `"#record":${JSON.stringify(type.key)}` };
-  const ordered = type.fields
-    .map((field): [string, LabelledField] => [field, { field, label: labelOf(field) }])
-    .concat([['#record', name]])
-    .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([, entry]) => entry);
+  const fields = type.fields.map((field): LabelledField => ({ field, label: labelOf(field) }));
+  const ordered = sortedBy(({ field = '#record' }) => field, [...fields, name]);
   labelledFields.set(type, ordered);
   return ordered;
 }

@@ -1,6 +1,6 @@
 /** `holds runs NAME --out FOLDER`: writes a few executions that together cover a model's steps, for tests in any language. */
 
-import { UsageError } from '../../language/errors.ts';
+import { thrownMessage, UsageError } from '../../language/errors.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceToItf } from '../../output/render/formats/itf.ts';
 import { traceToJson } from '../../output/render/trace-json.ts';
@@ -36,9 +36,7 @@ export async function writeRuns(
     try {
       files.write(path, text);
     } catch (error) {
-      throw new UsageError(
-        `${path} cannot be written: ${error instanceof Error ? error.message : error}`,
-      );
+      throw new UsageError(`${path} cannot be written: ${thrownMessage(error)}`);
     }
   };
   const { folder } = request;

@@ -5,7 +5,7 @@
 
 import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
 import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
-import { completionTime } from './timeline.ts';
+import { completedCalls, completionTime } from './timeline.ts';
 
 /** The limit on concurrent calls. One bit for each, together with the state of the object, must fit in an exact number. */
 const MAX_RUNNING = 30;
@@ -41,10 +41,7 @@ export function findFirstNonLinearizable(
   let nextIndex = 0;
   let budget = limit;
   let configs: readonly Config[] = [object.initial * STATE_UNIT];
-  const completed = calls
-    .filter(({ to }) => to !== undefined)
-    .sort((a, b) => completionTime(a) - completionTime(b));
-  for (const call of completed) {
+  for (const call of completedCalls(calls)) {
     for (
       let next = calls[nextIndex];
       next && next.from <= completionTime(call);

@@ -69,3 +69,7 @@ function countWhile(chain: readonly TimedCall[], predicate: (call: TimedCall) =>
   }
   return low;
 }
+
+/** The completed calls, by completion time. */
+export const completedCalls = (calls: readonly TimedCall[]): readonly TimedCall[] =>
+  calls.filter(({ to }) => to !== undefined).sort((a, b) => completionTime(a) - completionTime(b));

@@ -1,6 +1,7 @@
 /** Implements `view: 'object'`: lends the restored objects of mutable roles to the functions of a spec, which may only read them. */
 
 import { getOrCreate } from '../../collections.ts';
+import { DynamicVariable } from '../../dynamic-variable.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { ProcessId } from '../../values/process-id.ts';
 import { PEEK, PROXY_TARGET } from '../../values/state-value.ts';
@@ -75,7 +76,7 @@ const ONLY_READ =
 const idleViews = new WeakMap<Snapshot, ObjectView[]>();
 
 /** The views that the running function has received, with their local states. */
-let lent: Map<ObjectView, Snapshot> | undefined;
+const lent = new DynamicVariable<Map<ObjectView, Snapshot> | undefined>(undefined);
 
 /** The object of a local state whose role has `view: 'object'`. Any other value is returned as it is. */
 export function objectOf(model: ModelInstance, tracked: unknown): unknown {
@@ -85,19 +86,17 @@ export function objectOf(model: ModelInstance, tracked: unknown): unknown {
   if (!(self instanceof ProcessId)) return tracked;
   const view = idleViews.get(local)?.pop() ?? createView(restoreObjects(model, self, local), local);
   view.tracked = Object(tracked);
-  lent?.set(view, local);
+  lent.value?.set(view, local);
   return view.paths.keys().next().value;
 }
 
 /** Runs a function that uses `objectOf`, and keeps the objects for later calls. @throws ModelError if it changes one */
 export function readingObjects<Result>(run: () => Result): Result {
-  const [outer, views] = [lent, new Map<ObjectView, Snapshot>()];
+  const views = new Map<ObjectView, Snapshot>();
   let result: Result;
-  lent = views;
   try {
-    result = run();
+    result = lent.with(views, run);
   } finally {
-    lent = outer;
     for (const [view, local] of views) rejectChanges(view, local);
   }
   // Any other result may contain parts of the objects, which the caller reads later, and freezes.

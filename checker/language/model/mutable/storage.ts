@@ -6,6 +6,7 @@
 import { ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
+import { uniqueBy } from '../../values/sort-by-key.ts';
 import { toStateValue } from '../../values/state-value.ts';
 import type { Message } from '../effects.ts';
 import { AsyncProcess, DISK, SENT } from './async-process.ts';
@@ -151,7 +152,9 @@ export class Storage {
       canonicalKey({ ...local, ...view }) === canonicalKey(local);
     const idle = isIdle ? (history.at(-1)?.idle ?? 0) + 1 : 0;
     if (idle > MAX_IDLE) reject(IDLE_ERROR);
-    const sent = process && { [SENT]: distinct([local?.[SENT] ?? [], call.sends].flat()) };
+    const sent = process && {
+      [SENT]: uniqueBy([local?.[SENT] ?? [], call.sends].flat(), canonicalKey),
+    };
     return { ...view, ...sent, [CALLS]: [...history, { picks, draws, input, idle }] };
   }
 
@@ -236,10 +239,6 @@ export class Storage {
     return { instance: { closures: new Map(), picks: [], ...template?.instance, live }, paths };
   }
 }
-
-const distinct = (values: readonly unknown[]): unknown[] => [
-  ...new Map(values.map((value) => [canonicalKey(value), value])).values(),
-];
 
 /** Without the compiler, `initial` or `view` may return a primitive. Boxing it lets the serialiser reject it or find no fields. */
 const toObject = (value: unknown): object => Object(value);

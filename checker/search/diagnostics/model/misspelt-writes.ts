@@ -7,6 +7,7 @@ import { callerLocation } from '../../../language/findings/stack.ts';
 import { createdEffects, Step, toAlternatives } from '../../../language/model/effects.ts';
 import type { Wrap } from '../../../language/model/transform.ts';
 import { intendedName } from '../../../language/suggestions.ts';
+import { uniqueBy } from '../../../language/values/sort-by-key.ts';
 import { childrenOf, syntaxOf } from '../../engine/function-syntax.ts';
 import { callFunctions } from '../call-functions.ts';
 import { functionLocation } from '../function-location.ts';
@@ -68,9 +69,8 @@ function usesIn(node?: Node, parent?: Node): readonly { name: unknown; isWrite: 
 type FieldList = readonly string[];
 
 /** The distinct lists of field names of some objects. */
-const fieldListsOf = (objects: Iterable<object>): readonly FieldList[] => [
-  ...new Map(Array.from(objects, Object.keys).map((names) => [names.join(), names])).values(),
-];
+const fieldListsOf = (objects: Iterable<object>): readonly FieldList[] =>
+  uniqueBy(Array.from(objects, Object.keys), String);
 
 /** Finds each field that is the only addition to an earlier list of fields, paired with the earlier field that it resembles. */
 const addedFields = (earlier: readonly FieldList[], later: readonly FieldList[]) =>
