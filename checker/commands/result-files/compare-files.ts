@@ -28,39 +28,29 @@ export async function compareFiles(
   files: Files,
   isEquivalent: IsEquivalent,
 ): Promise<readonly ComparedFile[]> {
+  const compare = (path: string, text: string): Omit<ComparedFile, 'path'> => {
+    const committed = files.read(path);
+    if (committed === text) return { state: 'identical' };
+    if (update) {
+      files.write(path, text);
+      return { state: 'written' };
+    }
+    if (committed === undefined) return { state: 'missing' };
+    const isSame = isEquivalent(path, committed);
+    if (isSame === 'partly') return { state: 'equivalent', isPartial: true };
+    return { state: isSame ? 'equivalent' : 'different' };
+  };
   const results: ComparedFile[] = [];
   for (const { path, text } of expected) {
     try {
       const generated = await text();
       // A trace is replayed, which may run async code.
-      const state = await runInMacrotask(() =>
-        compareFile(path, generated, update, files, isEquivalent),
-      );
-      results.push({ path, ...state });
+      results.push({ path, ...(await runInMacrotask(() => compare(path, generated))) });
     } catch (error) {
       results.push({ path, state: 'failed', failure: firstLineOf(error) });
     }
   }
   return results;
-}
-
-function compareFile(
-  path: string,
-  text: string,
-  update: boolean,
-  files: Files,
-  isEquivalent: IsEquivalent,
-): Omit<ComparedFile, 'path'> {
-  const committed = files.read(path);
-  if (committed === text) return { state: 'identical' };
-  if (update) {
-    files.write(path, text);
-    return { state: 'written' };
-  }
-  if (committed === undefined) return { state: 'missing' };
-  const isSame = isEquivalent(path, committed);
-  if (isSame === 'partly') return { state: 'equivalent', isPartial: true };
-  return { state: isSame ? 'equivalent' : 'different' };
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Subject } from '../../language/model/subject.ts';
 import type { Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
-import { type DiagnosticEvidence, mergeEvidence, Receivers } from '../engine/evidence.ts';
+import { type DiagnosticEvidence, mergeEvidence } from '../engine/evidence.ts';
 import { transitionSystemOf } from '../semantics/configured-system.ts';
 import { findViolation, isWitness } from '../semantics/evaluate-predicate.ts';
 import { findAmbiguousFairness } from '../semantics/fairness-class.ts';
@@ -32,7 +32,7 @@ export interface Examination extends DiagnosticEvidence {
  */
 export function examine(configuration: Configuration, exploration: Exploration): Examination {
   const { model, properties } = configuration;
-  const { decisions, samples = [], complete, sent = new Receivers() } = exploration;
+  const { decisions, samples = [], complete, sent = new Map() } = exploration;
   const violations = decisions.flatMap((decision, index) =>
     decision.kind === 'found' && !isWitness(properties[index]!.kind) ? decision.path : [],
   );

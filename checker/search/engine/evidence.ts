@@ -3,7 +3,6 @@
  * if no other scope refutes it, that is, observes the event after all.
  */
 
-import { getOrCreate } from '../../language/collections.ts';
 import { CODES } from '../../language/findings/codes.ts';
 import { type Finding, findingKey } from '../../language/findings/finding.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
@@ -24,17 +23,7 @@ export interface Coverage {
 }
 
 /** The roles to which each kind of message was sent. */
-export class Receivers {
-  readonly #roles = new Map<string, Set<string>>();
-
-  add(kind: string, role: string): void {
-    getOrCreate(this.#roles, kind, () => new Set()).add(role);
-  }
-
-  *[Symbol.iterator](): Iterator<readonly [kind: string, roles: readonly string[]]> {
-    for (const [kind, roles] of this.#roles) yield [kind, [...roles].sort()];
-  }
-}
+export type Receivers = Map<string, Set<string>>;
 
 /** Joins the evidence of several diagnostics about one search. */
 export const mergeEvidence = (

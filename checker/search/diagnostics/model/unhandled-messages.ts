@@ -23,7 +23,8 @@ export function findUnhandledMessages(
   const kindsOf = new Map(
     model.processes.map(({ roleName, role }) => [roleName, Object.keys(role.on ?? {})]),
   );
-  const evidence = [...sent].sort().map(([kind, receivers]): DiagnosticEvidence => {
+  const evidence = [...sent].sort().map(([kind, roles]): DiagnosticEvidence => {
+    const receivers = [...roles].sort();
     const handlers = [...kindsOf].flatMap(([role, kinds]) => (kinds.includes(kind) ? role : []));
     const isHandled = receivers.some((role) => handlers.includes(role));
     if (!isHandled && handlers.length > 0 && !isComplete) return {};
