@@ -34,3 +34,7 @@ export function provideInspector(inspector: Inspector): void {
 
 /** Undefined in a browser. */
 export const currentInspector = (): Inspector | undefined => current;
+
+/** The outer variables that a value uses, if it is a function. */
+export const closureVariablesOf = (value: unknown): readonly HiddenVariable[] =>
+  (typeof value === 'function' && current?.hiddenVariablesOf(value)) || [];

@@ -72,12 +72,7 @@ function instrument(code, modules) {
   return { script: first + head + body, entries: entries.map(shift) };
 }
 
-function countLines(code) {
-  let rows = 0;
-  for (let offset = code.indexOf('\n'); offset >= 0; offset = code.indexOf('\n', offset + 1))
-    rows++;
-  return rows;
-}
+const countLines = (code) => code.split('\n').length - 1;
 
 /** The modules in a bundle. Each follows a comment with its path. */
 function modulesIn(code, inputs) {

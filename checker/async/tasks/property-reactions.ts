@@ -1,6 +1,7 @@
 /** Determines whether a spec's properties take a task's failure or hang into account. Holds reports only those that no property expects. */
 
 import { isCollection } from 'immutable';
+import { ignoringErrors } from '../../language/errors.ts';
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property, predicatesOf } from '../../language/property/property.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
@@ -123,12 +124,9 @@ function evaluate(test: PropertyTest, state: object, before: object, replaced?: 
       primitives.set(path, field);
       return replaced?.path === path ? replaced.value : field;
     });
-  try {
-    return { holds: test.holds(watch(state, ''), before), reads, primitives };
-  } catch {
-    // A hypothetical state may be one that the property cannot handle. The search reports exceptions in real states.
-    return { holds: false, reads, primitives };
-  }
+  // A hypothetical state may be one that the property cannot handle. The search reports exceptions in real states.
+  const holds = ignoringErrors(() => test.holds(watch(state, ''), before)) ?? false;
+  return { holds, reads, primitives };
 }
 
 /** A proxy of a collection that reports each use of a field or a method. */

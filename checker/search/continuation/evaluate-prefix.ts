@@ -10,7 +10,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { checkDeadline } from '../limits/deadline.ts';
 import { isDeadlock } from '../semantics/configured-system.ts';
-import { casesOf, isWitness, type PredicateInput } from '../semantics/evaluate-predicate.ts';
+import { type PredicateInput, reasonOf } from '../semantics/evaluate-predicate.ts';
 import { type ModelExecution, statesOf } from '../trace/execution.ts';
 import { confirmLasso } from '../trace/lasso.ts';
 import type { SearchPath } from '../trace/trace.ts';
@@ -41,7 +41,7 @@ export function evaluatePrefix(
       (property.kind !== 'deadlock-free' || isDeadlock(execution.system.successors(state))) &&
       callNamed(
         () => `${spec}: property "${property.name}"`,
-        () => isDecidedAt(property, input),
+        () => reasonOf(property, input) !== undefined,
       );
     try {
       for (const [index, property] of properties.entries())
@@ -79,10 +79,4 @@ function inputAt({ system, start, steps }: ModelExecution, length: number): Pred
   return system.key(before) === system.key(last.target)
     ? { state }
     : { state, before: system.view(before), step: last.step };
-}
-
-function isDecidedAt({ kind, predicate }: Property<Subject>, input: PredicateInput): boolean {
-  for (const { verdict } of casesOf(predicate, input))
-    if ((verdict === true) === isWitness(kind)) return true;
-  return false;
 }

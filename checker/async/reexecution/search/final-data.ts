@@ -4,6 +4,7 @@
  */
 
 import { addTo } from '../../../language/collections.ts';
+import { ignoringErrors } from '../../../language/errors.ts';
 import { parseExactJson } from '../../../language/exact-json.ts';
 import { isObject } from '../../../language/validators.ts';
 import { formatAbbreviated } from '../../../language/values/abbreviate.ts';
@@ -31,11 +32,8 @@ const areRows = (json: Json, isSet = false): json is Json[] =>
 /** The contents of a string with a JSON object or array, and any other value as it is. A number that a double might round stays a string. */
 function decode(json: Json): Json {
   if (typeof json !== 'string' || !/^\s*[[{]/.test(json)) return json;
-  try {
-    return { '#json': canonicalJson(parseExactJson(json, (number) => number.length <= 15)) };
-  } catch {
-    return json;
-  }
+  const parse = () => canonicalJson(parseExactJson(json, (number) => number.length <= 15));
+  return ignoringErrors(() => ({ '#json': parse() })) ?? json;
 }
 
 /** A UUID, or a time in milliseconds or in ISO format. It is a word of its own, even after a hyphen. */

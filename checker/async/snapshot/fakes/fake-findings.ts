@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from '../../../language/findings/finding.ts';
-import { currentInspector } from '../../../language/inspector.ts';
+import { closureVariablesOf } from '../../../language/inspector.ts';
 import { missingMember, synchronousMethod } from '../../tasks/client-findings.ts';
 import type { Fake } from './fake.ts';
 import { reachableValues } from './hidden-variables.ts';
@@ -52,12 +52,10 @@ export function bypassFindings(
   fakes: ReadonlyMap<string, Fake>,
   tasks: object,
 ): readonly Finding[] {
-  const variablesOf = (owner: unknown) =>
-    (typeof owner === 'function' && currentInspector()?.hiddenVariablesOf(owner)) || [];
-  const direct = [...new Set(Object.values(tasks))].flatMap(variablesOf);
+  const direct = [...new Set(Object.values(tasks))].flatMap(closureVariablesOf);
   const variables = [
     ...direct,
-    ...[...new Set(direct.map(({ value }) => value))].flatMap(variablesOf),
+    ...[...new Set(direct.map(({ value }) => value))].flatMap(closureVariablesOf),
   ];
   const reachable = variables.map(({ value }) => reachableValues(value, true));
   return [...fakes].flatMap(([name, { instance }]): readonly Finding[] => {

@@ -1,5 +1,6 @@
 /** The virtual clock, timers and random numbers that the methods of a snapshotted fake see. */
 
+import { minBy } from '../../../language/collections.ts';
 import { randomNumbers } from '../../../language/values/random-numbers.ts';
 import { drainMicrotasks } from '../../runtime/microtasks.ts';
 import { abortSearch, type Runtime } from '../../runtime/runtime.ts';
@@ -88,10 +89,8 @@ export class FakeRuntime implements Runtime {
 
   /** The pending timer that is due first, among those that pass a test. */
   firstTimer(test: (timer: PendingTimer) => boolean = () => true): TimerEntry | undefined {
-    let first: TimerEntry | undefined;
-    for (const entry of this.host.timers.pending())
-      if (test(entry[1]) && entry[1].due < (first?.[1].due ?? Infinity)) first = entry;
-    return first;
+    const timers = [...this.host.timers.pending()].filter(([, timer]) => test(timer));
+    return minBy(timers, ([, { due }]) => due);
   }
 
   fire(id: number): void {

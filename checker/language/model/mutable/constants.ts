@@ -4,7 +4,7 @@
  */
 
 import { isImmutable } from 'immutable';
-import { currentInspector } from '../../inspector.ts';
+import { closureVariablesOf } from '../../inspector.ts';
 import { node } from '../../sources/node-globals.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { hasIdentity, isScalar, reject } from './snapshot.ts';
@@ -79,11 +79,9 @@ function childrenOf(object: object): readonly unknown[] {
 
 /** The children of an object, its prototype, and the outer variables of a function. */
 function referencesOf(constant: object): readonly unknown[] {
-  const variables =
-    typeof constant === 'function' ? currentInspector()?.hiddenVariablesOf(constant) : [];
   return [
     ...childrenOf(constant),
-    ...(variables ?? []).map(({ value }) => value),
+    ...closureVariablesOf(constant).map(({ value }) => value),
     Object.getPrototypeOf(constant),
   ];
 }

@@ -4,7 +4,7 @@
  */
 
 import { ModelError } from '../../errors.ts';
-import { currentInspector } from '../../inspector.ts';
+import { closureVariablesOf } from '../../inspector.ts';
 import { canonicalKey } from '../../values/canonical-key.ts';
 import { uniqueBy } from '../../values/sort-by-key.ts';
 import { toStateValue } from '../../values/state-value.ts';
@@ -249,13 +249,11 @@ const toObject = (value: unknown): object => Object(value);
  * @param second the objects in another result of `initial`, whose closures share only constants with these
  */
 function rejectClosureState(objects: ObjectsByPath, second: ObjectsByPath): void {
-  const variablesOf = (item: unknown) =>
-    (typeof item === 'function' && currentInspector()?.hiddenVariablesOf(item)) || [];
   const visited = new Map<unknown, readonly [path: string, counterpart: unknown]>();
   for (const [path, item] of objects) visited.set(item, [path, second.get(path)]);
   for (const [item, [path, counterpart]] of visited)
-    for (const [index, { name, value, isAssigned }] of variablesOf(item).entries()) {
-      const other = variablesOf(counterpart)[index]?.value;
+    for (const [index, { name, value, isAssigned }] of closureVariablesOf(item).entries()) {
+      const other = closureVariablesOf(counterpart)[index]?.value;
       const isCopied = Object.is(value, other) || visited.has(value);
       if (isAssigned || (!isCopied && typeof value !== 'function'))
         reject(`state${path} closes over ${name}, so it cannot be copied. ${USE_REPLAY}`);

@@ -1,5 +1,6 @@
 /** Warns about message handlers that never have an effect, which usually means that their conditions are wrong. */
 
+import { ignoringErrors } from '../../../language/errors.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../../engine/evidence.ts';
@@ -45,10 +46,7 @@ export class HandlerEffects {
 
 function isEffective(step: unknown, local: unknown): boolean {
   if (!(step instanceof Step) || step.sends.length > 0 || step.timers.length > 0) return true;
-  try {
-    return step.next !== local && canonicalKey(step.next) !== canonicalKey(local);
-  } catch {
-    // The engine rejects an invalid state with a better message.
-    return true;
-  }
+  if (step.next === local) return false;
+  // The engine rejects an invalid state with a better message.
+  return ignoringErrors(() => canonicalKey(step.next) !== canonicalKey(local)) ?? true;
 }

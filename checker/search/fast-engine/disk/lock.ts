@@ -16,6 +16,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import { minBy } from '../../../language/collections.ts';
+import { ignoringErrors } from '../../../language/errors.ts';
 
 /** The interval between an owner's heartbeats, in milliseconds. */
 const HEARTBEAT = 1000;
@@ -113,12 +114,9 @@ const numberIn = (name: string): number => Number(/^process-(\d+)$/.exec(name)?.
 function ownerIn(folder: string, names = readdirSync(folder)): Owner | undefined {
   const lock = minBy(names.filter(isLock), (name) => -numberIn(name));
   if (lock === undefined) return undefined;
-  try {
-    return JSON.parse(readFileSync(join(folder, lock), 'utf8'));
-  } catch {
-    // The file is being written, or has just been removed.
-    return { host: 'an unknown machine', pid: 0 };
-  }
+  // The file may be half written, or just removed.
+  const owner = ignoringErrors(() => JSON.parse(readFileSync(join(folder, lock), 'utf8')));
+  return owner ?? { host: 'an unknown machine', pid: 0 };
 }
 
 /** Creates a lock file. Returns false if it already exists. */
