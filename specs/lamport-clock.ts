@@ -11,7 +11,7 @@ import { lamportClock } from '../models/lamport-clock.ts';
 import { eventsOf, pairsOf, textOf } from './happened-before.ts';
 
 export const lamportClockSpec: Spec = spec(lamportClock, {
-  about: 'logical clocks give an earlier event a lower timestamp (Lamport)',
+  about: 'logical clocks give a causally earlier event a lower timestamp (Lamport)',
   section: '8. Clocks and ordering',
   labels: { 'if one event happened before another, its time is lower': 'Clock Condition' },
   normalRun: 'a message has gone round three processes',

@@ -12,7 +12,7 @@ import {
 import { recreatedQueue } from '../../models/field-bugs/recreated-queue.ts';
 
 export const recreatedQueueSpec: Spec = spec(recreatedQueue, {
-  about: 'a queue that is deleted and declared again must not bring back the old one',
+  about: 'a deleted queue must not come back when its name is declared again',
   section: '11. Real-world bugs',
   normalRun: 'the new queue has a leader',
   properties: [
