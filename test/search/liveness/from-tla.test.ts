@@ -146,7 +146,7 @@ const FAIR: Readonly<Record<string, readonly [boolean, boolean, boolean]>> = {
   'WF_vars((\\E i \\in S : a(i)) \\/ b)': [false, true, false],
   'WF_vars(Next)': [false, true, false],
   'WF_vars(a(i))': [true, true, false],
-  '\\A i \\in S : WF_vars(a(i) \\/ b)': [true, true, false],
+  '\\A i \\in S : WF_vars(a(i) \\/ c(i))': [true, true, false],
 };
 
 const S = [0, 1];
@@ -158,6 +158,10 @@ const lamps = api.system({
       {
         a: api.forEach(S, ({ on }, i) => ({ on: on.with(i, !on[i]) })),
         b: ({ on, rung }) => on[0] === true && !rung && { rung: true },
+        c: api.forEach(
+          S,
+          ({ on, rung }, i) => i === 0 && on[0] === true && !rung && { rung: true },
+        ),
       },
     ),
 });
