@@ -3,26 +3,17 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readResults } from '../checker/commands/result-files/results-json.ts';
-import { pages, wordsOf } from './pages.ts';
+import { claims, wordsOf } from './pages.ts';
 
 const textOf = (path: string) => readFileSync(path, 'utf8');
 const results = readResults({ read: textOf }) ?? [];
 
-const rows = (pages.get('docs/claims.md') ?? '')
-  .split('\n')
-  .filter((line) => line.startsWith('| ') && !line.startsWith('| Claim |'))
-  .map((line) => {
-    const [, claim = '', verdict, command = '', link] =
-      /^\| (.+) \| \*\*(.+)\*\*.* \| \[?`(.+)`(?:\]\((.+)\))? \|$/.exec(line) ?? [];
-    const [spec, option, value] = wordsOf(command);
-    return { claim, verdict, spec, option, value, link };
-  });
-
 test('the page has the thirty claims of its title', () => {
-  expect(new Set(rows.map(({ claim }) => claim)).size).toBe(30);
+  expect(new Set(claims.map(({ claim }) => claim)).size).toBe(30);
 });
 
-describe.each(rows)('$claim', ({ verdict, spec, option, value, link }) => {
+describe.each(claims)('$claim', ({ verdict, command, link }) => {
+  const [spec, option, value] = wordsOf(command);
   const result = results.find((one) => one.spec === spec);
 
   test('is about a spec that holds', () => {

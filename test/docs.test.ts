@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { buildCommand } from '../checker/commands/cli/options.ts';
@@ -14,6 +14,7 @@ import {
   anchorsIn,
   EXAMPLES,
   type Files,
+  firstFiles,
   follow,
   importsFrom,
   pages,
@@ -45,17 +46,9 @@ function written(files: Files): string {
   return place;
 }
 
-/** The model and spec that `npx holds init` writes. Every page may assume that the reader has them. */
-const first: Files = new Map(
-  ['models/lock-server.ts', 'specs/lock-server.ts'].map((path) => [
-    path,
-    readFileSync(path, 'utf8').replace("'../checker/index.ts'", "'holds'"),
-  ]),
-);
-
 const followed = [...pages].map(([page, text]) => ({
   page,
-  ...follow(text, first),
+  ...follow(text, firstFiles),
 }));
 
 /** Imports some of the files that a reader has, by their paths. */
@@ -154,7 +147,7 @@ test('the examples are well typed', { timeout: 120_000 }, () => {
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
 });
 
-test.each([...first])('%s fits on a screen, as the protocol tutorial says', (_, code) => {
+test.each([...firstFiles])('%s fits on a screen, as the protocol tutorial says', (_, code) => {
   expect(code.trim().split('\n').length).toBeLessThanOrEqual(40);
 });
 
@@ -163,9 +156,18 @@ test('the model of the example service holds', async () => {
   expect(out).toContain('  HOLDS  order-saga');
 });
 
-test('the README shows the counterexample of the tutorial on real databases', () => {
-  const [trace] = /^```text\n.*?^```$/ms.exec(pages.get('docs/real-databases.md') ?? '') ?? [];
-  expect(pages.get('README.md')).toContain(trace ?? 'a trace');
+test('the fix that the README describes makes its protocol hold', async () => {
+  const readme = pages.get('README.md') ?? '';
+  const [, fix] = /Add `(.+?)` below `initial`/.exec(readme) ?? [];
+  const { files } = follow(readme.replace(/^ +initial: .*$/m, `$&\n${fix}`));
+  const { out } = await run(['check', 'election'], await specsOf(files));
+  expect(out).toContain('  HOLDS  election');
+});
+
+test('the index links to every page', () => {
+  const index = pages.get('docs/README.md') ?? '';
+  const names = readdirSync('docs').filter((name) => name !== 'README.md');
+  expect(names.filter((name) => !index.includes(`](${name})`))).toEqual([]);
 });
 
 test.each(words)('the reference has $word, with an example', ({ word }) => {

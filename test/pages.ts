@@ -105,31 +105,55 @@ const LOG = 'system.log';
 
 const PATH = /^\/\/ (\S+\.ts)\n/;
 
+/** A block of code with the output that follows it, or else a command in the prose. */
+const CODE =
+  /^```(\w*)\n(.*?)^```$(?:\n\n```text\n(.*?)^```$)?|`((?:npx |npm run |check [^`\n]*--)[^`\n]+)`/gms;
+
 /**
  * Follows a page like its reader: writes the files in `ts` blocks that begin with a path, applies the changes in `diff` blocks, saves
- * the log in a `jsonl` block, and collects the commands in `sh` blocks.
+ * the log in a `jsonl` block, and collects the commands in `sh` blocks, in workflows and in the prose.
  */
 export function follow(page: string, before: Files = new Map()): Followed {
   const files = new Map(before);
-  // A command and its output are one match.
-  const blocks = [...page.matchAll(/^```(\w*)\n(.*?)^```$(?:\n\n```text\n(.*?)^```$)?/gms)];
-  const commands = blocks.flatMap(([, language, code = '', output]) => {
+  const commands = [...page.matchAll(CODE)].flatMap(([, language, code = '', output, inProse]) => {
     const [, path = EXAMPLES] = PATH.exec(code) ?? [];
     const known = files.get(path) ?? '';
     if (language === 'ts') files.set(path, path === EXAMPLES ? `${known}\n${code}` : code);
     if (language === 'jsonl') files.set(LOG, code);
     if (language === 'diff') files.set(path, patched(known, code.replace(PATH, '')));
-    if (language !== 'sh') return [];
-    return code
-      .trim()
-      .split('\n')
-      .map((one): Command => {
-        const [, line = one, verdict] = /^(.*?) +# ([A-Z]+)$/.exec(one) ?? [];
-        return { line, files: new Map(files), verdict, output };
-      });
+    const lines = inProse ? [inProse.replace(/^check/, 'npx holds $&')] : linesOf(language, code);
+    return lines.map((one): Command => {
+      const [line = '', comment = ''] = one.split(/ +# /);
+      const verdict = /^[A-Z]+$/.test(comment) ? comment : undefined;
+      return { line, files: new Map(files), verdict, output };
+    });
   });
   return { files, commands };
 }
+
+/** The commands in a block of code. */
+function linesOf(language: string | undefined, code: string): readonly string[] {
+  if (language === 'sh') return code.trim().split('\n');
+  return language === 'yaml' ? (code.match(/(?<=- run: ).*/g) ?? []) : [];
+}
+
+/** The model and spec that `npx holds init` writes. Every page may assume that the reader has them. */
+export const firstFiles: Files = new Map(
+  ['models/lock-server.ts', 'specs/lock-server.ts'].map((path) => [
+    path,
+    readFileSync(path, 'utf8').replace("'../checker/index.ts'", "'holds'"),
+  ]),
+);
+
+/** The rows of `docs/claims.md`. A command has only the words after `check`, and may link to a diagram. */
+export const claims = (pages.get('docs/claims.md') ?? '')
+  .split('\n')
+  .filter((line) => line.startsWith('| ') && !line.startsWith('| Claim |'))
+  .map((line) => {
+    const [, claim = '', verdict, command = '', link] =
+      /^\| (.+) \| \*\*(.+)\*\*.* \| \[?`(.+)`(?:\]\((.+)\))? \|$/.exec(line) ?? [];
+    return { claim, verdict, command, link };
+  });
 
 /** Applies a diff to a text. The parts of the diff are separated by `@@`; each applies at the first place with its old lines. */
 function patched(text: string, diff: string): string {

@@ -1,0 +1,116 @@
+/**
+ * Runs the commands of the manual in a shell, in a fresh clone and in a project that was set up from it. `docs.test.ts` compares their
+ * output with the pages.
+ * @module-tag nightly
+ */
+import { execFileSync, spawn } from 'node:child_process';
+import { cpSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import { ended, folder } from '../commands/cli/started.ts';
+import { type Command, claims, firstFiles, follow, pages, wordsOf } from '../pages.ts';
+
+const clone = join(folder, 'holds');
+const firstProject = join(folder, 'my-project');
+
+const SET_UP = ['npm install', 'npm run init -- ../my-project'];
+
+/** The commands that this test does not run, and why. */
+const SKIPPED: readonly (readonly [RegExp, string])[] = [
+  [/COMMAND|OPTIONS|…|^npx holds replay$|^npm run check --$/, 'it is only part of a command'],
+  [/^(cd|export) /, 'it only changes the shell'],
+  [/^npm (test|ci)$/, '.ci/run runs it'],
+  [/^npm run bench(?! -- --help)/, 'it measures for minutes, and may rewrite a page'],
+  [/--queue |^redis-server |bullmq/, 'it needs Redis; queue.test.ts starts a server and workers'],
+  [/^docker /, 'it needs Docker; reexecution/tutorial.test.ts starts PostgreSQL without it'],
+  [/^npx jest /, 'it needs a project with Jest, which package.test.ts has'],
+  [/ logs\/ticket\.ts /, 'the reader writes this mapping, and brings the log'],
+];
+
+/** Replaces placeholders by the first example, and long time budgets by short ones. */
+function concrete(line: string): string {
+  const filled = line
+    .replace(/\b(NAME|SPEC)\b/, 'lock-server')
+    .replace('FOLDER', '../my-project')
+    .replace('FILE.ts', 'specs/lock-server.ts')
+    .replace('FILE.json', 'counterexamples/lock-server/duplication.json');
+  return filled.replace(/--for \S+/, '--for 5s');
+}
+
+/** Searches in the catalogue may take minutes, so they are stopped early. */
+function limited(line: string): string {
+  if (!/ check /.test(line) || /--for |--max-seconds /.test(line)) return line;
+  const separator = line.startsWith('npm run') && !line.includes(' -- ') ? ' --' : '';
+  return `${line}${separator} --max-seconds 60`;
+}
+
+/** Runs a line in a shell. The explorer, which never ends, is interrupted once it has printed its address. */
+function ran(line: string, cwd: string) {
+  const own = Object.entries(process.env).filter(([name]) => !/^(npm_|VITEST)/.test(name));
+  // Without the setting, npx would download a package if it did not find the command.
+  const env = { ...Object.fromEntries(own), npm_config_yes: 'false' };
+  const child = spawn(line, { cwd, env, shell: true, detached: true });
+  return ended(child, ({ pid, exitCode }, { out }) => {
+    if (pid && exitCode === null && out.includes(EXPLORER)) process.kill(-pid, 'SIGINT');
+  });
+}
+
+const EXPLORER = 'http://127.0.0.1:';
+
+/** The exit codes that fit what a page says about a command. */
+function codesOf({ line, verdict, output }: Omit<Command, 'files'>): readonly number[] {
+  if (verdict !== undefined) return [{ HOLDS: 0, INCONCLUSIVE: 3 }[verdict] ?? 1];
+  if (output !== undefined) return [0, 1];
+  return line.includes('--variant') ? [1] : [0];
+}
+
+beforeAll(async () => {
+  execFileSync('git', ['clone', '--quiet', '.', clone]);
+  for (const line of SET_UP) expect(await ran(line, clone)).toMatchObject({ code: 0 });
+  expect(await ran('npx holds check --all --update', firstProject)).toMatchObject({ code: 0 });
+}, 900_000);
+
+/** The project of the reader of a page, with the files that the page has given so far. */
+function projectOf(page: string, { files }: Command): string {
+  const project = join(folder, 'readers', page);
+  if (!existsSync(project)) {
+    const filter = (path: string) => basename(path) !== 'node_modules';
+    cpSync(firstProject, project, { recursive: true, filter });
+    symlinkSync(join(firstProject, 'node_modules'), join(project, 'node_modules'));
+  }
+  for (const [path, text] of files) {
+    mkdirSync(dirname(join(project, path)), { recursive: true });
+    writeFileSync(join(project, path), text);
+  }
+  return project;
+}
+
+/** Whether a line is a script of the clone, or names a spec that only the catalogue has. */
+function needsClone(line: string, project: string): boolean {
+  const spec = `specs/${wordsOf(line)[3]}.ts`;
+  const isInCatalogue = existsSync(spec) && !existsSync(join(project, spec));
+  return line.startsWith('npm run') || isInCatalogue;
+}
+
+describe.each([...pages.keys()])('%s', (page) => {
+  const { commands } = follow(pages.get(page) ?? '', firstFiles);
+  for (const command of commands) {
+    const line = concrete(command.line);
+    if (SET_UP.includes(line)) continue;
+    test(line, async ({ skip }) => {
+      const [, reason] = SKIPPED.find(([pattern]) => pattern.test(line)) ?? [];
+      skip(reason !== undefined, reason);
+      const project = projectOf(page, command);
+      if (line === 'npx holds init') rmSync(join(project, 'specs/lock-server.ts'));
+      const isInClone = needsClone(line, project);
+      const { code, out, err } = await (isInClone ? ran(limited(line), clone) : ran(line, project));
+      if (line.includes(' explore ')) expect(out, err).toContain(EXPLORER);
+      else expect([...codesOf(command), ...(isInClone ? [3] : [])], out + err).toContain(code);
+    });
+  }
+});
+
+test.each(claims)('docs/claims.md: $command', async ({ command, link }) => {
+  const { code, out, err } = await ran(`npm run check -- ${command}`, clone);
+  expect(code, out + err).toBe(link === undefined ? 0 : 1);
+});
