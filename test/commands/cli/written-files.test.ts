@@ -1,4 +1,5 @@
 import {
+  cpSync,
   existsSync,
   lstatSync,
   mkdirSync,
@@ -18,7 +19,9 @@ test('in a monorepo GitHub gets paths from its root; links stay, and a summary i
   const here = join(root, 'packages/protocols');
   mkdirSync(here, { recursive: true });
   mkdirSync(join(root, '.git'));
-  for (const name of ['specs', 'models']) symlinkSync(resolve(name), join(here, name));
+  // Annotations name the real path of a file, which is the one that GitHub knows, so the sources are copies.
+  for (const name of ['specs', 'models']) cpSync(name, join(here, name), { recursive: true });
+  symlinkSync(resolve('checker'), join(here, 'checker'));
   symlinkSync('/dev/null', join(here, 'report.txt'));
   writeFileSync(join(here, 'summary.md'), 'the command before\n');
   const outputs = ['sarif=a.sarif', 'github=-', 'text=report.txt', 'summary=summary.md'];
