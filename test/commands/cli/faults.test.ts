@@ -43,7 +43,7 @@ describe('--all reports what cannot be checked, and continues: 2', () => {
     expect(withoutTimes(out)).toMatchInlineSnapshot(`
       "✗ specs/broken.ts  not checked
           specs/broken.ts could not be loaded: ReferenceError: nosuch is not defined
-            at test/commands/cli/faults.test.ts:26
+            at test/commands/cli/faults.test.ts:27
           The type checker may find the cause: npx --yes -p typescript tsc --noEmit
       ✗ clock            not checked
           clock: action "tick": A state or message is an instance of Date. Use Immutable.js collections,
@@ -76,13 +76,13 @@ describe('--all reports what cannot be checked, and continues: 2', () => {
         "complete": false,
         "diagnostics": [],
         "error": "specs/broken.ts could not be loaded: ReferenceError: nosuch is not defined
-        at test/commands/cli/faults.test.ts:26
+        at test/commands/cli/faults.test.ts:27
       The type checker may find the cause: npx --yes -p typescript tsc --noEmit",
         "files": [],
         "outcome": "inconclusive",
         "problems": [
           "specs/broken.ts could not be loaded: ReferenceError: nosuch is not defined
-        at test/commands/cli/faults.test.ts:26
+        at test/commands/cli/faults.test.ts:27
       The type checker may find the cause: npx --yes -p typescript tsc --noEmit",
         ],
         "properties": [],
