@@ -83,6 +83,8 @@ export interface Command {
   readonly verdict: string | undefined;
   /** The output that follows the command; `…` stands for omitted text. */
   readonly output: string | undefined;
+  /** Whether a sentence mentions it, perhaps before the page has given its files. */
+  readonly isInProse: boolean;
 }
 
 /** Splits `npx holds COMMAND …` or `npm run COMMAND …` into arguments, dropping the `--` that npm consumes. */
@@ -125,7 +127,7 @@ export function follow(page: string, before: Files = new Map()): Followed {
     return lines.map((one): Command => {
       const [line = '', comment = ''] = one.split(/ +# /);
       const verdict = /^[A-Z]+$/.test(comment) ? comment : undefined;
-      return { line, files: new Map(files), verdict, output };
+      return { line, files: new Map(files), verdict, output, isInProse: inProse !== undefined };
     });
   });
   return { files, commands };

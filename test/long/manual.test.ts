@@ -6,7 +6,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { ended, folder } from '../commands/cli/started.ts';
 import { type Command, claims, firstFiles, follow, pages, wordsOf } from '../pages.ts';
 
@@ -23,6 +23,7 @@ const SKIPPED: readonly (readonly [RegExp, string])[] = [
   [/^npm run bench(?! -- --help)/, 'it measures for minutes, and may rewrite a page'],
   [/--queue |^redis-server |bullmq/, 'it needs Redis; queue.test.ts starts a server and workers'],
   [/^docker /, 'it needs Docker; reexecution/tutorial.test.ts starts PostgreSQL without it'],
+  [/^npx vitest /, 'it needs Vitest and PostgreSQL; reexecution/tutorial.test.ts runs that test'],
   [/^npx jest /, 'it needs a project with Jest, which package.test.ts has'],
   [/ logs\/ticket\.ts /, 'the reader writes this mapping, and brings the log'],
 ];
@@ -58,7 +59,7 @@ function ran(line: string, cwd: string) {
 const EXPLORER = 'http://127.0.0.1:';
 
 /** The exit codes that fit what a page says about a command. */
-function codesOf({ line, verdict, output }: Omit<Command, 'files'>): readonly number[] {
+function codesOf({ line, verdict, output }: Command): readonly number[] {
   if (verdict !== undefined) return [{ HOLDS: 0, INCONCLUSIVE: 3 }[verdict] ?? 1];
   if (output !== undefined) return [0, 1];
   return line.includes('--variant') ? [1] : [0];
@@ -92,23 +93,36 @@ function needsClone(line: string, project: string): boolean {
   return line.startsWith('npm run') || isInCatalogue;
 }
 
-describe.each([...pages.keys()])('%s', (page) => {
-  const { commands } = follow(pages.get(page) ?? '', firstFiles);
-  for (const command of commands) {
-    const line = concrete(command.line);
-    if (SET_UP.includes(line)) continue;
-    test(line, async ({ skip }) => {
-      const [, reason] = SKIPPED.find(([pattern]) => pattern.test(line)) ?? [];
+/** The commands of a page, without those of the set-up and those in the prose that a block repeats. */
+function commandsOf(text: string): readonly Command[] {
+  const { commands } = follow(text, firstFiles);
+  const inBlocks = commands.filter(({ isInProse }) => !isInProse).map(({ line }) => line);
+  return commands
+    .filter(({ line, isInProse }) => !(isInProse && inBlocks.includes(line)))
+    .map((command) => ({ ...command, line: concrete(command.line) }))
+    .filter(({ line }) => !SET_UP.includes(line));
+}
+
+async function expectToRun(command: Command, project: string): Promise<void> {
+  const { line, isInProse } = command;
+  if (line === 'npx holds init') rmSync(join(project, 'specs/lock-server.ts'));
+  // A sentence about the comparison assumes that there are committed results.
+  if (isInProse && line.endsWith(' --all')) await ran(`${line} --update`, project);
+  const isInClone = needsClone(line, project);
+  const { code, out, err } = await (isInClone ? ran(limited(line), clone) : ran(line, project));
+  if (line.includes(' explore ')) expect(out, err).toContain(EXPLORER);
+  else expect([...codesOf(command), ...(isInClone ? [3] : [])], out + err).toContain(code);
+}
+
+for (const [page, text] of pages) {
+  for (const command of commandsOf(text)) {
+    test(`${page}: ${command.line}`, async ({ skip }) => {
+      const [, reason] = SKIPPED.find(([pattern]) => pattern.test(command.line)) ?? [];
       skip(reason !== undefined, reason);
-      const project = projectOf(page, command);
-      if (line === 'npx holds init') rmSync(join(project, 'specs/lock-server.ts'));
-      const isInClone = needsClone(line, project);
-      const { code, out, err } = await (isInClone ? ran(limited(line), clone) : ran(line, project));
-      if (line.includes(' explore ')) expect(out, err).toContain(EXPLORER);
-      else expect([...codesOf(command), ...(isInClone ? [3] : [])], out + err).toContain(code);
+      await expectToRun(command, projectOf(page, command));
     });
   }
-});
+}
 
 test.each(claims)('docs/claims.md: $command', async ({ command, link }) => {
   const { code, out, err } = await ran(`npm run check -- ${command}`, clone);
