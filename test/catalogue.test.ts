@@ -1,11 +1,10 @@
 // Compares the catalogue with its committed results, at a fraction of the cost of `check --all --strict`. That command also searches the
 // deep scopes and the variants, tests symmetry in every state, measures branch coverage, and compares the diagrams and pages.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { deepScopesOf } from '../checker/language/spec/scopes.ts';
 import { allSpecs } from './all-specs.ts';
-import { run } from './commands/cli/fake-io.ts';
 import { folder, interruptAt, started } from './commands/cli/started.ts';
 
 interface Scope {
@@ -25,12 +24,6 @@ const committed: readonly Results[] = JSON.parse(
   readFileSync('counterexamples/results.json', 'utf8'),
 );
 
-/** The command replays these traces to confirm that each variant is still caught. */
-const traces = readdirSync('counterexamples', { recursive: true, encoding: 'utf8' })
-  .filter((name) => name.endsWith('.json'))
-  .map((name) => `counterexamples/${name}`)
-  .map((path) => [path, readFileSync(path, 'utf8')] as const);
-
 const countsOf = ({ states, transitions, depth }: Scope) => ({ states, transitions, depth });
 
 test('the guarantees of all specs are the committed ones', async () => {
@@ -46,8 +39,8 @@ test.each(allSpecs.map((spec) => [spec.name, spec] as const))(
   { timeout: 900_000 },
   async (name, spec) => {
     const { scopes = [], variants = [] } = committed.find((one) => one.spec === name) ?? {};
-    const args = ['check', name, '--format', 'json'];
-    const { code, out, err } = await run(args, allSpecs, { files: new Map(traces) });
+    // A process of its own runs the bundled program, which is up to five times as fast as the modules that Vitest loads.
+    const { code, out, err } = await started([name, '--format', 'json', '--workers', '1']);
     expect(code, err).toBe(0);
     const report = JSON.parse(out);
     expect(report.outcome).toBe('holds');
