@@ -62,6 +62,7 @@ function projectOf(specs: Readonly<Record<string, string>>): string {
 }
 
 test('modules and packages load in the command as under a test runner', {
+  tags: ['nightly'],
   timeout: 120_000,
 }, async () => {
   const names = Object.keys(FILES).flatMap((path) => /^src\/(.+)/.exec(path)?.[1] ?? []);

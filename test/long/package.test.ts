@@ -145,7 +145,7 @@ const WAYS = [
 ];
 
 for (const { way, name, files, add, install } of WAYS) {
-  const options = { timeout: 600_000, tags: name === 'packed' ? [] : ['nightly'] };
+  const options = { timeout: 600_000, tags: ['nightly'] };
   test(`the first model is checked, tested and compiled: ${way}`, options, () => {
     const project = written(name, files);
     done(project, `${add} ${TOOLS}`, 'npx tsc --init', 'npx holds init', install);
@@ -179,37 +179,36 @@ test('with Yarn 4, which makes no node_modules, commands begin with yarn', {
   expect(done(project, `${NEW_YARN} vitest run`)).toContain('1 passed');
 });
 
-/** The first of these projects, for what does not depend on the way of installing. */
-const project = join(folder, 'packed');
-const installed = join(project, 'node_modules/holds');
+/** The first of these projects, for the tests that need Vitest, the compiler or CommonJS. */
+const WITH_TOOLS = join(folder, 'packed');
+const installed = join(FIRST, 'node_modules/holds');
 
 test('the help of a worker names the command of the package', () => {
-  expect(done(project, 'npx holds worker --help')).toContain(
-    'Usage: npx holds worker --queue <url>',
-  );
+  expect(done(FIRST, 'npx holds worker --help')).toContain('Usage: npx holds worker --queue <url>');
 });
 
 test('a counterexample is drawn, replayed and put into a page', { timeout: 120_000 }, () => {
-  const violated = ran(
-    'npx holds check lock-server --variant duplication --report a.html',
-    project,
-  );
+  const violated = ran('npx holds check lock-server --variant duplication --report a.html', FIRST);
   expect(violated).toMatchObject({ code: 1, out: expect.stringContaining('after 10 steps') });
-  const replayed = done(project, 'npx holds replay counterexamples/lock-server/duplication.json');
+  const replayed = done(FIRST, 'npx holds replay counterexamples/lock-server/duplication.json');
   expect(replayed).toContain('confirmed');
-  const page = readFileSync(join(project, 'a.html'), 'utf8');
+  const page = readFileSync(join(FIRST, 'a.html'), 'utf8');
   expect(page).toContain('two clients are never inside');
 });
 
-test('the message of a failed test is the counterexample', { timeout: 120_000 }, () => {
+test('the message of a failed test is the counterexample', {
+  tags: ['nightly'],
+  timeout: 120_000,
+}, () => {
   const failing = TEST.replace('toHold()', "toHold({ variant: 'duplication' })");
   written('packed', { 'test/lock.test.mts': failing });
-  const { out } = ran('npx vitest run', project);
+  const { out } = ran('npx vitest run', WITH_TOOLS);
   expect(out).toContain('1 failed');
   expect(out).toContain('the network duplicates granted from server');
 });
 
 test('all examples compile in a project that emits declarations, and all that they declare can be exported', {
+  tags: ['nightly'],
   timeout: 240_000,
 }, () => {
   const reference = follow(pages.get('docs/reference.md') ?? '').files.get(EXAMPLES) ?? '';
@@ -220,8 +219,8 @@ test('all examples compile in a project that emits declarations, and all that th
     'reference.mts': importsFrom('holds') + exported,
     'examples/package.json': '{ "type": "module" }',
   });
-  cpSync(join(installed, 'dist/examples'), join(project, 'examples'), { recursive: true });
-  expect(done(project, TSC)).toBe('');
+  cpSync(join(installed, 'dist/examples'), join(WITH_TOOLS, 'examples'), { recursive: true });
+  expect(done(WITH_TOOLS, TSC)).toBe('');
 });
 
 test('the package is small, and its pages have no dead links', () => {
@@ -242,29 +241,32 @@ test('the package is small, and its pages have no dead links', () => {
 });
 
 test('another example comes with what it imports', { timeout: 120_000 }, () => {
-  expect(done(project, 'npx holds init --example paxos-refines-consensus')).toContain(
+  expect(done(FIRST, 'npx holds init --example paxos-refines-consensus')).toContain(
     'written  models/consensus.ts',
   );
-  expect(done(project, 'npx holds check')).toMatch(/^ *paxos-refines-consensus /m);
+  expect(done(FIRST, 'npx holds check')).toMatch(/^ *paxos-refines-consensus /m);
 });
 
 test('models need no module of Node, so that a browser can run them', () => {
-  const esbuild = join(project, 'node_modules/.bin/esbuild');
+  const esbuild = join(FIRST, 'node_modules/.bin/esbuild');
   const entry = join(installed, 'dist/index.js');
-  done(project, `${esbuild} ${entry} --bundle --platform=browser --outfile=bundle.js`);
+  done(FIRST, `${esbuild} ${entry} --bundle --platform=browser --outfile=bundle.js`);
 });
 
-test('a CommonJS spec shares one copy of Holds with the command', { timeout: 120_000 }, () => {
+test('a CommonJS spec shares one copy of Holds with the command', {
+  tags: ['nightly'],
+  timeout: 120_000,
+}, () => {
   const spec = `const holds = require('holds');
 const { one } = require('./one.mjs');
 if (one !== holds.spec) throw new Error('Holds was loaded twice.');
 module.exports = require('./specs/lock-server.ts');`;
   written('packed', { 'own.cjs': spec, 'one.mjs': "export { spec as one } from 'holds';" });
-  expect(done(project, 'npx --no holds check own.cjs')).toContain('HOLDS  lock-server');
-  expect(done(project, 'node --print require.resolve("holds")')).toContain(
+  expect(done(WITH_TOOLS, 'npx --no holds check own.cjs')).toContain('HOLDS  lock-server');
+  expect(done(WITH_TOOLS, 'node --print require.resolve("holds")')).toContain(
     process.features.require_module ? 'dist/index.js' : 'index.cjs',
   );
-  for (const name of ['own.cjs', 'one.mjs']) rmSync(join(project, name));
+  for (const name of ['own.cjs', 'one.mjs']) rmSync(join(WITH_TOOLS, name));
 });
 
 /** The settings of a new NestJS project. */

@@ -66,7 +66,9 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
     await once(command, 'close');
   });
 
-  test('a search that has killed three workers is abandoned: 3', async () => {
+  test('a search that has killed three workers is abandoned: 3', {
+    tags: ['nightly'],
+  }, async () => {
     await Promise.all([worker(redis.url), worker(redis.url)]);
     const { code, out } = await started(['test/commands/queue/deadly.ts', '--queue', redis.url]);
     expect(code).toBe(3);
@@ -84,7 +86,7 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
     }
   });
 
-  test('larger searches run on a queue, too', async () => {
+  test('larger searches run on a queue, too', { tags: ['nightly'] }, async () => {
     await worker(redis.url);
     const { code, out } = await outcome(['--for', '60s', '--queue', redis.url], 'larger');
     expect(code).toBe(0);
