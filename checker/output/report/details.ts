@@ -4,6 +4,7 @@ import { uniqueJson } from '../../language/model/rules.ts';
 import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import type { Colours } from './colours.ts';
+import { manualPage } from './command-line.ts';
 import { clip, maxLength, table, WIDTH, wrap, wrapAfter, wrapItems } from './layout.ts';
 import { count, perSecond, pluralise } from './numbers.ts';
 import { boundsToShow, type CheckReport, titleOf, unitOf } from './outcome.ts';
@@ -58,12 +59,12 @@ export interface VariantCheck {
   readonly status: 'caught' | 'missed' | 'undecided';
 }
 
-const NO_VARIANTS =
-  'This spec has not been seen to catch a bug. Plant one: variants: { bug: { set, violates } }';
+const noVariants = () =>
+  `This spec has no variants, which are planted bugs that test it. See ${manualPage('guide')}.`;
 
 /** One item of the checklist for all variants. It names the undecided ones, while each missed one has a warning. */
 export function variantLines(variants: readonly VariantCheck[], ansi: Colours): readonly string[] {
-  if (variants.length === 0) return checklistItem(['·', String], NO_VARIANTS);
+  if (variants.length === 0) return checklistItem(['·', String], noVariants());
   const namesOf = (status: VariantCheck['status']) =>
     variants.filter((variant) => variant.status === status).map(({ name }) => name);
   const caught = `${namesOf('caught').length} of ${pluralise(variants.length, 'variant')} caught (planted bugs that must violate a property)`;
