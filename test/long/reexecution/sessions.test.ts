@@ -1,6 +1,7 @@
 import { afterAll, describe, test } from 'vitest';
 import { missingPostgres, missingRedis } from '../../servers.ts';
-import * as situations from './session-situations.ts';
+import * as connections from './connection-situations.ts';
+import * as sessions from './session-situations.ts';
 import { startServers } from './setup.ts';
 
 const missing = missingPostgres ?? missingRedis;
@@ -9,5 +10,6 @@ if (missing === undefined) {
   const setup = await startServers();
   await setup.seed();
   afterAll(setup.stop);
-  for (const [name, declare] of Object.entries(situations)) describe(name, () => declare(setup));
+  for (const [name, declare] of Object.entries({ ...sessions, ...connections }))
+    describe(name, () => declare(setup));
 } else test.skip(missing, () => {});
