@@ -42,8 +42,6 @@ async function walkThrough(page: Page): Promise<void> {
   await isAt(page, 'step 6 of 8');
 }
 
-const NIGHTLY = { tags: ['nightly'] };
-
 describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }, () => {
   let browser: Browser;
   beforeAll(async () => {
@@ -51,29 +49,26 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
   }, 60_000);
   afterAll(() => browser?.close());
 
-  test(
-    'the explorer finds a counterexample of Raft, leaves its path, and finds a split vote',
-    NIGHTLY,
-    async () => {
-      const { address, end } = await served(['raft', '--variant', 'vote-not-durable']);
-      try {
-        const { page, faults } = await watched(browser, address);
-        await isAt(page, 'step 0 of 0');
-        await goTo(page, 'at most one leader is elected in a term');
-        await isAt(page, 'step 8 of 8');
-        await walkThrough(page);
-        await goTo(page, 'a vote is split');
-        await page.getByText('Reached: a vote is split').waitFor({ timeout: 60_000 });
-        expect(faults).toEqual([]);
-      } finally {
-        await end();
-      }
-    },
-  );
+  test('the explorer finds a counterexample of Raft, leaves its path, and finds a split vote', {
+    tags: ['nightly'],
+  }, async () => {
+    const { address, end } = await served(['raft', '--variant', 'vote-not-durable']);
+    try {
+      const { page, faults } = await watched(browser, address);
+      await isAt(page, 'step 0 of 0');
+      await goTo(page, 'at most one leader is elected in a term');
+      await isAt(page, 'step 8 of 8');
+      await walkThrough(page);
+      await goTo(page, 'a vote is split');
+      await page.getByText('Reached: a vote is split').waitFor({ timeout: 60_000 });
+      expect(faults).toEqual([]);
+    } finally {
+      await end();
+    }
+  });
 
   test('the report of a violation is one file', async () => {
-    // The command also writes a counterexample, which must not change this repository.
-    const here = folderWithSpecs();
+    const here = folderWithSpecs(); // The command also writes a counterexample, which must not change this repository.
     const file = join(here, 'violated.html');
     await started(['raft', '--variant', 'vote-not-durable', '--report', file], 'check', {}, here);
     const { page, faults } = await watched(browser, `file://${file}`);
@@ -106,21 +101,19 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     expect(faults).toEqual([]);
   });
 
-  test(
-    'the report of a spec that holds has the walks to all witnesses, and is small',
-    NIGHTLY,
-    async () => {
-      const file = join(folder, 'holds.html');
-      const scope = ['--scope', 'elections that overlap'];
-      await started(['raft', ...scope, '--report', file]);
-      expect(statSync(file).size).toBeLessThan(2 * 2 ** 20);
-      const { page, faults } = await watched(browser, `file://${file}`);
-      await readPass(page);
-      expect(faults).toEqual([]);
-      expect(await secondsToOpen(browser, `file://${file}`)).toBeLessThan(1);
-      expect(await secondsToOpen(browser, `file://${file}#${longWalk(120)}`)).toBeLessThan(5);
-    },
-  );
+  test('the report of a spec that holds has the walks to all witnesses, and is small', {
+    tags: ['nightly'],
+  }, async () => {
+    const file = join(folder, 'holds.html');
+    const scope = ['--scope', 'elections that overlap'];
+    await started(['raft', ...scope, '--report', file]);
+    expect(statSync(file).size).toBeLessThan(2 * 2 ** 20);
+    const { page, faults } = await watched(browser, `file://${file}`);
+    await readPass(page);
+    expect(faults).toEqual([]);
+    expect(await secondsToOpen(browser, `file://${file}`)).toBeLessThan(1);
+    expect(await secondsToOpen(browser, `file://${file}#${longWalk(120)}`)).toBeLessThan(5);
+  });
 });
 
 /** Goes to a witness of Raft, and then opens the text of the report. */
