@@ -26,7 +26,7 @@ test('the search finds a lost update in a private field, with one preemption', a
 
     Violated: both count
       expected 1 to be 2 // Object.is equality
-        at test/async/reexecution/live-fakes.test.ts:52
+        at test/async/reexecution/counter.ts:37
     "
   `);
   expect(counterexample?.trace.schedule).toEqual(['ann', 'ann', 'bob', 'bob', 'bob', 'ann']);
