@@ -77,6 +77,7 @@ describe.skipIf(missingRedis)('a queue', { timeout: 120_000 }, () => {
   });
 
   test('two workers give the report and the files of one machine', async () => {
+    await Promise.all([worker(redis.url), worker(redis.url)]);
     for (const args of [['--all', '--update'], ['--mutate']]) {
       const [alone, queued] = await Promise.all([
         outcome(args, `${args[0]}-alone`),
