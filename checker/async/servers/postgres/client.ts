@@ -2,13 +2,14 @@
 
 import { ModelError } from '../../../language/errors.ts';
 import { ControlSocket } from '../control-socket.ts';
+import { FrameReader } from '../frame-reader.ts';
 import type { Endpoint } from '../url.ts';
 import { Authenticator, SUPPORTED_METHODS } from './authentication.ts';
 import {
   bytesOf,
   findServerError,
+  firstMessage,
   firstValue,
-  MessageReader,
   type PostgresMessage,
   queryMessage,
   startupMessage,
@@ -48,7 +49,7 @@ export class StatementError extends ModelError {
 
 /** Groups messages into replies. A reply ends where the server waits for the client, or gives up during the login. */
 function replyDecoder(): (bytes: Buffer) => readonly (readonly PostgresMessage[])[] {
-  const reader = new MessageReader();
+  const reader = new FrameReader(firstMessage);
   const reply: PostgresMessage[] = [];
   let isFirst = true;
   let isLoggedIn = false;

@@ -3,9 +3,10 @@
  * state, so that each statement can be one step of the search.
  */
 
+import { FrameReader } from '../frame-reader.ts';
 import type { Codec, CodecListener, WireRequest } from '../wire.ts';
 import { formatCell, toNotification, toWireResponse } from './describe.ts';
-import { bytesOf, cellsOf, MessageReader, type PostgresMessage, twoStrings } from './messages.ts';
+import { bytesOf, cellsOf, firstMessage, type PostgresMessage, twoStrings } from './messages.ts';
 import { analyzeSql, type Sql } from './sql.ts';
 
 export interface PostgresRequest extends WireRequest {
@@ -51,8 +52,8 @@ export class PostgresCodec implements Codec<PostgresRequest> {
   needsSync = false;
   /** The prepared statements by name. */
   readonly statements = new Map<string, string>();
-  readonly #fromClient = new MessageReader();
-  readonly #fromServer = new MessageReader();
+  readonly #fromClient = new FrameReader(firstMessage);
+  readonly #fromServer = new FrameReader(firstMessage);
   readonly #onSent: (sql: Sql) => void;
   readonly #request: PostgresMessage[] = [];
   readonly #response: PostgresMessage[] = [];

@@ -1,5 +1,7 @@
 /** Encodes and decodes the messages of PostgreSQL's wire protocol, version 3, for Holds's own client and for intercepted connections. */
 
+import { FrameReader } from '../frame-reader.ts';
+
 export interface PostgresMessage {
   /** One character, such as `Q` for a query. */
   readonly type: string;
@@ -11,32 +13,15 @@ export interface PostgresMessage {
 const PROTOCOL_MAJOR = 3;
 const HEADER = 5;
 
-/** Splits a stream into messages. */
-export class MessageReader {
-  #rest: Buffer = Buffer.alloc(0);
-
-  read(bytes: Buffer): readonly PostgresMessage[] {
-    let rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
-    const messages: PostgresMessage[] = [];
-    while (rest.length >= HEADER && rest.length > rest.readUInt32BE(1)) {
-      const end = Math.max(HEADER, rest.readUInt32BE(1) + 1);
-      const type = rest.toString('latin1', 0, 1);
-      messages.push({ type, body: rest.subarray(HEADER, end), bytes: rest.subarray(0, end) });
-      rest = rest.subarray(end);
-    }
-    this.#rest = rest;
-    return messages;
-  }
-
-  takeRest(): Buffer {
-    const rest = this.#rest;
-    this.#rest = Buffer.alloc(0);
-    return rest;
-  }
+/** The message with which some bytes begin, or undefined if it is incomplete. */
+export function firstMessage(stream: Buffer): PostgresMessage | undefined {
+  if (stream.length < HEADER || stream.length <= stream.readUInt32BE(1)) return undefined;
+  const bytes = stream.subarray(0, Math.max(HEADER, stream.readUInt32BE(1) + 1));
+  return { type: bytes.toString('latin1', 0, 1), body: bytes.subarray(HEADER), bytes };
 }
 
 export const parseMessages = (bytes: Buffer = Buffer.alloc(0)): readonly PostgresMessage[] =>
-  new MessageReader().read(bytes);
+  new FrameReader(firstMessage).read(bytes);
 
 export const bytesOf = (messages: readonly PostgresMessage[]): Buffer =>
   Buffer.concat(messages.map(({ bytes }) => bytes));

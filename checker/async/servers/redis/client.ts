@@ -1,7 +1,8 @@
 import { ModelError } from '../../../language/errors.ts';
 import { ControlSocket } from '../control-socket.ts';
+import { FrameReader } from '../frame-reader.ts';
 import type { Endpoint } from '../url.ts';
-import { type Command, ErrorReply, encode, FrameReader, itemsOf, type Value } from './resp.ts';
+import { type Command, ErrorReply, encode, firstFrame, itemsOf, type Value } from './resp.ts';
 
 const OLDEST_VERSION = '6.2';
 
@@ -11,7 +12,7 @@ export class RedisClient {
   readonly #endpoint: Endpoint;
 
   constructor(endpoint: Endpoint) {
-    const reader = new FrameReader();
+    const reader = new FrameReader(firstFrame);
     this.#endpoint = endpoint;
     this.control = new ControlSocket(endpoint, (bytes) =>
       reader.read(bytes).map(({ value }) => value),

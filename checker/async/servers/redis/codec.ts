@@ -3,10 +3,11 @@
  * subscriptions, so that each command can be one step of the search.
  */
 
+import { FrameReader } from '../frame-reader.ts';
 import type { SessionChanges } from '../sessions/changes.ts';
 import type { Codec, CodecListener, WireResponse } from '../wire.ts';
 import { type RedisRequest, toRedisRequest } from './commands.ts';
-import { ErrorReply, FrameReader, formatValue, itemsOf, type RespFrame, stringOf } from './resp.ts';
+import { ErrorReply, firstFrame, formatValue, itemsOf, type RespFrame, stringOf } from './resp.ts';
 
 export function toWireResponse({ value, bytes }: RespFrame): WireResponse {
   if (value instanceof ErrorReply) return { bytes, text: formatValue(value), signature: 'error' };
@@ -29,8 +30,8 @@ export class RedisCodec implements Codec<RedisRequest> {
   readonly subscriptions = new Map<string, Subscription>();
   isInMulti = false;
   isWatching = false;
-  readonly #fromClient = new FrameReader();
-  readonly #fromServer = new FrameReader();
+  readonly #fromClient = new FrameReader(firstFrame);
+  readonly #fromServer = new FrameReader(firstFrame);
   readonly #response: Buffer[] = [];
   /** The commands that the client has written since MULTI. */
   #queued: string[] | undefined;

@@ -61,26 +61,10 @@ function parse(bytes: Buffer, start: number): Parsed {
   return { value: bytes.subarray(end, end + size), end: end + size + CRLF.length };
 }
 
-/** Splits a stream into values. */
-export class FrameReader {
-  #rest: Buffer = Buffer.alloc(0);
-
-  read(bytes: Buffer): readonly RespFrame[] {
-    let rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
-    const frames: RespFrame[] = [];
-    for (let next = parse(rest, 0); next; next = parse(rest, 0)) {
-      frames.push({ value: next.value, bytes: rest.subarray(0, next.end) });
-      rest = rest.subarray(next.end);
-    }
-    this.#rest = rest;
-    return frames;
-  }
-
-  takeRest(): Buffer {
-    const rest = this.#rest;
-    this.#rest = Buffer.alloc(0);
-    return rest;
-  }
+/** The value with which some bytes begin, or undefined if it is incomplete. */
+export function firstFrame(stream: Buffer): RespFrame | undefined {
+  const parsed = parse(stream, 0);
+  return parsed && { value: parsed.value, bytes: stream.subarray(0, parsed.end) };
 }
 
 export const itemsOf = (value: Value | undefined): readonly Value[] =>

@@ -4,9 +4,10 @@
  */
 
 import type { ServerClock } from '../clock.ts';
+import { FrameReader } from '../frame-reader.ts';
 import { sockets } from '../sockets.ts';
 import { hashOf, type RedisRequest, toRedisRequest } from './commands.ts';
-import { buffersOf, encode, FrameReader } from './resp.ts';
+import { buffersOf, encode, firstFrame } from './resp.ts';
 import { PRELUDE } from './virtual-ttls.ts';
 
 const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME)$/;
@@ -31,7 +32,9 @@ function sourceOf({ name, args: [first, second] }: RedisRequest): Buffer | undef
 
 /** Learns the scripts that clients have sent before the check. */
 export function learnEarlierScripts(): void {
-  const frames = sockets.scripts.splice(0).flatMap((bytes) => new FrameReader().read(bytes));
+  const frames = sockets.scripts
+    .splice(0)
+    .flatMap((bytes) => new FrameReader(firstFrame).read(bytes));
   for (const { value } of frames) sourceOf(toRedisRequest(buffersOf(value)));
 }
 
