@@ -4,6 +4,7 @@
  */
 
 import { isImmutable, List, Map, OrderedMap, OrderedSet, Record, Set, Stack } from 'immutable';
+import { getOrCreate } from '../collections.ts';
 import { exactJson, isComparedByIdentity, stringifyJson } from './canonical.ts';
 import {
   arrayProblem,
@@ -201,10 +202,5 @@ const RESERVED = '';
 const labels = new globalThis.Map<string, string>();
 
 /** The prefix of a field's value in a key. Models have few field names, so all labels are cached. */
-function labelOf(name: string): string {
-  const cached = labels.get(name);
-  if (cached !== undefined) return cached;
-  const label = name.startsWith('#') ? RESERVED : `${JSON.stringify(name)}:`;
-  labels.set(name, label);
-  return label;
-}
+const labelOf = (name: string): string =>
+  getOrCreate(labels, name, () => (name.startsWith('#') ? RESERVED : `${JSON.stringify(name)}:`));

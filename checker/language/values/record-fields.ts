@@ -1,6 +1,7 @@
 /** Reflection on Immutable.js Records: their fields, and an id of their class for the strings that identify states (canonical keys). */
 
 import { Record } from 'immutable';
+import { addCount } from '../collections.ts';
 import { ModelError } from '../errors.ts';
 import { speedUpRecords } from './fast-records.ts';
 
@@ -52,8 +53,7 @@ export function recordTypeOf(record: Record<object>): RecordType {
       `a Record has a field "${method}", but record.${method} refers to the built-in Record method of that name. Rename the field.`,
     );
   const signature = JSON.stringify([name, ...fields.toSorted()]);
-  const number = (classCounts.get(signature) ?? 0) + 1;
-  classCounts.set(signature, number);
+  const number = addCount(classCounts, signature);
   const key = number === 1 ? name : ([name, number] as const);
   const type = { key, fields };
   types.set(prototype, type);

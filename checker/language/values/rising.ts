@@ -1,5 +1,6 @@
 /** Rising numbers: opaque counters such as terms and ballots, which the search compares only by their order and distances. */
 
+import { getOrCreate } from '../collections.ts';
 import { aNumber, aString, fields, optional, validateArguments } from '../validators.ts';
 
 /** A key that models cannot access. Not a private name, so that tests that compare objects by their keys see it. */
@@ -50,12 +51,10 @@ export class Rising<Family extends string = string> {
   /** The number at a position of a family; always the same object. */
   static at<Family extends string>(family: Family, number: number): Rising<Family> {
     if (number >= MIN_LARGE) return Rising.#internLarge(family, number);
-    const numbers = Rising.#small.get(family) ?? new Map<number, Rising>();
-    Rising.#small.set(family, numbers);
-    const interned = numbers.get(number) ?? new Rising(family, validateNumber(family, number));
-    numbers.set(number, interned);
+    const numbers = getOrCreate(Rising.#small, family, () => new Map());
+    const create = () => new Rising(family, validateNumber(family, number));
     // The map of a family only contains numbers made here, of that family.
-    return interned as Rising<Family>;
+    return getOrCreate(numbers, number, create) as Rising<Family>;
   }
 
   static #internLarge<Family extends string>(family: Family, number: number): Rising<Family> {

@@ -170,8 +170,7 @@ function partitionsOf(
         const output = failure ? 'throws' : outputOf(effect);
         if (to !== node || output !== '') reaction += `${to}:${output};`;
       }
-      if (!numbers.has(reaction)) numbers.set(reaction, numbers.size);
-      return numbers.get(reaction)!;
+      return getOrCreate(numbers, reaction, () => numbers.size);
     });
   };
   const partitionsIn = ({ components, messages }: ProcessGraph) => {

@@ -1,3 +1,4 @@
+import { addTo, getOrCreate } from '../../language/collections.ts';
 import { findPair, pairTable, setPair } from '../fast-engine/memo/pair-table.ts';
 import type { ProtocolComponents } from '../fast-engine/protocol/protocol-components.ts';
 import type { LocalGraph } from './local-graph.ts';
@@ -22,10 +23,7 @@ export class NodeSets {
 
   idOf(nodes: readonly number[]): number {
     const sorted = nodes.toSorted((a, b) => a - b);
-    const key = sorted.join();
-    const id = this.#ids.get(key) ?? this.#sets.push(sorted) - 1;
-    this.#ids.set(key, id);
-    return id;
+    return getOrCreate(this.#ids, sorted.join(), () => this.#sets.push(sorted) - 1);
   }
 
   /** In ascending order. */
@@ -42,7 +40,7 @@ export class NodeSets {
       const local = this.#graph.localOf(node);
       if (field > 0) this.#components.storeField(local, field);
       const value = field > 0 ? this.#components.fieldOf(local, field) : local;
-      byValue.get(value)?.push(node) ?? byValue.set(value, [node]);
+      addTo(byValue, value, node);
     }
     const subsets = Array.from(byValue.values(), (nodes) => this.idOf(nodes));
     setPair(this.#splitIndices, set, field, this.#splits.push(subsets) - 1);

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../language/collections.ts';
 import { toStateValue } from '../../language/values/state-value.ts';
 import { keyOf } from './equality.ts';
 
@@ -11,10 +12,7 @@ export class InternTable<Value> {
 
   /** @param key a string that is equal exactly for equal values */
   idOf(value: Value, key: string = keyOf(value)): number {
-    const known = this.#ids.get(key);
-    if (known !== undefined) return known;
-    this.#ids.set(key, this.#values.length);
-    return this.#values.push(toStateValue(value)) - 1;
+    return getOrCreate(this.#ids, key, () => this.#values.push(toStateValue(value)) - 1);
   }
 
   get size(): number {

@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../language/collections.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import type { CallHistory, ClientHistory, HistoryOperation } from './call-history.ts';
 import { LinearizationSearch, type ThreadOperation } from './linearization-search.ts';
@@ -60,16 +61,14 @@ export class Linearizer {
 
   /** The main thread of a client, then one thread for each of its interrupted calls. */
   #clientThreads(index: number, history: ClientHistory): readonly Thread[] {
-    const cached = this.#cache[index]!.get(history);
-    if (cached !== undefined) return cached;
-    const client = this.#clients[index]!;
-    const { finished, pending, abandoned } = history;
-    const main = [...finished, ...(pending === null ? [] : [pending])];
-    const threads = [main, ...abandoned.toArray().map((operation) => [operation])].map((thread) =>
-      thread.map((operation) => this.#toThreadOperation(client, operation)),
-    );
-    this.#cache[index]!.set(history, threads);
-    return threads;
+    return getOrCreate(this.#cache[index]!, history, () => {
+      const client = this.#clients[index]!;
+      const { finished, pending, abandoned } = history;
+      const main = [...finished, ...(pending === null ? [] : [pending])];
+      return [main, ...abandoned.toArray().map((operation) => [operation])].map((thread) =>
+        thread.map((operation) => this.#toThreadOperation(client, operation)),
+      );
+    });
   }
 
   #toThreadOperation(

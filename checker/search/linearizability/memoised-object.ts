@@ -49,10 +49,8 @@ export class MemoisedObject {
 
   /** Like `operationId`, but cached by identity, for calls that are looked up often. */
   operationOf(clientCall: ClientCall): number {
-    const id =
-      this.#operationIds.get(clientCall) ?? this.operationId(clientCall.client, clientCall.call);
-    this.#operationIds.set(clientCall, id);
-    return id;
+    const { client, call } = clientCall;
+    return getOrCreate(this.#operationIds, clientCall, () => this.operationId(client, call));
   }
 
   /** The effect of an operation in a state, both identified by id; null if the operation blocks. */

@@ -1,5 +1,6 @@
 /** Translates a temporal formula (LTL) into a Büchi automaton, whose product with the state graph the liveness search explores. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { ModelError } from '../../language/errors.ts';
 import { type Formula, formatFormula, predicatesIn } from '../../language/property/formula.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
@@ -80,20 +81,14 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
   };
   const ids = new Map<string, number>();
   const states: (readonly Formula[])[] = [];
-  const idOf = (all: ReadonlyMap<string, Formula>): number => {
-    const key = [...all.keys()].sort().join();
-    const known = ids.get(key);
-    if (known !== undefined) return known;
-    if (states.length === MAX_STATES)
-      throw new ModelError(`formula "${name}" is too large. Split it into several properties.`);
-    ids.set(key, states.length);
-    return states.push([...all.values()]) - 1;
-  };
-  const eventualities: string[] = [];
-  const eventuality = (key: string): number => {
-    const known = eventualities.indexOf(key);
-    return known >= 0 ? known : eventualities.push(key) - 1;
-  };
+  const idOf = (all: ReadonlyMap<string, Formula>): number =>
+    getOrCreate(ids, [...all.keys()].sort().join(), () => {
+      if (states.length === MAX_STATES)
+        throw new ModelError(`formula "${name}" is too large. Split it into several properties.`);
+      return states.push([...all.values()]) - 1;
+    });
+  const eventualities = new Map<string, number>();
+  const eventuality = (key: string) => getOrCreate(eventualities, key, () => eventualities.size);
   const transitions: (readonly AutomatonTransition[])[] = [];
   const normalised = mergePersistent(formula);
   idOf(new Map([[encoder.keyOf(normalised), normalised]]));
@@ -111,7 +106,7 @@ export function* buildAutomaton(formula: Formula, name: string): Generator<void,
     }));
     transitions.push(uniqueBy(outgoing, (transition) => JSON.stringify(transition)));
   }
-  return { transitions, eventualities: eventualities.length };
+  return { transitions, eventualities: eventualities.size };
 }
 
 /** Encodes subformulas as keys, and predicates as numbered literals. */
@@ -128,18 +123,16 @@ function expand(
 ): readonly PartialTransition[] {
   if (first === undefined) return [partial];
   const key = encoder.keyOf(first);
-  const continueWith = (formulas: readonly Formula[], to: PartialTransition) =>
-    expand(encoder, formulas, to);
-  if (partial.expanded.has(key)) return continueWith(rest, partial);
+  if (partial.expanded.has(key)) return expand(encoder, rest, partial);
   const expanded = new Set([...partial.expanded, key]);
   const next = new Map([...partial.next, [key, first]]);
   const recurrence = recurrenceOf(first, encoder.literal);
   if (recurrence !== undefined) {
     const recurrences = [...partial.recurrences, { ...recurrence, eventuality: key }];
-    return continueWith(rest, { ...partial, expanded, next, recurrences });
+    return expand(encoder, rest, { ...partial, expanded, next, recurrences });
   }
   const postpone = () =>
-    continueWith(rest, { ...partial, expanded, next, postponed: [...partial.postponed, key] });
+    expand(encoder, rest, { ...partial, expanded, next, postponed: [...partial.postponed, key] });
   const require = (field: keyof Label, atom: AtomicFormula, obligations = partial.next) => {
     const all = {
       ...partial,
@@ -147,7 +140,7 @@ function expand(
       next: obligations,
       [field]: [...partial[field], encoder.literal(atom)],
     };
-    return isConsistent(all) ? continueWith(rest, all) : [];
+    return isConsistent(all) ? expand(encoder, rest, all) : [];
   };
   switch (first.operator) {
     case 'atom':
@@ -157,15 +150,18 @@ function expand(
     case 'some step':
       return [...require('changeLiterals', first), ...postpone()];
     case 'and':
-      return continueWith([...first.operands, ...rest], { ...partial, expanded });
+      return expand(encoder, [...first.operands, ...rest], { ...partial, expanded });
     case 'or':
       return first.operands.flatMap((disjunct) =>
-        continueWith([disjunct, ...rest], { ...partial, expanded }),
+        expand(encoder, [disjunct, ...rest], { ...partial, expanded }),
       );
     case 'always':
-      return continueWith([first.operand, ...rest], { ...partial, expanded, next });
+      return expand(encoder, [first.operand, ...rest], { ...partial, expanded, next });
     case 'eventually':
-      return [...continueWith([first.operand, ...rest], { ...partial, expanded }), ...postpone()];
+      return [
+        ...expand(encoder, [first.operand, ...rest], { ...partial, expanded }),
+        ...postpone(),
+      ];
   }
 }
 

@@ -1,6 +1,6 @@
 /** Builds the product of a state graph and the Büchi automaton of a negated formula. A fair cycle in the product is a counterexample. */
 
-import { range } from '../../language/collections.ts';
+import { getOrCreate, range } from '../../language/collections.ts';
 import type { Automaton, AutomatonTransition } from './automaton.ts';
 import {
   canStop,
@@ -209,28 +209,21 @@ class LabelTable {
 
   /** @param postponed the eventualities that the automaton's transition postpones; omitted if the automaton has none */
   idOf(label: number, postponed: readonly number[] = this.#eventualities): number {
-    const key = `${label} ${postponed.join()}`;
-    const known = this.#ids.get(key);
-    if (known !== undefined) return known;
-    const { classesOf, strong } = this.#fairness;
-    const fulfilled = this.#eventualities.filter((eventuality) => !postponed.includes(eventuality));
-    const classes = [
-      ...(classesOf[label] ?? []),
-      ...fulfilled.map((eventuality) => strong.length + eventuality),
-    ];
-    this.#ids.set(key, this.#classesOf.length);
-    return this.#classesOf.push(classes) - 1;
+    return getOrCreate(this.#ids, `${label} ${postponed.join()}`, () => {
+      const { classesOf, strong } = this.#fairness;
+      const fulfilled = this.#eventualities.filter(
+        (eventuality) => !postponed.includes(eventuality),
+      );
+      const classes = [
+        ...(classesOf[label] ?? []),
+        ...fulfilled.map((eventuality) => strong.length + eventuality),
+      ];
+      return this.#classesOf.push(classes) - 1;
+    });
   }
 
   get fairness(): FairnessConstraints {
-    const { strong, families = [] } = this.#fairness;
-    return {
-      classesOf: this.#classesOf,
-      strong: [...strong, ...this.#eventualities.map(() => false)],
-      families: [
-        ...strong.map((_, fairClass) => families[fairClass] ?? 0),
-        ...this.#eventualities.map(() => 0),
-      ],
-    };
+    const strong = [...this.#fairness.strong, ...this.#eventualities.map(() => false)];
+    return { ...this.#fairness, classesOf: this.#classesOf, strong };
   }
 }

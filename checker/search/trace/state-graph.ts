@@ -1,3 +1,4 @@
+import { getOrCreate } from '../../language/collections.ts';
 import { UsageError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { exceededBound, transitionSystemOf } from '../semantics/configured-system.ts';
@@ -28,17 +29,14 @@ export function buildStateGraph(configuration: Configuration): StateGraph {
   const system = transitionSystemOf(configuration);
   const numbers = new Map<string, number>();
   const states: ModelState[] = [];
-  const numberOf = (state: ModelState): number => {
-    const key = system.key(state);
-    const known = numbers.get(key);
-    if (known !== undefined) return known;
-    if (states.length === MAX_STATES)
-      throw new UsageError(
-        `a graph of more than ${MAX_STATES} states would be unreadable; choose a scope, or reduce the parameters and bounds with --set`,
-      );
-    numbers.set(key, states.length);
-    return states.push(state) - 1;
-  };
+  const numberOf = (state: ModelState): number =>
+    getOrCreate(numbers, system.key(state), () => {
+      if (states.length === MAX_STATES)
+        throw new UsageError(
+          `a graph of more than ${MAX_STATES} states would be unreadable; choose a scope, or reduce the parameters and bounds with --set`,
+        );
+      return states.push(state) - 1;
+    });
   const initial = new Set(system.initial.map(numberOf)).size;
   const steps: StateGraph['steps'][number][] = [];
   for (let from = 0; from < states.length; from++)

@@ -3,6 +3,7 @@
  * They need no dependency graph.
  */
 
+import { getOrCreate } from '../../language/collections.ts';
 import type { Anomaly } from './levels.ts';
 import {
   type Append,
@@ -80,8 +81,7 @@ function checkPosition(
       : intermediateRead(txn, append.previousInTxn, append);
   if (previous !== START && previous.nextInTxn)
     return intermediateRead(txn, previous, previous.nextInTxn);
-  const other = next.get(previous) ?? append;
-  next.set(previous, other);
+  const other = getOrCreate(next, previous, () => append);
   return other === append ? undefined : successorConflict(append, other, previous, read);
 }
 

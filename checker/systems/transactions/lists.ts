@@ -1,5 +1,6 @@
 /** Indexes the appends, reads and responses of a list-append history by key, to infer the order of its transactions. */
 
+import { getOrCreate } from '../../language/collections.ts';
 import { UsageError } from '../../language/errors.ts';
 import type { RecordedTransaction } from './transaction.ts';
 
@@ -60,8 +61,7 @@ export function indexLists(history: readonly RecordedTransaction[]): readonly Li
     const lastAppends = new Map<string, Append>();
     const read = new Map<string, ListRead>();
     for (const [opIndex, { key, value }] of operations.entries()) {
-      const list: MutableListHistory = lists.get(key) ?? { key, appends: new Map(), reads: [] };
-      lists.set(key, list);
+      const list = getOrCreate(lists, key, () => ({ key, appends: new Map(), reads: [] }));
       const ownAppend = lastAppends.get(key);
       const values = responses?.[opIndex];
       if (value !== undefined) {

@@ -1,5 +1,6 @@
 /** Rejects a fake with mutable state that its snapshots would miss, because the search would then merge different states. */
 
+import { addCount } from '../../../language/collections.ts';
 import { ModelError } from '../../../language/errors.ts';
 import { currentInspector, type HiddenVariable } from '../../../language/inspector.ts';
 import { isPlain } from '../../../language/values/canonical-key.ts';
@@ -34,8 +35,7 @@ export class HiddenVariables {
   watch<Result>(label: string, call: () => Result): Result {
     if (this.#error) throw this.#error;
     if (this.#calls.size === 0) this.#discover();
-    const count = (this.#calls.get(label) ?? 0) + 1;
-    this.#calls.set(label, count);
+    const count = addCount(this.#calls, label);
     const isInspected = count <= INSPECTED_CALLS || Number.isInteger(Math.log2(count));
     const before = this.#read(isInspected);
     const result = call();

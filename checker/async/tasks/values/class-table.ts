@@ -1,5 +1,6 @@
 /** Classes, functions and symbols cannot be copied into a snapshot, so a snapshot refers to them by keys that this table assigns. */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import { ModelError } from '../../../language/errors.ts';
 import { currentRuntime } from '../../runtime/runtime.ts';
 
@@ -55,8 +56,7 @@ export class ClassTable {
     if (!this.#byKey.has(key)) this.#assign(key, value);
     this.#byReplay.set(replay, argumentsByKey.set(key, value));
     if (typeof value === 'symbol') return key;
-    if (!this.#firstReplays.has(value)) this.#firstReplays.set(value, replay);
-    if (this.#firstReplays.get(value) === replay) return key;
+    if (getOrCreate(this.#firstReplays, value, () => replay) === replay) return key;
     if (this.#byKey.get(key) !== value && this.#stable.has(key))
       throw new ModelError(
         `two classes named ${nameOf(value)} have the same source, and Holds cannot tell them apart in the arguments of a fake. Declare a subclass with its own name for one of them.`,

@@ -3,6 +3,7 @@
  * records its effects in the current call, from which `pure-role.ts` builds a step.
  */
 
+import { getOrCreate } from '../../collections.ts';
 import { describeValue, ModelError } from '../../errors.ts';
 import { currentInspector } from '../../inspector.ts';
 import { useVirtualSources } from '../../sources/install.ts';
@@ -186,8 +187,7 @@ export function processesOf(role: string | null): readonly ProcessId[] {
   const { context } = current().setup;
   const ids = role === null ? context.peers : context.all(role);
   const key = `${role === null} ${role} ${ids.join()}`;
-  const list = internedLists.get(key) ?? Object.freeze([...ids]);
-  internedLists.set(key, list);
+  const list = getOrCreate(internedLists, key, () => Object.freeze([...ids]));
   processLists.set(list, role);
   return list;
 }

@@ -1,5 +1,6 @@
 /** Warns about message handlers that never have an effect, which usually means that their conditions are wrong. */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import { ignoringErrors } from '../../../language/errors.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
@@ -18,10 +19,9 @@ export class HandlerEffects {
 
   /** @param name the role and the kind of message */
   record(name: string, fn: object, local: unknown, result: unknown): void {
-    const handler = this.#handlers.get(name) ?? { fn, hasEffect: false };
+    const handler = getOrCreate(this.#handlers, name, () => ({ fn, hasEffect: false }));
     if (handler.hasEffect) return;
     handler.hasEffect = toAlternatives(result).some((step) => isEffective(step, local));
-    this.#handlers.set(name, handler);
   }
 
   /** The findings, and those that this search disproves for other scopes. Meaningful only after a complete search. */

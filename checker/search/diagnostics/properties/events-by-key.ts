@@ -3,6 +3,7 @@
  * whole event across all states of a search.
  */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 
 /** The maximum number of events to compare. */
@@ -39,9 +40,8 @@ export class EventsByKey {
       const event = canonicalKey(value);
       // With symmetry reduction, a search may see only one of the process ids that a field can hold.
       const hasOtherIds = [...event.matchAll(ID)].some(([, id = '']) => !key.includes(id));
-      const known = this.#events.get(key) ?? event;
+      const known = getOrCreate(this.#events, key, () => event);
       this.#keyDeterminesEvent = !hasOtherIds && known === event && ++this.#compared < MAX_EVENTS;
-      this.#events.set(key, event);
     }
   }
 }

@@ -47,11 +47,8 @@ export class Abstractions {
   /** The index in `all` of the abstraction of one component of a state. */
   indexOf(state: Int32Array, index: number): number {
     const component = this.#components[index]!;
-    const key = component.keyIn(state);
-    const cached = this.#indices[index]!.get(key);
-    if (cached !== undefined) return cached;
-    this.#indices[index]!.set(key, this.all.length);
-    return this.all.push(this.#abstractionOf(component, state)) - 1;
+    const add = () => this.all.push(this.#abstractionOf(component, state)) - 1;
+    return getOrCreate(this.#indices[index]!, component.keyIn(state), add);
   }
 
   #abstractionOf(component: StateComponent, state: Int32Array): Abstraction {

@@ -3,6 +3,7 @@
  * flight. These guards are evaluated separately, so that the memoised steps of a process do not depend on the rest of the state.
  */
 
+import { getOrCreate } from '../../../language/collections.ts';
 import { internCounter } from '../memo/intern-counter.ts';
 
 interface Faults {
@@ -51,12 +52,10 @@ export class StepGuards {
   }
 
   #intern(change: number, inFlight: number): number {
-    const key = 2 ** 20 * change + inFlight;
-    const cached = this.#ids.get(key);
-    if (cached !== undefined) return cached;
-    this.#ids.set(key, this.#all.length);
-    internCounter.count++;
-    return this.#all.push({ change, inFlight }) - 1;
+    return getOrCreate(this.#ids, 2 ** 20 * change + inFlight, () => {
+      internCounter.count++;
+      return this.#all.push({ change, inFlight }) - 1;
+    });
   }
 
   /**

@@ -1,5 +1,6 @@
 /** Caches the results of permuting the symmetric ids in interned values, for symmetry reduction. */
 
+import { getOrCreate } from '../../../../language/collections.ts';
 import { canonicalKey } from '../../../../language/values/canonical-key.ts';
 import type { Permutations } from './permutations.ts';
 
@@ -54,12 +55,9 @@ export class SharedImages {
   }
 
   #originOf(id: number): Origin {
-    const cached = this.#origins.get(id);
-    if (cached !== undefined) return cached;
-    const key = canonicalKey(this.#valueOf(id));
-    const idIndices = this.#permutations.domain.inKey(key);
-    const origin = { idIndices, orbit: new Map([[String.fromCharCode(...idIndices), id]]) };
-    this.#origins.set(id, origin);
-    return origin;
+    return getOrCreate(this.#origins, id, () => {
+      const idIndices = this.#permutations.domain.inKey(canonicalKey(this.#valueOf(id)));
+      return { idIndices, orbit: new Map([[String.fromCharCode(...idIndices), id]]) };
+    });
   }
 }
