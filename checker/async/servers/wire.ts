@@ -1,4 +1,4 @@
-/** The protocol-independent types of an intercepted database connection: requests, responses, and the codec that frames them. */
+/** The protocol-independent parts of a database connection: requests, responses, and their framing. */
 
 import type { Response, ServerRequest, TaskRef } from './contract.ts';
 
@@ -38,6 +38,35 @@ export interface Codec<Wire extends WireRequest> {
   readResponses(bytes: Buffer, listener: CodecListener): void;
   /** Removes the bytes of an incomplete request and of an incomplete response. */
   takeIncomplete(): { readonly request: Buffer; readonly response: Buffer };
+}
+
+/** Splits a stream of bytes into the frames of a wire protocol. */
+export class FrameReader<Frame extends { readonly bytes: Buffer }> {
+  readonly #firstFrame: (bytes: Buffer) => Frame | undefined;
+  #rest: Buffer = Buffer.alloc(0);
+
+  /** @param firstFrame returns the frame with which some bytes begin, or undefined if it is incomplete */
+  constructor(firstFrame: (bytes: Buffer) => Frame | undefined) {
+    this.#firstFrame = firstFrame;
+  }
+
+  /** Returns the frames that these bytes complete. */
+  read(bytes: Buffer): readonly Frame[] {
+    this.#rest = this.#rest.length === 0 ? bytes : Buffer.concat([this.#rest, bytes]);
+    const frames: Frame[] = [];
+    for (let frame = this.#firstFrame(this.#rest); frame; frame = this.#firstFrame(this.#rest)) {
+      frames.push(frame);
+      this.#rest = this.#rest.subarray(frame.bytes.length);
+    }
+    return frames;
+  }
+
+  /** Removes the bytes of an incomplete frame. */
+  takeRest(): Buffer {
+    const rest = this.#rest;
+    this.#rest = Buffer.alloc(0);
+    return rest;
+  }
 }
 
 /** Replaces control characters, which would disturb a terminal. */

@@ -2,8 +2,8 @@
 
 import { ModelError } from '../../../language/errors.ts';
 import { ControlSocket } from '../control-socket.ts';
-import { FrameReader } from '../frame-reader.ts';
 import type { Endpoint } from '../url.ts';
+import { FrameReader } from '../wire.ts';
 import { Authenticator, SUPPORTED_METHODS } from './authentication.ts';
 import {
   bytesOf,

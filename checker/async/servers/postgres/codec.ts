@@ -3,8 +3,7 @@
  * state, so that each statement can be one step of the search.
  */
 
-import { FrameReader } from '../frame-reader.ts';
-import type { Codec, CodecListener, WireRequest } from '../wire.ts';
+import { type Codec, type CodecListener, FrameReader, type WireRequest } from '../wire.ts';
 import { formatCell, toNotification, toWireResponse } from './describe.ts';
 import { bytesOf, cellsOf, firstMessage, type PostgresMessage, twoStrings } from './messages.ts';
 import { analyzeSql, type Sql } from './sql.ts';

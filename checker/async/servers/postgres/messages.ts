@@ -1,6 +1,6 @@
 /** Encodes and decodes the messages of PostgreSQL's wire protocol, version 3, for Holds's own client and for intercepted connections. */
 
-import { FrameReader } from '../frame-reader.ts';
+import { FrameReader } from '../wire.ts';
 
 export interface PostgresMessage {
   /** One character, such as `Q` for a query. */

@@ -1,7 +1,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import { ControlSocket } from '../control-socket.ts';
-import { FrameReader } from '../frame-reader.ts';
 import type { Endpoint } from '../url.ts';
+import { FrameReader } from '../wire.ts';
 import { type Command, ErrorReply, encode, firstFrame, itemsOf, type Value } from './resp.ts';
 
 const OLDEST_VERSION = '6.2';

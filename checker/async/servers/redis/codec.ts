@@ -3,9 +3,8 @@
  * subscriptions, so that each command can be one step of the search.
  */
 
-import { FrameReader } from '../frame-reader.ts';
 import type { SessionChanges } from '../sessions/changes.ts';
-import type { Codec, CodecListener, WireResponse } from '../wire.ts';
+import { type Codec, type CodecListener, FrameReader, type WireResponse } from '../wire.ts';
 import { type RedisRequest, toRedisRequest } from './commands.ts';
 import { ErrorReply, firstFrame, formatValue, itemsOf, type RespFrame, stringOf } from './resp.ts';
 

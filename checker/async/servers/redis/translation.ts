@@ -4,8 +4,8 @@
  */
 
 import type { ServerClock } from '../clock.ts';
-import { FrameReader } from '../frame-reader.ts';
 import { sockets } from '../sockets.ts';
+import { FrameReader } from '../wire.ts';
 import { hashOf, type RedisRequest, toRedisRequest } from './commands.ts';
 import { buffersOf, encode, firstFrame } from './resp.ts';
 import { PRELUDE } from './virtual-ttls.ts';
