@@ -26,6 +26,7 @@ export const CASES: Readonly<Record<string, string>> = {
   'Fast Paxos, 144 permutations': `${MODELS}/fast-paxos.ts`,
   'eight puzzle': `${MODELS}/eight-puzzle.ts`,
   'Paxos Commit, one set of messages': `${MODELS}/paxos-commit.ts`,
+  'Sailfish, sets of records': `${MODELS}/sailfish.ts`,
   'flooding, a nested set of messages': `${MODELS}/flooding.ts`,
   'token ring, every state initial': `${MODELS}/token-ring.ts`,
   'MongoDB reconfiguration, 3 servers': `${MODELS}/mongo-reconfig.ts`,
