@@ -28,6 +28,12 @@ export interface Snapshot {
   readonly machine: Log;
 }
 
+interface RequestVote {
+  readonly kind: 'requestVote';
+  readonly term: number;
+  readonly last: Entry;
+}
+
 interface AppendEntries {
   readonly kind: 'appendEntries';
   readonly term: number;
@@ -52,11 +58,9 @@ interface Reply {
   readonly index: number;
 }
 
-type Message =
-  | { readonly kind: 'requestVote'; readonly term: number; readonly last: Entry }
-  | { readonly kind: 'vote'; readonly term: number }
-  | Request
-  | Reply;
+type Message = RequestVote | { readonly kind: 'vote'; readonly term: number } | Request | Reply;
+
+type Received<M> = M & { readonly from: ProcessId };
 
 interface ServerState {
   readonly role: 'follower' | 'candidate' | 'leader';
@@ -164,6 +168,22 @@ function trimLog(server: Server): Server {
 const loadSnapshot = (server: Server): Server =>
   server.merge({ commitIndex: server.snapshot.last.index, machine: server.snapshot.machine });
 
+/** Candidates: asks for a vote with its last entry, which may be in its snapshot (5.4.1, 7). */
+export const voteRequestOf = (candidate: Server): RequestVote => ({
+  kind: 'requestVote',
+  term: candidate.term,
+  last: lastOf(candidate),
+});
+
+/** All servers: votes for the first up-to-date candidate of a term (5.2, 5.4.1). */
+export function onRequestVote(before: Server, { from, term, last }: Received<RequestVote>) {
+  const server = heed(before, term);
+  const hasVote = term === server.term && (server.votedFor ?? from) === from;
+  return hasVote && rules.isUpToDate(last, server)
+    ? step(server.set('votedFor', from), send(from, { kind: 'vote', term }))
+    : step(server);
+}
+
 /** Candidates: the leader, once a majority has voted for it (5.2). */
 function elect(candidate: Server, peers: readonly ProcessId[]): Server {
   if (!isMajority(candidate.votes.size, peers.length + 1)) return candidate;
@@ -212,9 +232,12 @@ function install(follower: Server, { term, snapshot }: InstallSnapshot): Respons
 }
 
 /** All servers: follows the leader that sent a request, and answers it (5.2). */
-export function respond(server: Server, request: Request): Response {
+export function onRequest(server: Server, request: Received<Request>) {
+  if (rules.isOutdated(request.term, server.term)) return false;
   const follower = asFollower(heed(server, request.term));
-  return request.kind === 'appendEntries' ? append(follower, request) : install(follower, request);
+  const [next, reply] =
+    request.kind === 'appendEntries' ? append(follower, request) : install(follower, request);
+  return step(next, send(request.from, reply));
 }
 
 /** Leaders: commits up to the last entry of its own term that a majority has (5.3, 5.4.2). */
@@ -228,7 +251,7 @@ function commit(leader: Server): Server {
 }
 
 /** Leaders: advances past what a peer has acknowledged, or walks back after a refusal, unless the reply is stale (5.3). */
-export function noteReply(leader: Server, peer: ProcessId, { success, index }: Reply): Server {
+function noteReply(leader: Server, peer: ProcessId, { success, index }: Reply): Server {
   const { nextIndex, matchIndex } = leader;
   if (index <= matchIndex.get(peer, 0)) return leader;
   if (!success)
@@ -243,11 +266,9 @@ export function noteReply(leader: Server, peer: ProcessId, { success, index }: R
   );
 }
 
-function onRequest(server: Server, request: Request & { readonly from: ProcessId }) {
-  if (rules.isOutdated(request.term, server.term)) return false;
-  const [follower, reply] = respond(server, request);
-  return step(follower, send(request.from, reply));
-}
+/** Leaders: heeds only the replies of its own term. */
+export const onReply = (server: Server, { from, ...reply }: Received<Reply>) =>
+  server.role === 'leader' && reply.term === server.term && step(noteReply(server, from, reply));
 
 const server = (batch: number) =>
   role({
@@ -263,10 +284,7 @@ const server = (batch: number) =>
       },
       askForVote: (server, { peers }) =>
         server.role === 'candidate' &&
-        peers.map((peer) => {
-          const last = lastOf(server);
-          return step(server, send(peer, { kind: 'requestVote', term: server.term, last }));
-        }),
+        peers.map((peer) => step(server, send(peer, voteRequestOf(server)))),
       clientRequest(server) {
         if (server.role !== 'leader') return false;
         const entry = Entry({ index: lastIndexOf(server) + 1, term: server.term });
@@ -283,23 +301,14 @@ const server = (batch: number) =>
       },
     },
     on: {
-      requestVote(before, { from, term, last }) {
-        const server = heed(before, term);
-        const hasVote = term === server.term && (server.votedFor ?? from) === from;
-        return hasVote && rules.isUpToDate(last, server)
-          ? step(server.set('votedFor', from), send(from, { kind: 'vote', term }))
-          : step(server);
-      },
+      requestVote: onRequestVote,
       vote: (server, { from, term }, { peers }) =>
         server.role === 'candidate' &&
         term === server.term &&
         step(elect(server.set('votes', server.votes.add(from)), peers)),
       appendEntries: onRequest,
       installSnapshot: onRequest,
-      reply: (server, { from, ...reply }) =>
-        server.role === 'leader' &&
-        reply.term === server.term &&
-        step(noteReply(server, from, reply)),
+      reply: onReply,
     },
   });
 

@@ -24,10 +24,12 @@ import {
   type Log,
   lastIndexOf,
   nextFor,
-  noteReply,
+  onReply,
+  onRequest,
+  onRequestVote,
   raftSnapshots,
-  respond,
   type Server,
+  voteRequestOf,
 } from '../models/raft-snapshots.ts';
 
 const observed = remember(raftSnapshots, {
@@ -54,6 +56,8 @@ function fullLog({ snapshot: { last, machine }, log }: Server): Log {
   return isVoid ? machine : machine.concat(log.filter(({ index }) => index > last.index));
 }
 
+const lastEntry = (server: Server): Entry => fullLog(server).last(Entry());
+
 const beginsWith = (log: Log, start: Log): boolean => log.take(start.size).equals(start);
 
 const isContiguous = ({ snapshot, log }: Server): boolean =>
@@ -66,14 +70,21 @@ const installs = (before: Server, { snapshot }: Server): boolean =>
 const entryText = ({ index, term }: Entry): string => `entry ${index} of term ${term}`;
 const logText = (log: Log): string => `[${log.map(entryText).join(', ')}]`;
 
+/** The ids of a leader and of its peer. */
+type Pair = { readonly first: ProcessId; readonly second: ProcessId };
+
 /**
- * Whether a leader learns that a peer has its whole log within some round trips, if nothing else happens. This runs the model
- * as it is written, because variants replace no rules inside properties.
+ * Whether a leader learns that a peer has its whole log within some round trips, if nothing else happens. This runs the handlers
+ * as they are written, because variants replace no rules inside properties.
  */
-function catchesUp(leader: Server, peer: Server, id: ProcessId, trips: number): boolean {
-  if (leader.matchIndex.get(id) === lastIndexOf(leader)) return true;
-  const [follower, reply] = respond(peer, nextFor(id, leader, 1));
-  return trips > 0 && catchesUp(noteReply(leader, id, reply), follower, id, trips - 1);
+function catchesUp(leader: Server, peer: Server, ids: Pair, trips: number): boolean {
+  if (leader.matchIndex.get(ids.second) === lastIndexOf(leader)) return true;
+  const received =
+    trips > 0 && onRequest(peer, { ...nextFor(ids.second, leader, 1), from: ids.first });
+  if (!received) return false;
+  const reply = received.sends[0]?.message;
+  const noted = reply?.kind === 'reply' && onReply(leader, { ...reply, from: ids.second });
+  return noted && catchesUp(noted.next, received.next, ids, trips - 1);
 }
 
 /** Variants that need these settings name them, which saves searching the scopes with one term. */
@@ -241,9 +252,20 @@ export const raftSnapshotsSpec: Spec = spec(observed, {
         (leader, peer, { first, second }) =>
           leader.role !== 'leader' ||
           peer.term > leader.term ||
-          catchesUp(leader, peer, second, 2 * lastIndexOf(leader)) ||
+          catchesUp(leader, peer, { first, second }, 2 * lastIndexOf(leader)) ||
           because(`${second} never acknowledges the whole log of ${first}`),
       ),
+    ),
+    invariant(
+      'an up-to-date candidate can get the vote of any server in an earlier term',
+      eachPair('server', (candidate, voter, { first, second }) => {
+        // A voter that has crashed between two writes trims its log before it votes.
+        const mayAsk =
+          candidate.role === 'candidate' && voter.term < candidate.term && isContiguous(voter);
+        if (!mayAsk || !isAsRecent(lastEntry(candidate), lastEntry(voter))) return true;
+        const { sends } = onRequestVote(voter, { ...voteRequestOf(candidate), from: first });
+        return sends.length > 0 || because(`${second} would not vote for ${first}`);
+      }),
     ),
 
     reachableStep(
