@@ -1,7 +1,7 @@
 /** Formats the table that shows which combination of settings each scope of a check had. */
 
 import { minBy, sumOf } from '../../../language/collections.ts';
-import { clip, maxLength, table, WIDTH, wrapItems } from '../layout.ts';
+import { maxLength, table, WIDTH, wrapAfter, wrapItems } from '../layout.ts';
 
 /** A parameter, a bound or the network, with its value in each scope: `3`, or `≤ 2`. */
 export interface Setting {
@@ -13,8 +13,10 @@ export interface Setting {
 /** The most space that the columns of settings may take together. */
 const MAX_COLUMNS_WIDTH = 40;
 
-/** The column of names is truncated to make room for the faults, but not below this width. */
-const MIN_NAME_WIDTH = 28;
+/** The column of names leaves room for the faults, but may always be this wide. A longer name gets a line of its own. */
+const MIN_NAME_WIDTH = 36;
+
+const INDENT = '    ';
 
 /** The value that a setting has in most scopes. */
 export const usualValue = ({ values }: Setting): string =>
@@ -49,14 +51,16 @@ export function scopeTable(names: string[], settings: Setting[], faults: string[
   });
   const heading = [faults.length && 'faults', others.length && 'exceptions'].filter(Boolean);
   const room = Math.max(MIN_NAME_WIDTH, WIDTH - sumOf(columns, widthOf) - maxLength(endings) - 2);
+  const fits = (name = '') => INDENT.length + name.length <= room;
   const rows = names.map((name, row) => [
-    clip(`    ${name}`, room),
+    fits(name) ? INDENT + name : '',
     ...columns.map(({ values }) => values[row] ?? ''),
   ]);
   const starts = table([['  scopes', ...columns.map(({ name }) => name)], ...rows]);
-  return starts.flatMap((start, row) =>
-    withEnding(start, endings[row - 1] ?? heading.join(' and ')),
-  );
+  return starts.flatMap((start, row) => [
+    ...(fits(names[row - 1]) ? [] : wrapAfter(INDENT, names[row - 1] ?? '')),
+    ...withEnding(start, endings[row - 1] ?? heading.join(' and ')),
+  ]);
 }
 
 /** Appends the last cell to a row, with line breaks after commas and semicolons. */
