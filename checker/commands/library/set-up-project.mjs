@@ -117,8 +117,12 @@ function installHolds(project) {
 /** The package.json for a folder that has none. Code that is already there keeps its module type. */
 function firstManifest(project) {
   const enclosing = foldersUpFrom(project).find((path) => existsSync(join(path, 'package.json')));
-  const type = isNewProject(project) ? 'module' : readManifest(enclosing ?? project).type;
-  return `${JSON.stringify({ private: true, type }, null, 2)}\n`;
+  // The example needs Immutable.js. Declaring it now saves a second installation.
+  const { immutable } = holdsManifest.dependencies;
+  const fields = isNewProject(project)
+    ? { type: 'module', dependencies: { immutable } }
+    : { type: readManifest(enclosing ?? project).type };
+  return `${JSON.stringify({ private: true, ...fields }, null, 2)}\n`;
 }
 
 /** Runs npm silently. @throws an Error with its output if it fails */
