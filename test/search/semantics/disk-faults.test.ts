@@ -8,6 +8,7 @@ import {
   eventually,
   integer,
   invariant,
+  rising,
   rulebook,
   type Spec,
   spec,
@@ -21,6 +22,7 @@ import { emptyPath } from '../../../checker/output/explorer/path.ts';
 import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts';
 import { traceToMermaid } from '../../../checker/output/render/formats/mermaid.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
+import { runsToDrive } from '../../../checker/systems/driving/runs-to-drive.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 
 const { role, mutableRole, protocol, step, send } = vocabulary<
@@ -269,6 +271,48 @@ describe('declarations', () => {
       'writeOrder.store: There is no durable field named "date"',
     );
     expect(() => configure(storeSpec(['data', ['index', 'data']]))).toThrow('lists data twice');
+  });
+
+  test('a fault is rejected if an action or a bound has its name', () => {
+    const acting = role<Store>({ ...store, actions: { tornWrite: () => false } });
+    expect(() => configure(storeSpec([], acting))).toThrow('role store has an action of that name');
+    expect(() =>
+      spec(model, {
+        ...TORN,
+        bounds: { tornWrite: atMost(1, 'store', ({ data }) => data) },
+        properties: [invariant('sound', each('store', isSound))],
+      }),
+    ).toThrow('a parameter or bound cannot be named tornWrite');
+  });
+
+  test('a lost disk is rejected with rising numbers', () => {
+    const Term = rising('term');
+    const counting = role({ initial: () => ({ term: Term.first }), durable: ['term'] });
+    const roles = () => ({
+      store: { count: 1, role: counting },
+      client: { count: 1, role: client },
+    });
+    const terms = spec(protocol({ name: 'store', roles }), {
+      ...COMMON,
+      faults: { crash: 1, diskLoss: 1 },
+      rising: { term: 2 },
+      properties: [invariant('true', () => true)],
+    });
+    expect(() => configure(terms)).toThrow('it resets rising numbers');
+  });
+});
+
+describe('code that does not know disk faults', () => {
+  test('a driver rejects a torn write', async () => {
+    const ignore = () => undefined;
+    const driver = {
+      roles: { store: { on: { put: ignore }, crash: ignore, restart: ignore } },
+      compare: ignore,
+    };
+    const runs = await runsToDrive(model, storeSpec(['data', 'index']));
+    await expect(Promise.all(runs.map((one) => one.drive(driver)))).rejects.toThrow(
+      'the fault tornWrite, which a driver cannot inject',
+    );
   });
 
   test("a spec's own parameter, bound or rule keeps the name of a disk fault", async () => {
