@@ -8,8 +8,8 @@ import { claims, wordsOf } from './pages.ts';
 const textOf = (path: string) => readFileSync(path, 'utf8');
 const results = readResults({ read: textOf }) ?? [];
 
-test('the page has the thirty claims of its title', () => {
-  expect(new Set(claims.map(({ claim }) => claim)).size).toBe(30);
+test('every claim of the page is read', () => {
+  expect(new Set(claims.map(({ claim }) => claim)).size).toBe(35);
 });
 
 describe.each(claims)('$claim', ({ verdict, command, link }) => {
@@ -23,7 +23,7 @@ describe.each(claims)('$claim', ({ verdict, command, link }) => {
 
   if (option === '--variant') {
     test('is refuted by its variant, whose diagram it links to', () => {
-      expect(['False', 'True only if']).toContain(verdict);
+      expect(['False', 'False as stated.']).toContain(verdict);
       const variant = result?.variants.find(({ name }) => name === value);
       expect(variant).toBeDefined();
       const diagram = join('docs', link ?? '');
