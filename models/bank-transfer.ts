@@ -1,7 +1,9 @@
 /**
- * A transfer between two banks: 100 leave an account of 1000 at bank A and come to one of 500 at bank B. It has two local
- * steps, of which both must happen or none. So the banks are participants of a two-phase commit. Each may refuse its part,
- * bank B for one if it has no such account.
+ * Transfers 100 from bank A (balance 1,000) to bank B (500), the textbook's example of an atomic commit. Either both local
+ * steps must happen or neither, so the banks are participants of the protocol in `two-phase-commit.ts`. Each may refuse its
+ * part, for example because it has no such account.
+ *
+ * Left out: concurrent transfers, so atomicity is checked, and isolation is not.
  */
 import { processes, rulebook, vocabulary } from '../checker/index.ts';
 import {

@@ -1,4 +1,7 @@
-/** A server that grants a lock to one client at a time. */
+/**
+ * A server that grants a lock to one client at a time: the textbook's centralised algorithm for mutual exclusion.
+ * Left out: leases and retries, so it relies on a reliable network and on processes that never crash. Each client asks once.
+ */
 import { List } from 'immutable';
 import { integer, type ProcessId, vocabulary } from '../checker/index.ts';
 

@@ -48,6 +48,7 @@ export const bankTransferSpec: Spec = spec(bankTransfer, {
         endsWith(after, 1000, 500),
     ),
   ],
+  labels: { 'once both banks have decided, the money is at one of them': 'Atomicity' },
   equalMessages: 'merged',
   scopes: {
     'each fault once': { loss: 1, duplication: 1, crash: 1, restart: 1 },

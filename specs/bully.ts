@@ -72,6 +72,10 @@ export const bullySpec: Spec = spec(bully, {
       eachStep('node', (before, after) => before.at === 'leading' && after.at === 'following'),
     ),
   ],
+  labels: {
+    'when all messages have arrived, at most one node leads': 'Uniqueness',
+    'in the end all follow the highest node that is up': 'Eventual leadership',
+  },
   synchronous: true,
   equalMessages: 'merged',
   scopes: {

@@ -12,7 +12,7 @@ import {
 import { byzantineGenerals, type Lieutenant } from '../models/byzantine-generals.ts';
 
 export const byzantineGeneralsSpec: Spec = spec(byzantineGenerals, {
-  about: 'among four generals, one traitor cannot divide the others',
+  about: 'three loyal generals agree despite one traitor, with unsigned messages',
   section: '9. Failure models and detection',
   labels: {
     'all loyal lieutenants do the same (IC1)': 'Agreement',

@@ -53,6 +53,7 @@ export const capRegisterSpec: Spec = spec(observed, {
       node.some(({ answer }) => node.some((_, id) => !isUp(id) && answer === `${id}`)),
     ),
   ],
+  labels: { 'the register is linearizable': 'Linearizability' },
   synchronous: true,
   scopes: {
     'CP, under a partition': { mode: 'CP', partition: 1 },

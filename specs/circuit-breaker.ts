@@ -34,7 +34,7 @@ const areFailures = (ends: List<string>): boolean =>
 const fairness = weak('tick', 'deliver', stepsOf('client'), stepsOf('breaker'));
 
 export const circuitBreakerSpec: Spec = spec(observed, {
-  about: 'clients stop calling a failing service for a while (Nygard)',
+  about: 'a breaker stops calls to a failing service, and closes when it recovers (Nygard)',
   section: '10. Recovery and resilience',
   normalRun: 'a call succeeds while the breaker is half open, and it closes',
   properties: [

@@ -20,7 +20,7 @@ const observed = remember(failureModels, {
 });
 
 export const failureModelsSpec: Spec = spec(observed, {
-  about: 'what the caller of a request can know when the server, the network or timing fails',
+  about: 'what a caller can conclude about its request after a crash, a loss or a delay',
   section: '9. Failure models and detection',
   labels: { 'no server does the request twice': 'At-most-once execution' },
   normalRun: 'a message is lost, and the second attempt succeeds',

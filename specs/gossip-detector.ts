@@ -104,6 +104,10 @@ export const gossipDetectorSpec: Spec = spec(gossipDetector, {
       eachStep('node', (before, after) => before.suspected.size > after.suspected.size),
     ),
   ],
+  labels: {
+    'crashed nodes are suspected in time (completeness)': 'Strong completeness',
+    'only crashed nodes are suspected (accuracy)': 'Strong accuracy',
+  },
   bounds: { heartbeats: atMost(9, 'node', ({ counters }) => counters.max() ?? 0) },
   synchronous: true,
   scopes: {

@@ -54,6 +54,11 @@ export const heartbeatDetectorSpec: Spec = spec(heartbeatDetector, {
       eachStep('monitor', (before, after) => after.suspected.size < before.suspected.size),
     ),
   ],
+  labels: {
+    'a node that stays down is suspected in the end (completeness)': 'Strong completeness',
+    'a node that stays up is trusted in the end (eventual accuracy)': 'Eventual strong accuracy',
+    'only crashed nodes are suspected (accuracy)': 'Strong accuracy',
+  },
   crashing: ['node'],
   synchronous: true,
   scopes: {

@@ -13,7 +13,10 @@ import { lockServer } from '../models/lock-server.ts';
 export const lockServerSpec: Spec = spec(lockServer, {
   about: 'a server that gives a lock to one client at a time',
   section: '4. Locks and fencing',
-  labels: { 'two clients are never inside': 'Mutual exclusion' },
+  labels: {
+    'two clients are never inside': 'Mutual exclusion',
+    'who waits gets in': 'Starvation freedom',
+  },
   properties: [
     invariant(
       'two clients are never inside',

@@ -57,7 +57,10 @@ const chosen = (accepted: Set<Accepted>, acceptors: number): Map<number, Set<Val
 export const multiPaxosSpec: Spec = spec(observed, {
   about: 'agreement on a sequence of commands under one leader at a time (Lamport)',
   section: '2. Consensus: Paxos',
-  labels: { 'at most one value is chosen in an instance': 'Agreement' },
+  labels: {
+    'at most one value is chosen in an instance': 'Agreement',
+    'replicas apply the same commands in the same order': 'Total order',
+  },
   normalRun: 'a gap is filled with a command that does nothing',
   properties: [
     invariant('at most one value is chosen in an instance', ({ acceptor }, { history }) => {

@@ -15,7 +15,7 @@ import { pbft } from '../models/pbft.ts';
 const AGREEMENT = 'correct replicas decide the same value';
 
 export const pbftSpec: Spec = spec(pbft, {
-  about: 'a view change keeps what may be committed, despite a traitor (Castro and Liskov)',
+  about: 'replicas agree across view changes despite a traitor (Castro and Liskov)',
   section: '12. Byzantine consensus',
   normalRun: 'every correct replica has decided',
   network: 'any',

@@ -61,6 +61,10 @@ export const phiAccrualSpec: Spec = spec(phiAccrual, {
       ({ monitor }, { faults }) => faults.crash === 0 && monitor.every(({ phi }) => phi >= 2),
     ),
   ],
+  labels: {
+    'a node that has crashed reaches the highest phi (completeness)': 'Completeness',
+    'only a crashed node reaches the highest phi (accuracy)': 'Accuracy',
+  },
   crashing: ['node'],
   synchronous: true,
   faults: { crash: 1 },

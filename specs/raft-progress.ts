@@ -73,6 +73,7 @@ export const raftProgressSpec: Spec = spec(observed, {
         ),
     ),
   ],
+  labels: { 'in the end a leader stays in office': 'Eventual leadership' },
   synchronous: true,
   rising: { term: 4 },
   scopes: {

@@ -96,6 +96,9 @@ export const readRepairSpec: Spec = spec(observed, {
         replica.every(({ version }) => version.number === 2),
     ),
   ],
+  labels: {
+    'after a read without concurrent writes all replicas have the same version': 'Convergence',
+  },
   scopes: {
     'two writes': { writes: 2 },
     'two readers': { readers: 2, writes: 1 },

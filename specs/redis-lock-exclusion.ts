@@ -54,7 +54,10 @@ export const redisLockExclusionSpec: Spec = spec(observed, {
   name: 'redis-lock-exclusion',
   about: 'a lock on one Redis server is exclusive and live while its timing assumptions hold',
   section: '4. Locks and fencing',
-  labels: { 'critical sections exclude each other': 'Mutual exclusion' },
+  labels: {
+    'critical sections exclude each other': 'Mutual exclusion',
+    'a lock that is held becomes free': 'Deadlock freedom',
+  },
   normalRun: 'a client leaves, and another gets the lock',
   properties: [
     invariant(

@@ -105,6 +105,7 @@ export const redisLockSpec: Spec = spec(observed, {
       eachStep('client', ({ at }, _, { kind }) => at === 'inside' && kind === 'timer'),
     ),
   ],
+  labels: { 'at most one client is inside with a lock that has not expired': 'Mutual exclusion' },
   bounds: { inFlight: messagesInFlight(2) },
   scopes: {
     'clients that ask again': {},

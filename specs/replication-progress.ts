@@ -22,6 +22,7 @@ export const replicationProgressSpec: Spec = spec(replication, {
       ),
     ),
   ],
+  labels: { 'every write is acknowledged': 'Availability' },
   network: 'fifo',
   equalMessages: 'merged',
   synchronous: true,

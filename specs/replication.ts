@@ -2,7 +2,7 @@ import { because, invariant, reachable, type Spec, spec } from '../checker/index
 import { replication } from '../models/replication.ts';
 
 export const replicationSpec: Spec = spec(replication, {
-  about: 'no acknowledged write is lost when the primary crashes and a replica takes over',
+  about: 'a failover loses no acknowledged write, unless replication is asynchronous',
   section: '6. Replication and consistency',
   labels: { 'the primary has every acknowledged write': 'Durability' },
   normalRun: 'both replicas have a write, and its client hears of it',

@@ -54,6 +54,7 @@ export const sagaOrchestrationProgressSpec: Spec = spec(sagaOrchestration, {
       (view, { faults }) => anyIsUndoneFromShipping(view) && faults.restart > 0,
     ),
   ],
+  labels: { 'the saga ends complete or compensated': 'Semantic atomicity' },
   equalMessages: 'merged',
   crashing: ['orchestrator', ...STEPS],
   scopes: {

@@ -84,6 +84,7 @@ export const serializableSnapshotIsolationSpec: Spec = spec(serializableSnapshot
         before.conflicts.size === 2 && transactions.some(({ at }) => at === 'aborted'),
     ),
   ],
+  labels: { 'committed transactions are serializable': 'Serializability' },
   bounds: {
     operations: atMostOverall(5, ({ transactions }) =>
       transactions.reduce((sum, { reads, writes }) => sum + reads.size + writes.size, 0),

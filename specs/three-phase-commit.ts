@@ -18,7 +18,7 @@ const isDecided = (standing: Standing): boolean =>
 
 /** Messages are never repeated, so the state space is finite with a limited number of crashes. */
 export const threePhaseCommitSpec: Spec = spec(threePhaseCommit, {
-  about: 'participants do not block when the coordinator crashes (Skeen)',
+  about: 'on a synchronous network, a crash of the coordinator blocks no participant (Skeen)',
   section: '3. Atomic commit and sagas',
   labels: {
     'all participants reach the same decision': 'Atomicity',

@@ -29,6 +29,7 @@ export const transactionCommitSpec: Spec = spec(transactionCommit, {
     'all participants reach the same decision': 'Atomicity',
     'a participant commits only when all are prepared': 'Validity',
     'a decision never changes': 'Stability',
+    'every run ends with all participants decided': 'Termination',
   },
   normalRun: 'all commit',
   properties: [

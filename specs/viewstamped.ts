@@ -128,6 +128,10 @@ export const viewstampedSpec: Spec = spec(observed, {
       ),
     ),
   ],
+  labels: {
+    'no acknowledged write is lost': 'Durability',
+    'replicas commit the same operations': 'Agreement',
+  },
   storyboard: {
     milestones: {
       'acknowledges a write': eachStep('replica', executes),
@@ -202,6 +206,10 @@ export const viewstampedThreeViewsSpec: Spec = spec(observed, {
       ),
     ),
   ],
+  labels: {
+    'no acknowledged write is lost': 'Durability',
+    'replicas commit the same operations': 'Agreement',
+  },
   storyboard: {
     milestones: {
       'acknowledges a write': eachStep('replica', executes),

@@ -103,6 +103,11 @@ export const zookeeperElectionSpec: Spec = spec(observed, {
       eachPair('member', (one, other) => leads(one) && leads(other)),
     ),
   ],
+  labels: {
+    'no two members lead in one epoch': 'Election Safety',
+    'when a session expires, at most one member is notified': 'No herd effect',
+    'in the end all members with a session follow one of them': 'Eventual leadership',
+  },
   network: 'fifo',
   equalMessages: 'merged',
   scopes: { 'two members': { members: 2 }, 'three members': {} },

@@ -15,7 +15,7 @@ import { zyzzyva } from '../models/zyzzyva.ts';
 const AGREEMENT = 'correct replicas decide the same value';
 
 export const zyzzyvaSpec: Spec = spec(zyzzyva, {
-  about: 'a repaired view change weighs certificates against the fast path, within these bounds',
+  about: 'speculative BFT with a repaired view change keeps agreement, within these bounds',
   section: '12. Byzantine consensus',
   normalRun: 'every correct replica has decided',
   network: 'any',

@@ -11,7 +11,7 @@ import {
 import { bridgeElection } from '../../models/field-bugs/bridge.ts';
 
 export const bridgeSpec: Spec = spec(bridgeElection, {
-  about: 'a connected majority must elect a leader despite the old one',
+  about: 'a connected majority must elect a leader while the old one is partly cut off',
   section: '11. Real-world bugs',
   normalRun: 'the bridge votes for a new leader',
   properties: [

@@ -51,6 +51,7 @@ export const earlyEpochSpec: Spec = spec(earlyEpoch, {
       ),
     ),
   ],
+  labels: { 'a committed transaction is never truncated': 'Durability' },
   faults: { crash: 1, restart: 1, tornWrite: 1 },
   writeOrder: { server: ['log', 'currentEpoch'] },
   bounds: {

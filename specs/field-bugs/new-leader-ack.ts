@@ -65,6 +65,10 @@ export const newLeaderAckSpec: Spec = spec(observed, {
       (_, { history, faults }) => faults.crash > 0 && history.served.size === 2,
     ),
   ],
+  labels: {
+    'later leaders have every transaction that was served': 'Leader Completeness',
+    'at most one server leads in an epoch': 'Election Safety',
+  },
   faults: { crash: 1, restart: 1 },
   bounds: {
     maxEpoch: atMost(2, 'server', ({ epoch }) => epoch),

@@ -22,10 +22,12 @@ import {
 import { parseResults } from './parse-results.ts';
 
 export const RESULTS = `${COUNTEREXAMPLES}/results.json`;
-const TABLE = 'docs/specs.md';
+
+/** The pages that get the table of specs, if they have its markers. Its links work from any top-level folder. */
+const INDEXES = ['docs/specs.md', `${COUNTEREXAMPLES}/README.md`];
 
 /**
- * The files about all specs: `results.json`, and `docs/specs.md` with the table of specs.
+ * The files about all specs: `results.json`, and the pages with the table of specs.
  * @param names the specs in their order
  * @param hasAllSpecs whether there are no other specs; their results would be removed
  * @param newResults the results of this run; the other specs keep their results on file
@@ -43,18 +45,17 @@ export function resultsFiles(
   const results = [...new Set([...retained, ...names])].flatMap(
     (name) => available.find(({ spec }) => spec === name) ?? [],
   );
-  const table = withSpecTable(files.read(TABLE) ?? '', results, folderOf);
+  const indexes = INDEXES.flatMap((path) => {
+    const page = withSpecTable(files.read(path) ?? '', results, folderOf);
+    return page === undefined ? [] : [{ path, text: () => page }];
+  });
   return {
-    files: [
-      { path: RESULTS, text: () => formatJsonFile(results) },
-      ...(table === undefined ? [] : [{ path: TABLE, text: () => table }]),
-    ],
+    files: [{ path: RESULTS, text: () => formatJsonFile(results) }, ...indexes],
     isEquivalent: (path, text) => {
       const comparable = results.map((result) => withEarlierCounts(result, committed));
-      const isSame =
-        path === TABLE
-          ? listsSpecs(text, comparable)
-          : isSameResults(readResults(files, withoutWrongStatistics), comparable);
+      const isSame = INDEXES.includes(path)
+        ? listsSpecs(text, comparable)
+        : isSameResults(readResults(files, withoutWrongStatistics), comparable);
       return (
         isSame && (comparable.some((result, index) => result !== results[index]) ? 'partly' : true)
       );

@@ -28,7 +28,9 @@ test('a page has the guarantees, the scopes and the variants', async () => {
     | Property | Holds | Variants that violate it |
     | --- | --- | --- |
     | **Mutual exclusion:** two clients are never inside | in every state | duplication |
-    | who waits gets in | eventually, after each trigger, given weak fairness of deliver, leave | ⚠️ none |
+    | **Starvation freedom:** who waits gets in | eventually, after each trigger, given weak fairness of deliver, leave | – |
+
+    A dash (–) marks a guarantee that is checked like the others, but that no buggy variant is declared to violate.
 
     ## Witnesses
 
