@@ -163,13 +163,6 @@ test('the model of the example service holds', async () => {
   await expectStrictPass('order-saga', [orderSagaSpec]);
 });
 
-test('the fix that the README describes makes its protocol hold', async () => {
-  const readme = pages.get('README.md') ?? '';
-  const [, fix] = /Add `(.+?)` below `initial`/.exec(readme) ?? [];
-  const { files } = follow(readme.replace(/^ +initial: .*$/m, `$&\n${fix}`));
-  await expectStrictPass('election', await specsOf(files));
-});
-
 test('the index links to every page', () => {
   const index = pages.get('docs/README.md') ?? '';
   const names = readdirSync('docs').filter((name) => name !== 'README.md');

@@ -27,7 +27,7 @@ const SET_UP = ['npm install', 'npm run init -- ../my-project'];
 const SKIPPED: readonly (readonly [RegExp, string])[] = [
   [/COMMAND|OPTIONS|…|^npx holds replay$|^npm run check --$/, 'it is only part of a command'],
   [/^(cd|export) /, 'it only changes the shell'],
-  [/^npm (test|ci)$/, '.ci/run runs it'],
+  [/^npm (test|ci|run check -- --all)$/, '.ci/run runs it'],
   [/^npm run bench(?! -- --help)/, 'it measures for minutes, and may rewrite a page'],
   [/--queue |^redis-server |bullmq/, 'it needs Redis; queue.test.ts starts a server and workers'],
   [/^docker /, 'it needs Docker; reexecution/tutorial.test.ts starts PostgreSQL without it'],

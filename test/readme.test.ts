@@ -1,0 +1,49 @@
+// Compares what the README says about the catalogue with the committed results, which `check --all` compares with real searches.
+import { readFileSync } from 'node:fs';
+import { assert, expect, test } from 'vitest';
+import { readResults } from '../checker/commands/result-files/results-json.ts';
+import { scopesOf } from '../checker/language/spec/scopes.ts';
+import type { Spec } from '../checker/language/spec/spec.ts';
+import { savedSize } from '../checker/output/report/spec-results.ts';
+import { fencingSpec } from '../specs/fencing.ts';
+import { paxosSpec } from '../specs/paxos.ts';
+import { raftSpec } from '../specs/raft.ts';
+import { twoPhaseCommitSpec } from '../specs/two-phase-commit.ts';
+
+const readme = readFileSync('README.md', 'utf8');
+const results = readResults({ read: (path) => readFileSync(path, 'utf8') });
+
+function resultsOf({ name }: Spec) {
+  const found = results?.find(({ spec }) => spec === name);
+  assert(found, `results.json lacks ${name}`);
+  return found;
+}
+
+test('the report on Raft has the figures and properties of a real check', () => {
+  const { scopes, properties, variants } = resultsOf(raftSpec);
+  const searched = scopesOf(raftSpec, false);
+  const { size } = savedSize({
+    scopes: scopes.filter(({ name }) => searched.includes(name ?? '')),
+  });
+  const holding = properties.filter(({ status }) => status === 'holds');
+  const report = [
+    `explored    ${size.toLocaleString('en')} states after symmetry reduction, …`,
+    ...holding.map(({ name }) => `✓ ${raftSpec.labels[name]}: ${name}`),
+    `✓ ${variants.length} of ${variants.length} variants caught (planted bugs that must violate a property)`,
+    'HOLDS  raft',
+  ];
+  const [, shown = ''] = /^```text\n(.*?)\n```$/ms.exec(readme) ?? [];
+  expect(shown.split('\n').filter((line) => !report.includes(line.trim()))).toEqual([]);
+});
+
+test.each([raftSpec, paxosSpec, twoPhaseCommitSpec, fencingSpec])(
+  'the counterexample of $name in the table violates the guarantee beside it',
+  (spec) => {
+    const row = readme.split('\n').find((line) => line.includes(`(specs/${spec.name}.ts)`));
+    const variant = resultsOf(spec).variants.find(({ name }) =>
+      row?.includes(`[${name}](counterexamples/${spec.name}/${name}.svg)`),
+    );
+    assert(variant, 'the row links to no variant');
+    expect(row).toContain(`${spec.labels[variant.violates]}: ${variant.violates} |`);
+  },
+);
