@@ -1,10 +1,20 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { UsageError } from '../../checker/language/errors.ts';
 import { SHARED_FILES } from './cases.ts';
-import { HERE, type Run, run, type Usage } from './run.ts';
+import type { Figures } from './figures.ts';
+import { HERE, type Run, run, type Usage, warmUp } from './run.ts';
 
 /** What a case takes at an earlier commit and in this checkout: the medians. */
 export interface Comparison {
@@ -24,21 +34,24 @@ export async function compare(
   args: string,
   folder: string,
   pairs: number,
-): Promise<Comparison | string> {
+): Promise<(Comparison & { readonly now: Figures }) | string> {
   const old: Run[] = [];
   const now: Run[] = [];
   for (let pair = 0; pair < pairs; pair++) {
     try {
+      if (pair === 0) await warmUp(args, folder);
       old.push(await run(args, folder));
     } catch (error) {
       if (error instanceof UsageError) return error.message;
       throw error;
     }
+    if (pair === 0) await warmUp(args);
     now.push(await run(args));
   }
   const [before = 0, after = 0] = [old, now].map(([first]) => first?.report.states);
   return {
-    ...{ old: medians(old), now: medians(now) },
+    old: medians(old),
+    now: { ...medians(now), states: after, transitions: now[0]?.report.transitions ?? 0 },
     ...(before !== after && { states: [before, after] }),
   };
 }
@@ -108,7 +121,7 @@ function commitOf(revision: string): string {
  * @returns the folder
  * @throws UsageError if there is no such commit
  */
-export function checkOut(revision: string): string {
+export async function checkOut(revision: string): Promise<string> {
   const commit = commitOf(revision);
   const folder = mkdtempSync(join(tmpdir(), 'holds-bench-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
@@ -120,12 +133,21 @@ export function checkOut(revision: string): string {
   for (const path of SHARED_FILES)
     cpSync(join(HERE, path), join(folder, path), { recursive: true });
   const lockOf = (place: string) => readFileSync(join(place, 'package-lock.json'), 'utf8');
-  if (lockOf(folder) === lockOf(HERE))
-    symlinkSync(join(HERE, 'node_modules'), join(folder, 'node_modules'));
+  if (lockOf(folder) === lockOf(HERE)) linkPackages(folder);
   else
     execFileSync('npm', ['ci', '--ignore-scripts', '--loglevel=error'], {
       cwd: folder,
       stdio: ['ignore', 'ignore', 'inherit'],
     });
+  // A bundle is cached only if its sources are at least a second old.
+  await setTimeout(1000);
   return folder;
+}
+
+/** Links the packages one by one, because no bundle is cached in a `node_modules` that is itself a link. */
+function linkPackages(folder: string): void {
+  const [from, to] = [join(HERE, 'node_modules'), join(folder, 'node_modules')];
+  mkdirSync(to);
+  for (const name of readdirSync(from))
+    if (name !== '.cache') symlinkSync(join(from, name), join(to, name));
 }

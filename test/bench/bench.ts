@@ -1,13 +1,16 @@
 import { availableParallelism, cpus } from 'node:os';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { UsageError } from '../../checker/language/errors.ts';
 import { pluralise } from '../../checker/output/report/numbers.ts';
 import { checkOut, compare, HEADER, rowOf, together } from './against.ts';
 import { CASES } from './cases.ts';
 import { DEEP_BUG_NAMES, measureDeepBugs } from './deep-bugs.ts';
-import { writeFigures } from './figures.ts';
+import { type Figures, writeFigures } from './figures.ts';
 import { measure } from './measure.ts';
-import { run } from './run.ts';
+import { PEER_CASES } from './peers/cases.ts';
+import { PeerError, type PeerPaths } from './peers/checkers.ts';
+import { compareWithPeers } from './peers/compare.ts';
+import { run, warmUp } from './run.ts';
 import { measureTransactions, TRANSACTIONS } from './transactions.ts';
 
 type Cases = readonly (readonly [name: string, args: string])[];
@@ -19,9 +22,13 @@ const deepBugsWith = (texts: readonly string[]): readonly number[] =>
   DEEP_BUG_NAMES.flatMap((name, bug) => (texts.some((text) => name.includes(text)) ? bug : []));
 
 /** The cases whose names contain one of some texts. */
-function casesWith(texts: readonly string[]): Cases {
-  const cases = Object.entries(CASES).filter(([name]) => texts.some((text) => name.includes(text)));
-  if (cases.length === 0 && !hasTransactions(texts) && deepBugsWith(texts).length === 0)
+function casesWith<Case>(
+  texts: readonly string[],
+  all: Readonly<Record<string, Case>>,
+  mayBeEmpty = false,
+) {
+  const cases = Object.entries(all).filter(([name]) => texts.some((text) => name.includes(text)));
+  if (cases.length === 0 && !mayBeEmpty)
     throw new UsageError(`no case has '${texts.join("' or '")}' in its name`);
   return cases;
 }
@@ -42,7 +49,8 @@ function shown(name: string, figures: object): string {
   return [name, ...lines, ''].join('\n');
 }
 
-interface Options {
+interface Options extends PeerPaths {
+  readonly peers?: true;
   readonly only?: readonly string[];
   readonly against?: string;
   readonly pairs: string;
@@ -57,12 +65,29 @@ const values = new Command('npm run bench --')
   .option('--against <commit>', 'compares time and memory with an earlier commit')
   .option('--pairs <n>', 'with --against: how often each case is measured in both', '3')
   .option('--workers <1,2,4,8>', 'only the time, with each number of workers')
-  .option('--write', 'puts the figures of all cases into docs/performance.md')
+  .addOption(
+    new Option('--peers', 'compares with TLC, and with spin from the PATH').conflicts([
+      'against',
+      'workers',
+      'json',
+    ]),
+  )
+  .addOption(new Option('--tlc <jar>', 'the path of tla2tools.jar').implies({ peers: true }))
+  .addOption(
+    new Option('--examples <folder>', 'a checkout of tlaplus/Examples').implies({ peers: true }),
+  )
+  .addOption(
+    new Option('--write', 'puts the figures of all cases into docs/performance.md').conflicts([
+      'only',
+      'workers',
+    ]),
+  )
   .option('--json', 'prints the figures as JSON')
   .addHelpText(
     'after',
     `\nCases:\n  ${[...Object.keys(CASES), TRANSACTIONS, ...DEEP_BUG_NAMES].join('\n  ')}`,
   )
+  .addHelpText('after', `\nCases of --peers:\n  ${Object.keys(PEER_CASES).join('\n  ')}`)
   .allowExcessArguments(false)
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse()
@@ -88,17 +113,24 @@ async function each<Result>(
 
 async function compareAll(cases: Cases, commit: string): Promise<void> {
   const [pairs = 1] = numbersIn('--pairs', values.pairs);
-  const folder = checkOut(commit);
+  const folder = await checkOut(commit);
   say(HEADER);
   const rows = await each(cases, (args) => compare(args, folder, pairs), rowOf);
   const both = rows.flatMap(([, one]) => (typeof one === 'string' ? [] : [one]));
   if (both.length > 1) say(rowOf('together', together(both)));
+  if (!values.write) return;
+  const figures = rows.map(([name, one]): [string, Figures] => {
+    if (typeof one !== 'string') return [name, one.now];
+    throw new UsageError(`${commit} cannot run '${name}'; use --write without --against`);
+  });
+  writeFigures(figures, pairs);
 }
 
 async function measureWorkers(cases: Cases, workers: readonly number[]): Promise<void> {
   const row = (name: string, cells: readonly string[]) =>
     [name.padEnd(40), ...cells.map((cell) => cell.padStart(12))].join('');
   const secondsOf = async (args: string) => {
+    await warmUp(args);
     const seconds: string[] = [];
     for (const one of workers)
       seconds.push((await run(`${args} --workers ${one}`)).seconds.toFixed(1));
@@ -114,22 +146,25 @@ async function measureWorkers(cases: Cases, workers: readonly number[]): Promise
   await each(cases, secondsOf, row);
 }
 
+async function measureAll(texts: readonly string[]): Promise<void> {
+  const bugs = deepBugsWith(texts);
+  const cases = casesWith(texts, CASES, hasTransactions(texts) || bugs.length > 0);
+  const rows = await each(cases, measure, shown);
+  if (values.write) writeFigures(rows);
+  if (values.write || values.json) return;
+  if (hasTransactions(texts)) say(shown(TRANSACTIONS, await measureTransactions()));
+  if (bugs.length > 0) await measureDeepBugs(bugs);
+}
+
 try {
-  const texts = (!values.write && values.only) || [''];
-  const cases = casesWith(texts);
-  if (values.workers !== undefined)
-    await measureWorkers(cases, numbersIn('--workers', values.workers));
-  else if (values.against !== undefined) await compareAll(cases, values.against);
-  else {
-    const rows = await each(cases, measure, shown);
-    if (values.write) writeFigures(rows);
-    if (hasTransactions(texts) && !values.json)
-      say(shown(TRANSACTIONS, await measureTransactions()));
-    const bugs = values.json || values.write ? [] : deepBugsWith(texts);
-    if (bugs.length > 0) await measureDeepBugs(bugs);
-  }
+  const texts = values.only ?? [''];
+  if (values.peers) await compareWithPeers(casesWith(texts, PEER_CASES), values);
+  else if (values.workers !== undefined)
+    await measureWorkers(casesWith(texts, CASES), numbersIn('--workers', values.workers));
+  else if (values.against !== undefined) await compareAll(casesWith(texts, CASES), values.against);
+  else await measureAll(texts);
 } catch (error) {
-  if (!(error instanceof UsageError)) throw error;
+  if (!(error instanceof UsageError || error instanceof PeerError)) throw error;
   console.error(error.message);
-  process.exitCode = 2;
+  process.exitCode = error instanceof PeerError ? 1 : 2;
 }

@@ -1,4 +1,4 @@
-const MODELS = 'test/bench/models';
+export const MODELS = 'test/bench/models';
 
 const ANY_NETWORK = '--scope deep --set network=any --set crash=unlimited --set restart=unlimited';
 
@@ -16,7 +16,9 @@ export const CASES: Readonly<Record<string, string>> = {
   'two-phase commit, liveness': 'two-phase-commit --scope deep',
   'lock server, start-up': 'lock-server',
   'raft, default scopes': 'raft',
-  'raft, no symmetry': 'raft --scope deep --symmetry off',
+  'raft, 2 servers': 'raft --scope deep --set servers=2',
+  'raft, 3 servers': 'raft --scope deep',
+  'raft, 3 servers, no symmetry': 'raft --scope deep --symmetry off',
   'raft, any network, 3 terms': `raft ${ANY_NETWORK} --set maxTerm=3`,
   'raft, any network, 5 servers': `raft ${ANY_NETWORK} --set servers=5 --set maxLog=1`,
   'redis lock, timers': 'redis-lock --scope deep',

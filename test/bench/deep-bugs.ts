@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { promisify } from 'node:util';
 import type { StrategyName } from '../../checker/language/spec/variant.ts';
 import { DEEP_BUGS, TUNED } from './deep-bug-cases.ts';
+import { lineOf } from './figures.ts';
 import type { Attempt, Task } from './find-deep-bug.ts';
 import { HERE } from './run.ts';
 
@@ -49,18 +50,16 @@ export async function measureDeepBugs(bugs: readonly number[]): Promise<void> {
     return { bug, guided, random, bfs };
   };
   console.log(`CPU seconds for each seed; "–" means not found within ${CPU_SECONDS}.\n`);
-  console.log(line(['', 'spec and variant', ...COMPARED, 'steps of guided', 'shortest known']));
-  console.log(line(['---:', ...Array.from({ length: 5 }, () => '---'), '---:']));
+  console.log(lineOf(['', 'spec and variant', ...COMPARED, 'steps of guided', 'shortest known']));
+  console.log(lineOf(['---:', ...Array.from({ length: 5 }, () => '---'), '---:']));
   const rows: Row[] = [];
   for (const pending of bugs.map(rowOf)) {
     const row = await pending;
     rows.push(row);
-    console.log(line(cellsOf(row)));
+    console.log(lineOf(cellsOf(row)));
   }
   console.log(`\n${summaryOf(rows).join('\n')}`);
 }
-
-const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 
 const lengthsOf = (attempts: readonly Attempt[]): readonly number[] =>
   attempts.flatMap(({ steps }) => steps ?? []);

@@ -1,49 +1,67 @@
 import { readFileSync, writeFileSync } from 'node:fs';
-import { availableParallelism, cpus } from 'node:os';
+import { availableParallelism, cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
-import type { Measured } from './measure.ts';
-import { HERE } from './run.ts';
+import { pluralise } from '../../checker/output/report/numbers.ts';
+import { HERE, type Usage } from './run.ts';
 
 const PAGE = join(HERE, 'docs/performance.md');
-const [BEGIN, END] = ['<!-- begin of the figures -->', '<!-- end of the figures -->'];
 
-const HEADER = [
-  'case',
-  'states',
-  'transitions',
-  'wall seconds',
-  'CPU seconds',
-  'speed-up over the reference engine',
-];
-
-type Rows = readonly (readonly [name: string, measured: Measured])[];
-
-/** Replaces the table of `docs/performance.md`. */
-export function writeFigures(rows: Rows): void {
-  const page = readFileSync(PAGE, 'utf8');
-  const [before, rest] = page.split(BEGIN);
-  const [, after] = rest?.split(END) ?? [];
-  if (after === undefined) throw new Error(`${PAGE} has no ${BEGIN} … ${END}`);
-  writeFileSync(PAGE, [before, BEGIN, '\n\n', table(rows), '\n', END, after].join(''));
+/** One row of the table of benchmarks. */
+export interface Figures extends Usage {
+  readonly states: number;
+  readonly transitions: number;
 }
 
-function table(rows: Rows): string {
-  const cpu = cpus()[0]?.model.trim() ?? 'unknown processor';
-  const machine = `${availableParallelism()} cores of ${cpu}, Node ${process.versions.node}`;
-  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |\n`;
-  return [
-    `\`npm run bench -- --write\` produced this table on ${machine}:\n\n`,
-    line(HEADER),
-    line(['---', ...HEADER.slice(1).map(() => '---:')]),
-    ...rows.map((row) => line(cellsOf(row))),
-  ].join('');
+export const lineOf = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+
+/** The first two lines of a Markdown table, whose columns of numbers are aligned to the right. */
+export const headerOf = (labels: readonly string[], numbers: readonly string[]): string =>
+  [
+    lineOf([...labels, ...numbers]),
+    lineOf([...labels.map(() => '---'), ...numbers.map(() => '---:')]),
+  ].join('\n');
+
+export const USAGE_COLUMNS: readonly string[] = ['wall seconds', 'CPU seconds', 'memory (MB)'];
+
+export const usageCells = ({ seconds, cpuSeconds, megabytes }: Usage): readonly string[] => [
+  seconds.toFixed(1),
+  cpuSeconds.toFixed(1),
+  Math.round(megabytes).toLocaleString('en'),
+];
+
+export function machine(): string {
+  const cores = pluralise(availableParallelism(), 'core');
+  const cpu = cpus()[0]?.model.trim() ?? 'an unknown processor';
+  return `${cores} of ${cpu} with ${Math.round(totalmem() / 2 ** 30)} GB, Node ${process.versions.node}`;
 }
 
-const cellsOf = ([name, row]: Rows[number]): readonly string[] => [
-  name,
-  row.states.toLocaleString('en'),
-  row.transitions.toLocaleString('en'),
-  row.seconds.toFixed(1),
-  row.cpuSeconds.toFixed(1),
-  row.timesReference?.toLocaleString('en', { maximumSignificantDigits: 2 }) ?? 'n/a',
-];
+/** Replaces one of the generated parts of `docs/performance.md`. */
+export function writeBlock(name: 'figures' | 'comparison', lines: readonly string[]): void {
+  const [begin, end] = [`<!-- begin of the ${name} -->`, `<!-- end of the ${name} -->`];
+  const [before, rest] = readFileSync(PAGE, 'utf8').split(begin);
+  const [, after] = rest?.split(end) ?? [];
+  if (after === undefined) throw new Error(`${PAGE} has no ${begin} … ${end}`);
+  writeFileSync(PAGE, `${before}${begin}\n\n${lines.join('\n')}\n\n${end}${after}`);
+}
+
+/**
+ * Replaces the table of benchmarks.
+ * @param runs how often each case was measured
+ */
+export function writeFigures(
+  rows: readonly (readonly [name: string, figures: Figures])[],
+  runs = 1,
+): void {
+  writeBlock('figures', [
+    headerOf(['case'], ['states', 'transitions', ...USAGE_COLUMNS]),
+    ...rows.map(([name, row]) =>
+      lineOf([
+        name,
+        row.states.toLocaleString('en'),
+        row.transitions.toLocaleString('en'),
+        ...usageCells(row),
+      ]),
+    ),
+    `\nEach row is ${runs === 1 ? 'one run' : `the median of ${runs} runs`} on ${machine()}.`,
+  ]);
+}

@@ -57,6 +57,11 @@ export async function run(args: string, folder = HERE): Promise<Run> {
   }
 }
 
+/** Fills the cache of a case's bundle, so that the next run does not time the bundler. */
+export async function warmUp(args: string, folder = HERE): Promise<void> {
+  await run(`${args} --max-states 1`, folder);
+}
+
 const ended = (args: readonly string[], options: object) =>
   new Promise<{ readonly code: unknown; readonly out: string; readonly err: string }>((resolve) => {
     execFile(process.execPath, args, { ...options, encoding: 'utf8' }, (error, out, err) =>

@@ -1,5 +1,5 @@
-/* The plain system of test/bench/models/two-phase-commit.ts with nine managers, action by action. */
-#define COUNT 9
+/* The plain system of test/bench/models/two-phase-commit.ts with eight managers, action by action. */
+#define COUNT 8
 mtype = { undecided, working, prepared_, committed, aborted };
 
 mtype tm = undecided;
@@ -10,25 +10,25 @@ bool commit;
 bool abort;
 
 #define ALL_PREPARED (tmPrepared[0] && tmPrepared[1] && tmPrepared[2] && tmPrepared[3] && tmPrepared[4] && \
-                      tmPrepared[5] && tmPrepared[6] && tmPrepared[7] && tmPrepared[8])
+                      tmPrepared[5] && tmPrepared[6] && tmPrepared[7])
 
 #define HAS(at) (rm[0] == at || rm[1] == at || rm[2] == at || rm[3] == at || rm[4] == at || \
-                 rm[5] == at || rm[6] == at || rm[7] == at || rm[8] == at)
+                 rm[5] == at || rm[6] == at || rm[7] == at)
 
 #define CONSISTENT !(HAS(aborted) && HAS(committed))
 
 #define MANAGER(m) \
-  :: atomic { tm == undecided && prepared[m] && !tmPrepared[m] -> tmPrepared[m] = true } \
-  :: atomic { rm[m] == working -> rm[m] = prepared_; prepared[m] = true } \
-  :: atomic { rm[m] == working -> rm[m] = aborted; assert(CONSISTENT) } \
-  :: atomic { commit && rm[m] != committed -> rm[m] = committed; assert(CONSISTENT) } \
-  :: atomic { abort && rm[m] != aborted -> rm[m] = aborted; assert(CONSISTENT) }
+  :: d_step { tm == undecided && prepared[m] && !tmPrepared[m] -> tmPrepared[m] = true } \
+  :: d_step { rm[m] == working -> rm[m] = prepared_; prepared[m] = true } \
+  :: d_step { rm[m] == working -> rm[m] = aborted; assert(CONSISTENT) } \
+  :: d_step { commit && rm[m] != committed -> rm[m] = committed; assert(CONSISTENT) } \
+  :: d_step { abort && rm[m] != aborted -> rm[m] = aborted; assert(CONSISTENT) }
 
 active proctype Protocol() {
 end:
   do
-  :: atomic { tm == undecided && ALL_PREPARED -> tm = committed; commit = true }
-  :: atomic { tm == undecided -> tm = aborted; abort = true }
+  :: d_step { tm == undecided && ALL_PREPARED -> tm = committed; commit = true }
+  :: d_step { tm == undecided -> tm = aborted; abort = true }
   MANAGER(0)
   MANAGER(1)
   MANAGER(2)
@@ -37,6 +37,5 @@ end:
   MANAGER(5)
   MANAGER(6)
   MANAGER(7)
-  MANAGER(8)
   od
 }
