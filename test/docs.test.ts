@@ -19,8 +19,9 @@ import {
   follow,
   importsFrom,
   isStrictPass,
+  needsServer,
   pages,
-  words,
+  referencePages,
   wordsOf,
   write,
 } from './pages.ts';
@@ -73,13 +74,10 @@ async function expectStrictPass(name: string, specs: readonly Spec[]): Promise<v
   expect(code, out).toBe(0);
 }
 
-/** Its test needs a server: see `test/long/reexecution/`. */
-const PAGE_WITH_SERVER = 'docs/real-databases.md';
-
 // All files are written before the compiler looks at them. The tests among them become tests of this file.
-for (const { page, files } of followed) {
+for (const { files } of followed) {
   written(files);
-  if (page !== PAGE_WITH_SERVER) await modulesOf(files, (path) => path.startsWith('test/'));
+  await modulesOf(files, (path) => path.startsWith('test/') && !needsServer(files.get(path) ?? ''));
 }
 
 describe.each(followed)('$page', ({ files, commands }) => {
@@ -163,17 +161,21 @@ test('the model of the example service holds', async () => {
   await expectStrictPass('order-saga', [orderSagaSpec]);
 });
 
-test('the index links to every page', () => {
-  const index = pages.get('docs/README.md') ?? '';
+test('the indexes of the manual and of the API link to every page', () => {
+  const index = `${pages.get('docs/README.md')}${pages.get('docs/reference.md')}`;
   const names = readdirSync('docs').filter((name) => name !== 'README.md');
   expect(names.filter((name) => !index.includes(`](${name})`))).toEqual([]);
 });
 
-test.each(words)('the reference has $word, with an example', ({ word }) => {
-  const reference = `${pages.get('docs/reference.md')}\n${pages.get('docs/advanced-reference.md')}`;
-  expect(reference).toMatch(new RegExp(`^\\| [^|]*\`${word}\``, 'm'));
-  expect(follow(reference).files.get(EXAMPLES)).toMatch(new RegExp(`\\b${word}\\b`));
-});
+for (const [page, text] of referencePages) {
+  const { files } = follow(text, firstFiles);
+  const paths = [...follow(text).files.keys()].filter((path) => path.startsWith('specs/'));
+  test.each(paths)(`${page}: %s holds without warnings`, async (path) => {
+    const specs = exportedSpecs(await modulesOf(files, (other) => other === path));
+    expect(specs).toHaveLength(1);
+    for (const { name } of specs) await expectStrictPass(name, specs);
+  });
+}
 
 test('docs/commands.md has every option, and no other', () => {
   // The first cell of a row, and the options in it.

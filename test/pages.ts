@@ -1,12 +1,5 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
-
-/** Reads a page, followed by the listings in `test/examples/` that are tested with it but are too long to show. */
-function readWithListings(path: string): string {
-  const listings = join('test/examples', basename(path));
-  const paths = existsSync(listings) ? [path, listings] : [path];
-  return paths.map((file) => readFileSync(file, 'utf8')).join('\n');
-}
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 
 /** The pages that users read, by their paths. */
 export const pages: ReadonlyMap<string, string> = new Map(
@@ -14,8 +7,16 @@ export const pages: ReadonlyMap<string, string> = new Map(
     'README.md',
     'checker/commands/library/agents-section.md',
     ...readdirSync('docs').map((name) => `docs/${name}`),
-  ].map((path) => [path, readWithListings(path)]),
+  ].map((path) => [path, readFileSync(path, 'utf8')]),
 );
+
+/** The pages of the API reference, without its index. */
+export const referencePages: ReadonlyMap<string, string> = new Map(
+  [...pages].filter(([path]) => path.startsWith('docs/api-')),
+);
+
+/** Whether an example connects to a real server. `test/long/reexecution/tutorial.test.ts` runs those. */
+export const needsServer = (code: string): boolean => /\b(DATABASE|REDIS)_URL\b/.test(code);
 
 /** The anchors that GitHub generates for the headings of a page. */
 export const anchorsIn = (page: string): readonly string[] =>
@@ -52,7 +53,7 @@ export const importsFrom = (module: string): string =>
 export type Files = ReadonlyMap<string, string>;
 
 /** The modules that examples import, by the names that a project has for them. */
-const MODULES: Readonly<Record<string, string>> = {
+export const MODULES: Readonly<Record<string, string>> = {
   '../checker/index.ts': 'checker/index.ts',
   holds: 'checker/index.ts',
   'holds/check': 'checker/commands/library/check.ts',

@@ -3,14 +3,14 @@
 import { currentRuntime } from './runtime/runtime.ts';
 
 /**
- * The name of the task that is calling a fake's method, as in `tasks`. A duplicate is called `NAME again`, and all requests to a server have
- * the server's name. It is empty outside a check, so a fake also works in ordinary tests.
+ * Returns the name of the task that is calling a method of a fake. A duplicated task is called `NAME again`, and all requests to a
+ * server have the server's name. Outside a check, the name is empty.
  */
 export const caller = (): string => currentRuntime()?.caller() ?? '';
 
 /**
- * The key of a fake's method that Holds calls when a task crashes or dies of an uncaught error. Use it to release what the task holds, as a
- * database does when a connection closes:
+ * Names the method of a fake that Holds calls when a task crashes or dies of an uncaught error. The method receives the task's name. Use
+ * it to release what the task held, as a database does when a connection closes.
  *
  * ```ts
  * async lock() { if (this.owner) return new Promise(() => {}); this.owner = caller(); }

@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { freshCounter } from '../loading/fresh-counter.ts';
-import { EXAMPLES, follow, importsFrom, pages } from '../pages.ts';
+import { firstFiles, follow, referencePages } from '../pages.ts';
 import { missingPostgres } from '../servers.ts';
 import { APPLICATIONS, type Application } from './applications.ts';
 import { testPostgres } from './servers/test-postgres.ts';
@@ -214,12 +214,16 @@ test('all examples compile in a project that emits declarations, and all that th
   tags: ['nightly'],
   timeout: 240_000,
 }, () => {
-  const reference = follow(pages.get('docs/reference.md') ?? '').files.get(EXAMPLES) ?? '';
-  const exported = reference
-    .replaceAll(/^(?=const |function )/gm, 'export ')
-    .replace('./models/lock-server.ts', './models/lock-server.js');
+  const { files } = follow([...referencePages.values()].join('\n'), firstFiles);
+  // The tests among them declare no models, and some need a database's client.
+  const examples = [...files]
+    .filter(([path]) => !path.startsWith('test/'))
+    .map(([path, code]) => [
+      `examples/reference/${path}`,
+      code.replaceAll(/^(?=const |function )/gm, 'export ').replaceAll(".ts'", ".js'"),
+    ]);
   written('packed', {
-    'reference.mts': importsFrom('holds') + exported,
+    ...Object.fromEntries(examples),
     'examples/package.json': '{ "type": "module" }',
   });
   cpSync(join(installed, 'dist/examples'), join(WITH_TOOLS, 'examples'), { recursive: true });

@@ -19,8 +19,8 @@ import { VirtualHost } from '../runtime/virtual-host.ts';
 import { TimerOrder } from './timer-order.ts';
 
 /**
- * The value of `replay` for a `mutableRole` that uses `await`, `setTimeout` or `setInterval`. A step runs a handler and then all promise
- * callbacks, and each timer and immediate is a step of its own.
+ * Lets a mutable role use promises and timers, as the value of its field `replay`. A step runs a handler and then all promise callbacks,
+ * and each timer is a step of its own.
  */
 export function eventLoop(): EventLoop {
   replaceGlobals();

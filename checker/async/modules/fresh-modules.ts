@@ -20,8 +20,8 @@ type Modules = Readonly<Record<string, object>>;
 type Instantiate = (replacements: Modules) => unknown;
 
 /**
- * Loads a fresh copy of a module and everything it imports. Use it for code that keeps state in its modules or imports its database. Call
- * it inside a task, so that each process has its own copy:
+ * Loads a fresh copy of a module and everything it imports, and returns its exports. Call it inside a task, so that each process has its
+ * own module-level state.
  *
  * ```ts
  * server: ({ db }) => {
@@ -31,7 +31,9 @@ type Instantiate = (replacements: Modules) => unknown;
  * }
  * ```
  *
- * @param instead the exports that replace some of the imported modules, by package name or by path relative to `url`
+ * @param url the file URL of the module
+ * @param instead replacement exports for some of the imported modules, by package name or by path relative to `url`, as in
+ * `{ './db.ts': { db } }`
  */
 export function freshModules<Exports>(url: URL, instead: Modules = {}): Exports {
   validateArguments('freshModules', FRESH_MODULES, { url, instead });

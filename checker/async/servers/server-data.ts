@@ -45,7 +45,11 @@ export const withDetails = <Data extends object>(data: Data, details: Details): 
 
 export const detailsOf = (data: unknown): Details => Reflect.get(Object(data), DETAILS) ?? {};
 
-/** In a property, returns the details of a key of a real Redis database, or undefined if the key does not exist. */
+/**
+ * Returns the details of a key in a real Redis database, or `undefined` if the key does not exist.
+ * @param data the database, as a property receives it. A `FakeRedis` is rejected.
+ * @param key the name of the key
+ */
 export function keyDetails(data: object, key: string): KeyDetails | undefined {
   validateArguments('keyDetails', { key: aString }, { key });
   const { keys } = detailsOf(data);

@@ -29,8 +29,11 @@ export interface PostgresOptions {
 }
 
 /**
- * A real PostgreSQL database, whose name must contain the word `test`. Every execution begins with the rows and sequences that it has when
- * the check begins, and the check leaves it with them.
+ * Declares a real PostgreSQL database for the `world` of `inEveryOrder`. Every execution starts with the rows and sequences that the
+ * database had when the check began, and Holds restores them afterwards.
+ * @param url the connection URL. The name of the database must contain the word `test`.
+ * @param options `reset` is a function that restores the database before each execution, for code that changes the schema. Holds then
+ * saves no rows.
  */
 export function postgres<Data = Tables>(
   url: string | undefined,
@@ -42,8 +45,9 @@ export function postgres<Data = Tables>(
 }
 
 /**
- * A real Redis database, which must be empty or have the key `holds:test`. Every execution begins with the keys that it has when the check
- * begins, and the check leaves it with them.
+ * Declares a real Redis database for the `world` of `inEveryOrder`. Every execution starts with the keys that the database had when the
+ * check began, and Holds restores them afterwards.
+ * @param url the connection URL. The database must be empty, or have the key `holds:test`.
  */
 export function redis<Data = Keys>(url: string | undefined): Server<Data> {
   watchSockets();

@@ -50,20 +50,44 @@ export interface ViolationOptions extends CheckOptions {
 }
 
 export interface SpecMatchers {
-  /** The lines of a log, or its text, are an execution of the model of a mapping (see `logOf`), and violate no property of its spec. */
+  /**
+   * Asserts that the model allows every step of a log, and that the log violates no safety property. The log is an array of parsed lines,
+   * or its whole text as a string.
+   * @param mapping the result of `logOf`
+   */
   toBeARunOf(mapping: LogMapping): void;
-  /** The calls of a `recorder` are linearizable: in some order, the sequential specification returns all their results. */
+  /**
+   * Asserts that a recorded history is linearizable.
+   * @param object the sequential specification
+   * @param options those of `checkHistory`
+   */
   toBeLinearizable<C extends Call, Result, State>(
     object: SequentialObject<C, Result, State>,
     options?: HistoryOptions,
   ): void;
-  /** The recorded `transactions` are isolated from each other as a level promises: `toBeIsolated('snapshot isolation')`. */
+  /**
+   * Asserts that the history from `transactions` satisfies an isolation level.
+   *
+   * `toBeIsolated('snapshot isolation')`
+   *
+   * @param level the weakest acceptable level
+   */
   toBeIsolated(level: Level): void;
-  /** The recorded `transactions` have the results that they would have if they ran one after the other. */
+  /** Asserts that the history from `transactions` has the results of running the transactions one at a time, in some order. */
   toBeSerializable(): void;
-  /** The spec holds in all its scopes, and every witness is reached. */
+  /**
+   * Asserts that the properties of a spec hold, and that its witnesses are reached. You must await it. If you pass `scope` or `set`,
+   * witnesses need not be reached.
+   * @param options those of `check`, and `strict`, which makes a warning fail the test. Otherwise, warnings are only printed.
+   */
   toHold(options?: HoldOptions): Promise<void>;
-  /** The spec, or a variant of it, violates a property: `toBeViolated({ variant: 'no-lock', by: 'two never write' })`. */
+  /**
+   * Asserts that checking a spec, or one of its variants, finds a counterexample. You must await it.
+   *
+   * `toBeViolated({ variant: 'no-lock', by: 'two never write' })`
+   *
+   * @param options those of `check`, and `by`, the name of the property that the counterexample must violate
+   */
   toBeViolated(options?: ViolationOptions): Promise<void>;
 }
 

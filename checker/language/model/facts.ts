@@ -42,8 +42,7 @@ type Falsy = false | null | undefined;
 type StepArguments = readonly [before: unknown, after: unknown, self: ProcessId, kind: StepKind];
 
 /**
- * Adds a history variable with facts that steps establish, such as elections. Facts remain when processes have forgotten them.
- * Properties read each kind as a set: `history.elected`. Facts are plain objects, or other values that can be members of a set.
+ * Returns a protocol with a history variable that collects facts, which are plain values, in sets.
  *
  * ```ts
  * remember(raft, {
@@ -55,6 +54,10 @@ type StepArguments = readonly [before: unknown, after: unknown, self: ProcessId,
  *   },
  * })
  * ```
+ *
+ * @param protocol a protocol without a history variable
+ * @param definition `facts` has an initial Immutable.js `Set` for each kind of fact. `by` has a function for each role of interest,
+ * which returns the new facts of a step by kind: one fact, an array of them, or `false`.
  */
 export function remember<Locals, Parameters, R extends Rules, F extends Facts>(
   protocol: Protocol<Locals, Parameters, undefined, R>,

@@ -44,7 +44,7 @@ export interface HistoryDefinition<Locals, History, Event> {
 }
 
 /**
- * Adds a history variable to a protocol. Properties read it as `world.history`.
+ * Returns a protocol with a history variable of any immutable type.
  *
  * ```ts
  * observe(lockServer, {
@@ -53,6 +53,10 @@ export interface HistoryDefinition<Locals, History, Event> {
  *   record: (entered, client) => entered.push(client),
  * })
  * ```
+ *
+ * @param protocol a protocol without a history variable
+ * @param history `initial` is the first value, or a function from the initial state to it. `note` has a function for each role of
+ * interest, which returns the event of a step, or `undefined` if there is none. `record(history, event)` returns the next value.
  */
 export function observe<Locals, Parameters, History, Event, R extends Rules>(
   protocol: Protocol<Locals, Parameters, undefined, R>,

@@ -9,12 +9,14 @@ export type InputProvider = (() => unknown) | undefined;
 export const inputProvider = new DynamicVariable<InputProvider>(undefined);
 
 /**
- * The values that an action may receive from outside, such as a client's command. A search tries each of them. In production (`holds/core`) the
- * application supplies the value instead, and in log validation the log does:
+ * Declares a value that an action receives from outside the protocol, such as a client's command. In a search, it returns all of
+ * `values`. In trace validation and `holds/core`, it returns an array with only the real value.
  *
  * ```ts
  * clientRequest: (server) => input(['x', 'y']).map((command) => step(server.push(command)))
  * ```
+ *
+ * @param values the values that a search tries
  */
 export const input = <Value>(values: readonly Value[]): readonly Value[] =>
   // The application or the log is responsible for the type, as it is for the fields of messages.

@@ -50,7 +50,14 @@ export type ValuesOf<D extends ParameterDeclarations> = {
 
 export type ParameterValues = Readonly<Record<string, ParameterValue>>;
 
-/** Declares a parameter that is an integer: `clients: integer(3, { from: 1, to: 5 })`, with 3 as its default. */
+/**
+ * Declares a parameter whose value is an integer.
+ *
+ * `clients: integer(3, { from: 1, to: 5 })`
+ *
+ * @param defaultValue the value that applies unless a setting overrides it
+ * @param range the lowest and the highest value allowed
+ */
 export const integer = (
   defaultValue: number,
   range: { readonly from: number; readonly to: number },
@@ -60,7 +67,13 @@ export const integer = (
   return { type: 'integer', default: defaultValue, ...range };
 };
 
-/** Declares a parameter that is one of several strings: `mode: choice('safe', 'fast')`. The first is the default. */
+/**
+ * Declares a parameter whose value is one of several strings.
+ *
+ * `mode: choice('safe', 'fast')`
+ *
+ * @param words the allowed values, of which the first is the default
+ */
 export const choice = <const Options extends readonly [string, ...string[]]>(
   ...words: Options
 ): ChoiceParameter<Options[number]> => {

@@ -4,9 +4,13 @@ import { aFunction, aString, noExtraArguments, validateArguments } from '../vali
 import type { Property } from './property.ts';
 
 /**
- * Declares a test that must pass at the end of every execution of async code with real servers or live fakes. It may be async and use the
- * application's own client. It fails by throwing, or by returning `false` or `because(…)`:
- * `atEnd('one booking', async () => expect(await db.$count(bookings)).toBe(1))`.
+ * Requires a test to pass at the end of every execution with real servers or live fakes.
+ *
+ * `atEnd('one booking', async () => expect(await db.$count(bookings)).toBe(1))`
+ *
+ * @param name the name of the property in reports and variants
+ * @param test receives each fake, the data of each server and the status of each task, by name. It may be async and use your own
+ * database client. It fails by throwing, or by returning `false` or `because(…)`.
  */
 export function atEnd<S extends Subject>(
   name: string,

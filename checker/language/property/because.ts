@@ -20,11 +20,12 @@ let calls = 0;
 let lastReason = '';
 
 /**
- * Makes a predicate fail with a reason, which is shown at the end of the counterexample:
- * `one !== 'inside' || other !== 'inside' || because('both are inside')`.
+ * Makes a predicate fail with a reason. Return the result in place of `false`. Do not use it as a condition in `every`, `some`, `&&` or
+ * `!`, where it would count as true.
  *
- * The predicate itself must return the result. Inside `every`, `some`, `&&` or `!` it would count as true; the check
- * throws a `ModelError` then.
+ * `one !== 'inside' || other !== 'inside' || because('both are inside')`
+ *
+ * @param reason the text to show at the end of the counterexample
  */
 export function because(reason: string): Because {
   if (typeof reason !== 'string')

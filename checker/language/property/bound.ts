@@ -42,7 +42,15 @@ function toNumber(size: Size): number {
   );
 }
 
-/** Bounds a measure of each local state of a role: `maxTerm: atMost(3, 'server', ({ term }) => term)`. */
+/**
+ * Bounds a number in each process of a role.
+ *
+ * `maxTerm: atMost(3, 'server', ({ term }) => term)`
+ *
+ * @param limit the highest value allowed
+ * @param role the name of the role
+ * @param measure computes the number from the local state of one process
+ */
 export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
   limit: number,
   role: R,
@@ -56,9 +64,12 @@ export const atMost = <S extends Subject, R extends keyof S['locals'] & string>(
 };
 
 /**
- * Bounds a measure of the whole state, with history, network and faults as the second argument:
- * `entries: atMostOverall(5, ({ server }) => totalLength(server))`,
- * `requests: atMostOverall(2, (_, { inFlight }) => inFlight.count(({ message }) => message.kind === 'request'))`.
+ * Bounds a number that is computed from the whole state.
+ *
+ * `entries: atMostOverall(5, ({ server }) => totalLength(server))`
+ *
+ * @param limit the highest value allowed
+ * @param measure computes the number from the same arguments as a predicate receives
  */
 export const atMostOverall = <S extends Subject>(
   limit: number,
@@ -71,7 +82,10 @@ export const atMostOverall = <S extends Subject>(
   return { limit, measure: { type: 'state', compute: definedBy(compute, measure) } };
 };
 
-/** Bounds the number of messages that are sent and not yet received, in the whole network. */
+/**
+ * Bounds the number of messages that have been sent but not yet received.
+ * @param limit the highest number allowed in the whole network
+ */
 export const messagesInFlight = <S extends Subject>(limit: number): Bound<S> => {
   validateArguments('messagesInFlight', { limit: aNumber }, { limit });
   return { limit, measure: { type: 'in-flight' } };

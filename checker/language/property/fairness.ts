@@ -66,14 +66,15 @@ export interface Fairness {
 }
 
 /**
- * Assumes weak fairness: a transition that stays enabled forever is taken eventually. It applies to each process
- * and each message separately: with `weak('timeout')` every process that can always time out eventually does so.
+ * Assumes that a transition that stays enabled is eventually taken.
+ * @param terms the transitions, such as an action's name or `'deliver'`. The assumption applies to each term, process and message
+ * separately.
  */
 export const weak = (...terms: readonly FairTerm[]): Fairness => createFairness('weak', terms);
 
 /**
- * Assumes strong fairness: a transition that is enabled infinitely often is taken infinitely often. It applies to each
- * process and each message separately.
+ * Assumes that a transition that is enabled infinitely often is taken infinitely often, even if it is disabled in between.
+ * @param terms the transitions, as for `weak`
  */
 export const strong = (...terms: readonly FairTerm[]): Fairness => createFairness('strong', terms);
 
@@ -95,15 +96,21 @@ const TERM: Validator = either(
 );
 const TERMS = { terms: listOf(TERM) };
 
-/** For `weak` and `strong`: all steps of each process of a role, by actions, timers and messages. */
+/**
+ * Groups the actions, timers and deliveries of each process of a role, for `weak` or `strong`. An execution is fair to a process if that
+ * process keeps taking any of these steps.
+ * @param role the name of a role of the protocol
+ */
 export const stepsOf = (role: string): RoleTerm => {
   validateArguments('stepsOf', { role: aString }, { role });
   return { role };
 };
 
 /**
- * For `weak` and `strong`: an action of the model, whatever else has its name.
- * @param subject the only member of `forEach`, the only process, or the name of the only role that it is about. Default: each on its own
+ * Selects an action of the model for `weak` or `strong`.
+ * @param name the name of the action
+ * @param subject restricts the term to one role name, process id or member of a `forEach` array. By default, it applies to each process
+ * or member separately.
  */
 export const action = (name: string, ...rest: [subject?: unknown]): ActionTerm => {
   validateArguments('action', { name: aString }, { name });
@@ -117,8 +124,9 @@ export const action = (name: string, ...rest: [subject?: unknown]): ActionTerm =
 };
 
 /**
- * For `weak` and `strong`: a transition that is not an action of the model, such as `environment('deliver')` or `environment('restart')`.
- * Only needed where an action has the same name.
+ * Selects a built-in transition of a protocol for `weak` or `strong`. You need it only if an action has the same name, because the plain
+ * string then means the action.
+ * @param name the name of the transition, such as `'deliver'` or `'restart'`
  */
 export const environment = (name: string): EnvironmentTerm => {
   validateArguments('environment', { name: aString }, { name });
@@ -126,15 +134,19 @@ export const environment = (name: string): EnvironmentTerm => {
 };
 
 /**
- * For `weak` and `strong`: several terms as one. It is fair if any of their transitions happens, for any process, member or message:
- * `weak(oneOf('read', 'write'))` is `WF_vars(Read \/ Write)` of TLA+.
+ * Groups transitions for `weak` or `strong`, so that taking any one of them is enough, whatever its process, member or message.
+ * `weak(oneOf('read', 'write'))` is `WF_vars(Read \/ Write)` in TLA+.
+ * @param terms the transitions to group, as for `weak`
  */
 export const oneOf = (...terms: readonly FairTerm[]): OneOfTerm => {
   validateArguments('oneOf', TERMS, { terms });
   return { oneOf: terms };
 };
 
-/** For `weak` and `strong`: any transition that is not a fault. `weak(anyStep)` is `WF_vars(Next)` of TLA+. */
+/**
+ * Groups all transitions other than faults, for `weak` or `strong`. `weak(anyStep)` assumes only that an execution continues while it
+ * can, like `WF_vars(Next)` in TLA+.
+ */
 export const anyStep: AnyStepTerm = Object.freeze({ anyStep: true });
 
 /** The name of a fair term, for reports. */

@@ -9,9 +9,13 @@ import type { Rising } from '../values/rising.ts';
 import { because, type Verdict } from './because.ts';
 
 /**
- * Whether no two different items (facts) have the same key, such as two leaders of one term. A key may have several parts: `[term, index]`.
- * `invariant('at most one leader is elected in a term', (_, { history }) => onePer(history.elected, ({ term }) => term))`.
- * @param explain says in the counterexample what is wrong with two such facts. Default: both are printed
+ * Tests that no two items have the same key, such as two leaders of one term.
+ *
+ * `invariant('at most one leader is elected in a term', (_, { history }) => onePer(history.elected, ({ term }) => term))`
+ *
+ * @param facts the items, usually a set that `remember` has collected
+ * @param keyOf returns the key of an item. Keys are compared by value, so a key may be an array such as `[term, index]`.
+ * @param explain describes two clashing items for the report. By default, both are printed.
  */
 export function onePer<Fact>(
   facts: Iterable<Fact>,
@@ -41,8 +45,14 @@ export type OnePerListener = (
 export const onePerListener = new DynamicVariable<OnePerListener | undefined>(undefined);
 
 /**
- * Whether a predicate holds for each fact of one kind with each of another:
- * `everyPair(history.committed, history.elected, (entry, leader) => …)`.
+ * Tests a condition on every combination of an item from one collection with an item from another.
+ *
+ * `everyPair(history.committed, history.elected, (entry, leader) => …)`
+ *
+ * @param firstItems the first collection
+ * @param secondItems the second collection. It must allow repeated iteration, so pass `map.toList()` instead of the iterator
+ * `map.values()`.
+ * @param holds the condition. If both collections contain an item, that item is also paired with itself.
  */
 export function everyPair<First, Second>(
   firstItems: Iterable<First>,
@@ -60,8 +70,12 @@ export function everyPair<First, Second>(
 }
 
 /**
- * Whether a condition is true of at most one process, or of one element of any Map, List or array:
- * `invariant("one client is inside", ({ client }) => noTwo(client, (phase) => phase === "inside"))`.
+ * Tests that at most one element of a collection satisfies a condition.
+ *
+ * `invariant("one client is inside", ({ client }) => noTwo(client, (phase) => phase === "inside"))`
+ *
+ * @param all an array, or an Immutable.js `Map` or `List`, such as the processes of a role
+ * @param is the condition. It receives an element and its key or index.
  */
 export function noTwo<Key, Value>(
   all: { entries(): Iterable<readonly [Key, Value]> },
@@ -89,6 +103,10 @@ const NO_TWO = {
 const formatPair = (first: unknown, second: unknown): string =>
   `${formatModelValue(first)} and ${formatModelValue(second)}`;
 
-/** Whether a number or a rising number is as high after a step as before. */
+/**
+ * Tests that a step does not decrease a number or a rising number.
+ * @param before the value before the step
+ * @param after the value after it, of the same type
+ */
 export const neverFalls = <Value extends number | Rising>(before: Value, after: Value): Verdict =>
   after >= before || because(`it went from ${before} back to ${after}`);

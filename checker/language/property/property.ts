@@ -213,8 +213,13 @@ export const predicatesOf = ({
 type RoleOf<S extends Subject> = keyof S['locals'] & string;
 
 /**
- * A predicate over each process of a role: `each('client', (local, { self, world }) => …)`. In an invariant it must hold
- * for every process; in `reachable` it is the same as `some`. A liveness property is checked for each process separately.
+ * Applies a condition to every process of a role. In `reachable`, it means some process. A liveness property is checked for each process
+ * separately.
+ *
+ * `each('client', (local, { self, world }) => …)`
+ *
+ * @param role the name of a role of the protocol
+ * @param holds the condition. It receives the local state of a process, and an object with its id `self` and the `world`.
  */
 export const each = <S extends Subject, R extends RoleOf<S>>(
   role: R,
@@ -229,8 +234,12 @@ export const each = <S extends Subject, R extends RoleOf<S>>(
 const witnessPredicates = new WeakMap<object, { readonly type: 'each' }>();
 
 /**
- * A predicate that is true if it holds for at least one process of a role:
- * `reachable('a client gets the lock', some('client', (phase) => phase === 'inside'))`. It can stand wherever a function of the state can.
+ * Creates a predicate that is true if at least one process of a role satisfies a condition.
+ *
+ * `reachable('a client gets the lock', some('client', (phase) => phase === 'inside'))`
+ *
+ * @param role the name of a role of the protocol
+ * @param holds the condition. It receives the local state of a process, and an object with its id `self` and the `world`.
  */
 export const some = <S extends Subject, R extends RoleOf<S>>(
   role: R,
@@ -253,8 +262,12 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
 };
 
 /**
- * A predicate over each two different processes of a role, in both orders:
- * `eachPair('client', (one, other) => one !== 'inside' || other !== 'inside')`.
+ * Applies a condition to every pair of distinct processes of a role, in both orders. In `reachable`, it means some pair.
+ *
+ * `eachPair('client', (one, other) => one !== 'inside' || other !== 'inside')`
+ *
+ * @param role the name of a role of the protocol
+ * @param holds the condition. It receives two local states, and an object with the ids `first` and `second` and the `world`.
  */
 export const eachPair = <S extends Subject, R extends RoleOf<S>>(
   role: R,
@@ -266,8 +279,14 @@ export const eachPair = <S extends Subject, R extends RoleOf<S>>(
 };
 
 /**
- * A predicate over each step of each process of a role, from its local state before and after:
- * `eachStep('server', (before, after) => after.term >= before.term)`.
+ * Applies a condition to every step that changes the local state of a process of a role. Pass it to `stepInvariant` or `reachableStep`.
+ * In `reachableStep`, it means some step.
+ *
+ * `eachStep('server', (before, after) => after.term >= before.term)`
+ *
+ * @param role the name of a role of the protocol
+ * @param holds the condition. It receives the local states before and after, and an object with the id `self` and the `kind` of step:
+ * `'act'`, `'timer'`, `'deliver'`, `'crash'` or `'restart'`.
  */
 export const eachStep = <S extends Subject, R extends RoleOf<S>>(
   role: R,
@@ -281,32 +300,45 @@ export const eachStep = <S extends Subject, R extends RoleOf<S>>(
 const ROLE_ARGUMENTS = { role: aString, holds: aFunction, others: noExtraArguments };
 
 /**
- * The predicate holds in every reachable state:
- * `invariant('at most one leader', ({ server }) => server.count(({ leads }) => leads) <= 1)`.
+ * Requires a predicate to be true in every reachable state. The state of a protocol has a Map for each role, from process id to local
+ * state, and its world has the history variable, the network and the faults.
  *
- * @param predicate a function of the state, `each` or `eachPair`. The function receives one map for each role, from
- * process to local state (in a state-machine model, its state), then history, network and faults (`World`).
+ * `invariant('at most one leader', ({ server }) => server.count(({ leads }) => leads) <= 1)`
+ *
+ * @param name the name of the property in reports and variants
+ * @param predicate a function of the state and the world, or the result of `each`, `some` or `eachPair`
  */
 export const invariant = statePropertyFunction('invariant');
 
 /**
- * The predicate holds for every transition.
- * @param predicate a function of the state before and after, called only for transitions that change it; or `eachStep`
+ * Requires a predicate to be true of every transition that changes the state.
+ * @param name the name of the property in reports and variants
+ * @param predicate a function of the states before and after the transition, or the result of `eachStep`
  */
 export const stepInvariant = stepPropertyFunction('step-invariant');
 
 /**
- * The predicate holds in some reachable state, the witness. The check fails if there is none: it shows that the
- * other properties do not hold only because nothing happens.
+ * Requires a predicate to be true in at least one reachable state. Such a witness fails the check if the model is safe only because
+ * nothing happens.
+ * @param name the name of the property in reports and variants
+ * @param predicate a function of the state and the world, or the result of `some`. With `each` or `eachPair`, one process or pair is
+ * enough.
  */
 export const reachable = statePropertyFunction('reachable');
 
-/** The predicate, which is like that of `stepInvariant`, holds for some reachable transition. The check fails if there is none. */
+/**
+ * Requires a predicate to be true of at least one transition that changes the state.
+ * @param name the name of the property in reports and variants
+ * @param predicate a function of the states before and after the transition, or the result of `eachStep`, for which one step of one
+ * process is enough
+ */
 export const reachableStep = stepPropertyFunction('reachable-step');
 
 /**
- * Every reachable state is final, or has a transition that is not a fault.
- * @param options `final` accepts the states in which the model may end. Default: none
+ * Requires every reachable state either to be final or to allow a transition other than a fault.
+ * @param name the name of the property in reports and variants
+ * @param options `final` recognises the states in which the model may stop. It is a function of the state and the world, or the result
+ * of `each` or `some`. By default, no state is final.
  */
 export const deadlockFree = <S extends Subject>(
   name: string,
@@ -324,18 +356,41 @@ export interface LivenessOptions {
 }
 
 /**
- * Every fair execution reaches a state in which the predicate holds; with `each`, for each process separately:
- * `eventually('all decide', each('node', ({ decided }) => decided), { fairness: weak('deliver') })`.
+ * Requires a predicate to be true at some point of every fair execution.
+ *
+ * `eventually('all decide', each('node', ({ decided }) => decided), { fairness: weak('deliver') })`
+ *
+ * @param name the name of the property in reports and variants
+ * @param predicate a function of the state and the world, or the result of `each`, `some` or `eachPair`
+ * @param options `fairness` is the result of `weak` or `strong`, or an array of them. Without it, an execution may stop anywhere.
  */
 export const eventually = livenessPropertyFunction('eventually');
 
-/** Every fair execution reaches states in which the predicate holds infinitely often. */
+/**
+ * Requires a predicate to be true infinitely often in every fair execution. An execution that stops satisfies this if the predicate is
+ * true in its last state.
+ * @param name the name of the property in reports and variants
+ * @param predicate a function of the state and the world, or the result of `each`, `some` or `eachPair`
+ * @param options `fairness` is the result of `weak` or `strong`, or an array of them. Without it, an execution may stop anywhere.
+ */
 export const alwaysEventually = livenessPropertyFunction('always-eventually');
 
-/** In every fair execution the predicate holds from some state on, forever. */
+/**
+ * Requires a predicate to become true and stay true in every fair execution.
+ * @param name the name of the property in reports and variants
+ * @param predicate a function of the state and the world, or the result of `each`, `some` or `eachPair`
+ * @param options `fairness` is the result of `weak` or `strong`, or an array of them. Without it, an execution may stop anywhere.
+ */
 export const eventuallyAlways = livenessPropertyFunction('eventually-always');
 
-/** In every fair execution, each state in which `trigger` holds is, or is followed by, a state in which `predicate` holds. */
+/**
+ * Requires that whenever a trigger is true in a fair execution, a goal is true then or later.
+ * @param name the name of the property in reports and variants
+ * @param trigger the condition that creates the obligation
+ * @param predicate the goal. If both use `each`, they must name the same role, and the process that meets the trigger must reach the
+ * goal.
+ * @param options `fairness` is the result of `weak` or `strong`, or an array of them. Without it, an execution may stop anywhere.
+ */
 export const leadsTo = <S extends Subject>(
   name: string,
   trigger: StatePredicate<S>,

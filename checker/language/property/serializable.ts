@@ -14,10 +14,10 @@ import type { Property, SerialOptions } from './property.ts';
 const aResult = a('the value that a task returns', (value) => typeof value !== 'function');
 
 /**
- * Declares that every execution of async code with real servers or live fakes ends with the same results and data as running the tasks one
- * after another in some order.
- * A task counts as not having run if it throws an error of its own, a deadlock, a serialisation failure, or an error of the database that it
- * also gets in a serial order. Generated ids and timestamps are ignored, and the verdict names them.
+ * Requires every execution with real servers or live fakes to end with the same results and data as some serial order of the tasks.
+ * Generated ids and timestamps are ignored, and the verdict names them.
+ * @param options `ignore` lists data that may differ, such as `'db.audit'`. `excusedErrors` and `excusedResults` list further error
+ * codes and results that mean that a task did not run.
  */
 export function serializable<S extends Subject>(
   options: Partial<SerialOptions> = {},

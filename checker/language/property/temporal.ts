@@ -42,14 +42,16 @@ interface Operators<S extends Subject> {
 }
 
 /**
- * Declares that a temporal formula is true of every fair execution, from its initial state on:
+ * Requires a formula of linear temporal logic to be true of every fair execution.
  *
  * ```ts
  * formula('if it rests again and again, it ends', ({ always, eventually, implies }) =>
  *   implies(always(eventually(({ at }) => at === 'rest')), eventually(({ at }) => at === 'end')))
  * ```
  *
- * @param build receives the operators, and returns the formula
+ * @param name the name of the property in reports and variants
+ * @param build receives the operators, and returns the formula. An operand is another formula, or a function of the state and the world.
+ * @param options `fairness` is the result of `weak` or `strong`, or an array of them. Without it, an execution may stop anywhere.
  */
 export const formula = <S extends Subject>(
   name: string,

@@ -62,7 +62,11 @@ class Bar {
   }
 }
 
-/** Shows items in a row, such as the entries of a log. The first `framed` ones stand out: those that are committed. */
+/**
+ * Shows items as a row of cells in a storyboard.
+ * @param items the items, such as the entries of a log
+ * @param framed how many of the first items to highlight, such as the committed entries. The default is 0.
+ */
 export const cells = (items: Iterable<unknown>, framed = 0): Cells => {
   validateArguments('cells', { items: ITERABLE }, { items });
   return new Cells(Array.from(items, formatItem), framed);
@@ -73,7 +77,10 @@ const ITERABLE = a(
   (value) => typeof Reflect.get(Object(value), Symbol.iterator) === 'function',
 );
 
-/** Shows the remaining ticks of a timer, such as a lease. Shows nothing if the timer is not running. */
+/**
+ * Shows the remaining ticks of a timer as a bar in a storyboard.
+ * @param left the number of ticks. With `undefined`, as for a timer that is not running, nothing is shown.
+ */
 export const bar = (left: number | undefined): Bar | undefined =>
   left === undefined ? undefined : new Bar(left);
 

@@ -16,7 +16,13 @@ const ITEMS: Validator = a(
   (value) => Array.isArray(value) || Set.isSet(value) || List.isList(value),
 );
 
-/** All subsets of some items, the smallest first: `allSubsets(servers).filter((subset) => subset.size > 1)`. */
+/**
+ * Returns all subsets of a collection as Immutable.js Sets, from the empty set to the full one.
+ *
+ * `allSubsets(servers).filter((subset) => subset.size > 1)`
+ *
+ * @param items the items to choose from
+ */
 export const allSubsets = <Item>(items: Items<Item>): readonly Set<Item>[] => {
   validateArguments('allSubsets', { items: ITEMS }, { items });
   const all = distinct(items);
@@ -27,7 +33,11 @@ export const allSubsets = <Item>(items: Items<Item>): readonly Set<Item>[] => {
   );
 };
 
-/** All functions from some keys to some values, each as a Map: `[Keys -> Values]` in TLA+. */
+/**
+ * Returns all Immutable.js Maps that assign one of the values to each key, like `[Keys -> Values]` in TLA+.
+ * @param keys the keys that every Map has
+ * @param values the values to choose from
+ */
 export const allMaps = <Key, Value>(
   keys: Items<Key>,
   values: Items<Value>,
@@ -50,7 +60,10 @@ export const combinationsOf = <Item>(
     [[]],
   );
 
-/** All permutations of some items. */
+/**
+ * Returns all permutations of a collection as Immutable.js Lists.
+ * @param items the items to arrange
+ */
 export const allOrders = <Item>(items: Items<Item>): readonly List<Item>[] => {
   validateArguments('allOrders', { items: ITEMS }, { items });
   const all = distinct(items);

@@ -140,7 +140,8 @@ export interface RisingFamily<Family extends string> {
 }
 
 /**
- * Declares a family of rising numbers, such as terms or ballots:
+ * Declares a family of counters that only grow, such as terms or ballots. The spec must limit how far apart they can be within one
+ * state, as in `rising: { term: 2 }`.
  *
  * ```ts
  * const term = rising('term');
@@ -148,8 +149,8 @@ export interface RisingFamily<Family extends string> {
  * const candidate = { term: follower.term.next };
  * ```
  *
- * A spec limits how far the numbers in one state may be apart: `rising: { term: 2 }`.
- * @param from how reports print the first number: 0 or 1
+ * @param family the name of the family. The numbers of `rising('term')` have the type `Rising<'term'>`.
+ * @param options `from` is the value that reports show for the first number, by default 0
  * @throws RangeError if the family was declared with another `from`
  */
 export function rising<const Family extends string>(

@@ -75,7 +75,13 @@ export interface ProtocolWithCalls<Locals, Parameters, R extends Rules = Rules>
   readonly observation: CallsConfig;
 }
 
-/** Adds a history variable to a protocol: the calls of a shared object, with their responses. */
+/**
+ * Returns a protocol with a history variable that records the calls of its clients and their responses. Pass the result both to `spec`
+ * and to `linearizable` or `sequentiallyConsistent`.
+ * @param protocol a protocol without a history variable
+ * @param definition `object` is the sequential specification, and `clients` has the functions `invoked` and `answered` for each role
+ * that calls it. `keep: 'monitor'` reduces the number of states, but supports only `linearizable`.
+ */
 export function calls<
   Locals,
   Parameters,

@@ -15,8 +15,10 @@ import type { PossibleLinearizations } from './possible-linearizations.ts';
 type SubjectWithCalls<Locals> = ProtocolSubject<Locals, CallHistory | PossibleLinearizations>;
 
 /**
- * Every call appears to take effect at one moment between its invocation and its response (Herlihy and Wing, "Linearizability", 1990). A
- * pending call may or may not have taken effect.
+ * Requires each call to appear to take effect at one instant between its invocation and its response. A pending call may or may not have
+ * taken effect. See Herlihy and Wing, "Linearizability", 1990.
+ * @param name the name of the property in reports and variants
+ * @param protocol the result of `calls`, which must also be the model of the spec
  */
 export const linearizable = <Locals, Parameters>(
   name: string,
@@ -29,8 +31,11 @@ export const linearizable = <Locals, Parameters>(
 const ARGUMENTS = { name: aString, protocol: createdWith('calls', 'observation') };
 
 /**
- * All calls appear to take effect in one order that keeps the order within each client (Lamport, "How to Make a
- * Multiprocessor Computer That Correctly Executes Multiprocess Programs", 1979). Needs the whole history.
+ * Requires the responses to match some order of all calls that preserves each client's own order. This is weaker than `linearizable`,
+ * because that order need not agree with real time. See Lamport, "How to Make a Multiprocessor Computer That Correctly Executes
+ * Multiprocess Programs", 1979.
+ * @param name the name of the property in reports and variants
+ * @param protocol the result of `calls` without `keep: 'monitor'`, which must also be the model of the spec
  */
 export const sequentiallyConsistent = <Locals, Parameters>(
   name: string,

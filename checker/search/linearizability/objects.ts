@@ -23,7 +23,10 @@ type Put<Key, Value> = { readonly kind: 'put'; readonly key: Key; readonly value
 type ByKey<Key> = { readonly kind: 'get' | 'remove'; readonly key: Key };
 type LockCall = { readonly kind: 'acquire' | 'tryAcquire' | 'release' };
 
-/** Holds one value. `read` returns the value that was written last. */
+/**
+ * Returns the sequential specification of a register, which holds one value.
+ * @param initial the value before the first write. If it is `null`, give the type: `register<string | null>(null)`.
+ */
 export const register = <Value>(
   initial: Value,
 ): SequentialObject<Read | Write<Value>, Value | Ok, Value> => ({
@@ -36,7 +39,10 @@ export const register = <Value>(
   },
 });
 
-/** A register with `compareAndSet`, which writes only if the register holds the expected value, and returns whether it did. */
+/**
+ * Returns the sequential specification of a register with compare-and-set.
+ * @param initial the value before the first write
+ */
 export const casRegister = <Value>(
   initial: Value,
 ): SequentialObject<Read | Write<Value> | CompareAndSet<Value>, Value | Ok | boolean, Value> => ({
@@ -51,7 +57,10 @@ export const casRegister = <Value>(
   },
 });
 
-/** Starts at 0. `add` returns 'ok'; `fetchAndAdd` returns the previous value. */
+/**
+ * Returns the sequential specification of a counter that starts at 0. It has `read`, `add`, and `fetchAndAdd`, which returns the
+ * previous value.
+ */
 export const counter = (): SequentialObject<Read | Add, number | Ok, number> => ({
   name: 'counter',
   okIsAnything: true,
@@ -63,7 +72,10 @@ export const counter = (): SequentialObject<Read | Add, number | Ok, number> => 
   },
 });
 
-/** First in, first out. `dequeue` returns null if the queue is empty. */
+/**
+ * Returns the sequential specification of a first-in, first-out queue that starts empty. It has `enqueue`, and `dequeue`, which returns
+ * null if the queue is empty.
+ */
 export const queue = <Value>(): SequentialObject<
   Enqueue<Value> | Dequeue,
   Value | Ok | null,
@@ -78,7 +90,10 @@ export const queue = <Value>(): SequentialObject<
   },
 });
 
-/** Holds a value for each key. `get` returns null for a key without a value. */
+/**
+ * Returns the sequential specification of a key-value store that starts empty. It has `put`, `remove`, and `get`, which returns null for
+ * a key without a value.
+ */
 export const keyValueMap = <Key, Value>(): SequentialObject<
   Put<Key, Value> | ByKey<Key>,
   Value | Ok | null,
@@ -95,7 +110,10 @@ export const keyValueMap = <Key, Value>(): SequentialObject<
   key: ({ key }) => key,
 });
 
-/** Held by one client at a time. `acquire` blocks until it is free; `tryAcquire` returns whether it was. */
+/**
+ * Returns the sequential specification of a lock that one client can hold at a time. `acquire` blocks until it is free, `tryAcquire`
+ * returns whether it was, and only the holder can `release` it.
+ */
 export const lock = (): SequentialObject<LockCall, Ok | boolean, ProcessId | null> => ({
   name: 'lock',
   okIsAnything: true,

@@ -41,15 +41,19 @@ interface RefinementDefinition<S extends Subject, Parameters, State, AbstractPar
 }
 
 /**
- * The model refines an abstract system: `map` takes each initial state to an abstract initial state, and each
- * transition to an action of the abstract system or to no change (a stuttering step). See Abadi and Lamport, "The
- * Existence of Refinement Mappings".
+ * Requires the model to implement an abstract state-machine model. Each initial state must map to an abstract initial state, and each
+ * step must either match an abstract action or leave the abstract state unchanged. See Abadi and Lamport, "The Existence of Refinement
+ * Mappings". If a role has another name in the abstract model, `id.as(role)` converts its ids.
  *
  * ```ts
  * refines('it refines consensus', consensus, { map: (_, { history }) => ({ chosen: chosenIn(history) }) })
  * ```
  *
- * Processes have the same id in both if their role has the same name in both; otherwise `id.as(role)` converts it.
+ * @param name the name of the property in reports and variants
+ * @param abstract the result of `system`
+ * @param definition `map(state, world)` computes the abstract state. `parameters` computes the abstract model's parameters from those of
+ * the model; without it, their defaults apply. `keeps` is a fairness condition on the abstract model, and `fairness` is what you assume
+ * of the model to establish it.
  */
 export const refines = <S extends Subject, Parameters, State extends object, AbstractParameters>(
   name: string,

@@ -62,15 +62,17 @@ const EXPECTED = {
 };
 
 /**
- * Returns a few short executions that together cover a model: each action, message, timer and fault of each role, with each
- * combination of messages that it sends, each change of a string or boolean field, and each witness. The result is deterministic.
+ * Returns a few short executions that together cover a model, as test cases for its implementation. The result is the same in every run.
  *
  * ```ts
  * for (const run of await runsToDrive(lockServer, lockServerSpec))
  *   test(run.name, () => run.drive({ roles: { server: { on: { … } } }, compare: … }));
  * ```
  *
- * @param model the protocol of the spec, for the types of states and messages
+ * @param model the protocol of the spec, which supplies the types
+ * @param spec the spec whose scopes and witnesses to cover
+ * @param options `scope`, `set`, `cover`, `pairs` and `states` adjust the coverage. Alternatively, `file` is the path of a
+ * counterexample to use as the only execution.
  */
 export async function runsToDrive<
   S extends Subject,

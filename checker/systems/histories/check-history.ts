@@ -61,11 +61,15 @@ const EXPECTED = {
 };
 
 /**
- * Checks whether recorded calls are linearizable: each appears to take effect at one moment between its invocation and its response.
+ * Checks whether a recorded history is linearizable, and returns the result as data.
  *
  * ```ts
  * const { outcome, text } = checkHistory(calls.history, register(0));
  * ```
+ *
+ * @param history the calls, usually from a `recorder`
+ * @param object the sequential specification
+ * @param options `{ limits: { states } }` sets the point at which the search gives up, by default 1,000,000 states
  */
 export function checkHistory<C extends Call, Response, State>(
   history: readonly RecordedCall<C>[],

@@ -27,14 +27,16 @@ export interface Recorder<C extends Call, Response> {
 }
 
 /**
- * Makes a recorder for the calls of an object.
+ * Creates a recorder, which collects a test's calls to a real system and their responses in a history.
  *
  * ```ts
  * const calls = recorder(register(0));
  * await calls.call('ann', { kind: 'write', value: 1 }, () => store.write(1));
  * ```
  *
- * @param options `isRefusal` recognizes the errors after which a call certainly has no effect, such as a refused connection
+ * @param object the sequential specification, such as `register(0)`
+ * @param options `isRefusal` recognises the errors after which a call certainly had no effect. After any other error, the call may have
+ * taken effect.
  */
 export function recorder<C extends Call, Response, State>(
   object: SequentialObject<C, Response, State>,

@@ -125,7 +125,7 @@ const DEFINITION = fields({
 });
 
 /**
- * Declares how a log of a real system is compared with a model.
+ * Declares how the log of a real system maps to the steps of a protocol, for `holds log` and `toBeARunOf`.
  *
  * ```ts
  * export const lockServerLog = logOf(lockServer, lockServerSpec, {
@@ -136,7 +136,10 @@ const DEFINITION = fields({
  * });
  * ```
  *
- * @param model the spec's model, which supplies the types of the states
+ * @param model the protocol of the spec, which supplies the types
+ * @param spec the spec whose safety properties the log must satisfy
+ * @param definition `state` has a function for each role whose state is logged, which returns the logged fields. `message` does the same
+ * for messages, and `line` translates a line of the log into a step.
  */
 export function logOf<
   Locals,

@@ -90,14 +90,19 @@ export interface Core<Local, M extends Message> {
 }
 
 /**
- * One process of a checked protocol, for the application in which it runs:
+ * Returns one process of a checked protocol as functions that your service can call.
  *
  * ```ts
  * const saga = coreOf(orderSaga, orderSagaSpec, 'order');
  * const [step] = saga.steps(saga.read(row.state), { receives: row.message, from: row.sender });
  * ```
  *
- * @param model supplies the types; the spec says what was checked
+ * @param model the protocol of the spec, which supplies the types
+ * @param spec the spec that was checked. Each of the faults `crash`, `restart`, `loss` and `duplication` must be allowed in one of its
+ * scopes, or listed in the option `never`.
+ * @param role the role of the process
+ * @param options `self` is the name of the process, `set` has the model's parameters, and `never` lists the faults that cannot happen in
+ * your service
  * @throws ModelError if the spec has no scope with the faults that any service has
  */
 export function coreOf<

@@ -41,11 +41,14 @@ const EXPECTED = {
 };
 
 /**
- * Checks whether recorded transactions are isolated from each other as a level promises.
+ * Checks whether recorded transactions satisfy an isolation level, and returns the result as data.
  *
  * ```ts
  * const { outcome, text } = checkTransactions(await transactions(run), 'snapshot isolation');
  * ```
+ *
+ * @param history the result of `transactions`
+ * @param level the isolation level, by default `'serializable'`
  */
 export function checkTransactions(
   history: readonly RecordedTransaction[],

@@ -53,14 +53,16 @@ type RunTransaction = (
 ) => Promise<readonly unknown[]>;
 
 /**
- * Runs random transactions from concurrent clients, and records the responses for `checkTransactions` and `toBeSerializable`.
+ * Runs random transactions from concurrent clients, and returns their history. It ends with further transactions that read every list.
  *
  * ```ts
  * const history = await transactions((operations) => inTransaction((client) => execute(client, operations)));
  * ```
  *
- * @param run runs operations in one transaction, as the application runs its own. For a `read` it returns the list, or nothing if there is none
- * yet; for an `append` anything. If it throws, the transaction may have taken effect or not
+ * @param run runs the operations in one transaction, and returns a result for each. The result of a read is the list, or `undefined` if
+ * there is none yet; that of an append is ignored. If `run` throws, the transaction may or may not have committed.
+ * @param options the numbers of `clients` (10 by default), `transactions` (1,000) and `lists` in use at a time (3), and the `seed` (1).
+ * `isRefusal(error)` recognises the errors that guarantee a rollback.
  * @throws the first error of `run` if no transaction with an append committed, or its last error if the final reads fail
  */
 export async function transactions(

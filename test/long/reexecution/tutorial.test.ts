@@ -5,35 +5,39 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { follow, pages, write } from '../../pages.ts';
-import { missingPostgres } from '../../servers.ts';
+import { follow, needsServer, pages, referencePages, write } from '../../pages.ts';
+import { endServers, missingPostgres, missingRedis, redisServer } from '../../servers.ts';
 import { type TestPostgres, testPostgres } from '../servers/test-postgres.ts';
 
 const page = pages.get('docs/real-databases.md') ?? '';
 
+const runNode = (cwd: string, urls: NodeJS.ProcessEnv, args: readonly string[]) =>
+  new Promise<{ readonly code: unknown; readonly text: string }>((done) => {
+    execFile(process.execPath, args, { cwd, env: { ...process.env, ...urls } }, (error, out, err) =>
+      done({ code: error?.code ?? 0, text: stripVTControlCharacters(out + err) }),
+    );
+  });
+
 describe.skipIf(missingPostgres)('the tutorial on real databases', () => {
   let server: TestPostgres;
+  let redisUrl: string | undefined;
   const folder = resolve(mkdtempSync(join('test', '.docs-')));
   beforeAll(async () => {
+    writeFileSync(join(folder, 'vitest.config.ts'), 'export default {};');
     server = await testPostgres();
   });
   afterAll(async () => {
     rmSync(folder, { recursive: true });
     await server.stop();
+    await endServers();
   });
 
   const node = (...args: readonly string[]) =>
-    new Promise<{ readonly code: unknown; readonly text: string }>((done) => {
-      const env = { ...process.env, DATABASE_URL: server.url };
-      execFile(process.execPath, args, { cwd: folder, env }, (error, out, err) =>
-        done({ code: error?.code ?? 0, text: stripVTControlCharacters(out + err) }),
-      );
-    });
+    runNode(folder, { DATABASE_URL: server.url, REDIS_URL: redisUrl }, args);
 
   test('finds the double booking, and passes after the fix', async () => {
     const vitest = () => node(resolve('node_modules/vitest/vitest.mjs'), 'run');
     write(folder, follow(page.slice(0, page.indexOf('```diff'))).files);
-    writeFileSync(join(folder, 'vitest.config.ts'), 'export default {};');
     const before = await vitest();
     const [, trace = 'a trace'] = /^```text\n(.*?)^```$/ms.exec(page) ?? [];
     expect(before.text).toContain(trace);
@@ -68,6 +72,19 @@ describe.skipIf(missingPostgres)('the tutorial on real databases', () => {
     const fixed = await holds('check', 'specs/booking.ts');
     expect(fixed).toMatchObject({ code: 0, text: expect.stringContaining('races inside it') });
     expect(await server.sql('app_test', 'table bookings')).toEqual([]);
+  });
+
+  test.skipIf(missingRedis)('has API entries whose examples pass', async () => {
+    const redis = await redisServer();
+    redis.command('ACL', 'SETUSER', 'all', 'on', '>hush', '~*', '&*', '+@all');
+    redisUrl = `redis://all:hush@127.0.0.1:${redis.port}`;
+    const { files } = follow([...referencePages.values()].join('\n'));
+    const examples = new Map([...files].filter(([, code]) => needsServer(code)));
+    write(folder, examples);
+    const vitest = resolve('node_modules/vitest/vitest.mjs');
+    const { code, text } = await node(vitest, 'run', '--no-file-parallelism', ...examples.keys());
+    expect(text).toContain(`Tests  ${examples.size} passed`);
+    expect(code, text).toBe(0);
   });
 });
 

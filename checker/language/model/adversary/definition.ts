@@ -65,8 +65,13 @@ const ADVERSARY = fields({
 });
 
 /**
- * The entry of `roles` that plays all traitors: `adversary: adversary<Message>({ traitors, invents, certificates })`. Correct processes send
- * it what they sign. It can equivocate, stay silent and reuse signatures, but cannot forge one. The spec needs `network: 'any'`.
+ * Creates the entry of `roles` that plays all traitors of a protocol with signed messages. Correct processes send it whatever they sign.
+ * It can equivocate, stay silent and reuse signatures, but cannot forge one. The spec needs `network: 'any'`.
+ *
+ * `adversary: adversary<Message>({ traitors, invents, certificates })`
+ *
+ * @param definition the number of `traitors`, the messages that the adversary `invents`, and the `certificates` that it assembles from
+ * signed messages
  */
 export function adversary<M extends Message>(
   definition: AdversaryDefinition<M>,

@@ -42,8 +42,9 @@ export const isCompletion = (event: string): boolean =>
 export const FIRED = '~ fired';
 
 /**
- * The number of timers that have fired in a process, or in all processes of a state, for a bound: `atMost(1, 'node', firedTimers)` or
- * `atMostOverall(4, firedTimers)`.
+ * Counts the timers that have fired in roles with an `eventLoop`. Use it as the measure of a bound named `timeouts`, which replaces the
+ * default limit of three firings in total.
+ * @param localOrState the local state of one process, as in `atMost(1, 'node', firedTimers)`, or the whole state
  */
 export function firedTimers(localOrState: object): number {
   if (FIRED in localOrState) return countIn(localOrState);

@@ -12,11 +12,14 @@ import { FakeTable } from './table.ts';
 import type { Isolation } from './transaction.ts';
 
 /**
- * A fake of a Prisma client on PostgreSQL, with a table for each model:
+ * Creates a fake of a Prisma client on PostgreSQL, with `$transaction`. Put it directly in `world`, and call it through the client that
+ * a task receives.
  *
  * ```ts
  * world: { prisma: fakePrisma({ user: new FakeTable<User>({ unique: ['email'] }) }) }
  * ```
+ *
+ * @param tables a `FakeTable` for each Prisma model, by name
  */
 export function fakePrisma<Tables extends Readonly<Record<string, object>>>(
   tables: Tables,

@@ -17,8 +17,11 @@ import { TABLE_DRIVER } from './table-client.ts';
 import { columnOf, copyOf, definedEntries } from './values.ts';
 
 /**
- * A PostgreSQL table with the methods of a Prisma model. Each call is one step. It has no relations and no `orderBy`; a subclass can add
- * methods. Every statement finds its rows through `findMany`, so a filter that a subclass adds there works everywhere.
+ * Imitates a PostgreSQL table with the methods of a Prisma model. Properties see its committed rows in the array `rows`. Each call is
+ * one step. It has no relations and no `orderBy`; a subclass can add methods. Every statement finds its rows through `findMany`, so a
+ * filter that a subclass adds there works everywhere.
+ * @param options `rows` are the initial rows. `unique` lists the unique columns besides `id`, with an inner array for a compound key.
+ * `defaults` has values for the columns that `create` leaves out.
  */
 export class FakeTable<Row extends object> {
   /** The committed rows, in the order of their insertion. */

@@ -29,8 +29,8 @@ const DELETE_IF_EQUAL =
 type Keys = readonly (string | readonly string[])[];
 
 /**
- * A fake of Redis with the methods of ioredis, for strings that may expire. It has no lists, sets or hashes, and runs only the script that
- * releases a lock. A subclass can add commands.
+ * Imitates an ioredis client, with the commands for strings and their expiry. It starts empty. Properties see its values in the object
+ * `texts`, by key. It has no lists, sets or hashes, and runs only the script that releases a lock. A subclass can add commands.
  */
 export class FakeRedis {
   /** The values by key. An expired value remains here, but no command sees it. */
