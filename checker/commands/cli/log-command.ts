@@ -65,7 +65,7 @@ export async function runLog(
   return isValidLog(comparison) ? EXIT.ok : EXIT.violated;
 }
 
-/** The diagram of the steps that led to a mismatch, and the HTML report, if one was requested. */
+/** The diagram and the graph of the steps that led to a mismatch, and the HTML report, if one was requested. */
 function filesOfLog(
   trace: Trace | undefined,
   report: string | undefined,
@@ -73,9 +73,9 @@ function filesOfLog(
   io: Io,
 ): readonly TextFile[] {
   const files = trace === undefined ? [] : traceFiles(trace, `${folderOf(trace.spec)}/log`);
-  const diagrams = files.filter(({ path }) => path.endsWith('.svg'));
+  const diagrams = files.filter(({ path }) => !path.endsWith('.json'));
   if (report === undefined) return diagrams;
-  const page = async () =>
-    textPage((await io.bundle([])).style, 'log', text, await diagrams[0]?.text());
+  const svg = files.find(({ path }) => path.endsWith('.svg'));
+  const page = async () => textPage((await io.bundle([])).style, 'log', text, await svg?.text());
   return [...diagrams, { path: report, text: page }];
 }

@@ -164,7 +164,7 @@ async function dispatch(
     case 'explore':
       return runExplore(request, loaded, context);
     case 'replay':
-      return runReplay(request.file, specs, io);
+      return runReplay(request, specs, io);
     case 'log':
       return runInMacrotask(() => runLog(request, loaded, io));
     case 'runs':

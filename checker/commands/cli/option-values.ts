@@ -12,7 +12,7 @@ export const FORMATS = ['text', 'json'] as const;
 export type Format = (typeof FORMATS)[number];
 
 /** The formats of one counterexample or witness. */
-export const TRACE_FORMATS = ['itf', 'mermaid', 'shiviz'] as const;
+export const TRACE_FORMATS = ['dot', 'itf', 'mermaid', 'shiviz'] as const;
 
 /** The formats of one search. */
 export const GRAPH_FORMATS = ['graph'] as const;
@@ -183,12 +183,13 @@ export function parseShard(text: string): Shard {
 export function parseOutput(
   text: string,
   previous: readonly OutputFile[] = [],
+  formats: readonly OutputFile['format'][] = OUTPUT_FORMATS,
 ): readonly OutputFile[] {
   const [name = '', ...rest] = text.split('=');
   const path = rest.join('=');
-  const format = OUTPUT_FORMATS.find((candidate) => candidate === name);
-  if (format === undefined)
-    throw new UsageError(unknownName('output format', name, OUTPUT_FORMATS));
+  const format = formats.find((candidate) => candidate === name);
+  const kind = formats === TRACE_FORMATS ? 'trace format' : 'output format';
+  if (format === undefined) throw new UsageError(unknownName(kind, name, formats));
   if (path === '')
     throw new UsageError(`--output ${text} is invalid: write --output ${format}=FILE.`);
   if (path !== STDOUT_PATH && previous.some((file) => file.path === path))

@@ -41,6 +41,8 @@ type Renderer = (results: CommandResults, maxBytes?: number) => string | Promise
 const RENDERERS: Readonly<Record<OutputFile['format'], Renderer>> = {
   text: ({ report }) => report('text'),
   json: ({ report }) => report('json'),
+  dot: async ({ traces }) =>
+    (await import('../../output/render/formats/dot.ts')).traceToDot(onlyTrace(traces)),
   itf: ({ traces }) => traceToItf(onlyTrace(traces)),
   mermaid: ({ traces }) => traceToMermaid(onlyTrace(traces)),
   shiviz: ({ traces }) => traceToShiViz(onlyTrace(traces)),
@@ -80,7 +82,8 @@ export async function writeOutputs(
     text: async () => {
       const maxBytes = MAX_SUMMARY_BYTES - files.sizeOf(path);
       const text = await RENDERERS[format]({ ...results, suites }, maxBytes);
-      return format === 'graph' && path.endsWith('.svg') ? dotToSvg(text, graphviz) : text;
+      const isDot = format === 'dot' || format === 'graph';
+      return isDot && path.endsWith('.svg') ? dotToSvg(text, graphviz) : text;
     },
   }));
   const hasCommands = outputs.some(

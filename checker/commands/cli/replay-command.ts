@@ -18,13 +18,19 @@ import type { Io } from '../io/io.ts';
 import { listSavedFiles } from '../result-files/counterexample-files.ts';
 import { EXIT, type ExitCode } from './exit-code.ts';
 import { specNamed } from './load-specs.ts';
+import { writeOutputs } from './outputs.ts';
+import type { ReplayRequest } from './request.ts';
 import { interruptible } from './search-scopes.ts';
 
 /**
  * `holds replay`: replays a saved trace with the reference semantics, or runs its schedule, and reports whether the current model confirms
  * it.
  */
-export async function runReplay(file: string, specs: readonly Spec[], io: Io): Promise<ExitCode> {
+export async function runReplay(
+  { file, outputs }: ReplayRequest,
+  specs: readonly Spec[],
+  io: Io,
+): Promise<ExitCode> {
   const saved = readTrace(file, io.files);
   const spec = specNamed(specs, saved.spec);
   const configuration = configure(spec, {
@@ -46,6 +52,10 @@ export async function runReplay(file: string, specs: readonly Spec[], io: Io): P
       ? `${spec.name}: the schedule of ${file}`
       : traceToText(trace, { isWhole: true }) + blockedToText(trace, { isWhole: true });
   io.out.write(replayReport(text, replayed, createColours(io.out.isTerminal)));
+  // The file of a trace that the model no longer allows would claim a violation.
+  const traces = trace !== undefined && replayed.verdict === 'confirmed' ? [trace] : [];
+  const results = { traces, report: () => text, suites: () => [], results: [], configurations: [] };
+  await writeOutputs({ outputs, format: 'text' }, results, io);
   return replayed.verdict === 'confirmed' ? EXIT.ok : EXIT.violated;
 }
 

@@ -201,7 +201,8 @@ export const REQUESTS = {
     const selected = selectionAndFlags(spec, { maxSeconds: EXPLORER_SECONDS, ...options });
     return { command: 'explore', ...selected, port, restarted } as const;
   },
-  replay: (_: Options<'replay'>, file = '') => ({ command: 'replay', file }) as const,
+  replay: ({ output: outputs = [] }: Options<'replay'>, file = '') =>
+    ({ command: 'replay', file, outputs }) as const,
   log: logRequest,
   runs: runsRequest,
   history: ({ maxStates: states }: Options<'history'>, spec = '', ...files: readonly string[]) =>
@@ -214,6 +215,7 @@ export type SweepRequest = ReturnType<typeof sweepRequest>;
 export type RegressionRequest = ReturnType<typeof regressionRequest>;
 export type MutationRequest = ReturnType<typeof mutationRequest>;
 export type ExploreRequest = ReturnType<(typeof REQUESTS)['explore']>;
+export type ReplayRequest = ReturnType<(typeof REQUESTS)['replay']>;
 export type LogRequest = ReturnType<(typeof REQUESTS)['log']>;
 export type HistoryRequest = ReturnType<(typeof REQUESTS)['history']>;
 

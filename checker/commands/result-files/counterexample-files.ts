@@ -20,7 +20,7 @@ export interface TextFile {
 export const COUNTEREXAMPLES = 'counterexamples';
 
 /**
- * The files of a counterexample: JSON to replay, and a diagram as DOT and SVG. They are named after the variant, or else
+ * The files of a counterexample: JSON to replay, a graph in DOT, and a diagram in SVG. They are named after the variant, or else
  * after the property. Equal traces give identical files.
  */
 export function traceFiles(trace: Trace, path: string = defaultPath(trace)): readonly TextFile[] {
@@ -31,8 +31,7 @@ export function traceFiles(trace: Trace, path: string = defaultPath(trace)): rea
     { path: `${path}.json`, text: () => traceToJson(trace) },
     {
       path: `${path}.dot`,
-      text: async () =>
-        (await import('../../output/render/diagram-dot.ts')).diagramToDot(await diagram()),
+      text: async () => (await import('../../output/render/formats/dot.ts')).traceToDot(trace),
     },
     {
       path: `${path}.svg`,

@@ -1,4 +1,4 @@
-/** The boxes and lines that diagrams are made of. Drawing code produces these, and the SVG and Graphviz writers serialise them. */
+/** The boxes and lines that diagrams are made of. Drawing code produces these, and the SVG writer serialises them. */
 
 import { heightOf, type Paragraph } from './text.ts';
 

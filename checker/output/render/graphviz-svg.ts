@@ -1,4 +1,4 @@
-/** Renders state graphs with the bundled Graphviz, and works around its lack of font metrics for non-ASCII characters. */
+/** Renders graphs with the bundled Graphviz, and works around its lack of font metrics for non-ASCII characters. */
 
 /** Runs Graphviz on DOT source, and returns SVG. */
 export type Graphviz = (dot: string) => Promise<string>;

@@ -105,7 +105,7 @@ export function drawSequenceDiagram(
 }
 
 /** The index of a step's lane. The global lane comes first, and a process may have the same name. */
-const laneIndex = (lanes: readonly string[], { lane }: DisplayStep): number =>
+export const laneIndex = (lanes: readonly string[], { lane }: Pick<DisplayStep, 'lane'>): number =>
   lane === undefined ? 0 : lanes.lastIndexOf(lane);
 
 /** A line across all lanes, for an environment transition that affects every process. */

@@ -1,14 +1,13 @@
 import { getOrCreate } from '../../language/collections.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { varyingFields } from '../../language/values/describe-changes.ts';
-import { escapeInvisible } from '../../language/values/escape.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { isList } from '../../language/values/json.ts';
 import { actionOf, laneOf } from '../../search/semantics/transition-text.ts';
 import { messagesIn } from '../../search/trace/message-lifetimes.ts';
 import type { StateGraph } from '../../search/trace/state-graph.ts';
 import { clip } from '../report/layout.ts';
-import { escapeDot } from './diagram-dot.ts';
+import { escapeDot } from './dot-syntax.ts';
 
 /** The maximum length of a line in a node. The tooltip has the whole state. */
 const MAX_LINE_LENGTH = 48;
@@ -52,4 +51,4 @@ function fieldLines(name: string, value: Json): readonly string[] {
 }
 
 const labelOf = (lines: readonly string[]): string =>
-  lines.map((line) => `${escapeDot(escapeInvisible(line))}\\l`).join('');
+  lines.map((line) => `${escapeDot(line)}\\l`).join('');

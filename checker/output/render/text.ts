@@ -67,7 +67,7 @@ export function widthOf(text: string, { size, bold = false }: TextStyle): number
   return ems * size * (bold ? 1.12 : 1);
 }
 
-/** No-break spaces, since Graphviz drops others at the start of a line. */
+/** No-break spaces, since SVG drops others at the start of a line. */
 const INDENT = '\u00a0\u00a0';
 
 function emsOf(character: string): number {

@@ -77,7 +77,7 @@ const UNSEEN = /(?!\n)[\p{Cc}\p{Cs}\p{Bidi_Control}\p{Noncharacter_Code_Point}]/
 const xmlErrors = async (contents: string) =>
   (await validateXML({ xml: [{ fileName: 'a.xml', contents }], normalization: 'format' })).errors;
 
-const FORMATS = 'json text itf mermaid shiviz graph junit sarif github summary'.split(' ');
+const FORMATS = 'json text dot itf mermaid shiviz graph junit sarif github summary'.split(' ');
 
 describe.each(Object.entries(TEXTS))('%s', (_, text) => {
   const specs = [specWith(text)];
@@ -123,6 +123,7 @@ describe.each(Object.entries(TEXTS))('%s', (_, text) => {
     expect(await xmlErrors(svg)).toEqual([]);
     expect(await xmlErrors(await written('junit'))).toEqual([]);
     expect(await xmlErrors(await graphviz(await written('graph')))).toEqual([]);
+    expect(await xmlErrors(await graphviz(await written('dot')))).toEqual([]);
     expect(await typeOf(await written('mermaid'))).toBe('sequence');
   });
 });

@@ -30,6 +30,7 @@ test('a log that differs: 1, with the file and the line, a diagram and a page', 
   expect(files.get('counterexamples/lock-server/log.svg')).toContain(
     'the log is a run of the model',
   );
+  expect(files.get('counterexamples/lock-server/log.dot')).toContain('// two.log:3:');
   expect(files.get('log.html')).toMatch(/two\.log:3.*<img /s);
 });
 

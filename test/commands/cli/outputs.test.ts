@@ -27,6 +27,41 @@ test('several outputs at once, beside the report', async () => {
   expect(result.locations[0].physicalLocation.artifactLocation).toEqual({ uri: DECLARED_IN });
 });
 
+describe('the format dot', () => {
+  const path = 'counterexamples/room/unlocked';
+  const replay = (output: string, json = '') =>
+    run(['replay', 'a.json', '--output', output], smallSpecs, {
+      files: new Map([['a.json', json]]),
+    });
+
+  test('is the saved graph, or its image, for check and replay', async () => {
+    const { files } = await ran(`${broken} --output dot=a.dot --output dot=a.svg`);
+    expect(files.get('a.dot')).toBe(files.get(`${path}.dot`));
+    expect(files.get('a.svg')).toContain('<title>step2</title>');
+    for (const name of ['a.dot', 'a.svg']) {
+      const replayed = await replay(`dot=${name}`, files.get(`${path}.json`));
+      expect(replayed.out).toContain(`  written  ${name}\n`);
+      expect(replayed.files.get(name)).toBe(files.get(name));
+    }
+  });
+
+  test('is not written for a trace that the model no longer allows', async () => {
+    const saved = JSON.parse((await ran(broken)).files.get(`${path}.json`) ?? '');
+    const { code, out } = await replay('dot=a.dot', JSON.stringify({ ...saved, steps: [] }));
+    expect(code).toBe(1);
+    expect(out).toContain('not written  a.dot: there is no counterexample');
+  });
+});
+
+test('replay rejects the formats of a search', async () => {
+  const { code, err } = await ran('replay a.json --output junit=a.xml');
+  expect(code).toBe(2);
+  expect(err).toMatchInlineSnapshot(`
+    "There is no trace format named "junit". Choose from: dot, itf, mermaid, shiviz.
+    "
+  `);
+});
+
 test('a report file has the same text as standard output', async () => {
   const { out, files } = await ran('check room --output text=a.txt --output json=a.json');
   expect(out.startsWith(files.get('a.txt') ?? 'nothing')).toBe(true);

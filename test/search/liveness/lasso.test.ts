@@ -21,7 +21,7 @@ import { traceOf } from '../../../checker/search/trace/build-trace.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { raftSpec } from '../../../specs/raft.ts';
-import { traceToDot } from '../../output/render/trace-to-dot.ts';
+import { traceToSvg } from '../../output/render/trace-to-svg.ts';
 import { searching } from '../../reference/agreement.ts';
 import { callersSpec } from './callers.ts';
 
@@ -163,15 +163,14 @@ describe('a saved lasso', () => {
   });
 
   test('has its cycle drawn', async () => {
-    const cycle = traceToDot(await lassoOf(patient, 'everyone is answered'));
+    const cycle = traceToSvg(await lassoOf(patient, 'everyone is answered'));
     expect(cycle).toContain('repeats forever: steps 1 to 6');
-    expect(cycle).toContain(
-      'loop_back_2 -> loop_back_3 [color="#5B3A8C", style=solid, penwidth=2];',
-    );
+    const backArrow = /<path [^>]*fill="#5B3A8C"/;
+    expect(cycle).toMatch(backArrow);
     expect(cycle).toContain('every message is delivered');
-    const stop = traceToDot(await lassoOf(impatient, 'who waits is told something'));
+    const stop = traceToSvg(await lassoOf(impatient, 'who waits is told something'));
     expect(stop).toContain('may stay in this state forever');
-    expect(stop).not.toContain('loop_back');
+    expect(stop).not.toMatch(backArrow);
   });
 
   test('is rejected if it does not close, is not fair, or cannot stop', async () => {
@@ -231,7 +230,7 @@ test('the table of a state-machine model marks the steps that its cycle repeats'
     ({ light }) => light === 'yellow',
     { fairness: weak('start', 'go', 'stop') },
   );
-  const drawn = traceToDot(
+  const drawn = traceToSvg(
     await lassoOf(configure(spec(lights, { about: 'lights', properties: [off] })), off.name),
   );
   expect(drawn).toContain('lights: 1 step, then 2 steps forever');

@@ -11,7 +11,7 @@ import { configure } from '../../../checker/language/spec/configuration.ts';
 import { traceToMermaid } from '../../../checker/output/render/formats/mermaid.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { traceToDot } from '../../output/render/trace-to-dot.ts';
+import { traceToSvg } from '../../output/render/trace-to-svg.ts';
 import { findTrace } from './search.ts';
 
 const traceOf = (one: Spec): Trace => findTrace(configure(one), 'nothing is lost');
@@ -41,7 +41,7 @@ test('a trace of a state-machine model says in which of several initial states i
   expect(trace.starts).toEqual(['mode']);
   expect(traceToText(trace)).toContain('\n   0  begins with mode lax\n   1  pay');
   expect(traceToMermaid(trace)).toContain('  Note over p0: begins with mode lax\n');
-  expect(traceToDot(trace)).toMatch(/initially.*label="mode lax\\l"/s);
+  expect(traceToSvg(trace)).toMatch(/initially.*>mode lax</s);
 });
 
 const { role, protocol, step, sendAll } = vocabulary<
@@ -81,7 +81,7 @@ test("a trace shows a process's initial state, even if the property does not rea
   expect(trace.starts).toEqual(['disk']);
   expect(traceToText(trace)).toContain('\n   0  disk    begins with {barrier false}\n   1  writer');
   expect(traceToMermaid(trace)).toContain('  Note over p0: begins with {barrier false}\n');
-  expect(traceToDot(trace)).toMatch(/barrier = false.*one of several/s);
+  expect(traceToSvg(trace)).toMatch(/barrier = false.*one of several/s);
 });
 
 test('messages that only some initial states send are shown', () => {
@@ -99,7 +99,7 @@ test('messages that only some initial states send are shown', () => {
     }),
   );
   expect(traceToText(trace)).toContain('   0          begins with disk → writer: lost\n');
-  expect(traceToDot(trace)).toContain('begins with disk → writer: lost');
+  expect(traceToSvg(trace)).toContain('begins with disk → writer: lost');
 });
 
 test('a single initial state is not mentioned', () => {

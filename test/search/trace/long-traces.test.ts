@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { each, invariant, type Spec, spec, vocabulary } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
+import { traceToDot } from '../../../checker/output/render/formats/dot.ts';
 import { traceToItf } from '../../../checker/output/render/formats/itf.ts';
 import { traceToMermaid } from '../../../checker/output/render/formats/mermaid.ts';
 import { traceToShiViz } from '../../../checker/output/render/formats/shiviz.ts';
@@ -9,7 +10,7 @@ import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { traceOfExecution } from '../../../checker/search/trace/build-trace.ts';
 import { followTransitions, type ModelExecution } from '../../../checker/search/trace/execution.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { traceToDot } from '../../output/render/trace-to-dot.ts';
+import { traceToSvg } from '../../output/render/trace-to-svg.ts';
 import { along } from './walk.ts';
 
 const { role, protocol, step, send } = vocabulary<
@@ -84,7 +85,15 @@ test('the work for a trace is proportional to its length', () => {
   expect(growth).toBeLessThan(2.1);
 });
 
-const writers = { traceToText, traceToJson, traceToDot, traceToItf, traceToMermaid, traceToShiViz };
+const writers = {
+  traceToText,
+  traceToJson,
+  traceToDot,
+  traceToSvg,
+  traceToItf,
+  traceToMermaid,
+  traceToShiViz,
+};
 
 test.each(Object.entries(writers))('and that of %s', (_, write) => {
   const growth = growthOf((length) => {

@@ -4,7 +4,7 @@ import { configure } from '../../../checker/language/spec/configuration.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
 import { traceToText } from '../../../checker/output/render/trace-text.ts';
 import { replayTrace } from '../../../checker/search/trace/replay.ts';
-import { traceToDot } from '../../output/render/trace-to-dot.ts';
+import { traceToSvg } from '../../output/render/trace-to-svg.ts';
 import { findTrace } from './search.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'desk'>();
@@ -56,7 +56,7 @@ test('a step has the decisions in which the variant differs from the model', () 
   ]);
   const words = 'mayTake(1, 1) returns true instead of false';
   expect(traceToText(trace)).toContain(words);
-  expect(traceToDot(trace).replaceAll(/\\l(\u00a0)*/g, ' ')).toContain(words);
+  expect(traceToSvg(trace).replaceAll(/<\/text>\s*<text[^>]*>\u00a0*/g, ' ')).toContain(words);
   expect(replayTrace(traceFromJson(traceToJson(trace)), configuration).verdict).toBe('confirmed');
 });
 

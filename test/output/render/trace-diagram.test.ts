@@ -7,7 +7,7 @@ import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts'
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { displayStepsOf } from '../../../checker/search/trace/display-steps.ts';
 import type { Trace } from '../../../checker/search/trace/trace.ts';
-import { traceToDot } from './trace-to-dot.ts';
+import { traceToSvg } from './trace-to-svg.ts';
 import {
   everyEnvironment,
   everyFault,
@@ -29,31 +29,20 @@ describe('the drawing of', () => {
     ['a call that cannot be linearized', 'stale-read', staleRead],
     ['one such call among many', 'many-calls', manyCalls],
   ])('%s', async (_, name, trace) => {
-    await expect(traceToDot(trace)).toMatchFileSnapshot(`golden/${name}.dot`);
+    await expect(traceToSvg(trace)).toMatchFileSnapshot(`golden/${name}.svg`);
   });
-});
-
-test('special characters of Graphviz are escaped', () => {
-  const property = {
-    ...exclusion.property,
-    name: 'a "quoted" \\N & <b>',
-    reason: 'one\ntwo\u0007three \\l',
-  };
-  const dot = traceToDot({ ...exclusion, property });
-  expect(dot).toContain('Violated: a \\"quoted\\" \\\\N &amp; <b>\\l');
-  expect(dot).toContain('label="one two\\\\u0007three \\\\l\\l"');
 });
 
 test('a message that is never received is named in the step that sends it', () => {
   const steps = exclusion.steps.slice(0, 1);
-  expect(traceToDot({ ...exclusion, steps })).toContain('acquire → server: still in flight');
+  expect(traceToSvg({ ...exclusion, steps })).toContain('acquire → server: still in flight');
 });
 
 test('a message that a cycle receives in its next round has an arrow to the end of this one', () => {
   const [acquire, receive] = exclusion.steps;
   const steps = [acquire!, receive!, acquire!];
   const trace = { ...exclusion, steps, loop: 1 };
-  expect(traceToDot(trace)).toContain('acquire → server: arrives in the');
+  expect(traceToSvg(trace)).toContain('acquire → server: arrives in the');
   const onward = traceToDiagram(trace).lines.find(({ name }) => name === 'message_3_on_1');
   expect(onward).toMatchObject({ arrow: true });
 });
