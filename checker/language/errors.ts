@@ -16,6 +16,9 @@ export class ModelError extends Error {
 /** A model distinguishes between processes or values that are declared symmetric. */
 export class Asymmetry extends ModelError {}
 
+/** A model depends on the absolute values of numbers that are declared as rising. */
+export class NotShiftInvariant extends ModelError {}
+
 /** A named function has returned different results for equal inputs. */
 export class NotPure extends ModelError {}
 
@@ -102,7 +105,7 @@ export const IMPURE_CALL_REMEDY =
 
 const REMEDIES: Readonly<Record<Impurity, string>> = {
   identity:
-    'Equal values are not always the same object, so compare them with equals instead of ===. Immutable.js itself compares plain objects and arrays with ===, even in equals, includes and indexOf, so replace those with a Record or a List.',
+    'Equal values are not always the same object. If they are plain arrays or objects, compare their contents, or replace them with a List or a Record. If they are Immutable.js values, compare them with equals instead of ===, and keep plain arrays and objects out of them, because equals, includes and indexOf compare those by identity.',
   order:
     'Equal sets, maps and objects may iterate in different orders. Sort the items that you read from them, or use a List, an OrderedSet or an OrderedMap. In a mutable role, remove unordered.',
   'hidden state': IMPURE_CALL_REMEDY,
@@ -113,7 +116,7 @@ export class ImpurityError extends ModelError {
   constructor(input: string, first: string, second: string, impurity: Impurity) {
     super(
       'returned different results for the same input.\n' +
-        `  input: ${input}\n  one result: ${first}\n  another: ${second}\n` +
+        `  input: ${input}\n  one result: ${first}\n  another: ${second === first ? 'differs only in types or hidden fields' : second}\n` +
         REMEDIES[impurity],
     );
   }

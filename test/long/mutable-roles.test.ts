@@ -81,7 +81,8 @@ test('a handle to WebAssembly memory is rejected in a few lines, with the advice
   const { code, err } =
     await checked(`const pointer = new WebAssembly.Global({ value: 'i32', mutable: true });
 const node = mutableRole({ initial: () => ({ items: [], handle: pointer.value++ }) });`);
-  expect(err.replaceAll(/\s+/g, ' ').trim()).toBe(
+  expect(err).toMatch(/\n {2}at .*:\d+\n$/);
+  expect(err.split('\n')[0]).toBe(
     'one: initial of role node returned different results for the same input. Its object probably has state that a copy loses, such as a handle to WebAssembly memory. Give the role replay: true and a view function, so that Holds repeats its inputs instead of copying it.',
   );
   expect(code).toBe(2);

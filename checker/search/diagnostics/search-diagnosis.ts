@@ -1,3 +1,4 @@
+import { Asymmetry, NotPure, NotShiftInvariant } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -8,6 +9,7 @@ import type { Deadline } from '../limits/deadline.ts';
 import { setActivity } from '../limits/running-call.ts';
 import type { ModelState } from '../semantics/transition-system.ts';
 import { CoverageRecorder } from './coverage/recorder.ts';
+import { withSource } from './error-source.ts';
 import { type Examination, examine } from './examine.ts';
 import { watchVariables } from './hidden-state/changed-variables.ts';
 import { nameChangedVariables, watchHiddenState } from './hidden-state/watch.ts';
@@ -103,7 +105,11 @@ export class SearchDiagnosis {
   /** Adds the location and the remedy to an error that ended the search. */
   explain(error: unknown): unknown {
     if (this.#outerVariables) nameChangedVariables(error, this.#outerVariables.changes);
-    return this.#monitor.roles.explain(error);
+    const explained = this.#monitor.roles.explain(error);
+    for (const kind of [NotPure, Asymmetry, NotShiftInvariant])
+      if (explained instanceof kind)
+        explained.message = withSource(explained.message, this.configuration);
+    return explained;
   }
 
   #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {

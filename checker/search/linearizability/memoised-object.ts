@@ -1,6 +1,7 @@
 import { getOrCreate } from '../../language/collections.ts';
 import { ImpurityError, ModelError } from '../../language/errors.ts';
 import { CloneCache, type Cloner, findImpurity } from '../../language/values/clones.ts';
+import { formatModelValue } from '../../language/values/format.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { keyOf } from './equality.ts';
 import { formatCall } from './format-call.ts';
@@ -84,8 +85,8 @@ export class MemoisedObject {
       : undefined;
     if (failure !== undefined) {
       const { another, impurity } = failure;
-      const input = `${this.#object.name} ${keyOf(before)}, ${keyOf(call)} by ${client}`;
-      throw new ImpurityError(input, keyOf(result), keyOf(another), impurity);
+      const input = `${this.#object.name} ${formatModelValue(before)}, ${formatModelValue(call)} by ${client}`;
+      throw new ImpurityError(input, formatModelValue(result), formatModelValue(another), impurity);
     }
     if (result === undefined) return null;
     const [next, response] = result;

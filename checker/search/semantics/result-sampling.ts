@@ -9,6 +9,7 @@ import { formatJson } from '../../language/values/format.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import { exceededBound, transitionSystemOf } from './configured-system.ts';
 import { type PredicateInput, reasonOf } from './evaluate-predicate.ts';
+import type { Transition } from './transition.ts';
 import type { ModelState, Successor, TransitionSystem } from './transition-system.ts';
 import { descriptionOf } from './transition-text.ts';
 
@@ -17,6 +18,8 @@ export interface SampledResult {
   /** Equal exactly for equal results, also across programs. Instances of different classes with the same name and fields count as equal. */
   readonly key: string;
   readonly format: () => string;
+  /** The step that has this result, unless it is that of a property. */
+  readonly transition: Transition | undefined;
 }
 
 /** All results in one state: the target of each transition, and each property's reason for the state and the step to it. */
@@ -86,9 +89,10 @@ function evaluateState(
 ): StateResults & { readonly successors: readonly Successor[] } {
   const results = new Map<string, SampledResult>();
   let successors: readonly Successor[] = [];
-  const record = (label: string, key: string, format: () => string) => {
+  const record = (label: string, key: string, format: () => string, transition?: Transition) => {
     const previous = results.get(label);
     results.set(label, {
+      transition,
       key: previous === undefined ? key : `${previous.key} ${key}`,
       format: previous === undefined ? format : () => `${previous.format()} or ${format()}`,
     });
@@ -105,7 +109,7 @@ function evaluateState(
       // An action's description may contain values, whose fields are ordered differently in another run of the program.
       const hasDescription = transition.kind === 'action' && transition.words !== undefined;
       const label = hasDescription ? transition.action : descriptionOf(transition);
-      record(label, stringifyJson(json), () => formatJson(json));
+      record(label, stringifyJson(json), () => formatJson(json), transition);
     }
   } catch (error) {
     record('an exception', String(error), () => String(error));

@@ -193,9 +193,9 @@ describe('a handler that returns different results for equal inputs is named', (
       return step({ ...state, inner: { count: calls } });
     };
     const said = await errorOf(notesSpec({ receive }));
-    expect(said).toContain('{"items":{"#array":[1,2]},"kind":"note"}');
-    expect(said).toMatch(/"count":1\D/);
-    expect(said).toMatch(/"count":2\D/);
+    expect(said).toContain('items [1, 2]');
+    expect(said).toMatch(/count 1\D/);
+    expect(said).toMatch(/count 2\D/);
     expect(said).toMatch(/Math\.random/);
   });
 });

@@ -93,9 +93,10 @@ test('a map that is not pure is reported by the name of the property', async () 
   });
   await expect(run(unstable)).rejects.toThrowErrorMatchingInlineSnapshot(`
     [ModelError: still: property "it is an hour clock" returned different results for the same input.
+      at test/search/refinement/refines.test.ts:92
       input: {x 0}
-      one result: {"hour":0}
-      another: {"hour":1}
+      one result: {hour 0}
+      another: {hour 1}
     A model must be pure: look for Math.random, Date.now, a mutated value, or a Record class created inside the function.]
   `);
 });

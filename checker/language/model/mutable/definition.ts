@@ -78,6 +78,11 @@ export interface MutableRole<State, View, M extends Message, TimerName extends s
   readonly recover?: (state: State, context: C, saved: NoInfer<View>) => unknown;
 }
 
+/** The view of a role with `replay: eventLoop()` also has the completed writes, by key. */
+export type WithDisk<View, Replay> = [Replay] extends [EventLoop]
+  ? View & { readonly disk: Readonly<Record<string, unknown>> }
+  : View;
+
 declare const IS_OBJECT: unique symbol;
 
 /** The object of a role with `view: 'object'`, as properties see it. */

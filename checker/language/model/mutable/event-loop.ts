@@ -46,11 +46,10 @@ export const FIRED = '~ fired';
  * default limit of three firings in total.
  * @param localOrState the local state of one process, as in `atMost(1, 'node', firedTimers)`, or the whole state
  */
-export function firedTimers(localOrState: object): number {
-  if (FIRED in localOrState) return countIn(localOrState);
-  const locals = Object.values(localOrState).flatMap((role) =>
-    isMap(role) ? [...role.values()] : [],
-  );
+export function firedTimers(localOrState: unknown): number {
+  const fields: object = Object(localOrState);
+  if (FIRED in fields) return countIn(fields);
+  const locals = Object.values(fields).flatMap((role) => (isMap(role) ? [...role.values()] : []));
   return locals.reduce<number>((sum, local) => sum + countIn(Object(local)), 0);
 }
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact';
 import { formatLocation } from '../../../language/findings/source-location.ts';
+import { handlerName } from '../../../search/semantics/handlers.ts';
 import { descriptionOf } from '../../../search/semantics/transition-text.ts';
-import { handlerName } from '../../render/formats/handlers.ts';
 import type { PaneProps } from './pane-props.ts';
 
 /** The explorer's caption for the current step, with a link that shows the source code of its handler. */

@@ -16,6 +16,7 @@ import type { ModelState } from '../../semantics/transition-system.ts';
 import { replayPath } from '../../trace/build-trace.ts';
 import { lastStateOf, statesOf } from '../../trace/execution.ts';
 import type { SearchPath } from '../../trace/trace.ts';
+import { withSource } from '../error-source.ts';
 import { findCachedRead } from './cached-reads.ts';
 
 /** Evaluates a model in a fresh copy of the program. All modules are loaded from scratch, so no earlier call can influence the results. */
@@ -141,11 +142,11 @@ function compareResults(
       );
     for (const label of new Set([...original.results.keys(), ...(fresh?.results.keys() ?? [])])) {
       const [stale, expected] = [original.results.get(label), fresh?.results.get(label)];
-      if (stale?.key !== expected?.key)
-        throw new ModelError(
-          `${spec}: ${label} depends on earlier calls of the model.\n` +
-            `  state: ${original.state()}\n  result after the search: ${stale?.format() ?? 'none'}\n  result in a freshly loaded copy: ${expected?.format() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`,
-        );
+      if (stale?.key === expected?.key) continue;
+      const message =
+        `${spec}: ${label} depends on earlier calls of the model.\n` +
+        `  state: ${original.state()}\n  result after the search: ${stale?.format() ?? 'none'}\n  result in a freshly loaded copy: ${expected?.format() ?? 'none'}\n${HIDDEN_STATE_REMEDY}`;
+      throw new ModelError(withSource(message, configuration, (stale ?? expected)?.transition));
     }
   }
 }

@@ -1,20 +1,26 @@
 /** Tests that a model and its properties are pure, by evaluating them in a state and in a structurally equal clone of it. */
 
+import { addTo } from '../../../language/collections.ts';
 import { callNamed, FunctionFailed, ImpurityError, ModelError } from '../../../language/errors.ts';
 import type { Predicate } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { stringifyJson } from '../../../language/values/canonical.ts';
+import { canonicalJson, type Json, stringifyJson } from '../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { type CloneCache, type Cloner, findImpurity } from '../../../language/values/clones.ts';
 import { withCallsForbidden } from '../../../language/values/forbidden-calls.ts';
 import { formatJson } from '../../../language/values/format.ts';
 import { exceededBound } from '../../semantics/configured-system.ts';
 import { casesOf, type PredicateInput } from '../../semantics/evaluate-predicate.ts';
+import type { Transition } from '../../semantics/transition.ts';
 import type { ModelState, Successor, TransitionSystem } from '../../semantics/transition-system.ts';
 import { actionOf } from '../../semantics/transition-text.ts';
+import { withSource } from '../error-source.ts';
 
 /** The results of a model and its spec in one state, by function. A function has one result for each alternative. */
-type Results = ReadonlyMap<string, readonly string[]>;
+type Results = ReadonlyMap<string, readonly Result[]>;
+
+/** Results are compared by `key`. If that is not readable, `json` is shown instead. */
+type Result = { readonly key: string; readonly json?: Json; readonly transition?: Transition };
 
 /**
  * Evaluates the model and its spec in a state and in its clone.
@@ -34,9 +40,13 @@ export function assertPure(
   const mismatch = findImpurity(results, call, keyOf, evaluate, clones);
   if (mismatch === undefined) return;
   const { another: otherResults, impurity } = mismatch;
-  const formatResults = (from: Results, name: string) => from.get(name)?.join(' or ') ?? 'nothing';
+  const formatResults = (from: Results, name: string) =>
+    from
+      .get(name)
+      ?.map(({ key, json }) => (json === undefined ? key : formatJson(json)))
+      .join(' or ') ?? 'nothing';
   const names = [...results.keys(), ...otherResults.keys()].filter(
-    (candidate) => formatResults(results, candidate) !== formatResults(otherResults, candidate),
+    (candidate) => String(keysOf(results, candidate)) !== String(keysOf(otherResults, candidate)),
   );
   // If a step leads to other states, properties differ there, too.
   const name = names.find((candidate) => !candidate.startsWith('property ')) ?? names[0]!;
@@ -46,10 +56,21 @@ export function assertPure(
     formatResults(otherResults, name),
     impurity,
   );
-  throw new ModelError(`${configuration.spec}: ${name} ${message}`);
+  // Several roles may have a function of this name.
+  const isShared = ({ key }: Result) =>
+    [results, otherResults].every((from) => keysOf(from, name).includes(key));
+  const odd = [results, otherResults]
+    .flatMap((from) => from.get(name) ?? [])
+    .find((one) => !isShared(one));
+  const text = `${configuration.spec}: ${name} ${message}`;
+  throw new ModelError(withSource(text, configuration, odd?.transition));
 }
 
-const keyOf = (results: Results): string => JSON.stringify([...results].sort());
+const keysOf = (results: Results, name: string): readonly string[] =>
+  (results.get(name) ?? []).map(({ key }) => key).sort();
+
+const keyOf = (results: Results): string =>
+  JSON.stringify([...results.keys()].sort().map((name) => [name, keysOf(results, name)]));
 
 function evaluateAll(
   configuration: Configuration,
@@ -58,22 +79,27 @@ function evaluateAll(
   cloner: Cloner | undefined,
 ): Results {
   const { model, properties } = configuration;
-  const results = new Map<string, readonly string[]>();
-  const record = (name: string, evaluate: () => string) =>
-    results.set(name, [...(results.get(name) ?? []), tryEvaluate(name, evaluate)].sort());
+  const results = new Map<string, Result[]>();
+  const record = (name: string, evaluate: () => Result) =>
+    addTo(results, name, tryEvaluate(name, evaluate));
   const evaluateProperties = (input: PredicateInput) => {
     for (const property of properties)
-      record(`property "${property.name}"`, () => String(isEachTrue(property.predicate, input)));
+      record(`property "${property.name}"`, () => ({
+        key: String(isEachTrue(property.predicate, input)),
+      }));
   };
   const before = system.view(state);
   evaluateProperties({ state: before });
   let successors: readonly Successor[] = [];
   record('the model', () => {
     successors = system.successors(state);
-    return '';
+    return { key: '' };
   });
   for (const { transition, target, step: originalStep } of successors) {
-    record(actionOf(transition), () => stringifyJson(system.jsonOf(target)));
+    record(actionOf(transition), () => {
+      const json = system.jsonOf(target);
+      return { key: stringifyJson(json), json, transition };
+    });
     if (system.key(target) === system.key(state)) continue;
     // In the clone, even the unchanged parts are different objects.
     const after = system.view(cloner ? system.copy(target, cloner) : target);
@@ -81,13 +107,14 @@ function evaluateAll(
       originalStep && cloner
         ? { ...originalStep, after: cloner.copyOf(originalStep.after) }
         : originalStep;
-    record('a bound', () => String(exceededBound(configuration, target, after)?.name));
+    record('a bound', () => ({ key: String(exceededBound(configuration, target, after)?.name) }));
     evaluateProperties({ state: after, before, step });
     if (step === undefined || model.kind === 'system') continue;
     const { role, self, kind } = step;
-    record(`history note of role ${role}`, () =>
-      canonicalKey(model.history?.observers[role]?.(step.before, step.after, self, kind)),
-    );
+    record(`history note of role ${role}`, () => {
+      const event = model.history?.observers[role]?.(step.before, step.after, self, kind);
+      return { key: canonicalKey(event), json: canonicalJson(event) };
+    });
   }
   return results;
 }
@@ -99,14 +126,14 @@ function evaluateAll(
 const isEachTrue = (predicate: Predicate, input: PredicateInput): boolean =>
   Array.from(casesOf(predicate, input), ({ verdict }) => verdict === true).every(Boolean);
 
-function tryEvaluate(name: string, evaluate: () => string): string {
+function tryEvaluate(name: string, evaluate: () => Result): Result {
   try {
     return callNamed(
       () => name,
       () => withCallsForbidden(name, evaluate),
     );
   } catch (error) {
-    if (error instanceof FunctionFailed) return 'an exception';
+    if (error instanceof FunctionFailed) return { key: 'an exception' };
     throw error;
   }
 }

@@ -4,6 +4,7 @@ import {
   IMPURE_OR_BUG,
   InputMutated,
   ModelError,
+  NotPure,
 } from '../../../language/errors.ts';
 import type { Finding } from '../../../language/findings/finding.ts';
 import { Step, toAlternatives } from '../../../language/model/effects.ts';
@@ -76,7 +77,7 @@ export function watchRoles(model: ModelInstance) {
       const isCopied = cloneChecks.has(role) && !definitionOf(model.roles[role]!)?.replay;
       // The rest of the message shows snapshots, which are long and mean nothing to the user.
       if (isCopied && error.message.endsWith(IMPURE_CALL_REMEDY))
-        return new ModelError(`${firstLine} ${UNCOPIED_STATE_HINT}`);
+        return new NotPure(`${firstLine} ${UNCOPIED_STATE_HINT}`);
       // A variable that a step has set back to its first value cannot be named.
       error.message = error.message.replace(IMPURE_OR_BUG, causes);
       return last === undefined ? error : explainPureCall(model, last, error);

@@ -13,6 +13,7 @@ import {
 } from '../../../language/errors.ts';
 import { CloneCache, findImpurity, type ModelConstants } from '../../../language/values/clones.ts';
 import { withCallsForbidden } from '../../../language/values/forbidden-calls.ts';
+import { formatModelValue } from '../../../language/values/format.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { beginCall, endCall } from '../../limits/running-call.ts';
 import { activeCloner, areChecksOn, enterFunction, isOnImage } from './call-context.ts';
@@ -25,7 +26,7 @@ export interface ModelFunction<Result> {
   readonly location: string;
   /** Returns equal keys exactly for equal results. */
   readonly keyOf: (result: Result) => string;
-  /** Formats a result for an error message. Defaults to `keyOf`. */
+  /** Formats a result for an error message. By default, it is printed as a value of the model. */
   readonly textOf?: (result: Result) => string;
   /** See `speculationIn`. Without it, nothing is called speculatively. */
   readonly speculation?: Speculation | undefined;
@@ -143,7 +144,7 @@ const isNonEmpty = (result: unknown): boolean =>
  * @throws ImpurityError if the function returns a different result for an equal input
  */
 function checkPurity<Result>(
-  { keyOf, textOf = keyOf }: ModelFunction<Result>,
+  { keyOf, textOf = formatModelValue }: ModelFunction<Result>,
   result: Result,
   similarCalls: number,
   run: Invoke<Result>,

@@ -1,6 +1,7 @@
 import { getOrCreate } from '../../../language/collections.ts';
 import type { SystemAction, SystemInstance } from '../../../language/model/instance.ts';
 import { stringifyJson } from '../../../language/values/canonical.ts';
+import { formatJson } from '../../../language/values/format.ts';
 import { describeAction, validateAlternatives } from '../../semantics/state-machine.ts';
 import { Interner } from '../memo/interner.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
@@ -40,6 +41,8 @@ export class AbstractStates {
     return stringifyJson(this.#states.jsonOf(id));
   }
 
+  readonly format = (id: number): string => formatJson(this.#states.jsonOf(id));
+
   isInitial(id: number): boolean {
     return this.#initial.has(id);
   }
@@ -57,14 +60,14 @@ export class AbstractStates {
   #applyAction(id: number, action: SystemAction): readonly number[] {
     const location = describeAction(this.#abstract.name, action);
     return this.#calls.call(
-      { location, keyOf: this.#keyOf },
+      { location, keyOf: this.#keyOf, textOf: (next) => joinAlternatives(next.map(this.format)) },
       () => {
         const state = this.#states.inputOf(id);
         // All interned states come from the refinement map or from the abstract system itself.
         const changes = validateAlternatives(location, action.act(state as never));
         return changes.map((change) => this.idOf({ ...Object(state), ...change }));
       },
-      () => this.serialise(id),
+      () => this.format(id),
     );
   }
 }

@@ -3,7 +3,8 @@
 import { pairsOf } from '../../../language/collections.ts';
 import type { ProtocolInstance } from '../../../language/model/instance.ts';
 import type { Json } from '../../../language/values/canonical.ts';
-import { canonicalKey, isPlain } from '../../../language/values/canonical-key.ts';
+import { isPlain } from '../../../language/values/canonical-key.ts';
+import { formatModelValue } from '../../../language/values/format.ts';
 import { initialStepCombinations } from '../../semantics/process-step.ts';
 import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import { componentsReadBy } from '../memo/decision-tree.ts';
@@ -99,7 +100,7 @@ export class HistorySlots {
         const writes = calls.call(
           modelFunction,
           () => this.#writesOf(location, slots, record()),
-          () => `a history and ${canonicalKey(events.valueOf(event))}`,
+          () => `a history and ${formatModelValue(events.valueOf(event))}`,
         );
         return this.#writes.push(writes) - 1;
       });

@@ -5,7 +5,7 @@
 
 import type { StepKind } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { formatModelValue } from '../../../language/values/format.ts';
 import type { ProtocolValues } from '../protocol-state/protocol-values.ts';
 import { CheckedFunction } from '../reduction/equivariance.ts';
 import type { ProtocolTransformations } from '../reduction/transformations.ts';
@@ -29,7 +29,7 @@ export class CheckedEvaluator implements EvaluatesSteps {
     { properties, bounds }: Configuration,
   ) {
     const { images } = transforms;
-    const formatLocal = (local: number) => canonicalKey(values.local(local));
+    const formatLocal = (local: number) => formatModelValue(values.local(local));
     this.#checked = new CheckedFunction(
       transforms,
       {
@@ -66,7 +66,7 @@ export class CheckedEvaluator implements EvaluatesSteps {
           [
             ...(prunedBy < 0 ? [] : [`beyond bound ${bounds[prunedBy]?.name}`]),
             ...matches.map((property) => `decides "${properties[property]?.name}"`),
-            ...(event < 0 ? [] : [canonicalKey(values.events.valueOf(event))]),
+            ...(event < 0 ? [] : [formatModelValue(values.events.valueOf(event))]),
           ].join(', ') || 'nothing',
       },
       ({ process, before, after, kind }) => [

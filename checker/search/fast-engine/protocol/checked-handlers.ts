@@ -3,7 +3,10 @@
  * transformed inputs, and must return the correspondingly transformed result (equivariance). All values are passed as integer ids.
  */
 
-import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { canonicalJson } from '../../../language/values/canonical.ts';
+import { varyingFields } from '../../../language/values/describe-changes.ts';
+import { formatModelValue, joinNames } from '../../../language/values/format.ts';
+import { decodeJson, isHiddenField } from '../../../language/values/json.ts';
 import type { ProtocolValues } from '../protocol-state/protocol-values.ts';
 import { CheckedFunction } from '../reduction/equivariance.ts';
 import type { ProtocolTransformations } from '../reduction/transformations.ts';
@@ -21,6 +24,7 @@ interface Call {
 }
 
 const NONE = -1;
+const CRASH = 'the post-crash state';
 
 /** Wraps the functions of a protocol's roles, memoises them, and checks that each result is equivariant. */
 export class CheckedHandlers implements Handlers {
@@ -59,6 +63,8 @@ export class CheckedHandlers implements Handlers {
         formatInput: (call) => this.#formatInput(call),
         formatResult: (results = []) =>
           results.map((result) => this.#formatResult(result)).join(' or ') || 'nothing',
+        remedyOf: ({ functionName }, expected = [], actual = []) =>
+          functionName === CRASH ? this.#crashRemedy(expected, actual) : undefined,
       },
       ({ functionName, process, local, envelope }) => [
         functionName,
@@ -95,7 +101,7 @@ export class CheckedHandlers implements Handlers {
     // If the initial states are checked, a crash needs no check: its result follows from them and the durable fields.
     return this.#checksInitial
       ? crash(process, local)
-      : this.#results('the post-crash state', crash, process, local);
+      : this.#results(CRASH, crash, process, local);
   }
 
   loseDisk(process: number, local: number): readonly HandlerResult[] {
@@ -134,12 +140,26 @@ export class CheckedHandlers implements Handlers {
     return this.#checked.evaluate({ functionName, run, process, local, envelope: NONE }) ?? [];
   }
 
+  /** A crash fails the check only if it resets a rising number. */
+  #crashRemedy(expected: readonly HandlerResult[], actual: readonly HandlerResult[]): string {
+    const fieldsOf = ({ local }: HandlerResult) => {
+      const shape = decodeJson(canonicalJson(this.#values.local(local)));
+      return shape.kind === 'record' ? shape.fields : {};
+    };
+    const reset = actual.flatMap((one, index) =>
+      varyingFields([one, expected[index]!].map(fieldsOf)),
+    );
+    const names = joinNames([...new Set(reset)].filter((name) => !isHiddenField(name)));
+    const edit = names ? `Add ${names} to the role's \`durable\`` : "Declare durable: 'everything'";
+    return `A crash resets ${names || 'the local state'}, but a rising number must not start again. ${edit}. If the reset is intended, turn this reduction off with --set rising=false.`;
+  }
+
   #formatInput({ process, local, envelope }: Call): string {
     const values = this.#values;
     const state = local < 0 ? '' : ` in ${this.#formatLocal(local)}`;
     if (envelope < 0) return `${values.process(process).id}${state}`;
     const sender = values.process(values.senderOf(envelope)).id;
-    return `${values.process(process).id}${state} with ${canonicalKey(values.message(envelope))} from ${sender}`;
+    return `${values.process(process).id}${state} with ${formatModelValue(values.message(envelope))} from ${sender}`;
   }
 
   #formatResult({ local, batches, failure }: HandlerResult): string {
@@ -150,7 +170,7 @@ export class CheckedHandlers implements Handlers {
   #formatLocal(local: number): string {
     const { timers } = this.#values.runtimeOf(local);
     const running = Object.entries(timers).map(([timer, ticks]) => `${timer} in ${ticks}`);
-    return [canonicalKey(this.#values.local(local)), ...running].join(', ');
+    return [formatModelValue(this.#values.local(local)), ...running].join(', ');
   }
 }
 

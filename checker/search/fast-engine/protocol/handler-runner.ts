@@ -20,6 +20,7 @@ import {
   type Role,
 } from '../../../language/model/role.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { formatModelValue } from '../../../language/values/format.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { afterTimerChanges, requireDeclaredTimers } from '../../semantics/process-step.ts';
 import { activeCloner } from '../memo/call-context.ts';
@@ -116,7 +117,7 @@ export class HandlerRunner implements Handlers {
       process,
       local,
       `handler "${kind}"`,
-      () => ` and ${canonicalKey(this.#values.message(envelope))}`,
+      () => ` and ${formatModelValue(this.#values.message(envelope))}`,
       (value) => handler(value, this.#delivered(envelope), context),
     );
     return results.length === 0 ? undefined : results;
@@ -160,8 +161,9 @@ export class HandlerRunner implements Handlers {
     const { alphabet } = this.#role(process);
     if (alphabet === undefined) return [];
     const location = this.#locationOf(process, 'alphabet');
+    const textOf = (ids: number[]) => formatModelValue(ids.map((id) => this.#values.message(id)));
     const envelopes = this.#calls.call(
-      { location, keyOf: String },
+      { location, keyOf: String, textOf },
       () =>
         alphabet(this.#values.context(process, UP)).map((message) =>
           this.#values.envelopeOf(location, process, message),
@@ -185,7 +187,7 @@ export class HandlerRunner implements Handlers {
   #initialStepsOf(process: number): readonly Step<unknown>[] {
     return getOrCreate(this.#initialSteps, process, () =>
       this.#calls.call(
-        { location: this.#locationOf(process, 'initial'), keyOf: keyOfSteps },
+        { location: this.#locationOf(process, 'initial'), keyOf: keyOfSteps, textOf: formatSteps },
         () => initialStepsOf(this.#role(process), this.#values.context(process, UP)),
         () => String(this.#values.process(process).id),
       ),
@@ -204,7 +206,7 @@ export class HandlerRunner implements Handlers {
       return this.#calls.call(
         { location, keyOf: keyOfResults, textOf: this.#formatResults },
         () => this.#resultsOf(location, process, local, run(this.#values.localInput(local))),
-        () => canonicalKey(this.#values.local(local)) + input(),
+        () => formatModelValue(this.#values.local(local)) + input(),
       );
     } catch (error) {
       if (!(error instanceof FunctionFailed)) throw error;
@@ -252,7 +254,7 @@ export class HandlerRunner implements Handlers {
     const { timers } = values.runtimeOf(local);
     const running = Object.entries(timers).map(([timer, ticks]) => `timer ${timer} ${ticks}`);
     const sends = values.describeSends(batches);
-    return [canonicalKey(values.local(local)), ...running, ...sends].join(', ');
+    return [formatModelValue(values.local(local)), ...running, ...sends].join(', ');
   }
 
   /** @throws ModelError if a step uses an undeclared timer, or starts one with an invalid number of ticks */
@@ -287,6 +289,11 @@ const orUnchanged = (results: readonly HandlerResult[], local: number): readonly
 
 const keyOfSteps = (initialSteps: readonly Step<unknown>[]): string =>
   canonicalKey(initialSteps.map(({ next, sends, timers }) => [next, ...sends, ...timers]));
+
+const formatSteps = (initialSteps: readonly Step<unknown>[]): string =>
+  initialSteps
+    .map(({ next, sends, timers }) => [next, ...sends, ...timers].map(formatModelValue).join(', '))
+    .join(' or ');
 
 const keyOfResults = (results: readonly HandlerResult[]): string =>
   results.map(keyOfResult).sort().join(';');

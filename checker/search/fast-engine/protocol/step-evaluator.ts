@@ -9,6 +9,7 @@ import type { HistoryVariable } from '../../../language/model/instance.ts';
 import type { StepKind } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { formatModelValue } from '../../../language/values/format.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
 import type { ProtocolValues } from '../protocol-state/protocol-values.ts';
 import type { ProtocolComponents } from './protocol-components.ts';
@@ -112,7 +113,7 @@ export class StepEvaluator implements EvaluatesSteps {
     return this.#calls.call(
       { location: `${this.#values.name}: ${functionName}`, keyOf },
       () => run(locals.map((local) => this.#values.localInput(local))),
-      () => locals.map((local) => canonicalKey(this.#values.local(local))).join(' then '),
+      () => locals.map((local) => formatModelValue(this.#values.local(local))).join(' then '),
     );
   }
 }

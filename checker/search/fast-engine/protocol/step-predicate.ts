@@ -6,7 +6,7 @@
 import type { Subject } from '../../../language/model/subject.ts';
 import type { EachStep, StepKind } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { formatModelValue } from '../../../language/values/format.ts';
 import { isWitness } from '../../semantics/evaluate-predicate.ts';
 import type { Components, Reader } from '../memo/components.ts';
 import { Memo } from '../memo/memo.ts';
@@ -47,7 +47,7 @@ export class StepPredicate {
           () => holds(predicate, values, components, reader),
           () =>
             [BEFORE, AFTER]
-              .map((component) => canonicalKey(values.local(reader.peek(component))))
+              .map((component) => formatModelValue(values.local(reader.peek(component))))
               .join(' then '),
         );
         return result === isWitness(kind) ? 1 : 0;

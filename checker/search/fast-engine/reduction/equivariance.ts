@@ -17,6 +17,8 @@ export interface Equivariant<Input, Result> {
   locationOf(input: Input, result: Result, imageResult: Result): string;
   formatInput(input: Input): string;
   formatResult(result: Result, input: Input): string;
+  /** A more specific remedy than that of the reduction. */
+  remedyOf?(input: Input, expected: Result, actual: Result): string | undefined;
 }
 
 /**
@@ -38,10 +40,11 @@ export function checkEquivariance<Input, Result>(
   const { defect, change, remedy, ErrorClass } = transforms.violationOf(transform, (candidate) =>
     differs(fn, input, result, candidate),
   );
+  const specific = fn.remedyOf?.(input, fn.transformResult(result, transform), imageResult);
   throw new ErrorClass(
     `${fn.locationOf(input, result, imageResult)} ${defect}.\n` +
       `  input: ${fn.formatInput(input)}\n  result: ${fn.formatResult(result, input)}\n` +
-      `  ${change}: ${fn.formatInput(image)}\n  result: ${fn.formatResult(imageResult, image)}\n${remedy}`,
+      `  ${change}: ${fn.formatInput(image)}\n  result: ${fn.formatResult(imageResult, image)}\n${specific ?? remedy}`,
   );
 }
 

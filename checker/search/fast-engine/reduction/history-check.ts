@@ -1,5 +1,4 @@
-import { stringifyJson } from '../../../language/values/canonical.ts';
-import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { formatJson, formatModelValue } from '../../../language/values/format.ts';
 import type { HistorySlots } from '../protocol-state/history-slots.ts';
 import type { ProtocolValues } from '../protocol-state/protocol-values.ts';
 import { checkEquivariance, type Equivariant } from './equivariance.ts';
@@ -28,7 +27,7 @@ export class HistoryCheck {
       return image;
     };
     const formatHistory = (state: Int32Array) =>
-      stringifyJson(history.jsonOf((slot) => state[firstSlot + slot]!) ?? null);
+      formatJson(history.jsonOf((slot) => state[firstSlot + slot]!) ?? null);
     this.#recordFunction = {
       evaluate: ({ state, event }) => history.after(state, event),
       transformInput: ({ state, event }, transform) => ({
@@ -39,7 +38,7 @@ export class HistoryCheck {
       areEqual: (a, b) => a.every((id, slot) => slot < firstSlot || id === b[slot]),
       locationOf: () => `${values.name}: history record`,
       formatInput: ({ state, event }) =>
-        `${formatHistory(state)} and ${canonicalKey(values.events.valueOf(event))}`,
+        `${formatHistory(state)} and ${formatModelValue(values.events.valueOf(event))}`,
       formatResult: formatHistory,
     };
   }

@@ -72,6 +72,8 @@ export interface StateFunction {
   readonly label?: number | undefined;
   /** The result for a transformed state, mapped back to the original state. Equal strings mean equal results. */
   result(image: Int32Array, transform: number, onRead: ReadListener): string;
+  /** The result for an error message, if `result` is not readable. */
+  readonly format?: (image: Int32Array, transform: number) => string;
   /** The number for `evaluate` to return, which saves the caller a separate lookup. Defaults to 0. */
   readonly resultOf?: (state: Int32Array, isStored: boolean) => number;
 }
@@ -86,7 +88,7 @@ export class SymmetryCheck {
 
   constructor(
     states: TransformedStates,
-    { location, counterName, label, result, resultOf = () => 0 }: StateFunction,
+    { location, counterName, label, result, format, resultOf = () => 0 }: StateFunction,
   ) {
     this.#resultOf = resultOf;
     this.#sample = states.sampleOf?.(counterName ?? location);
@@ -115,8 +117,7 @@ export class SymmetryCheck {
       areEqual: (a, b) => a === b,
       locationOf: () => location,
       formatInput: (transform) => states.describe(imageBy(transform)),
-      formatResult: (formatted, transform) =>
-        transform === 0 ? formatted : `${formatted}${transforms.mappedBackSuffix}`,
+      formatResult: (formatted, transform) => format?.(imageBy(transform), transform) ?? formatted,
     };
     this.#passed = new Memo(states.components, (tracker) => {
       reader = tracker;

@@ -18,8 +18,6 @@ export interface Transformations {
   testAll(): void;
   /** Whether the set of initial states must be invariant too. */
   readonly keepsInitial: boolean;
-  /** The suffix, in an error message, of a result that was mapped back to the original ids or numbers. */
-  readonly mappedBackSuffix: string;
   /**
    * Describes a violation of equivariance.
    * @param isExposedBy whether another transformation also exposes the violation

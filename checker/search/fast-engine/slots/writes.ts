@@ -5,7 +5,7 @@
  */
 
 import { pairsOf } from '../../../language/collections.ts';
-import { canonicalJson } from '../../../language/values/canonical.ts';
+import { formatJson, formatModelValue } from '../../../language/values/format.ts';
 import { recordWholeRead } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import { assignmentsTo, type Field, type Slots, writeOf, writesOfValue } from './slots.ts';
@@ -61,9 +61,9 @@ export const formatWrites = (slots: Slots, writes: Writes): string =>
       // Every slot belongs to a field.
       const field = slots.fields.findLast((candidate) => candidate.slot <= slot)!;
       if (field.split !== undefined) {
-        const key = JSON.stringify(canonicalJson(field.split.keys[slot - field.slot]));
-        return `${field.name} of ${key} = ${id === 0 ? 'nothing' : JSON.stringify(field.values.jsonOf(id))}`;
+        const key = formatModelValue(field.split.keys[slot - field.slot]);
+        return `${field.name} of ${key} = ${id === 0 ? 'nothing' : formatJson(field.values.jsonOf(id))}`;
       }
-      return `${field.name}${field.keys === undefined ? '' : ` of ${field.keys[slot - field.slot]}`} = ${JSON.stringify(field.values.jsonOf(id))}`;
+      return `${field.name}${field.keys === undefined ? '' : ` of ${field.keys[slot - field.slot]}`} = ${formatJson(field.values.jsonOf(id))}`;
     })
     .join(', ');

@@ -1,5 +1,6 @@
 import { pairsOf } from '../../../language/collections.ts';
 import type { ReadListener } from '../memo/memo.ts';
+import { joinAlternatives } from '../memo/model-calls.ts';
 import { SymmetryCheck, type TransformedStates } from '../reduction/symmetry-check.ts';
 import type { Writes } from '../slots/writes.ts';
 import type { MemoisedAction } from './memoised-action.ts';
@@ -34,6 +35,13 @@ export const checkedAction = (
           );
       return outcomes.sort().join(' or ');
     },
+    format: (image, transform) =>
+      joinAlternatives(
+        subactionsOf(transform)
+          .flatMap((subaction) => subaction.evaluateWithReads(image, () => {}))
+          .map((writes) => pairsOf(writes).reduce((next, [slot, id]) => next.with(slot, id), image))
+          .map(states.describe),
+      ),
   });
 
 /** The writes that change a state. Whether one does depends on the slot's current value. */

@@ -58,7 +58,7 @@ export function testInitial(
     formatInput: (permutation) =>
       permutation === 0 ? 'the initial states' : 'the initial states, renamed',
     formatResult: (_, permutation) =>
-      permutation === 0 ? initial.map(canonicalKey).join(' and ') : 'not among them',
+      permutation === 0 ? initial.map(formatModelValue).join(' and ') : 'not among them',
   };
   checkEquivariance(symmetry, fn, 0);
 }

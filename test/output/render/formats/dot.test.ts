@@ -113,7 +113,7 @@ async function verdictOf(name: string): Promise<string> {
   const property = { ...exclusion.property, name, reason: name };
   const svg = await graphviz(traceToDot({ ...exclusion, steps: [], property }));
   expect(svg.match(/(?<=<title>)(?!lane)[^<]*/g)).toEqual(['trace', 'verdict']);
-  const lines = svg.split('<title>verdict</title>')[1]?.match(/[^>]*(?=<\/text>)/g) ?? [];
+  const lines = /<title>verdict.*?<\/g>/s.exec(svg)?.[0].match(/[^>]+(?=<\/text>)/g) ?? [];
   return lines.join(' ').replaceAll(/&#?(\w+);/g, (entity, code) => ENTITIES[code] ?? entity);
 }
 

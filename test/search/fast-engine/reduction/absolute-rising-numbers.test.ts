@@ -94,10 +94,10 @@ describe('a protocol is rejected', () => {
     });
     expect(await errorOf(odd)).toMatchInlineSnapshot(`
       "holders: handler "lend" of role holder depends on the absolute values of the rising numbers of loan, but may use only their differences.
-        input: holder-2 in {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",0]}} with {"kind":"lend","token":{"#rising":["loan",1]}} from holder-1
-        result: {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",0]}}
-        with every loan 1 higher: holder-2 in {"#record":"Local","odd":false,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",1]}} with {"kind":"lend","token":{"#rising":["loan",2]}} from holder-1
-        result: {"#record":"Local","odd":true,"seen":{"#rising":["loan"]},"token":{"#rising":["loan",1]}}
+        input: holder-2 in {token 0, seen none, odd false} with {kind lend, token 1} from holder-1
+        result: {token 0, seen none, odd false}
+        with every loan 1 higher: holder-2 in {token 1, seen none, odd false} with {kind lend, token 2} from holder-1
+        result: {token 1, seen none, odd true}
       The second result must equal the first with every loan 1 higher. Look for code that compares a rising number with a constant, or uses the first number in the middle of an execution (use \`none\` to mean "no number yet"). To turn this reduction off, add --set rising=false."
     `);
   });

@@ -58,10 +58,10 @@ describe('a protocol that treats symmetric processes differently is reported by 
     };
     expect(await errorOf(specOf({ on }))).toMatchInlineSnapshot(`
       "greeters: handler "hello" of role server treats server-1 specially, which breaks the declared symmetry.
-        input: server-2 in {"last":null,"met":0} with {"kind":"hello"} from server-1
-        result: {"last":{"#id":"server-1"},"met":0}
-        renamed (server-1 is now server-2, server-2 is now server-1): server-1 in {"last":null,"met":0} with {"kind":"hello"} from server-2
-        result: {"last":{"#id":"server-2"},"met":2}
+        input: server-2 in {met 0, last none} with {kind hello} from server-1
+        result: {met 0, last server-1}
+        renamed (server-1 is now server-2, server-2 is now server-1): server-1 in {met 0, last none} with {kind hello} from server-2
+        result: {met 2, last server-2}
       The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration."
     `);
   });
@@ -155,7 +155,7 @@ describe('a protocol with asymmetric timers, Byzantine messages or partitions is
         input: server-2
         result: nothing
         renamed (server-1 is now server-2, server-2 is now server-1): server-1
-        result: 0, server-1 ← {"kind":"hello"}
+        result: 0, server-1 ← {kind hello}
       The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration."
     `);
   });

@@ -45,10 +45,10 @@ describe('a state-machine model that treats symmetric ids differently is reporte
       ),
     ).toMatchInlineSnapshot(`
       "votes: action "vote" treats voter-1 and voter-3 differently, which breaks the declared symmetry.
-        input: {"of":{"#map":[[{"#id":"voter-1"},0],[{"#id":"voter-2"},0],[{"#id":"voter-3"},1]]},"winner":null}
-        result: 0=1
-        renamed (voter-1 is now voter-2, voter-2 is now voter-3, voter-3 is now voter-1): {"of":{"#map":[[{"#id":"voter-1"},1],[{"#id":"voter-2"},0],[{"#id":"voter-3"},0]]},"winner":null}
-        result:  (mapped back to the original ids)
+        input: {of {voter-1: 0, voter-2: 0, voter-3: 1}, winner none}
+        result: {of {voter-1: 1, voter-2: 0, voter-3: 1}, winner none}
+        renamed (voter-1 is now voter-2, voter-2 is now voter-3, voter-3 is now voter-1): {of {voter-1: 1, voter-2: 0, voter-3: 0}, winner none}
+        result: nothing
       The second result must equal the first with the ids renamed. Look for code that compares an id with a constant, picks the first id of a list, sorts ids, or puts an id in a string. If the asymmetry is intended, remove the symmetry declaration."
     `);
   });

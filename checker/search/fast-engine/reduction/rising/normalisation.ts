@@ -3,7 +3,7 @@
  * family are merged. That is sound only if the model uses just their differences, so this file also chooses the shifts that test it.
  */
 
-import { ModelError } from '../../../../language/errors.ts';
+import { NotShiftInvariant } from '../../../../language/errors.ts';
 import { literalRisingNumbers } from '../../../../language/values/rising.ts';
 import { risingSpans, shiftRising } from '../../../../language/values/rising-spans.ts';
 import type { Interner } from '../../memo/interner.ts';
@@ -30,7 +30,6 @@ export class Normalisation implements Transformations {
   readonly isExhaustive = false;
   /** Rising numbers start at 0, so the initial states are not invariant under shifts. */
   readonly keepsInitial = false;
-  readonly mappedBackSuffix = ' (shifted back to the original numbers)';
   #offsets: readonly number[] = TESTED_OFFSETS;
 
   constructor(families: readonly string[], states: Normaliser) {
@@ -62,7 +61,7 @@ export class Normalisation implements Transformations {
       defect: `depends on the absolute values of the rising numbers of ${family}, but may use only their differences`,
       change,
       remedy: `The second result must equal the first ${change}. Look for code that compares a rising number with a constant, or uses the first number in the middle of an execution (use \`none\` to mean "no number yet"). To turn this reduction off, add --set rising=false.`,
-      ErrorClass: ModelError,
+      ErrorClass: NotShiftInvariant,
     };
   }
 }

@@ -17,7 +17,6 @@ export class Symmetry implements Transformations {
   /** The functions that were tested only in a sample of the states. */
   readonly sampled = new Set<string>();
   readonly keepsInitial = true;
-  readonly mappedBackSuffix = ' (mapped back to the original ids)';
 
   constructor(permutations: Permutations, layout: PermutedSlots) {
     this.permutations = permutations;

@@ -1,9 +1,9 @@
 /** Names the functions of a model, so that a step can be linked to the code that it ran. */
 
-import type { Configuration } from '../../../language/spec/configuration.ts';
-import { functionsOf } from '../../../search/semantics/action-names.ts';
-import { attemptedStep, type Transition } from '../../../search/semantics/transition.ts';
-import { actionOf, laneOf } from '../../../search/semantics/transition-text.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { functionsOf } from './action-names.ts';
+import { attemptedStep, type Transition } from './transition.ts';
+import { actionOf, laneOf } from './transition-text.ts';
 
 export const handlersOf = ({ model }: Configuration) =>
   functionsOf(model).map(({ role, name, fn }) => [role ? `${role} ${name}` : name, fn] as const);
