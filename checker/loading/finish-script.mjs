@@ -20,6 +20,8 @@ const HOLDS_FOLDER = fileURLToPath(new URL('../', import.meta.url));
  */
 const GETTERS = /\b__toESM\(require_immutable\d*\(\)(?:, 1)?\)/g;
 
+const IMMUTABLE = 'node_modules/immutable/dist/immutable.js';
+
 /** The lines in which esbuild names the module that follows, and each call that gives a function its name. */
 const MODULES_AND_NAMES = /^ *\/\/ (.+)$|\b__name\b(?=\()/gm;
 
@@ -108,13 +110,14 @@ const holdsUrl = (file) =>
     ? `(urlOfHolds + ${JSON.stringify(relative(HOLDS_FOLDER, file).replaceAll(sep, '/'))})`
     : undefined;
 
-/** Stops the bundle from naming the closures that Holds's own modules create, which would cost a twentieth of a search's time. */
+/** Stops the bundle from naming the closures that Holds and Immutable.js create, which would cost a twentieth of a search's time. */
 function withNames(code, inputs) {
   let nameHelper = 'nameClass';
   return code.replaceAll(GETTERS, '{ ...$& }').replaceAll(MODULES_AND_NAMES, (found, path) => {
     if (path === undefined) return nameHelper;
     if (Object.hasOwn(inputs, path))
-      nameHelper = resolve(path).startsWith(HOLDS_FOLDER) ? 'nameClass' : '__name';
+      nameHelper =
+        resolve(path).startsWith(HOLDS_FOLDER) || path.endsWith(IMMUTABLE) ? 'nameClass' : '__name';
     return found;
   });
 }

@@ -28,6 +28,18 @@ const requireBuiltIns = {
 };
 
 /**
+ * Restores the name of a function that the bundler has renamed. That puts it into V8's dictionary mode, in which each `instanceof` and each
+ * static member is a hash look-up. Enumerating an object that inherits from it ends that mode, which pays for a class but not for a closure.
+ */
+const NAME_CLASS = [
+  'const nameClass = (target, name) => {',
+  'if (target.name === "" || target.name === name) return target;',
+  'Object.defineProperty(target, "name", { value: name });',
+  'if (/^[A-Z]/.test(name)) for (const _ in { __proto__: target });',
+  'return target; };',
+].join(' ');
+
+/**
  * Bundles a program with Holds and all packages, for `scriptFrom`.
  * @throws BuildFailure with the location of each error
  */
@@ -41,6 +53,6 @@ export const buildProgram = (file, plugins = []) =>
     // Modules are strict; without this, writing to a frozen value would not throw. The banner also exposes the tables that
     // `finish-script.mjs` appends on the script's host object.
     banner: {
-      js: '"use strict"; $holdsHost.table = $holdsTable; $holdsHost.variables = $holdsVariables; $holdsHost.bundled = $holdsBundled; const nameClass = (target, name) => ["", name].includes(target.name) ? target : Object.defineProperty(target, "name", { value: name });',
+      js: `"use strict"; $holdsHost.table = $holdsTable; $holdsHost.variables = $holdsVariables; $holdsHost.bundled = $holdsBundled; ${NAME_CLASS}`,
     },
   });
