@@ -25,7 +25,7 @@ interface Link {
   readonly to: Block;
 }
 
-interface State {
+export interface State {
   readonly blocks: Set<Block>;
   readonly links: Set<Link>;
   readonly rounds: Map<string, number>;
@@ -34,18 +34,19 @@ interface State {
 
 const NODES = ['a', 'b', 'c'];
 const FAULTY = 'a';
-const CORRECT = ['b', 'c'];
-const ROUNDS = [1, 2, 3, 4, 5];
+export const CORRECT = ['b', 'c'];
+export const ROUNDS = [1, 2, 3, 4, 5];
 /** The first round in which the network is synchronous. */
 const STABLE = 3;
 
-const block = (author: string, round: number): Block => value({ author, round });
-const GENESIS = block('', 0);
+export const block = (author: string, round: number): Block => value({ author, round });
+export const GENESIS = block('', 0);
 const leaderOf = (round: number): string => NODES[(round - 1) % NODES.length]!;
 const anchorOf = (round: number): Block => (round > 0 ? block(leaderOf(round), round) : GENESIS);
 const authorsOf = (blocks: Set<Block>): Set<string> => blocks.map(({ author }) => author);
 const isQuorum = (nodes: Set<string>): boolean => nodes.has('c') && nodes.size >= 2;
-const blocksIn = ({ blocks }: State, round: number) => blocks.filter((one) => one.round === round);
+export const blocksIn = ({ blocks }: State, round: number) =>
+  blocks.filter((one) => one.round === round);
 const cites = ({ links }: State, from: Block, to: Block) => links.has(value({ from, to }));
 
 const quorumsIn = (state: State, round: number): readonly Set<Block>[] =>
@@ -84,7 +85,7 @@ function mayEnter(state: State, self: string, round: number, parents: Set<Block>
   return leaderOf(round) !== self || isQuorum(ignoring(last, blocksIn(state, round)).add(self));
 }
 
-function advance(state: State, self: string) {
+export function advance(state: State, self: string) {
   const { rounds, logs } = state;
   const current = rounds.get(self)!;
   if (current === 0)
@@ -105,24 +106,26 @@ function advance(state: State, self: string) {
   );
 }
 
-function misbehave(state: State, round: number) {
+export function misbehave(state: State, round: number) {
   if (state.blocks.has(block(FAULTY, round))) return false;
   const choices = round === 1 ? [Set([GENESIS])] : quorumsIn(state, round - 1);
   return choices.map((parents) => withBlock(state, block(FAULTY, round), parents));
 }
 
+export const initialState = (): State => ({
+  blocks: Set([GENESIS]),
+  links: Set(),
+  rounds: Map(CORRECT.map((node) => [node, 0])),
+  logs: Map(CORRECT.map((node) => [node, List()])),
+});
+
 const sailfish = system({
   name: 'sailfish',
   define: () =>
-    behaviour<State>(
-      {
-        blocks: Set([GENESIS]),
-        links: Set(),
-        rounds: Map(CORRECT.map((node) => [node, 0])),
-        logs: Map(CORRECT.map((node) => [node, List()])),
-      },
-      { advance: forEach(CORRECT, advance), misbehave: forEach(ROUNDS, misbehave) },
-    ),
+    behaviour<State>(initialState(), {
+      advance: forEach(CORRECT, advance),
+      misbehave: forEach(ROUNDS, misbehave),
+    }),
 });
 
 export const sailfishSpec: Spec = spec(sailfish, {
