@@ -27,10 +27,9 @@ export const allSubsets = <Item>(items: Items<Item>): readonly Set<Item>[] => {
   validateArguments('allSubsets', { items: ITEMS }, { items });
   const all = distinct(items);
   rejectTooMany('allSubsets', `subsets of ${all.length} items`, 2 ** all.length);
-  const subset = (number: number) => all.filter((_, index) => (number >> index) & 1);
-  return Array.from({ length: 2 ** all.length }, (_, number) => Set(subset(number))).toSorted(
-    (left, right) => left.size - right.size,
-  );
+  let subsets = [Set<Item>()];
+  for (const item of all) subsets = subsets.concat(subsets.map((subset) => subset.add(item)));
+  return subsets.sort((left, right) => left.size - right.size);
 };
 
 /**

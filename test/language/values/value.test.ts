@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { is, Record, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { value } from '../../../checker/language/values/value.ts';
@@ -24,6 +25,23 @@ test('values are equal if their fields are, in any order, and hash as Records do
   expect(is(vote, value({ term: 1, by: 'b' }))).toBe(false);
   expect(is(vote, value({ term: 1 }))).toBe(false);
   expect(asRecord(vote).hashCode()).toBe(record.hashCode());
+});
+
+test('any fields give the hash that Immutable.js gives them', () => {
+  const items = fc.oneof(
+    fc.double(),
+    fc.integer(),
+    fc.string(),
+    fc.constantFrom(null, true, vote, Set([1])),
+  );
+  fc.assert(
+    fc.property(
+      fc.dictionary(fc.stringMatching(/^x\w*$/), items, { noNullPrototype: true }),
+      (fields) => {
+        expect(asRecord(value(fields)).hashCode()).toBe(Record(fields)().toSeq().hashCode());
+      },
+    ),
+  );
 });
 
 test('a value is immutable', () => {

@@ -10,6 +10,7 @@ import { arrayProblem, collectionProblem } from '../../../language/values/malfor
 import { toStateValue } from '../../../language/values/state-value.ts';
 import type { KeyCounter } from '../memo/components.ts';
 import { recordInterned } from '../memo/intern-counter.ts';
+import { KeyIndex } from './key-index.ts';
 
 export type CollectionEntry = readonly [key: unknown, item: unknown];
 
@@ -57,8 +58,7 @@ export class KeySlots {
   readonly keys: unknown[] = [];
   /** The keys that must get slots together with a given key: its orbit, under symmetry. */
   orbitOf: (key: unknown) => readonly unknown[] = () => [];
-  /** An Immutable.js Map, so that two keys are equal exactly if they are equal for the model. */
-  readonly #indices = Map<unknown, number>().asMutable();
+  readonly #indices = new KeyIndex();
   readonly #counter: KeyCounter;
 
   constructor(kind: CollectionKind, capacity: number, counter: KeyCounter) {
@@ -68,7 +68,7 @@ export class KeySlots {
   }
 
   indexOf(key: unknown): number {
-    return this.#indices.get(key, -1);
+    return this.#indices.get(key);
   }
 
   /**
