@@ -3,6 +3,7 @@ import { anyNetworkSpec, anyNetworkSpecWithTimers } from './any-network/protocol
 import { compareWithNaive, diskFaults } from './disk-faults/compare.ts';
 import { collections } from './families/collections.ts';
 import { helpers } from './families/helpers.ts';
+import { inboxReads } from './families/inbox-reads.ts';
 import { liveness } from './families/liveness.ts';
 import { nested } from './families/nested.ts';
 import { networks } from './families/networks.ts';
@@ -40,6 +41,7 @@ export const FAMILIES: readonly Family[] = [
   { name: 'liveness', draw: liveness, weight: 4, trials: 6 },
   { name: 'protocol-liveness', draw: protocolLiveness, weight: 7, trials: 2 },
   { name: 'refinement', draw: refinement, weight: 3, trials: 10 },
+  { name: 'inbox-reads', draw: inboxReads, weight: 4, trials: 5 },
   { name: 'rising-numbers', draw: risingNumbers, weight: 3, trials: 1 },
   { name: 'rising-protocols', draw: risingProtocols, weight: 1, trials: 1 },
   { name: 'disk-faults', draw: diskFaults, weight: 4, trials: 3, crossCheck: compareWithNaive },

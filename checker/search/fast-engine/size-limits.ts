@@ -20,6 +20,8 @@ export const sizeLimits = {
   tableBytes: 2 ** 26,
   /** The number of entries that are always stored, even for a function whose inputs hardly ever repeat. */
   minEntries: 2 ** 14,
+  /** The number of a protocol's local views that are always stored. A large search stores more. */
+  localViews: 2 ** 15,
   /** The initial number of buckets of the kernel's memo table, a power of two. */
   buckets: 2 ** 12,
   /** Adjacent actions share a memo table as long as their slots have at most this many combinations of values. */

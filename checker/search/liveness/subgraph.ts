@@ -19,7 +19,7 @@ export interface Subgraph {
  */
 export function subgraphFor(graph: Graph, obligation: Obligation): Subgraph {
   const { operator, isMet, isTriggered, isEverTriggered } = obligation;
-  const allStates = Int32Array.from({ length: graph.size }, (_, state) => state);
+  const allStates = new Int32Array(graph.size).map((_, state) => state);
   const isUnmet = (state: number) => !isMet(state);
   const pathTo = (state: number): GraphPath => ({ source: state, stem: [] });
   const unmetSince = (sources: Int32Array): Subgraph => {

@@ -1,7 +1,7 @@
 // State machines and protocols that are mapped to abstract systems of two flags, which allow most steps but not all.
 import { behaviour, refines, type Spec, system } from '../../../checker/index.ts';
 import type { Subject } from '../../../checker/language/model/subject.ts';
-import { safetyProperties, type TinyModel } from '../properties.ts';
+import { type Properties, safetyProperties, type TinyModel } from '../properties.ts';
 import { reactingRoles } from '../protocol-roles.ts';
 import { allOf, asActions, type RandomSource, times } from '../random-source.ts';
 import { numberMachine } from './numbers.ts';
@@ -26,13 +26,19 @@ function abstractSystem({ oneIn, pick }: RandomSource) {
   return system({ name: 'flags', define: () => behaviour<Flags>(initial, asActions(actions)) });
 }
 
-function refining<S extends Subject>(random: RandomSource, model: TinyModel<S>): Spec {
-  const refinements = times(4, (index) => {
+export const refinementProperties = <S extends Subject>(
+  random: RandomSource,
+  model: TinyModel<S>,
+): Properties<S> =>
+  times(4, (index) => {
     const [p, q] = [allOf(1 + random.below(2), model.atom), model.atom()];
     return refines<S, unknown, Flags, unknown>(`refinement ${index}`, abstractSystem(random), {
       map: (state, world) => ({ p: p(state, world), q: q(state, world) }),
     });
   });
+
+function refining<S extends Subject>(random: RandomSource, model: TinyModel<S>): Spec {
+  const refinements = refinementProperties(random, model);
   return model.specWith([...safetyProperties(random, model, 2), ...refinements]);
 }
 

@@ -2,6 +2,7 @@ import type { CompiledModel } from '../compiled-model.ts';
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
 import type { PropertyChecker } from '../properties/property-checker.ts';
 import type { Steps } from '../steps/steps.ts';
+import { type LocalViews, NO_VIEW } from './local-views.ts';
 
 /**
  * Saves most evaluations of invariants and witnesses. A new state is skipped if it agrees with an earlier one on all the slots (value ids)
@@ -12,18 +13,26 @@ export class PropertyFilter {
   readonly #memory: KernelMemory;
   readonly #steps: Steps;
   readonly #slots: number;
+  /** A buffer for the state that is being checked. */
+  readonly #state: Int32Array;
   /** A memo table with an empty result for each combination of values that is known to violate and witness nothing. */
   readonly #table: number;
   #readSet: ReadonlySet<number> = new Set();
+  #readsInbox = false;
+  readonly #views: LocalViews;
+  /** For each local view in which a state has passed, the properties that read an inbox there. The others need no further evaluation. */
+  readonly #inboxReaders = new Map<number, number>();
   #version = 0;
   #indices = 0;
   #capacity = 0;
 
-  constructor(compiled: CompiledModel, memory: KernelMemory, steps: Steps) {
+  constructor(compiled: CompiledModel, memory: KernelMemory, steps: Steps, views: LocalViews) {
     this.#properties = compiled.propertyChecker;
     this.#memory = memory;
     this.#steps = steps;
+    this.#views = views;
     this.#slots = compiled.slots;
+    this.#state = new Int32Array(compiled.width);
     this.#table = memory.newMemoTable([]);
   }
 
@@ -51,10 +60,21 @@ export class PropertyFilter {
     const { kernel } = this.#memory;
     // An earlier row of the same batch may have added a matching entry.
     if (!this.#readsAll && kernel.findResult(this.#table, row) !== 0) return [];
-    const properties = this.#properties.checkState(this.#steps.read(row), number);
+    const properties = this.#evaluate(row, number);
     this.#refresh();
     if (properties.length === 0 && !this.#readsAll) this.#memory.addResult(this.#table, row, []);
     return properties;
+  }
+
+  #evaluate(row: number, number: number): readonly number[] {
+    const state = this.#steps.read(row, this.#state);
+    const view = this.#readsInbox ? this.#views.idOf(row) : NO_VIEW;
+    const readers = this.#inboxReaders.get(view);
+    if (readers !== undefined) return this.#properties.checkState(state, number, readers);
+    const matches = this.#properties.checkState(state, number);
+    if (view !== NO_VIEW && matches.length === 0)
+      this.#inboxReaders.set(view, this.#properties.inboxReaders);
+    return matches;
   }
 
   /** Empties the memo table if the read set has changed, because properties have read more slots or have been dropped. */
@@ -65,6 +85,8 @@ export class PropertyFilter {
     this.#readSet = new Set(
       this.#properties.componentsRead.map((component) => this.#steps.slotOf(component)),
     );
+    const { localSlots } = this.#steps;
+    this.#readsInbox = [...this.#readSet].some((slot) => localSlots?.includes(slot) === false);
     this.#memory.clearTables((table) => table === this.#table);
     this.#memory.setReadSet(this.#table, this.#readSet);
   }

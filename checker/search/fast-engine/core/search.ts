@@ -18,6 +18,7 @@ import {
   STEP_INDEX,
   type SuccessorVisitor,
 } from './expander.ts';
+import { LocalViews, NO_VIEW } from './local-views.ts';
 import { type IndexPath, ParentPointers } from './parent-pointers.ts';
 import { PropertyFilter } from './property-filter.ts';
 import { Rows } from './rows.ts';
@@ -78,6 +79,7 @@ export class Search implements Stoppable {
   readonly discoveries: Discovery[];
   readonly steps: Steps;
   readonly expander: Expander;
+  readonly views: LocalViews;
   readonly rows: StateStore['rows'];
   readonly levels: number[] = [];
   depth = 0;
@@ -120,7 +122,10 @@ export class Search implements Stoppable {
     this.steps = compiled.createSteps(this.#memory);
     this.#memory.model = this.steps;
     this.expander = new Expander(compiled, this.#memory, this.steps);
-    this.#filter = new PropertyFilter(compiled, this.#memory, this.steps);
+    // The table of views grows with the number of states, which the memory of a search on disk must not.
+    const localSlots = storage.storeIn ? undefined : this.steps.localSlots;
+    this.views = new LocalViews(this.#memory, localSlots, () => this.size);
+    this.#filter = new PropertyFilter(compiled, this.#memory, this.steps, this.views);
     const store = storage.storeIn?.(this.#memory);
     this.#visited = store?.visited ?? new VisitedSet();
     this.rows = store?.rows ?? new Rows(this.#memory);
@@ -245,16 +250,24 @@ export class Search implements Stoppable {
 
   /** Returns a visitor that checks the properties of state pairs on every step. */
   #checkSteps(from: number): SuccessorVisitor {
-    const { expander } = this;
+    const { expander, views } = this;
+    const { rowSize } = this.#memory;
     const { propertyChecker, width } = this.compiled;
     const after = new Int32Array(width);
+    const check = (state: Int32Array, source: number, row: number) => {
+      const target = source === NO_VIEW ? NO_VIEW : views.idOf(row);
+      if (target !== NO_VIEW && views.hasPassed(source, target)) return undefined;
+      const properties = propertyChecker.checkTransition(state, this.steps.read(row, after));
+      if (properties.length > 0) return properties;
+      if (target !== NO_VIEW && propertyChecker.areStepsLocal) views.markPassed(source, target);
+      return undefined;
+    };
     return (index, state, first, end) => {
+      const row = expander.block + index * rowSize;
+      const source = propertyChecker.areStepsLocal ? views.idOf(row) : NO_VIEW;
       for (let successor = first; successor < end; successor++) {
-        const properties = propertyChecker.checkTransition(
-          state,
-          expander.stateOf(successor, after),
-        );
-        if (properties.length === 0) continue;
+        const properties = check(state, source, expander.rows + successor * rowSize);
+        if (properties === undefined) continue;
         const step = expander.infos[INFO * successor + STEP_INDEX]!;
         this.#record(properties, () => this.indexPathTo(from + index), step);
       }
@@ -363,15 +376,14 @@ export class Search implements Stoppable {
   }
 
   /**
-   * Returns a state, and records it as the one to report if a model function throws.
+   * Returns a state, leaves its row at `expander.block`, and records it as the one to report if a model function throws.
    * @param frontier the number of states that remain
    */
   moveTo(number: number, frontier: number): Int32Array {
-    const state = this.stateAt(number);
     this.#current = { first: number, count: 1, address: this.expander.block };
     this.rows.copy(number, 1, this.expander.block);
     this.frontier = frontier;
-    return state;
+    return this.steps.read(this.expander.block);
   }
 
   beginWalk(start: number): void {

@@ -12,6 +12,7 @@ import { decideFormula } from '../../liveness/decide-formula.ts';
 import type { FairnessConstraints, Graph } from '../../liveness/graph.ts';
 import { mayBePending, type Obligation } from '../../liveness/obligation.ts';
 import { FairTerms } from '../../semantics/fairness-class.ts';
+import { NO_VIEW } from '../core/local-views.ts';
 import { type LassoPath, lassoPathOf } from '../core/path.ts';
 import { PREDICATE_SLICE, type Search } from '../core/search.ts';
 import type { LivenessPredicate } from '../properties/liveness-predicates.ts';
@@ -86,13 +87,23 @@ function* evaluateObligations(
   search: Search,
   states: number,
 ): Generator<void, readonly EvaluatedObligation[], void> {
-  const obligations = search.compiled.propertyChecker.obligations.map(
+  const { propertyChecker } = search.compiled;
+  const obligations = propertyChecker.obligations.map(
     (predicate) =>
       new EvaluatedObligation(predicate, operatorOf(properties[predicate.property]!), states),
   );
+  // For each local view in which no obligation reads an inbox, the state in which they were evaluated.
+  const evaluatedIn = new Map<number, number>();
   for (let state = 0; state < states; state++) {
     const vector = search.moveTo(state, 2 * states - state);
-    for (const obligation of obligations) obligation.evaluate(state, vector);
+    const view = search.views.idOf(search.expander.block);
+    const earlier = evaluatedIn.get(view);
+    if (earlier === undefined) {
+      const { inboxReads } = propertyChecker;
+      for (const obligation of obligations) obligation.evaluate(state, vector);
+      if (view !== NO_VIEW && propertyChecker.inboxReads === inboxReads)
+        evaluatedIn.set(view, state);
+    } else for (const obligation of obligations) obligation.copy(earlier, state);
     if (state % PREDICATE_SLICE === 0) yield;
   }
   return obligations;
@@ -117,6 +128,11 @@ class EvaluatedObligation implements Obligation {
 
   readonly isMet = (state: number): boolean => this.#goalStates.has(state);
   readonly isTriggered = (state: number): boolean => this.#triggerStates.has(state);
+
+  copy(from: number, to: number): void {
+    if (this.#goalStates.has(from)) this.#goalStates.add(to);
+    if (this.#triggerStates.has(from)) this.#triggerStates.add(to);
+  }
 
   evaluate(state: number, vector: Int32Array): void {
     const isMet = this.#predicate.isMet(vector);

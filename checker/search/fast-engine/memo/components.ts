@@ -10,6 +10,8 @@
 export interface Components {
   /** Undefined if no collection can be split. */
   readonly keyCounter?: KeyCounter | undefined;
+  /** For a protocol, how often `idOf` has returned an inbox, whether to a model function or to a look-up in its memo table. */
+  readonly inboxReads?: number;
   /** The id of a component in the state vector at offset `index`, which is nonzero for the second state of a step. */
   idOf(vectors: Int32Array, index: number, component: number): number;
   /** The id of a field's value in the component value `id`, or -1 until `storeField` has been called. */

@@ -66,6 +66,8 @@ export class PropertyChecker {
   /** The liveness properties, instantiated for each process or pair. */
   readonly obligations: readonly LivenessPredicate[];
   readonly formulas: readonly FormulaPredicates[];
+  /** The properties that read an inbox in the latest `checkState`, as a bit mask. Beyond 32 properties, several share a bit. */
+  inboxReaders = 0;
   readonly #components: Components;
   #states: readonly Instance[];
   #deadlocks: readonly Instance[];
@@ -179,6 +181,18 @@ export class PropertyChecker {
     return this.#steps.length > 0 || this.#refinements.length > 0;
   }
 
+  /** Whether all results of `checkTransition` so far follow from the local views of the two states. */
+  get areStepsLocal(): boolean {
+    return (
+      this.#steps.length === 0 && !this.#refinements.some(({ checker }) => checker.hasReadInbox)
+    );
+  }
+
+  /** A count that rises with each evaluation of a predicate whose result depends on an inbox. */
+  get inboxReads(): number {
+    return this.#components.inboxReads ?? 0;
+  }
+
   /** Whether `checkDeadlock` must be called. */
   get checksDeadlocks(): boolean {
     return this.#deadlocks.length > 0;
@@ -187,13 +201,26 @@ export class PropertyChecker {
   /**
    * Checks a new state.
    * @param number the number of states found before this one, if known
+   * @param selected the properties to evaluate, as a mask like `inboxReaders`; by default, all
    */
-  checkState(state: Int32Array, number = Number.POSITIVE_INFINITY): readonly number[] {
+  checkState(
+    state: Int32Array,
+    number = Number.POSITIVE_INFINITY,
+    selected = ~0,
+  ): readonly number[] {
     // If nearly every state misses, store only every eighth result, in case later states have more in common.
     const isStored =
       this.#misses < Math.max(sizeLimits.minEntries, 0.9 * number) || number % 8 === 0;
     const { runs } = this.#calls;
-    const matches = matchesIn(this.#states, state, isStored);
+    let matches = NONE;
+    this.inboxReaders = 0;
+    for (const { property, predicate, tuple } of this.#states) {
+      const bit = 1 << (property % 32);
+      if ((selected & bit) === 0) continue;
+      const { inboxReads } = this;
+      if (predicate.evaluate(state, tuple, isStored) === 1) matches = including(matches, property);
+      if (this.inboxReads !== inboxReads) this.inboxReaders |= bit;
+    }
     if (this.#calls.runs > runs) this.#misses++;
     return matches;
   }
@@ -327,14 +354,12 @@ const NONE: readonly number[] = [];
 
 const formatDecision = (isMatch: boolean): string => (isMatch ? 'decided' : 'not decided');
 
-function matchesIn(
-  instances: readonly Instance[],
-  state: Int32Array,
-  isStored = true,
-): readonly number[] {
+const including = (matches: readonly number[], property: number): readonly number[] =>
+  matches.includes(property) ? matches : [...matches, property];
+
+function matchesIn(instances: readonly Instance[], state: Int32Array): readonly number[] {
   let matches: readonly number[] = NONE;
   for (const { property, predicate, tuple } of instances)
-    if (predicate.evaluate(state, tuple, isStored) === 1 && !matches.includes(property))
-      matches = [...matches, property];
+    if (predicate.evaluate(state, tuple) === 1) matches = including(matches, property);
   return matches;
 }

@@ -29,6 +29,7 @@ const EMPTINESS = MAX_FIELDS + 1;
  */
 export class ProtocolComponents implements Components {
   readonly roles: readonly string[];
+  inboxReads = 0;
   readonly #values: ProtocolValues;
   readonly #faultStates: FaultStates;
   readonly #history: HistorySlots;
@@ -60,6 +61,7 @@ export class ProtocolComponents implements Components {
     if (component < this.#processes)
       return this.#processStates[component]!.localOf(vectors[index + component]!);
     if (component < this.#inboxes) return vectors[index + component]!;
+    this.inboxReads++;
     const process = component - this.#inboxes;
     return this.#processStates[process]!.inboxOf(vectors[index + process]!);
   }

@@ -15,6 +15,8 @@ export interface VectorSuccessor {
 /** Supplies a model's steps to the kernel, and converts between state vectors and rows. */
 export interface Steps extends KernelHost {
   readonly results: StepResults;
+  /** For a protocol, the slots other than the inboxes. */
+  readonly localSlots?: readonly number[];
   read(row: number, into?: Int32Array): Int32Array;
   /** Writes a state vector into a row, without updating the fingerprint. @throws SlotOverflow if an id does not fit */
   write(row: number, state: Int32Array): void;
