@@ -163,7 +163,7 @@ test('an exception that needs a duplicate is a counterexample', async () => {
   ]);
 });
 
-test('a search that does not finish blames the delivery guarantees', async () => {
+test('a search that does not finish names the number that duplicates raise', async () => {
   const natural: Property<Subject> = invariant(
     'natural',
     each('bank', (booked) => booked >= 0),
@@ -173,7 +173,7 @@ test('a search that does not finish blames the delivery guarantees', async () =>
     { about, properties: [natural], network: 'any' },
   );
   const { code, text } = await report(one, '--max-states 20');
-  expect(text).toContain('may rely on ordered or exactly-once delivery');
+  expect(text).toMatch(/bank +at least \d+ values +maximum rose repeatedly/);
   expect(code).toBe(3);
 });
 

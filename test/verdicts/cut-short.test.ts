@@ -50,6 +50,7 @@ test.each([
     expect(result).toMatchObject({ outcome: 'violated', complete: false, stopped });
     expect(result.properties[0]?.path?.steps.length).toBe(6);
     expect(result.parts?.[0]).toMatchObject({ name: 'x' });
+    expect(result.frontier).toBeLessThanOrEqual(1);
   },
 );
 
@@ -90,7 +91,7 @@ test('after a signal liveness is checked, and the report says what grows: 130', 
   const { code, out } = await started(['counting'], endless, {}, folder, interruptAt(/begun/));
   expect(code).toBe(130);
   expect(out).toContain('VIOLATED  counting');
-  expect(out).toContain('Still growing: x');
+  expect(out).toMatch(/ x .* maximum rose repeatedly/);
   expect(out).toContain('docs/endless-searches.md');
   expect(out).toContain('Largest parts of the state');
 });
@@ -106,5 +107,5 @@ test('a second signal cancels the liveness check, and the report follows: 130', 
   });
   expect(code).toBe(130);
   expect(out).toContain('INCONCLUSIVE  counting');
-  expect(out).toContain('Still growing: x');
+  expect(out).toMatch(/ x .* maximum rose repeatedly/);
 });

@@ -48,8 +48,6 @@ export function anyNetworkRemarks(result: CheckResult): readonly string[] {
   const all = searchesOf(result);
   const searches = all.filter(({ kind }) => kind === 'covering');
   const hasAdversary = searches.some(({ traitors }) => traitors !== undefined);
-  if (searches.some(({ stopped }) => stopped !== undefined && stopped !== 'interrupted'))
-    return [hasAdversary ? TOO_MANY_ROUNDS : MAY_NOT_END];
   const complete = searches.filter((search) => search.complete);
   if (complete.length === 0) return [];
   const skipped = complete.flatMap(({ properties }) => properties.filter((one) => one.isSkipped));
@@ -70,12 +68,6 @@ export function anyNetworkRemarks(result: CheckResult): readonly string[] {
         ]),
   ];
 }
-
-const TOO_MANY_ROUNDS =
-  'With an adversary, each round multiplies the states. Try fewer rounds, values or replicas, and check that justifies cannot return ever new messages.';
-
-const MAY_NOT_END =
-  'The search with network=any did not finish. The protocol may rely on ordered or exactly-once delivery, since duplicates can then lead to endlessly many states. Otherwise, try fewer processes or lower bounds.';
 
 function provedRemarks(
   searches: readonly CheckResult[],

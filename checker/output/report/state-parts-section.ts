@@ -3,34 +3,14 @@
  * kept growing.
  */
 
-import { faultsAmong } from '../../language/spec/faults.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
-import type { StatePart } from '../../search/engine/state-parts.ts';
-import { manualPage } from './command-line.ts';
+import { COPIES, isGrowing, type StatePart } from '../../search/engine/state-parts.ts';
 import { clip, table, WIDTH, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';
 
-/** The number of fields to list, of growing fields to name in a sentence, and of depths whose sizes are shown. */
+/** The number of fields to list, and of depths whose sizes are shown. */
 const MAX_ROWS = 6;
-const MAX_NAMED = 3;
 const MAX_DEPTHS = 5;
-
-/**
- * Names the fields that were still growing when a search stopped. Whether they would grow forever is unknown.
- * @param isMerging whether equal messages are merged already
- */
-export function growingFieldsText({ parts: fields = [] }: CheckResult, isMerging = false): string {
-  const growingFields = fields.filter((field) => growthOf(field) > 1).sort(byGrowth);
-  const labels = growingFields
-    .slice(0, MAX_NAMED)
-    .map((field) => `${nameOf(field)} (up to ${count(field.most[1])} so far)`);
-  const canMerge = !isMerging && growingFields.some(({ name }) => name === 'network');
-  return [
-    ...(labels.length === 0 ? [] : [`Still growing: ${labels.join(', ')}.`]),
-    ...(canMerge ? ["To merge equal messages, add equalMessages: 'merged' to the spec."] : []),
-    `To reduce the state space, see ${manualPage('endless-searches')}.`,
-  ].join(' ');
-}
 
 /** The frontier of an unfinished search, the sizes of its last depths, and its use of memory. */
 export function frontierLines(result: CheckResult): readonly string[] {
@@ -53,45 +33,29 @@ export function frontierLines(result: CheckResult): readonly string[] {
   ]).flatMap((line) => wrapAfter('  ', line.trimEnd()));
 }
 
-/**
- * Lists the fields of the states of an unfinished search: first those that are still growing, then those with the most values. The last lines
- * suggest a sweep that shows how much each fault multiplies the states.
- */
-export function stateFieldLines({ parts = [], parameters }: CheckResult): readonly string[] {
+/** Lists the parts with the most values, and then others that have kept growing. A protocol's network is listed by kind of message. */
+export function stateFieldLines({ parts = [] }: CheckResult): readonly string[] {
+  const hasKinds = parts.some(({ name }) => name === COPIES);
   const rows = parts
-    .filter(({ values }) => values > 1)
-    .sort(byGrowth)
-    .slice(0, MAX_ROWS);
-  if (rows.length === 0) return [];
+    .filter(({ name, values }) => values > 1 && !(hasKinds && name === 'network'))
+    .filter((part) => part.name !== COPIES || isGrowing(part))
+    .filter(({ name, most }) => !name.endsWith('[]') || most[1] > 0)
+    .sort((a, b) => b.values - a.values)
+    .filter((part, index) => index < MAX_ROWS || isGrowing(part))
+    .slice(0, MAX_ROWS + 2);
   const sample = rows.find((field) => field.sample !== undefined)?.sample;
-  // Without crashes there are no restarts.
-  const faults = faultsAmong(parameters).filter(
-    (fault) => fault !== 'restart' && (parameters[fault] ?? 0) !== 0,
-  );
-  const sweeps = faults.map((fault) => `--sweep ${fault}=0,${parameters[fault]}`).join(' ');
   return [
     ...table(rows.map(cellsOf)).map((line) => clip(`  ${line}`.trimEnd(), WIDTH)),
     ...(sample === undefined
       ? []
       : [`  "At least" marks a count in a sample of ${pluralise(sample, 'state')}.`]),
-    ...(sweeps === ''
-      ? []
-      : wrapAfter('  ', `Faults multiply the state space. To measure by how much, add ${sweeps}`)),
   ];
 }
 
 function cellsOf(field: StatePart): readonly string[] {
-  const [early, late] = field.most;
-  const values = `${field.sample === undefined ? '' : 'at least '}${pluralise(field.values, 'value')}`;
-  const growth = `; up to ${count(early)} in the first half of the search, then ${count(late)}`;
-  return [nameOf(field), early < late ? values + growth : values];
+  const atLeast = field.sample === undefined ? '' : 'at least ';
+  const growth = isGrowing(field)
+    ? `maximum rose repeatedly, to ${count(field.most[1])} or more`
+    : '';
+  return [field.name, atLeast + pluralise(field.values, 'value'), growth];
 }
-
-const nameOf = ({ name }: StatePart): string => (name === 'network' ? 'messages in flight' : name);
-
-/** A field's maximum size in the whole search, divided by that in its first half; 1 if it does not grow. */
-const growthOf = ({ most: [early, late] }: StatePart): number =>
-  late > early ? late / Math.max(1, early) : 1;
-
-const byGrowth = (a: StatePart, b: StatePart): number =>
-  growthOf(b) - growthOf(a) || b.values - a.values;

@@ -5,7 +5,6 @@
 import { addTo } from '../../language/collections.ts';
 import { formatFrame } from '../../language/findings/source-location.ts';
 import { NO_EXCEPTION } from '../../language/model/built-in-properties.ts';
-import { FAULTS } from '../../language/spec/faults.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { describePruningBounds } from '../../search/combined-result.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
@@ -15,6 +14,7 @@ import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
 import { storyOf } from '../render/adversary-story.ts';
 import type { Colours } from './colours.ts';
+import { manualPage } from './command-line.ts';
 import { count, pluralise } from './numbers.ts';
 import {
   type CheckReport,
@@ -36,7 +36,6 @@ import {
   unitOf,
 } from './outcome.ts';
 import { anyNetworkRemarks, searchesOf } from './scopes-section.ts';
-import { growingFieldsText } from './state-parts-section.ts';
 import { byzantineAdvice, traitorAssumptions } from './summary/traitors.ts';
 
 export const VERDICT_LABELS = {
@@ -89,7 +88,7 @@ function explainOutcome(report: CheckReport, isTraceShown: boolean): readonly st
         ...(report.isOriginalUnverified ? [ORIGINAL_UNVERIFIED] : []),
         ...unexpectedResult(report),
         ...unfinishedRemark(report),
-        ...growthRemarks(report),
+        ...remedyRemarks(report),
         ...explainUndecided(report),
       ];
     case 'inconclusive':
@@ -111,7 +110,7 @@ function explainOutcome(report: CheckReport, isTraceShown: boolean): readonly st
         ...progressNotes(report.result),
         ...anyNetworkRemarks(report.result),
         ...byzantineAdvice(report),
-        ...growthRemarks(report),
+        ...remedyRemarks(report),
         ...(report.guidedOptions
           ? [`To look for bugs that lie deeper, try ${report.guidedOptions}.`]
           : []),
@@ -119,11 +118,10 @@ function explainOutcome(report: CheckReport, isTraceShown: boolean): readonly st
   }
 }
 
-/** The fields of the state that were still growing when the search stopped. */
-const growthRemarks = ({ result, choices }: CheckReport): readonly string[] =>
-  result.parts === undefined
-    ? []
-    : [growingFieldsText(result, choices?.equalMessages === 'merged')];
+const remedyRemarks = ({ result, remedies = [] }: CheckReport): readonly string[] =>
+  result.parts
+    ? [...remedies, `To reduce the state space, see ${manualPage('endless-searches')}.`]
+    : [];
 
 /** The end of the headline if there are warnings: `with 2 warnings`. */
 export function warningCountText({ result }: CheckReport): readonly string[] {
@@ -337,20 +335,16 @@ function explainUndecided({ result }: CheckReport): readonly string[] {
 /** Advice for a liveness property that is undecided because a bound prunes an execution. */
 function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   if (pruned === undefined) return [];
-  const { trace, bound, isShortest } = pruned;
-  const kinds = new Set<string>(trace.steps.map(({ transition }) => transition.kind));
-  const faults = FAULTS.filter((fault) => fault !== 'restart' && kinds.has(fault));
-  const noFaults = faults.map((fault) => `${fault}=0`).join();
-  const remedy =
-    // A `spread` bound limits the distance between the rising numbers of one family.
-    bound.measure.type === 'range'
-      ? `make the model wait for whatever falls behind, or use ordinary numbers and a guard (${bound.measure.family} < limit && …)`
-      : 'add a guard to the pruned step, so that the model itself stays within the bound';
+  const { bound, isShortest } = pruned;
   return [
     `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. If a few more steps would settle the property, raise the bound: --set ${bound.label}=${bound.limit + 1}.`,
-    `If it can continue like this forever, no bound is large enough. In that case, ${noFaults && `leave out its faults (--set ${noFaults}), or `}${remedy}.`,
+    `If it can continue like this forever, no bound is large enough. ${livenessRecipe()}`,
   ];
 }
+
+/** A guard in place of the bound would end executions at the limit, and these would count as violations. */
+export const livenessRecipe = (): string =>
+  `Keep the bound, and write the property as a leadsTo whose goal is also true once the limit is reached. This assumes that executions which reach it succeed. For an example, and a way without that assumption, see "Liveness when terms grow" in ${manualPage('endless-searches')}.`;
 
 /** A remark on the counterexample of a variant whose change plays no part in it. */
 const UNUSED_CHANGE =

@@ -7,10 +7,12 @@
 import type { Subject } from '../../language/model/subject.ts';
 import { isLiveness, type Property } from '../../language/property/property.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
+import { canonicalJson } from '../../language/values/canonical.ts';
 import type { AuditedExploration } from '../audit/audit.ts';
 import type { EngineDecision, Exploration } from '../engine/engine.ts';
 import type { EngineResult, SearchOptions } from '../engine/result.ts';
 import { runWithin } from '../engine/run-within.ts';
+import { statePartsOf } from '../engine/state-parts.ts';
 import { stopConditionFor } from '../engine/stop-condition.ts';
 import { searchWithEngine } from '../engine-pipeline.ts';
 import type { CompiledModel } from '../fast-engine/compiled-model.ts';
@@ -18,6 +20,7 @@ import { traceToPath } from '../fast-engine/core/path.ts';
 import { symmetryObstacle } from '../fast-engine/reduction/applicability.ts';
 import { exploreWithRestarts, type SearchAttempt } from '../fast-engine/restarts.ts';
 import { TraceShortener } from '../fast-engine/shortening/trace-shortener.ts';
+import { downsample } from '../fast-engine/unfinished-search.ts';
 import { runInMacrotask } from '../limits/macrotask.ts';
 import type { SearchKind } from '../search-kind.ts';
 import { actionNames } from '../semantics/action-names.ts';
@@ -109,14 +112,14 @@ export function buildExploration(
   shouldShorten = true,
 ): AuditedExploration {
   const protocol = compiled.protocol!;
-  const { isComplete, stopped, states, transitions, depth } = search;
+  const { isComplete, stopped, states, depth } = search;
   const { runs: modelRuns, sampled: sampledCalls } = compiled.calls;
   const group = search.group.elements.length;
   return {
     complete: isComplete,
     stopped,
     states,
-    transitions,
+    transitions: search.reported.transitions,
     depth,
     bytesPerState: 0,
     modelRuns,
@@ -134,10 +137,34 @@ export function buildExploration(
       spotCheck: (audited, graph) =>
         auditCoveringSearch(audited, graph, coverageTest(search, protocol), search),
     }),
+    ...(stopped !== undefined && { parts: measureParts(search, compiled) }),
     hasKeyContaining: compiled.hasKeyContaining,
     sent: compiled.sent,
     ...collectResults(search, compiled, configuration, options, elapsed, shouldShorten),
   };
+}
+
+/** The parts of a sample of the covering states, and of the local states that they stand for. */
+function measureParts(search: CoveringSearch, compiled: CompiledModel) {
+  const { reported, graph, histories, closures } = search;
+  const { values, processStates } = compiled.protocol!;
+  const states = downsample(reported.store.states, ({ startNodes, history, messages }) => {
+    const state = histories.vectorOf(history);
+    for (const [process, node] of startNodes.entries()) {
+      const received = messages.filter((message) => graph.receiverOf(message) === process);
+      const envelopes = received.map((message) => graph.envelopeOf(message));
+      const inbox = values.inboxes.with(values.inboxes.empty, envelopes);
+      state[process] = processStates[process]!.idOf(graph.localOf(node), inbox);
+    }
+    return compiled.jsonOf(state);
+  });
+  const locals = downsample([...closures.seen.nodes], (node) => ({
+    [values.process(graph.processOf(node)).roleName]: canonicalJson(
+      values.local(graph.localOf(node)),
+    ),
+  }));
+  const sample = [...states, ...locals];
+  return statePartsOf(sample, true).map((part) => ({ ...part, sample: sample.length }));
 }
 
 /** A step counts once, in however many states it is possible. Loss, duplication and ticks are no steps of this search. */

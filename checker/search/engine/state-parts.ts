@@ -1,12 +1,13 @@
 /** Measures which parts of the state have the most values and which keep growing, so that a report can explain a state-space explosion. */
 
+import { groupBy } from '../../language/collections.ts';
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
-import { decodeJson } from '../../language/values/json.ts';
-import type { StateJson } from '../semantics/transition.ts';
+import { decodeJson, isObject } from '../../language/values/json.ts';
+import type { MessageJson, StateJson } from '../semantics/transition.ts';
 
 /** A part of the states of a search, such as a field, the members of a collection or the messages in flight. */
 export interface StatePart {
-  /** Such as `server.log`, or `server.log[].term` for a field of its members. */
+  /** Such as `server.log`, `server.log[].term` for a field of its members, or `vote messages in flight`. */
   readonly name: string;
   /** The number of distinct values. */
   readonly values: number;
@@ -14,56 +15,94 @@ export interface StatePart {
   readonly sample?: number;
   /** Its maximum value (for a collection, its size) in the first half of the sampled states, and in all of them. */
   readonly most: readonly [early: number, late: number];
+  /** How often that maximum rose. */
+  readonly rises: number;
+  /** What follows the name in an expression for its size. Undefined if it is not always a number or a collection, or cannot keep growing. */
+  readonly accessor?: '' | '.size' | '.length' | undefined;
 }
+
+/** The part that counts the equal messages on one link. */
+export const COPIES = 'copies of one message in flight';
+
+/** Whether a maximum has risen again and again. No finite search can show that it would rise forever. */
+export const isGrowing = ({ rises }: StatePart): boolean => rises >= 3;
 
 /**
  * Measures the parts of some states. All processes of one role count as one part.
  * @param states in the order in which a search found them
  */
-export function statePartsOf(states: readonly StateJson[]): readonly StatePart[] {
-  const statistics = new Map<string, { distinct: Set<string>; maxima: [number, number] }>();
-  for (const [index, state] of states.entries())
-    for (const [slot, value] of Object.entries(state))
-      for (const { name, json, size } of flattenParts(slot.replace(/-\d+$/, ''), value)) {
-        const { distinct, maxima } = statistics.get(name) ?? {
-          distinct: new Set(),
-          maxima: [0, 0],
-        };
-        statistics.set(name, { distinct, maxima });
-        distinct.add(stringifyJson(json));
-        if (index < states.length / 2) maxima[0] = Math.max(maxima[0], size);
-        maxima[1] = Math.max(maxima[1], size);
-      }
-  return [...statistics].map(([name, { distinct, maxima }]) => ({
-    name,
-    values: distinct.size,
-    most: maxima,
-  }));
+export function statePartsOf(
+  states: readonly StateJson[],
+  isProtocol = false,
+): readonly StatePart[] {
+  const measured = states.flatMap((state, index) =>
+    Object.entries(state)
+      .flatMap(([slot, json]) =>
+        isProtocol && slot === 'network'
+          ? networkParts(json)
+          : flattenParts(slot.replace(/-\d+$/, ''), json),
+      )
+      .map((value) => ({ ...value, index })),
+  );
+  return [...groupBy(measured, ({ name }) => name)].map(([name, all]) => {
+    let [early, late, rises, accessor] = [0, 0, 0, all[0]!.accessor];
+    for (const value of all) {
+      if (value.size > late && value.index > 0) rises++;
+      late = Math.max(late, value.size);
+      if (value.index < states.length / 2) early = late;
+      if (value.accessor !== accessor) accessor = undefined;
+    }
+    const values = new Set(
+      all.map(({ json }) => (typeof json === 'object' ? stringifyJson(json) : json)),
+    ).size;
+    return { name, values, most: [early, late], rises, accessor };
+  });
 }
 
-interface MeasuredValue {
-  readonly name: string;
+interface MeasuredValue extends Pick<StatePart, 'name' | 'accessor'> {
   readonly json: Json;
   readonly size: number;
 }
 
+function networkParts(json: Json): readonly MeasuredValue[] {
+  // This is the form that `jsonOfProtocolState` gives the network.
+  const all = json as readonly { readonly message: MessageJson }[];
+  const byKind = groupBy(all, ({ message }) => `${message.kind} messages in flight`);
+  const copies = Math.max(
+    0,
+    ...Array.from(groupBy(all, stringifyJson).values(), ({ length }) => length),
+  );
+  return [
+    { name: 'network', json, size: all.length },
+    { name: COPIES, json: copies, size: copies },
+    ...Array.from(byKind, ([name, json]) => ({ name, json, size: json.length })),
+  ];
+}
+
 function flattenParts(name: string, json: Json): readonly MeasuredValue[] {
   const shape = decodeJson(json);
-  const collection = (elements: readonly Json[]) => [
-    { name, json, size: elements.length },
-    // Messages in flight are only counted.
-    ...(name === 'network'
-      ? []
-      : elements.flatMap((element) => flattenParts(`${name}[]`, element))),
+  const sizeField = hasTag(json, '#array') ? '.length' : '.size';
+  const collection = (elements: readonly Json[], key?: Json): readonly MeasuredValue[] => [
+    // A set of processes, or a map from them, is no larger than the system.
+    { name, json, size: elements.length, accessor: hasTag(key, '#id') ? undefined : sizeField },
+    ...elements.flatMap((element) => flattenParts(`${name}[]`, element)),
   ];
   switch (shape.kind) {
     case 'scalar':
-      return [{ name, json, size: typeof json === 'number' ? json : 0 }];
+      return [
+        typeof json === 'number'
+          ? { name, json, size: json, accessor: '' }
+          : { name, json, size: 0 },
+      ];
     case 'list':
-    case 'set':
       return collection(shape.items);
+    case 'set':
+      return collection(shape.items, shape.items[0]);
     case 'map':
-      return collection(shape.entries.map(([, value]) => value));
+      return collection(
+        shape.entries.map(([, value]) => value),
+        shape.entries[0]?.[0],
+      );
     case 'record':
       // A field with # is added by the checker, such as `#down`. It wraps the state of the process.
       return Object.entries(shape.fields).flatMap(([field, fieldValue]) =>
@@ -71,3 +110,5 @@ function flattenParts(name: string, json: Json): readonly MeasuredValue[] {
       );
   }
 }
+
+const hasTag = (json: Json | undefined, tag: string): boolean => isObject(json) && tag in json;

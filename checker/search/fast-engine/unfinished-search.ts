@@ -4,15 +4,19 @@
 
 import type { EngineStatistics } from '../engine/result.ts';
 import { type StatePart, statePartsOf } from '../engine/state-parts.ts';
-import type { CompiledModel } from './compiled-model.ts';
+import type { StateJson } from '../semantics/transition.ts';
 import type { Search } from './core/search.ts';
 import type { Field } from './slots/slots.ts';
 
-/** The size of the frontier and of each level, and the number of values that each part of the state takes. */
+/**
+ * The size of the frontier and of each level, and the number of values that each part of the state takes.
+ * @param frontier its size before the liveness check, which uses the search's own figure to show its progress
+ */
 export function unfinishedStatistics(
   search: Search,
+  frontier: number,
 ): Pick<EngineStatistics, 'frontier' | 'levels' | 'parts'> {
-  const { levels, frontier, size, states } = search;
+  const { levels, size, states } = search;
   // The last round may have found states beyond the limit, which are not counted.
   return {
     levels,
@@ -23,8 +27,9 @@ export function unfinishedStatistics(
 
 /** The parts of a sample of the states. A field whose values the engine has counted gets that count instead of the sample's. */
 function measureStateParts({ compiled, samples, states }: Search): readonly StatePart[] {
-  const sample = downsample(compiled, samples.states.slice(0, Math.ceil(states / samples.stride)));
-  const parts = statePartsOf(sample.map((state) => compiled.jsonOf(state)));
+  const counted = samples.states.slice(0, Math.ceil(states / samples.stride));
+  const sample = downsample(counted, (state) => compiled.jsonOf(state));
+  const parts = statePartsOf(sample, compiled.protocol !== undefined);
   if (sample.length === states) return parts;
   const fields = compiled.slotLayout?.fields ?? [];
   const varyingFields = fields.filter((field) => !isSingleSlot(field) || field.values.size > 1);
@@ -46,12 +51,12 @@ const MAX_SAMPLE_SIZE = 2 ** 19;
  * Selects evenly spaced states from a sample of large ones. The last state, which tends to be the largest, serves as the estimate of their
  * size.
  */
-function downsample(compiled: CompiledModel, states: readonly Int32Array[]): readonly Int32Array[] {
+export function downsample<State>(states: readonly State[], jsonOf: (state: State) => StateJson) {
   const last = states.at(-1);
-  if (last === undefined) return states;
-  const size = states.length * JSON.stringify(compiled.jsonOf(last)).length;
+  if (last === undefined) return [];
+  const size = states.length * JSON.stringify(jsonOf(last)).length;
   const stride = Math.ceil(size / MAX_SAMPLE_SIZE);
-  return states.filter((_, index) => index % stride === 0);
+  return states.filter((_, index) => index % stride === 0).map(jsonOf);
 }
 
 /** Whether a field is one entry (slot) of the state vector, rather than one per key. Only such a field is interned as a whole. */

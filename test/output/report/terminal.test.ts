@@ -212,14 +212,15 @@ test('with symmetry the report has the number of states without reduction', () =
   expect(reportOf(false)).toContain('symmetry tested, not proven (6 permutations)');
 });
 
-test('an unfinished search shows the parts of its states, and a sweep to find the fault that multiplies them', () => {
-  const parts = [{ name: 'server.log', values: 3, most: [1, 2] as const }];
-  expect(stateFieldLines({ ...violated.result, parts })).toMatchInlineSnapshot(`
-    [
-      "  server.log  3 values; up to 1 in the first half of the search, then 2",
-      "  Faults multiply the state space. To measure by how much, add --sweep loss=0,1 --sweep crash=0,2",
-    ]
-  `);
+test('an unfinished search lists the parts with the most values, and marks only repeated growth', () => {
+  const parts = [
+    { name: 'server.log', values: 3, most: [1, 2], rises: 2 },
+    { name: 'server.term', values: 5, most: [3, 4], rises: 4 },
+  ] as const;
+  expect(stateFieldLines({ ...violated.result, parts })).toEqual([
+    '  server.term  5 values  maximum rose repeatedly, to 4 or more',
+    '  server.log   3 values',
+  ]);
 });
 
 test('the report says what a search has restored from its folder', () => {

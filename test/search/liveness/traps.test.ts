@@ -140,7 +140,9 @@ describe('under a bound', () => {
     const is = (to: number) => (state: At) => state.at === to;
     expect(await decided(counter, gets(9, weak('up')), 2)).toMatchObject({
       status: 'undecided',
-      reason: expect.stringMatching(/a bound \(most\) prunes a transition.*a guard in the action/),
+      reason: expect.stringMatching(
+        /a bound \(most\) prunes a transition, so its continuation is unknown$/,
+      ),
     });
     for (const property of [
       alwaysEventually<SystemSubject<At>>('again', is(2), never),

@@ -179,14 +179,10 @@ function explainUndecided(
   const { pruned } = expander;
   const pruningBounds = bounds.filter((_, bound) => (pruned[bound] ?? 0) > 0);
   const names = pruningBounds.map(({ name }) => name).join(' or ');
-  const hasGuard = pruningBounds.some(({ measure }) => ['each', 'state'].includes(measure.type));
-  const cause = `an execution can reach a state in which a bound (${names}) prunes a transition, so its continuation is unknown${hasGuard ? GUARD_ADVICE : ''}`;
+  const cause = `an execution can reach a state in which a bound (${names}) prunes a transition, so its continuation is unknown`;
   return {
     reason: isEverTriggered
       ? `before it is settled, ${cause}`
       : `no state within the bounds triggers it, and ${cause}`,
   };
 }
-
-const GUARD_ADVICE =
-  '. To make it decidable, replace the bound with a guard in the action (next <= limit && …), so that executions end at the limit';

@@ -1,0 +1,144 @@
+// First drafts whose searches do not finish, each for another reason. Each takes the fields that a remedy adds.
+
+import { List, Map, Set } from 'immutable';
+import {
+  behaviour,
+  forEach,
+  integer,
+  observe,
+  type ProcessId,
+  reachable,
+  some,
+  spec,
+  system,
+  vocabulary,
+} from '../../../checker/index.ts';
+
+type Message = { kind: 'ask'; term: number } | { kind: 'vote'; term: number };
+const { role, protocol, step, send, sendAll } = vocabulary<Message, 'node'>();
+const about = 'a first draft';
+
+const elector = (maxTerm: number, resends = false) =>
+  role({
+    initial: () => ({ term: 0, votes: Set<ProcessId>() }),
+    durable: ['term'],
+    actions: {
+      stand: ({ term }, { self, peers }) =>
+        term < maxTerm &&
+        step(
+          { term: term + 1, votes: Set([self]) },
+          sendAll(peers, { kind: 'ask', term: term + 1 }),
+        ),
+      resend: (me, { peers }) =>
+        resends && me.votes.size === 1 && step(me, sendAll(peers, { kind: 'ask', term: me.term })),
+    },
+    on: {
+      ask: (me, { from, term }) =>
+        term > me.term && step({ term, votes: Set() }, send(from, { kind: 'vote', term })),
+      vote: (me, { from, term }) => term === me.term && step({ ...me, votes: me.votes.add(from) }),
+    },
+  });
+
+export function election({ nodes = 2, maxTerm = 1, resends = false }, fields: object) {
+  const model = protocol({
+    name: 'election',
+    parameters: { nodes: integer(nodes, { from: 2, to: 9 }) },
+    roles: ({ nodes }) => ({ node: { count: nodes, role: elector(maxTerm, resends) } }),
+  });
+  return spec(model, {
+    about,
+    properties: [
+      reachable(
+        'a node is elected',
+        some('node', ({ votes }) => votes.size > 1),
+      ),
+    ],
+    ...fields,
+  });
+}
+
+/** With `hasFavourite`, the first worker stops early, so that the workers are not interchangeable. */
+export function workers(fields: object, hasFavourite = false) {
+  const worker = role({
+    initial: () => 'a',
+    actions: {
+      work: (done, { self, all }) =>
+        done.length < (hasFavourite && self === all('node')[0] ? 2 : 8) && step(`${done}a`),
+    },
+  });
+  const roles = () => ({ node: { count: 4, role: worker, ...fields } });
+  return spec(protocol({ name: 'workers', roles }), {
+    about,
+    properties: [
+      // Reading the network rules out a covering search.
+      reachable(
+        'work is done',
+        ({ node }, { inFlight }) => inFlight.isEmpty() && node.some((done) => done.length === 8),
+      ),
+    ],
+  });
+}
+
+export function journal(fields: object) {
+  const empty: readonly number[] = [];
+  const writer = role({
+    initial: () => ({ log: empty, statistics: { reads: 0 } }),
+    actions: {
+      write: (me) => step({ ...me, log: [...me.log, 1] }),
+      read: (me) => step({ ...me, statistics: { reads: me.statistics.reads + 1 } }),
+    },
+  });
+  return spec(protocol({ name: 'journal', roles: () => ({ node: { count: 1, role: writer } }) }), {
+    about,
+    properties: [
+      reachable(
+        'five entries',
+        some('node', ({ log }) => log.length === 5),
+      ),
+    ],
+    ...fields,
+  });
+}
+
+export function switches(fields: object) {
+  const lamp = role({
+    initial: () => 'off',
+    actions: { flip: (is) => step(is === 'on' ? 'off' : 'on') },
+  });
+  const model = protocol({ name: 'switches', roles: () => ({ node: { count: 2, role: lamp } }) });
+  const observed = observe(model, {
+    initial: List<string>(),
+    note: { node: (_, after) => after },
+    record: (history, event: string) => history.push(event),
+  });
+  return spec(observed, {
+    about,
+    properties: [reachable('a lamp goes off', (_, { history }) => history.includes('off'))],
+    ...fields,
+  });
+}
+
+export function clocks(fields: object) {
+  const model = system({
+    name: 'clocks',
+    define: () =>
+      behaviour(
+        {
+          clock: Map([
+            ['a', 0],
+            ['b', 0],
+          ]),
+        },
+        {
+          advance: forEach(['a', 'b'], ({ clock }, id) => ({
+            clock: clock.set(id, clock.get(id, 0) + 1),
+          })),
+        },
+      ),
+  });
+  return spec(model, {
+    about,
+    properties: [reachable('both advance', ({ clock }) => clock.every((time) => time > 1))],
+    ...fields,
+  });
+}
