@@ -95,9 +95,7 @@ function trialRunner(
         ...options,
         limits: { ...limits, states, seconds },
       });
-      const isUnchecked = change.code !== undefined && result.states === 0;
-      if (isUnchecked || violates(result, NO_EXCEPTION)) return undefined;
-      return change.applies?.(result) === false ? undefined : { ...change, result };
+      return isUsable(change, result) ? { ...change, result } : undefined;
     } catch (error) {
       if ([ModelError, UsageError, LimitReached].some((kind) => error instanceof kind))
         return undefined;
@@ -105,6 +103,12 @@ function trialRunner(
     }
   };
 }
+
+/** Settings are validated before a search, but only a trial that has begun validates an edit. */
+const isUsable = ({ code, applies }: Change, result: CheckResult): boolean =>
+  (code === undefined || result.states > 0) &&
+  !violates(result, NO_EXCEPTION) &&
+  applies?.(result) !== false;
 
 /** Prefers the second change of a series whose trial ends with the required witnesses, because the first leaves little room for bugs. */
 async function bestOf(series: readonly Change[], run: RunTrial, required: ReadonlySet<string>) {
