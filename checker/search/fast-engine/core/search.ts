@@ -158,6 +158,17 @@ export class Search implements Stoppable {
     return Math.min(this.size, this.limits.maxStates);
   }
 
+  /** The sum of the orbit sizes of `states`, without the states that the last round has found beyond the limit. */
+  countUnreduced(): number {
+    const { symmetry } = this.compiled;
+    let { unreduced } = this.expander;
+    for (let number = this.states; symmetry && number < this.size; number++) {
+      symmetry.states.canonicalize(this.stateAt(number));
+      unreduced -= symmetry.orbit;
+    }
+    return unreduced;
+  }
+
   get transitions(): number {
     return this.#walkCounts?.reduce((sum, count) => sum + count, 0) ?? this.expander.transitions;
   }

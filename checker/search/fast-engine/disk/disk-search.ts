@@ -235,6 +235,7 @@ export class DiskSearch {
     const { states } = checkpoint;
     const megabytes = this.#folder.bytes / 2 ** 20;
     search.size = states;
+    search.expander.unreduced = checkpoint.unreduced;
     search.disk = { megabytes, share: 0, secondsLeft: 0, isRestoring: true };
     try {
       for (const fraction of this.#calls.replay(this.#folder.file('calls'))) {
@@ -266,7 +267,6 @@ export class DiskSearch {
     search.samples.stride = checkpoint.apart;
     search.samples.states = checkpoint.sampled.map((state) => Int32Array.from(state));
     search.expander.resume(checkpoint.transitions, checkpoint.taken, checkpoint.cuts);
-    search.expander.unreduced = unreduced;
     this.#rows.resume(checkpoint);
     this.#storedCount = states;
     this.#size = states;
