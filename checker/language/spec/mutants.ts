@@ -60,8 +60,10 @@ function replacementsFor(byCaller: readonly RuleResults[]): readonly MutantRule[
   const positions = isBoolean
     ? []
     : uniqueJson(byCaller.flatMap(({ sameTypeArguments }) => sameTypeArguments));
+  // A rule's only result equals the rule. Without other mutants it stays, so that the report names the rule as untested.
+  const isRedundant = results.length === 1 && positions.length > 0;
   return [
-    ...constants.map((result) => ({ result })),
+    ...(isRedundant ? [] : constants).map((result) => ({ result })),
     ...positions.map((argument) => ({ argument })),
   ];
 }

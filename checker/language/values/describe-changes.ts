@@ -38,10 +38,13 @@ function diffRecords(before: JsonObject, after: JsonObject, path: string): reado
   return names.flatMap((name) => {
     const [old, current] = [before[name], after[name]];
     const childPath = fieldPath(path, name);
-    if (old === undefined)
-      return current === undefined ? [] : [joinWithSpaces(childPath, '+', formatJson(current))];
-    if (current === undefined) return [joinWithSpaces(childPath, '−', formatJson(old))];
-    return describeChanges(old, current, childPath);
+    const value = current ?? old ?? null;
+    // `count + 7` would read like an increment, so only a record, such as a row, or an empty value is added or removed.
+    const isItem =
+      ['none', 'undefined'].includes(formatJson(value)) || decodeJson(value).kind === 'record';
+    return isItem && (old === undefined) !== (current === undefined)
+      ? formatItems(childPath, old === undefined ? '+' : '−', [formatJson(value)])
+      : describeChanges(old ?? null, current ?? null, childPath);
   });
 }
 

@@ -152,8 +152,8 @@ function describeEffects(
   const [displayStep] = displayStepsOf(traceOfExecution(configuration, step, NO_PROPERTY));
   const multicasts = groupMessages(displayStep?.sends ?? []);
   return [
-    ...(successor.interrupted ? (displayStep?.wrongResults ?? []) : []),
     ...(displayStep?.changes ?? []),
+    ...(successor.interrupted ? (displayStep?.wrongResults ?? []) : []),
     ...(displayStep?.shared ?? []),
     ...multicasts.map(({ message, to }) => `sends ${formatMessage(message)} to ${to.join(', ')}`),
   ];

@@ -2,7 +2,7 @@
 
 import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
 import type { IncomingArrow } from './chart-rows.ts';
-import { CROSS, TITLE } from './chart-style.ts';
+import { CROSS, IN_FLIGHT, TITLE } from './chart-style.ts';
 import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
 import { type Arrow, isStub, isToSelf } from './message-arrows.ts';
 import { heightOf, paragraph } from './text.ts';
@@ -25,7 +25,10 @@ export function drawArrows(layout: ChartLayout, colourOf: (kind: string) => stri
   const lineOf = (arrow: Arrow, points: readonly Point[], to: number | string): Polyline => ({
     name: `message_${arrow.fromStep}_${to}`,
     points,
-    colour: colourOf(arrow.lifetime.message.kind),
+    colour:
+      arrow.endsAt === 'missing' && arrow.lifetime.lostAt === undefined
+        ? IN_FLIGHT.border
+        : colourOf(arrow.lifetime.message.kind),
     style: arrow.lifetime.isCopy || arrow.endsAt === 'missing' ? 'dashed' : 'solid',
     thickness: 1.3,
     arrow: !endsAtMarker(arrow),

@@ -1,7 +1,16 @@
 /** Builds and measures the rows of a message sequence chart, one for each step, so that the layout can position them. */
 
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
-import { abstractStyle, CHANGE, MISSING, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
+import {
+  abstractStyle,
+  CHANGE,
+  IN_FLIGHT,
+  MISSING,
+  READ,
+  SHARED,
+  stepStyle,
+  TITLE,
+} from './chart-style.ts';
 import { type BoxStyle, INSET, outerHeight } from './diagram.ts';
 import { type Arrow, farthestFirst, type Side, sideIn, sideOut } from './message-arrows.ts';
 import { type ArrowText, arrowText, missingText, stepText } from './step-text.ts';
@@ -68,8 +77,10 @@ export function buildStepRow(step: DisplayStep, lane: number, chart: Chart): Req
 export function buildMissingRow(arrow: Arrow, chart: Chart): ChartRow {
   const { toLane: lane, toStep: number } = arrow;
   const text = missingText(arrow, chart.widths.box);
-  const cell: Cell = { name: 'missing', lane, text, style: MISSING };
-  return buildRow({ number, sends: [] }, lane, [cell], { ...chart, arrows: [arrow] });
+  const style = arrow.lifetime.lostAt === undefined ? IN_FLIGHT : MISSING;
+  const cell: Cell = { name: 'missing', lane, text, style };
+  const colourOf = style === IN_FLIGHT ? () => style.border : chart.colourOf;
+  return buildRow({ number, sends: [] }, lane, [cell], { ...chart, arrows: [arrow], colourOf });
 }
 
 function buildRow(

@@ -23,11 +23,11 @@ export function stepText(step: DisplayStep, width: number): readonly Paragraph[]
   ];
 }
 
-/** The label of the box of a message that never arrives. */
+/** The label of the box of a missing message. */
 export const missingText = (arrow: Arrow, width: number): readonly Paragraph[] => [
-  paragraph(`never receives ${arrow.lifetime.message.kind}`, TITLE, width),
+  paragraph(arrow.lifetime.message.kind, TITLE, width),
   ...(isStub(arrow) ? [paragraph(describeOrigin(arrow.lifetime), CHANGE, width)] : []),
-  paragraph(deliveryStatus([arrow.lifetime]), CHANGE, width),
+  paragraph(deliveryStatus(arrow.lifetime), CHANGE, width),
 ];
 
 /** The title of a step: `receives vote`. A `lie` is a Byzantine process's arbitrary message. */
@@ -78,11 +78,11 @@ export function arrowText(
   };
 }
 
-const COPY_IN_FLIGHT = 'the copy is still in flight';
+const COPY_IN_FLIGHT = 'the copy has not arrived';
 
 /** Whether the copy that a duplication made stays in flight. */
 const isInFlight = ([copy]: DisplayStep['sends']): boolean =>
-  copy !== undefined && copy.end === undefined && copy.duplicatedAt.length === 0;
+  copy !== undefined && !copy.end && !copy.lostAt && copy.duplicatedAt.length === 0;
 
 const paragraphs = (text: string, style: TextStyle, width: number): readonly Paragraph[] =>
   text === '' ? [] : [paragraph(text, style, width)];

@@ -21,6 +21,7 @@ import {
   FRAMED_CELL,
   lastStepStyle,
   PROCESS_NAME,
+  SUBHEADING,
   TICK,
 } from './chart-style.ts';
 import { type Box, type BoxStyle, boxAt, INSET, PADDING } from './diagram.ts';
@@ -112,6 +113,7 @@ function frameTitle(
 ): readonly Paragraph[] {
   return [
     paragraph(frameHeading(frame, displayStep), scaleFont(FRAME_TITLE, scale), width),
+    ...displayStep.written.map((line) => paragraph(line, scaleFont(SUBHEADING, scale), width)),
     ...displayStep.wrongResults.map((line) =>
       paragraph(line, scaleFont(FRAME_WRONG, scale), width),
     ),

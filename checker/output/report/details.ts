@@ -7,7 +7,7 @@ import type { Colours } from './colours.ts';
 import { manualPage } from './command-line.ts';
 import { clip, maxLength, table, WIDTH, wrap, wrapAfter, wrapItems } from './layout.ts';
 import { count, perSecond, pluralise } from './numbers.ts';
-import { boundsToShow, type CheckReport, titleOf, unitOf } from './outcome.ts';
+import { boundsToShow, type CheckReport, stepsText, titleOf, unitOf } from './outcome.ts';
 
 /** A checklist that is shortened to fit still names this many of the properties that hold. */
 const MIN_LISTED = 5;
@@ -17,12 +17,13 @@ const MIN_LISTED = 5;
  * @param excess the number of lines to save, by only counting the last of the properties that hold
  */
 export function checklistLines(report: CheckReport, ansi: Colours, excess = 0): readonly string[] {
-  const { properties: all, complete } = report.result;
+  const { result } = report;
+  const { properties: all, complete } = result;
   if (!complete && !all.some(({ status }) => status === 'holds')) return [];
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
   const reachedCount = witnesses.filter(({ status }) => status === 'reached').length;
   const branches = coverageSummary(report.result);
-  const holding = all.filter((property) => statusText(property) === 'holds');
+  const holding = all.filter((property) => statusText(property, result) === 'holds');
   const surplus = holding.slice(Math.max(MIN_LISTED, holding.length - excess - 1));
   const counted = surplus.length > 1 ? surplus : [];
   const more = `${counted.length} more properties (--details lists them)`;
@@ -30,7 +31,7 @@ export function checklistLines(report: CheckReport, ansi: Colours, excess = 0): 
     ...all
       .filter((property) => !witnesses.includes(property) && !counted.includes(property))
       .flatMap((property) => {
-        const status = holding.includes(property) ? '' : ` (${statusText(property)})`;
+        const status = holding.includes(property) ? '' : ` (${statusText(property, result)})`;
         return checklistItem(symbolOf(property, ansi), `${titleOf(property, report)}${status}`);
       }),
     ...(counted.length === 0 ? [] : checklistItem(['✓', ansi.green], more)),
@@ -67,9 +68,10 @@ export function variantLines(variants: readonly VariantCheck[], ansi: Colours): 
   if (variants.length === 0) return checklistItem(['·', String], noVariants());
   const namesOf = (status: VariantCheck['status']) =>
     variants.filter((variant) => variant.status === status).map(({ name }) => name);
-  const caught = `${namesOf('caught').length} of ${pluralise(variants.length, 'variant')} caught (planted bugs that must violate a property)`;
   const undecided = namesOf('undecided').join(', ');
-  const text = `${caught}${undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`}`;
+  const decided = variants.length - namesOf('undecided').length;
+  const caught = `${namesOf('caught').length} of ${pluralise(decided, undecided ? 'decided variant' : 'variant')} caught`;
+  const text = `${decided === 0 ? 'No variants decided' : caught} (planted bugs that must violate a property)${undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`}`;
   if (namesOf('missed').length > 0) return checklistItem(['!', ansi.yellow], text);
   return checklistItem(undecided === '' ? ['✓', ansi.green] : ['?', ansi.yellow], text);
 }
@@ -77,7 +79,7 @@ export function variantLines(variants: readonly VariantCheck[], ansi: Colours): 
 /** The properties, each after its status. Names are never truncated, since `--show` and `--scope` take them as arguments. */
 export function propertyLines(report: CheckReport, ansi: Colours): readonly string[] {
   const { result } = report;
-  const statusWidth = maxLength(result.properties.map(statusText));
+  const statusWidth = maxLength(result.properties.map((one) => statusText(one, result)));
   return result.properties.flatMap((property) => {
     const { scope, status, by: process } = property;
     const [symbol, colour] = symbolOf(property, ansi);
@@ -88,7 +90,7 @@ export function propertyLines(report: CheckReport, ansi: Colours): readonly stri
       WIDTH - statusWidth - 6,
     );
     return [
-      `  ${colour(`${symbol} ${statusText(property).padEnd(statusWidth)}`)}  ${first}`,
+      `  ${colour(`${symbol} ${statusText(property, result).padEnd(statusWidth)}`)}  ${first}`,
       ...others.map((line) => `${' '.repeat(statusWidth + 6)}${line}`),
     ];
   });
@@ -111,9 +113,10 @@ function symbolOf({ status, untested }: PropertyResult, ansi: Colours): StatusSy
   }
 }
 
-function statusText({ status, kind, path, reason, untested, isSkipped }: PropertyResult): string {
+function statusText(property: PropertyResult, result: CheckReport['result']): string {
+  const { status, kind, path, reason, untested, isSkipped } = property;
   if (path?.loop !== undefined) return `violated: ${lassoText(path.steps.length, path.loop)}`;
-  const steps = path === undefined ? '' : pluralise(path.steps.length, 'step');
+  const steps = path === undefined ? '' : stepsText(path, result);
   switch (status) {
     case 'reached':
       return steps === '' ? 'reached' : `reached in ${steps}`;

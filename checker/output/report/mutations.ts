@@ -145,12 +145,13 @@ export function mutationSummary(rows: readonly MutationRow[], ansi: Colours): st
   const [unexplained, undecided] = [isUnexplained, isUndecided].map(
     (predicate) => rows.filter(predicate).length,
   );
+  const untested = rows.filter((row) => isUnexplained(row) && !row.mutant.isEffective).length;
+  const survivors = unexplained! - untested;
   const killCount = rows.filter(({ result }) => result.kind === 'breaks').length;
   const line = [
     `${count(killCount)} of ${pluralise(rows.length, 'mutation')} break a property`,
-    ...(unexplained
-      ? [`${pluralise(unexplained, 'survives', 'survive')} without an explanation`]
-      : []),
+    ...(survivors ? [`${pluralise(survivors, 'survives', 'survive')} without an explanation`] : []),
+    ...(untested ? [`${pluralise(untested, 'is', 'are')} not tested`] : []),
     ...(undecided ? [`${pluralise(undecided, 'is', 'are')} undecided`] : []),
   ].join('; ');
   const colour = unexplained ? ansi.red : undecided ? ansi.yellow : ansi.green;

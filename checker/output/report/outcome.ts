@@ -9,7 +9,7 @@ import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { isSymbolic, KIND_TRAITS } from '../../search/engine/kind-traits.ts';
 import type { CheckResult, PropertyResult, SearchLimits } from '../../search/engine/result.ts';
 import type { PrunedExecution } from '../../search/trace/causes/pruned-execution.ts';
-import type { Trace } from '../../search/trace/trace.ts';
+import type { SearchPath, Trace } from '../../search/trace/trace.ts';
 import { pluralise } from './numbers.ts';
 
 /** The result of a check, with those of its inputs that reports need. */
@@ -44,6 +44,8 @@ export interface CheckReport {
   readonly choices?: EnvironmentChoices;
   /** Whether a warning fails the check. */
   readonly isStrict?: boolean | undefined;
+  /** Whether the variant has changed a setting of the reported scope, whose name may then no longer describe it. */
+  readonly isScopeChanged?: boolean;
   /** Whether the original model violates the variant's property too. */
   readonly originalFails?: boolean;
   /** Whether the search of the original model with the variant's settings was cut short. */
@@ -172,6 +174,10 @@ export const unitOf = ({ kind }: Pick<Size, 'kind'>): string => KIND_TRAITS[kind
 
 /** The size of a search: `12 states`, or `12 executions`. */
 export const sizeText = (result: Size): string => pluralise(result.states, unitOf(result));
+
+/** The length of a path, which includes the steps of an adversary that a printed trace leaves out. */
+export const stepsText = ({ steps }: SearchPath, { traitors }: CheckResult): string =>
+  `${pluralise(steps.length, 'step')}${traitors === undefined ? '' : ' with bookkeeping'}`;
 
 /** Sentences on the interleavings that an unfinished search of async code did complete; none for a search of states. */
 export function progressNotes({ reexecution }: Pick<Size, 'reexecution'>): readonly string[] {

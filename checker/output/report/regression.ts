@@ -20,6 +20,7 @@ import {
   failureToShow,
   isAsDeclared,
   sizeText,
+  stepsText,
 } from './outcome.ts';
 import { explainVerdict, verdictOf } from './verdict.ts';
 
@@ -121,7 +122,7 @@ function counterexampleCells({ report, files }: Regression): readonly string[] {
   const path = failureToShow(report)?.path;
   if (path === undefined) return [];
   const writtenCell = files.some(({ state }) => state === 'written') ? ['written'] : [];
-  return [pluralise(path.steps.length, 'step').padStart(8), ...writtenCell];
+  return [stepsText(path, report.result).padStart(8), ...writtenCell];
 }
 
 const STRICT = 'With --strict, a warning fails the check.';

@@ -131,18 +131,13 @@ export function warningCountText({ result }: CheckReport): readonly string[] {
 
 /** Remarks for the headline: how many witnesses are missing, and whether a variant violates what it must. */
 export function headlineRemarks(report: CheckReport): readonly string[] {
-  const missing = missingWitnesses(report).length;
   const expectation = expectationOf(report);
   const isUnexpected =
     expectation === 'another violated' ||
     expectation === 'not violated' ||
     exceedsDeclaredLimit(report);
   return [
-    ...(missing === 0
-      ? []
-      : [
-          `${pluralise(missing, 'witness', 'witnesses')} not reached${isSingleScope(report) ? ' in this scope' : ''}`,
-        ]),
+    ...witnessRemarks(report),
     ...(report.result.prefix !== undefined && expectation === 'undecided'
       ? ['searched only from the end of the trace']
       : []),
@@ -153,6 +148,15 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
     ...(expectation === 'as expected' ? ['as expected'] : isUnexpected ? ['NOT as expected'] : []),
     ...(expectation === 'original fails' ? ['the original model violates it too'] : []),
   ];
+}
+
+/** Before "as expected", only the witness that the variant must miss is mentioned, because no other is expected to be missing. */
+function witnessRemarks(report: CheckReport): readonly string[] {
+  const missing = missingWitnesses(report).map(({ name }) => name);
+  if (expectationOf(report) === 'as expected')
+    return missing.flatMap((name) => (name === report.violates ? `"${name}" is unreachable` : []));
+  const text = `${pluralise(missing.length, 'witness', 'witnesses')} not reached${isSingleScope(report) ? ' in this scope' : ''}`;
+  return missing.length === 0 ? [] : [text];
 }
 
 function explainPass(report: CheckReport): readonly string[] {

@@ -159,8 +159,8 @@ function runtimeFields(json: Json | undefined): JsonObject {
 
 /**
  * The steps that have an effect, the most important first: the last step, the first wrong result of a variant's rule and
- * the first dropped message; then faults, certificates, the spec's own key steps (`frames`), the last wrong result, and the last change of each field
- * that the property reads; then the causes of those, the nearest first.
+ * the first dropped message; then faults, certificates, the spec's own key steps (`frames`), the last wrong result, the sending of the last
+ * step's message, and the last change of each field that the property reads; then the causes of those, the nearest first.
  */
 export function stepsByImportance(
   { loop = Infinity, frames = [] }: Trace,
@@ -173,6 +173,7 @@ export function stepsByImportance(
     .map(({ number }) => number);
   const decisive = new Set([
     faultySteps.at(-1),
+    steps.at(-1)?.received?.start,
     ...steps.filter(({ isCertificate }) => isCertificate).map(({ number }) => number),
     ...frames.map(({ step }) => step),
     ...readChanges.map((changes) => [...changes].at(-1)),

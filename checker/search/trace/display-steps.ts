@@ -36,6 +36,8 @@ export interface DisplayStep {
   readonly isByzantine: boolean;
   /** The changes of local states, or of the fields of a state-machine model, one line each. */
   readonly changes: readonly string[];
+  /** The line of `changes` with the fields that a torn write has stored, which summaries show too. */
+  readonly written: readonly string[];
   /** The changes that an actor of a state-machine model makes to shared fields. */
   readonly shared: readonly string[];
   /** As in `TraceStep`. */
@@ -46,7 +48,7 @@ export interface DisplayStep {
   readonly historyChanges: readonly string[];
   /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out. */
   readonly isNoOp: boolean;
-  /** The rules for which the variant differs from the original model, with both results, a torn write, and whether the step throws. */
+  /** The rules for which the variant differs from the original model, with both results, what a torn write leaves undone, and whether the step throws. */
   readonly wrongResults: readonly string[];
   /** The messages that the step sent or duplicated. */
   readonly sends: readonly MessageLifetime[];
@@ -95,7 +97,8 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
     state = { ...before, ...changed };
     const sends = sentIn.get(number) ?? [];
     const received = receivedIn.get(number);
-    const written = describeWrites(step, 'written');
+    const stored = describeWrites(step, 'written');
+    const written = stored.length === 0 ? [] : [`written: ${stored.join(', ')}`];
     const effects =
       transition.kind === 'action'
         ? describeSystemStep(step, before, actors, reads)
@@ -103,13 +106,14 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
             transition: withChoice(step),
             lane: laneOf(transition),
             shared: [],
-            changes: [...choiceOf(step), ...changesOf(before, changed, transition, reads)].filter(
-              (line) => !written.includes(line),
-            ),
+            changes: [...choiceOf(step), ...changesOf(before, changed, transition, reads)]
+              .filter((line) => !stored.includes(line))
+              .concat(written),
           };
     return {
       number,
       ...effects,
+      written,
       reads: step.reads,
       signatures: step.signatures ?? [],
       isCertificate: step.isCertificate === true,
@@ -159,7 +163,7 @@ function noOpSteps(
   const callSteps = new Set(trace.calls?.calls.flatMap(({ from, to }) => [from, to]));
   for (const step of displaySteps.slice(0, -1).toReversed()) {
     const { number, transition, sends, abstract } = step;
-    const changesNothing = !hasChanges(step) && !callSteps.has(number);
+    const changesNothing = !hasChanges(step) && !callSteps.has(number) && !sends.some(isDuplicated);
     const sendsNothingEffective = sends.every((sent) =>
       sent.end === undefined ? !step.missing.includes(sent) : noOps.has(sent.end.step),
     );
@@ -174,37 +178,42 @@ function noOpSteps(
 export const isIgnored = (step: DisplayStep): boolean =>
   step.transition.kind === 'deliver' && !hasChanges(step) && step.sends.length === 0;
 
-/** Describes each kind of message that a step sends and that never arrives, except the `missing`: `ack → coordinator: still in flight`. */
+/** Describes each kind of message that a step sends and that no step consumes, except the `missing`: `ack → coordinator: has not arrived`. */
 export function describeUndelivered({ sends, missing }: DisplayStep): readonly string[] {
   const others = sends.filter((sent) => !missing.includes(sent));
-  return [...groupBy(others, ({ message }) => message.kind)].flatMap(([kind, messages]) =>
-    messages.every(({ end, isCopy }) => end === undefined && !isCopy)
-      ? [`${kind} → ${messages.map(({ to }) => to).join(', ')}: ${deliveryStatus(messages)}`]
-      : [],
-  );
+  return [...groupBy(others, ({ message }) => message.kind)]
+    .filter(([, all]) => all.every((sent) => !sent.end && !sent.isCopy && !isDuplicated(sent)))
+    .flatMap(([kind, all]) =>
+      [...groupBy(all, deliveryStatus)].map(
+        ([status, some]) => `${kind} → ${some.map(({ to }) => to).join(', ')}: ${status}`,
+      ),
+    );
 }
+
+const isDuplicated = ({ duplicatedAt }: MessageLifetime): boolean => duplicatedAt.length > 0;
 
 /** A longer message is named by its kind, so that its description fits on one line. */
 const MAX_MESSAGE_LENGTH = 28;
 
-/** A message that never arrives, without its receiver: `never receives fence from recoverer (step 2): still in flight`. */
+/** A missing message, without its receiver: `fence from recoverer (step 2) has not arrived`. */
 export function describeMissing(lifetime: MessageLifetime): string {
-  const { message } = lifetime;
+  const { message, lostAt } = lifetime;
   const text = briefMessage(message);
-  return `never receives ${text.length > MAX_MESSAGE_LENGTH ? message.kind : text} ${describeOrigin(lifetime)}: ${deliveryStatus([lifetime])}`;
+  const subject = `${text.length > MAX_MESSAGE_LENGTH ? message.kind : text} ${describeOrigin(lifetime)}`;
+  return `${subject} ${lostAt === undefined ? '' : 'was '}${deliveryStatus(lifetime)}`;
 }
 
 /** Who sent a message, and when: `from recoverer (step 2)`. */
 export const describeOrigin = ({ from, start }: MessageLifetime): string =>
   `from ${from} (${start === 0 ? 'sent at the start' : `step ${start}`})`;
 
-/** What becomes of messages that are not delivered. */
-export function deliveryStatus(messages: readonly MessageLifetime[]): string {
-  if (messages.every(({ arrivesNextIteration }) => arrivesNextIteration))
-    return 'arrives in the next iteration';
-  const lostAt = new Set(messages.map((message) => message.lostAt));
-  const [step] = lostAt;
-  return lostAt.size === 1 && step !== undefined ? `lost in step ${step}` : 'still in flight';
+/** What becomes of a message that no step consumes. */
+export function deliveryStatus(lifetime: MessageLifetime): string {
+  const { start, lostAt, isRepeat, arrivesNextIteration } = lifetime;
+  if (arrivesNextIteration) return 'arrives in the next iteration';
+  if (lostAt === undefined) return 'has not arrived';
+  if (lostAt > start) return `lost in step ${lostAt}`;
+  return isRepeat ? 'already in flight' : 'dropped by a full channel';
 }
 
 /** The abstract system's part of each step; undefined in traces without a refinement. */

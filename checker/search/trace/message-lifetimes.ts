@@ -18,10 +18,12 @@ export interface MessageLifetime {
   readonly isCopy: boolean;
   /** The numbers of the steps in which the network duplicated it. */
   readonly duplicatedAt: readonly number[];
-  /** The step in which it arrived or was lost on its own; undefined if it is in flight at the end of the trace, or its connection ended. */
+  /** The step in which it arrived or was lost on its own; undefined if it is in flight at the end of the trace, or has `lostAt`. */
   readonly end: { readonly step: number; readonly how: 'deliver' | 'discard' | 'loss' } | undefined;
-  /** The step that removed it from the network because its connection ended. */
+  /** The step that dropped it as a side effect: see `lost` in `TraceStep`. */
   readonly lostAt: number | undefined;
+  /** As in `LostMessage`. */
+  readonly isRepeat?: boolean;
   /** Whether it is sent in one iteration of a cycle and received in the next. */
   readonly arrivesNextIteration: boolean;
 }
@@ -33,44 +35,47 @@ export function messageLifetimes(trace: Trace): readonly MessageLifetime[] {
   const byStart: (readonly MutableLifetime[])[] = [initialLifetimes(trace)];
   for (const [index, step] of trace.steps.entries()) {
     const number = index + 1;
-    for (const { sentAt, ...envelope } of step.lost ?? []) {
-      const lost = findInFlight(byStart[sentAt] ?? [], envelope);
-      if (lost !== undefined) lost.lostAt = number;
-    }
     const copies = removeOrDuplicate(byStart[step.sentAt ?? -1] ?? [], step, number);
     const sent = step.sent.map(({ to, message }) =>
       createLifetime(laneOf(step.transition) ?? '', to, message, number, false),
     );
     byStart.push([...copies, ...sent]);
+    for (const { sentAt, isRepeat, ...envelope } of step.lost ?? []) {
+      const lost = findInFlight(byStart[sentAt] ?? [], envelope);
+      if (lost !== undefined) Object.assign(lost, { lostAt: number, isRepeat });
+    }
   }
   const lifetimes = byStart.flat();
-  const { loop } = trace;
+  const { loop, rises } = trace;
   return loop === undefined
     ? lifetimes
     : lifetimes.map((lifetime) => ({
         ...lifetime,
-        arrivesNextIteration: arrivesNextIteration(lifetime, lifetimes, loop),
+        arrivesNextIteration: arrivesNextIteration(lifetime, lifetimes, loop, rises !== undefined),
       }));
 }
 
 /**
- * Whether a message that one iteration of the cycle leaves in flight arrives in the next, as an older message of its kind did in this one.
+ * Whether a message that one iteration of the cycle leaves in flight arrives in the next, as an equal message did in this one.
+ * @param isRising whether the numbers in messages rise with each iteration, so that only their kinds are compared
  */
 const arrivesNextIteration = (
-  { from, to, message, start, end }: MessageLifetime,
+  { from, to, message, start, end, lostAt }: MessageLifetime,
   lifetimes: readonly MessageLifetime[],
   loop: number,
+  isRising: boolean,
 ): boolean =>
   end === undefined &&
+  lostAt === undefined &&
   start > loop &&
   lifetimes.some(
     (earlier) =>
       earlier.start <= loop &&
-      earlier.end !== undefined &&
+      earlier.end?.how === 'deliver' &&
       earlier.end.step > loop &&
       earlier.from === from &&
       earlier.to === to &&
-      earlier.message.kind === message.kind,
+      (isRising ? earlier.message.kind === message.kind : areEqualJson(earlier.message, message)),
   );
 
 /**
@@ -147,7 +152,7 @@ export const messagesIn = (network: Json = []): readonly Omit<LostMessage, 'sent
 const MAX_MISSING = 4;
 
 /**
- * The messages that never arrive and that matter to the violation: the first of each kind to each process. Those that a step
+ * The messages that have not arrived and that matter to the violation: the first of each kind to each process. Those that a step
  * receives or drops are not among them, because that step shows them.
  */
 export function missingMessages(
@@ -157,12 +162,14 @@ export function missingMessages(
   const { property, outline } = trace;
   if (property.shows !== 'violation' || property.reason === '' || outline) return [];
   const keyOf = ({ from, to, message }: MessageLifetime) => stringifyJson([from, to, message]);
-  const deliveries = lifetimes.filter(({ end }) => end?.how === 'deliver');
+  const deliveries = lifetimes
+    .filter(({ end }) => end?.how === 'deliver')
+    .sort((a, b) => a.end!.step - b.end!.step);
   // An equal message that arrives later, such as a retransmission, takes the place of a missing one.
   const arrivals = new Map(deliveries.map((sent) => [keyOf(sent), sent.end?.step]));
   const missing = lifetimes
     .filter(({ from, to }) => from !== trace.adversary && to !== trace.adversary)
-    .filter(({ end, isCopy, arrivesNextIteration }) => !end && !isCopy && !arrivesNextIteration)
+    .filter((sent) => !sent.end && !sent.isCopy && !sent.isRepeat && !sent.arrivesNextIteration)
     .filter((sent) => (arrivals.get(keyOf(sent)) ?? 0) <= sent.start && matters(sent, trace));
   const firsts = uniqueBy(missing, ({ to, message }) => `${to} ${message.kind}`);
   return firsts.slice(0, MAX_MISSING);

@@ -116,6 +116,7 @@ describe('the report', () => {
   test('names an undecided variant', async () => {
     const text = await textOf(counterSpec(99), '--max-states', '9');
     expect(text.replaceAll(/\s+/g, ' ')).toContain('Undecided: bug. Add --variant NAME');
+    expect(text).toContain('? No variants decided');
   });
 
   test('says how to add a variant to a spec without any', async () => {

@@ -103,7 +103,9 @@ test('--mutate finds a rule without effect, and a missing scope', async () => {
   expect(out).toMatch(/✓ isFree +false +"somebody has it" is unreachable/);
   expect(out).toMatch(/✗ isPolite +true +not tested: the rule always returns this value anyway/);
   expect(out).toMatch(/✗ office.sold +forgotten by a crash +nothing breaks/);
-  expect(out).toContain('3 of 5 mutations break a property; 2 survive without an explanation');
+  expect(out).toContain(
+    '3 of 5 mutations break a property; 1 survives without an explanation; 1 is not tested',
+  );
 });
 
 test('--ablate is the former name of --mutate, and the help does not list it', async () => {
@@ -147,9 +149,7 @@ test('--mutate reports searches that reach the time limit as undecided', async (
   expect(out).toMatch(
     /\? isFree +true +undecided within --max-seconds: nothing breaks in \d+ states/,
   );
-  expect(out).toContain(
-    '0 of 5 mutations break a property; 1 survives without an explanation; 4 are',
-  );
+  expect(out).toContain('0 of 5 mutations break a property; 1 is not tested; 4 are');
 });
 
 test('--mutate --for finds the scope that is missing', async () => {
@@ -161,7 +161,7 @@ test('--mutate --for finds the scope that is missing', async () => {
     ✓ tickets  office.sold  forgotten by a crash  "one buyer has the ticket", 8 steps
         add the scope  'buyers 2, crash 1, restart 1': { buyers: 2, crash: 1, restart: 1 },
 
-    3 of 5 mutations break a property; 2 survive without an explanation
+    3 of 5 mutations break a property; 1 survives without an explanation; 1 is not tested
     "
   `);
 });

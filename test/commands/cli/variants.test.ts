@@ -66,7 +66,7 @@ test('if the original model fails too, the report of a variant notes that, and t
 test('a witness that only the variant misses', async () => {
   const { headline } = await check('stands still', 2);
   expect(headline).toBe(
-    'UNTESTED  rising, variant stands still  1 witness not reached, as expected',
+    'UNTESTED  rising, variant stands still  "it rises" is unreachable, as expected',
   );
 });
 

@@ -53,7 +53,7 @@ test('finds changes in nested values', () => {
 });
 
 test('a field may appear or disappear', () => {
-  expect(changes({ at: 'idle' }, { since: 3 })).toBe('at − idle\nsince + 3');
+  expect(changes({ at: 'idle' }, { since: 3 })).toBe('at idle → none\nsince none → 3');
 });
 
 test('null, undefined and a missing field are different', () => {

@@ -240,7 +240,7 @@ withServers('marks the commands on a key that both tasks write', async () => {
                ^ bob runs next (the read)
     *  2  bob  GET visits → null
                ^ reads the same while ann is preempted (the read)
-    *  3  bob  SET visits 2 → OK, returns: cache.visits + "2"
+    *  3  bob  SET visits 2 → OK, returns: cache.visits none → "2"
                ^ bob changes cache.visits in step 3, and ann in step 4 (the write)
     *  4  ann  SET visits 1 → OK, returns: cache.visits "2" → "1"
                ^ ann changes cache.visits in step 4, and bob in step 3 (the write)

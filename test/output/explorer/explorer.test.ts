@@ -169,7 +169,7 @@ async function readLedger(page: Page): Promise<void> {
 /** The chart shows the last step and the undelivered message, at no less than its natural size, and with no lane cut off. */
 async function expectLegible(page: Page): Promise<void> {
   await expect.poll(() => isVisible(page, '.chart .current', '.chart')).toBe(true);
-  expect(await isVisible(page, '.steps text:has-text("never receives")', '.chart')).toBe(true);
+  expect(await isVisible(page, '.steps text:has-text("has not arrived")', '.chart')).toBe(true);
   const [names, chart] = [await edgesOf(page, '.names'), await edgesOf(page, '.chart')];
   expect(names.left).toBeGreaterThanOrEqual(0);
   expect(names.right).toBeLessThanOrEqual(chart.right);

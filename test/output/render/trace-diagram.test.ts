@@ -35,7 +35,7 @@ describe('the drawing of', () => {
 
 test('a message that is never received is named in the step that sends it', () => {
   const steps = exclusion.steps.slice(0, 1);
-  expect(traceToSvg({ ...exclusion, steps })).toContain('acquire → server: still in flight');
+  expect(traceToSvg({ ...exclusion, steps })).toContain('acquire → server: has not arrived');
 });
 
 test('a message that a cycle receives in its next round has an arrow to the end of this one', () => {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Json } from '../../../checker/language/values/canonical.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
-import { traceToText } from '../../../checker/output/render/trace-text.ts';
+import { causeToText, traceToText } from '../../../checker/output/render/trace-text.ts';
 import { WIDTH, wrapLines } from '../../../checker/output/report/layout.ts';
 import { everyEnvironment, everyFault, prepared } from './traces.ts';
 
@@ -42,7 +42,7 @@ test('a trace of a protocol', () => {
        1  client-1  ask: at idle → waiting
        2  server    the network duplicates acquire from client-1
        3  server    receives acquire from client-1 (step 1): queue [] → [client-1], token 0 → 1
-                    granted → client-1: still in flight
+                    granted → client-1: has not arrived
        4  server    crashes: queue [client-1] → []
        5  server    is down and misses acquire from client-1 (copy, step 2)
        6  client-2  ask: at idle → waiting
@@ -90,4 +90,11 @@ test('a counterexample of up to 25 steps fits on a screen of 100 columns and 50 
   });
   expect(tooLarge.map(({ spec, variant }) => `${spec} ${variant}`)).toEqual([]);
   expect(traces.length).toBeGreaterThan(100);
+});
+
+test("the key steps of Raft's torn write include the second vote", () => {
+  const json = readFileSync('counterexamples/raft/vote-written-before-the-term.json', 'utf8');
+  expect(causeToText(traceFromJson(json), Infinity)).toMatch(
+    /receives requestVote.*\s+votedFor none → server/,
+  );
 });

@@ -20,7 +20,7 @@ const textsOf = (name: RegExp) =>
 test('the terminal names the fence that never arrives', () => {
   expect(executionToText(trace)).toMatchInlineSnapshot(`
     "ledger-fencing, variant reads-do-not-fence: 12 steps
-      This variant breaks the rule readFences in step 7.
+      This variant breaks the rule readFences in step 8.
 
        1  bookie-1   receives fence from recoverer: isFenced false → true
        2  bookie-2   receives add from writer (in flight from the start): hasEntry false → true
@@ -28,14 +28,14 @@ test('the terminal names the fence that never arrives', () => {
        4  bookie-2   receives fence from recoverer (in flight from the start): isFenced false → true
        5  recoverer  receives fenced from bookie-1 (step 1): replies + bookie-1
        6  recoverer  receives fenced from bookie-2 (step 4): phase fencing → reading
-       7  bookie-1   receives read from recoverer: ✗ readFences returns false instead of true
+       7  bookie-1   receives read from recoverer
        8  bookie-3   receives read from recoverer (step 6): ✗ readFences returns false instead of true
        9  bookie-3   receives add from writer (in flight from the start): hasEntry false → true
       10  writer     receives added from bookie-3: acks + bookie-3
       11  recoverer  receives missing from bookie-1 (step 7): replies + bookie-1
       12  recoverer  receives missing from bookie-3 (step 8): phase reading → "closed empty"
-       …  bookie-3   never receives fence from recoverer (sent at the start): still in flight
-       …  bookie-1   never receives add from writer (sent at the start): still in flight
+       …  bookie-3   fence from recoverer (sent at the start) has not arrived
+       …  bookie-1   add from writer (sent at the start) has not arrived
     "
   `);
 });
@@ -43,14 +43,14 @@ test('the terminal names the fence that never arrives', () => {
 test('the storyboard and the chart show it', () => {
   expect(textsOf(/^frames_missing_\d_1$/)).toMatchInlineSnapshot(`
     [
-      "bookie-3 never receives fence from recoverer (sent at the start): still in flight",
-      "bookie-1 never receives add from writer (sent at the start): still in flight",
+      "bookie-3: fence from recoverer (sent at the start) has not arrived",
+      "bookie-1: add from writer (sent at the start) has not arrived",
     ]
   `);
   expect(textsOf(/^missing_/)).toMatchInlineSnapshot(`
     [
-      "never receives fence still in flight",
-      "never receives add still in flight",
+      "fence has not arrived",
+      "add has not arrived",
     ]
   `);
 });
@@ -63,9 +63,10 @@ test('the storyboard has a column for the field that the fence would have change
   expect(textsOf(/^fields_\d+$/).filter((text) => text === 'isFenced')).toHaveLength(3);
 });
 
-test('each initial message starts at its own height, in the colour of its kind', () => {
+test('each initial message starts at its own height, in the colour of its kind unless it has not arrived', () => {
   const initial = lines.filter(({ name }) => name.startsWith('message_0_'));
   expect(initial).toHaveLength(6);
   expect(new Set(initial.map(({ points }) => points[0]?.y)).size).toBe(6);
-  expect(new Set(initial.map(({ colour }) => colour)).size).toBe(2);
+  expect(new Set(initial.map(({ colour }) => colour)).size).toBe(3);
+  expect(initial.filter(({ colour }) => colour === '#666666')).toHaveLength(2);
 });

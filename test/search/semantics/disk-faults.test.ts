@@ -89,7 +89,7 @@ describe('a torn write', () => {
       for (const output of [text, saved('.svg')[1]]) {
         for (const line of ['written: index 0 → 1', 'not written: data 0 → 1', 'not sent: ack'])
           expect(output).toContain(line);
-        expect(output).not.toContain('never receives');
+        expect(output).not.toMatch(/has not arrived|✗ written/);
       }
       expect(text).toContain("check next: writeOrder: { store: ['data', 'index'] }");
       expect(text).toContain("atomically, [['data', 'index']]");

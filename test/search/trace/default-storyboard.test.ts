@@ -61,14 +61,15 @@ test('the columns of a state machine are what the property reads, what changes, 
   ]);
 });
 
-test('the last step, the first dropped message and the faults are the most important steps', () => {
+test('the last step, its cause, the first dropped message and the faults are the most important steps', () => {
   const faults = everyFault.steps.flatMap(({ transition: { kind } }, at) =>
     ['loss', 'duplication', 'crash', 'restart'].includes(kind) ? at + 1 : [],
   );
   expect(faults).toHaveLength(4);
   const [last, ...earlier] = faults.toReversed();
   const discard = everyFault.steps.findIndex(({ transition }) => transition.kind === 'discard') + 1;
-  expect(ranked(everyFault).slice(0, 5)).toEqual([last, discard, ...earlier]);
+  const cause = everyFault.steps.at(-1)?.sentAt;
+  expect(ranked(everyFault).slice(0, 6)).toEqual([last, discard, cause, ...earlier]);
 });
 
 test('a milestone of the spec comes next after the last step', () => {

@@ -57,7 +57,7 @@ describe('a step that only sends a message', () => {
 
          1  server  receives ask from client
          2  server  receives finish from client (in flight from the start): up → done
-         …  client  never receives no from server (step 1): still in flight
+         …  client  no from server (step 1) has not arrived
       "
     `);
   });
@@ -153,11 +153,11 @@ describe('a gate that opens before it is locked', () => {
   });
 
   test.each([
-    { count: 2, points: 4, label: 'never receives no still in flight' },
+    { count: 2, points: 4, label: 'no has not arrived' },
     {
       count: 3,
       points: 2,
-      label: 'never receives no from client (sent at the start) still in flight',
+      label: 'no from client (sent at the start) has not arrived',
     },
   ])(
     '$count missing messages share a row, with arrows of $points points',

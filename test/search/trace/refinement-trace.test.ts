@@ -26,7 +26,7 @@ test('each step has the step of the abstract system', () => {
                   = possession: give member-1 (owners − member-1, owners + member-2)
        2  node-2  the network duplicates token from node-1
        3  node-2  receives token from node-1 (step 1): without → with
-       4  node-2  pass: with → without; token → node-1: still in flight
+       4  node-2  pass: with → without; token → node-1: has not arrived
                   ≠ possession: no action allows this (owners + member-1)
 
     Violated: one node owns the token

@@ -9,6 +9,7 @@ import { canonicalKey } from '../../values/canonical-key.ts';
 import { uniqueBy } from '../../values/sort-by-key.ts';
 import { toStateValue } from '../../values/state-value.ts';
 import type { Message } from '../effects.ts';
+import { collectingIf } from '../rules.ts';
 import { AsyncProcess, DISK, SENT } from './async-process.ts';
 import { answer, type CallSetup, CONTEXT, currentProcess, HandlerCall, invoke } from './call.ts';
 import { ConstantRegistry } from './constants.ts';
@@ -138,7 +139,10 @@ export class Storage {
     try {
       for (const pastCall of history) {
         const repeated = new HandlerCall({ ...call.setup, ...pastCall, context, isPast: true });
-        repeated.run(() => applyCall(repeated, pastCall.input));
+        // `initial` is no step of a trace, so its rules are blamed in the steps that they change.
+        collectingIf(!pastCall.input, () =>
+          repeated.run(() => applyCall(repeated, pastCall.input)),
+        );
       }
       applyCall(call, input);
     } finally {

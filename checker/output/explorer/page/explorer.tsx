@@ -8,7 +8,7 @@ import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { displayStepsOf } from '../../../search/trace/display-steps.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
 import { blockedToText } from '../../render/blocked-text.ts';
-import { describeVariant, verdictLine } from '../../render/heading.ts';
+import { describeVariant, numberingNote, verdictLine } from '../../render/heading.ts';
 import { frameHeading } from '../../render/storyboard-frames.ts';
 import type { FindResponse, PageData } from '../page-data.ts';
 import { type ExplorerPath, pathToText, stepTo } from '../path.ts';
@@ -156,11 +156,12 @@ function Verdict({ trace, path }: PaneProps): JSX.Element {
   const { property, steps } = trace;
   const kind = property.shows === 'witness' ? 'reached' : 'violated';
   const text = [reasonSummary(property.reason), describeEnding(trace) ?? []].flat().join('; ');
+  const notes = [describeVariant(trace), describeFairness(trace) ?? [], numberingNote(trace) ?? []];
   return (
     <p class={`message verdict ${path.taken < steps.length ? '' : kind}`}>
       <b>{verdictLine(trace)}</b> <span>{text}</span>
       {blockedToText(trace, { width: Infinity }).trimEnd()}
-      <small>{[...describeVariant(trace), describeFairness(trace) ?? []].flat().join(' ')}</small>
+      <small>{notes.flat().join(' ')}</small>
     </p>
   );
 }

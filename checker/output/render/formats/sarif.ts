@@ -4,6 +4,7 @@ import { descriptionOf } from '../../../search/semantics/transition-text.ts';
 import { displayStepsOf, effectsOf } from '../../../search/trace/display-steps.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { commandLine } from '../../report/command-line.ts';
+import { numberingNote } from '../heading.ts';
 import { withKeyedRows } from '../statements/rows.ts';
 import type { FileLocation, SourceLocator } from './source-locator.ts';
 import { hasFailed, type Suite, type SuiteCase, warningLocation } from './suite.ts';
@@ -97,6 +98,7 @@ const warningResults = ({ name, warnings = [], isStrict }: Suite): readonly obje
 
 /** The code flow of a trace, limited to its last steps. */
 const codeFlowOf = (trace: Trace, locator: SourceLocator): object => ({
+  ...(trace.adversary && { message: { text: numberingNote(trace) } }),
   threadFlows: [
     {
       locations: displayStepsOf(withKeyedRows(trace))

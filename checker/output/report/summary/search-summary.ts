@@ -32,8 +32,9 @@ import { columnsOf, type Setting, scopeTable, settingText, usualValue } from './
  */
 export function searchSummary(report: CheckReport, isDetailed: boolean): readonly string[] {
   const { result } = report;
+  const changed = report.isScopeChanged ? ["but with the variant's settings"] : [];
   return [
-    ...(result.scope === undefined ? [] : listLines('scope', [result.scope])),
+    ...(result.scope === undefined ? [] : listLines('scope', [result.scope, ...changed])),
     ...settingLines(report, searchesOf(result)),
     ...untriedLines(report),
     ...listLines('left out', omissions(report, isDetailed), '; '),

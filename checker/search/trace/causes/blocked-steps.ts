@@ -1,9 +1,11 @@
 /** Explains what does not happen in a deadlock or a liveness counterexample, by calling the model's functions again in its states. */
 
 import { groupBy, minBy } from '../../../language/collections.ts';
+import { toAlternatives } from '../../../language/model/effects.ts';
 import type { ModelInstance } from '../../../language/model/instance.ts';
 import { collectOverriddenCalls } from '../../../language/model/rules.ts';
 import type { Fairness } from '../../../language/property/fairness.ts';
+import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { formatJson, joinNames } from '../../../language/values/format.ts';
 import type { Probe } from '../../../loading/user-code.mjs';
 import { obstaclesOf } from '../../probes/conditions.ts';
@@ -15,11 +17,14 @@ import { actionOf, laneOf, transitionKey } from '../../semantics/transition-text
 import { changingSuccessors } from '../check-fairness.ts';
 import { type ModelExecution, statesOf } from '../execution.ts';
 import { describeOverride } from '../phrases.ts';
+import { decisiveCalls } from './blame.ts';
 import { overrideJsons } from './overrides.ts';
 
 type Attempt = ReturnType<typeof attemptsIn>[number];
 
 const keyOf = (call: Pick<ModelCall, 'transition'>) => transitionKey(call.transition);
+const outcomeKey = (result: unknown) =>
+  canonicalKey(toAlternatives(result).map((step) => ({ ...Object(step) })));
 const isAction = ({ transition }: ModelCall) => 'action' in transition;
 const nameOf = ({ transition }: ModelCall) => actionOf(transition);
 const actorOf = ({ transition }: ModelCall) =>
@@ -79,8 +84,10 @@ function explain(calls: readonly Attempt[], probes: readonly Probe[]) {
   const call = minBy(candidates, ({ step, reached }) => -(step || reached.length));
   if (call === undefined) return [];
   const { transition, reached, hasEffect, step } = call;
-  const [, overridden] = collectOverriddenCalls(() => call.run(call.input));
-  const overrides = overrideJsons(overridden).map((json) => describeOverride(json, transition));
+  const run = () => collectOverriddenCalls(() => call.run(call.input));
+  const [result, overridden] = run();
+  const decisive = decisiveCalls(overridden, () => outcomeKey(run()[0]) === outcomeKey(result));
+  const overrides = overrideJsons(decisive).map((json) => describeOverride(json, transition));
   const excused = hasEffect ? calls.flatMap((other) => other.reached) : reached;
   const causes = [...overrides, ...obstaclesOf(probes, reached, excused).slice(hasEffect ? -1 : 0)];
   if (step && causes.length === 0) return [];

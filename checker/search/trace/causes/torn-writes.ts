@@ -40,14 +40,10 @@ export const describeWrites = (
       return changes.length > 0 ? changes : field;
     });
 
-/** The lines that highlight a torn write in a trace. Other steps have none. */
+/** The lines that highlight what a torn write has left undone. Other steps have none. */
 export function describeInterruption(step: TraceStep): readonly string[] {
   const { unsent = [], overruled = [] } = step.interrupted ?? {};
-  const parts = {
-    written: describeWrites(step, 'written'),
-    'not written': describeWrites(step, 'unwritten'),
-    'not sent': unsent,
-  };
+  const parts = { 'not written': describeWrites(step, 'unwritten'), 'not sent': unsent };
   return [
     ...overruled.map((override) => describeOverride(override, attemptedStep(step.transition))),
     ...Object.entries(parts).flatMap(([name, items]) =>
