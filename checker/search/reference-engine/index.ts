@@ -8,6 +8,7 @@ import { assertPure } from '../diagnostics/hidden-state/purity.ts';
 import type { Engine, EngineDecision, Exploration } from '../engine/engine.ts';
 import { runWithin } from '../engine/run-within.ts';
 import { stopConditionFor } from '../engine/stop-condition.ts';
+import { runInMacrotask } from '../limits/macrotask.ts';
 import { runAttributed } from '../limits/running-call.ts';
 import { constantsOf } from '../reflection/constants-in-scope.ts';
 import { actionNames } from '../semantics/action-names.ts';
@@ -34,7 +35,9 @@ export const referenceEngine: Engine = {
         `${spec}: the reference engine does not support rising numbers. Add --set rising=false.`,
       );
     const location = `${spec}: a function of the model or a property`;
-    const system = runAttributed(location, () => transitionSystemOf(configuration));
+    const system = await runInMacrotask(() =>
+      runAttributed(location, () => transitionSystemOf(configuration)),
+    );
     const search = new ReferenceSearch(configuration, undefined, system);
     const isEnough = stopConditionFor(configuration, options);
     const isDone = () => isEnough([...search.discoveries.keys()]);

@@ -38,4 +38,5 @@ test('a property reads the field disk, and a timer budget is declared outside it
     ],
   });
   expect(await check(writes)).toMatchObject({ outcome: 'violated' });
+  expect(await check(writes, { engine: 'reference' })).toMatchObject({ outcome: 'violated' });
 });
