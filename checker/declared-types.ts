@@ -16,7 +16,7 @@ export type {
   ValuesOf,
 } from './language/model/parameters.ts';
 export type { Protocol, ProtocolDefinition, Vocabulary } from './language/model/protocol.ts';
-export type { Role } from './language/model/role.ts';
+export type { Clock, Role } from './language/model/role.ts';
 export type { Rule } from './language/model/rules.ts';
 export type { Subject } from './language/model/subject.ts';
 export type { Behaviour, System } from './language/model/system.ts';
