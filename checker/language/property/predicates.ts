@@ -50,8 +50,7 @@ export const onePerListener = new DynamicVariable<OnePerListener | undefined>(un
  * `everyPair(history.committed, history.elected, (entry, leader) => …)`
  *
  * @param firstItems the first collection
- * @param secondItems the second collection. It must allow repeated iteration, so pass `map.toList()` instead of the iterator
- * `map.values()`.
+ * @param secondItems the second collection.
  * @param holds the condition. If both collections contain an item, that item is also paired with itself.
  */
 export function everyPair<First, Second>(
@@ -59,13 +58,17 @@ export function everyPair<First, Second>(
   secondItems: Iterable<Second>,
   holds: (first: First, second: Second) => Verdict,
 ): Verdict {
-  for (const first of firstItems)
-    for (const second of secondItems) {
+  // An iterator, such as `map.values()`, yields its items only once.
+  let seconds: readonly Second[] | undefined;
+  for (const first of firstItems) {
+    seconds ??= [...secondItems];
+    for (const second of seconds) {
       const verdict = holds(first, second);
       if (verdict === false)
         return because(`the condition is false for ${formatPair(first, second)}`);
       if (verdict !== true) return verdict;
     }
+  }
   return true;
 }
 

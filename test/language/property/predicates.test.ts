@@ -2,6 +2,7 @@ import { List, Map } from 'immutable';
 import { expect, test } from 'vitest';
 import {
   behaviour,
+  everyPair,
   invariant,
   noTwo,
   processes,
@@ -60,4 +61,10 @@ test('`noTwo` reads the Maps, Lists and arrays of a state-machine model', async 
     undefined,
     'it is true of 1 and 2',
   ]);
+});
+
+test('everyPair pairs each item with all items of an iterator', () => {
+  const isLess = (first: number, second: number) => first < second;
+  expect(everyPair([1, 2], [3, 4].values(), isLess)).toBe(true);
+  expect(everyPair([1, 3], [3, 4].values(), isLess)).not.toBe(true);
 });
