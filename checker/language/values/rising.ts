@@ -140,7 +140,7 @@ export interface RisingFamily<Family extends string> {
 }
 
 /**
- * Declares a family of counters that only grow, such as terms or ballots. The spec must limit how far apart they can be within one
+ * Declares a family of counters that only grow, such as terms or ballots. The spec normally limits how far apart they can be within one
  * state, as in `rising: { term: 2 }`.
  *
  * ```ts
