@@ -25,6 +25,13 @@ test.each([
     fault: 'a decided property hides a new read from the property filter',
   },
   { name: 'collections', seed: 44, fault: 'a bound misses a new key of a split collection' },
+  {
+    name: 'inbox-reads',
+    seed: 24,
+    fault: 'a goal that reads an inbox is reused for its local view',
+  },
+  { name: 'inbox-reads', seed: 62, fault: 'a refinement that reads an inbox is skipped' },
+  { name: 'inbox-reads', seed: 68, fault: 'a property that reads an inbox only late is skipped' },
 ])('it also agrees on a model that differs if $fault', async ({ name, seed }) => {
   const family = FAMILIES.find((one) => one.name === name)!;
   expect(await compare(family, seed)).toEqual({ searches: family.trials });

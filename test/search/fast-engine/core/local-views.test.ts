@@ -14,7 +14,7 @@ import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { searching } from '../../../reference/agreement.ts';
 
-const { role, protocol, step, sendAll } = vocabulary<{ readonly kind: 'news' }, 'teller'>();
+const { role, protocol, step, sendAll } = vocabulary<{ readonly kind: 'news' | 'end' }, 'teller'>();
 
 /** Once a teller has told, the states differ only in their inboxes. */
 const tellers = protocol({
@@ -27,7 +27,7 @@ const tellers = protocol({
         actions: {
           tell: (told, { peers }) => !told && step(true, sendAll(peers, { kind: 'news' })),
         },
-        on: { news: () => false },
+        on: { news: () => false, end: () => false },
       }),
     },
   }),
@@ -70,5 +70,31 @@ test('predicates that read an inbox only late are evaluated in every state', asy
     'violated',
     'violated',
     'holds',
+  ]);
+});
+
+test('a refinement is checked on a new step from a local view whose other steps have passed', async () => {
+  const teller = role<'new' | 'told' | 'ended'>({
+    initial: () => 'new',
+    actions: {
+      tell: (phase, { peers }) =>
+        phase === 'new' &&
+        step('told', sendAll(peers, { kind: 'news' }), sendAll(peers, { kind: 'end' })),
+    },
+    on: { news: () => false, end: () => step('ended') },
+  });
+  const model = protocol({ name: 'ending', roles: () => ({ teller: { count: 2, role: teller } }) });
+  const ending = spec(model, {
+    about: 'an ignored message precedes the one that matters',
+    network: 'fifo',
+    properties: [
+      refines('refinement', neverQuiet, {
+        map: ({ teller }) => ({ isQuiet: teller.includes('ended') }),
+      }),
+    ],
+  });
+  const { properties } = await checkConfiguration(configure(ending), searching('bfs'));
+  expect(properties.map(({ status, path }) => [status, path?.steps.length])).toEqual([
+    ['violated', 3],
   ]);
 });
