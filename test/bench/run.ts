@@ -57,9 +57,9 @@ export async function run(args: string, folder = HERE): Promise<Run> {
   }
 }
 
-/** Fills the cache of a case's bundle, so that the next run does not time the bundler. */
+/** Fills the caches of a case: its first run stores the bundle, and its second one the bytecode. */
 export async function warmUp(args: string, folder = HERE): Promise<void> {
-  await run(`${args} --max-states 1`, folder);
+  for (let round = 0; round < 2; round++) await run(`${args} --max-states 1`, folder);
 }
 
 const ended = (args: readonly string[], options: object) =>

@@ -68,5 +68,7 @@ Next ==
 
 Spec == Init /\ [][Next]_vars
 
-Consistent == ~ \E one, other \in Managers : rm[one] = "aborted" /\ rm[other] = "committed"
+Some(state) == \E m \in Managers : rm[m] = state
+
+Consistent == ~(Some("aborted") /\ Some("committed"))
 =============================================================================
