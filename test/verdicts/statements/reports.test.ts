@@ -82,6 +82,8 @@ describe('a quorum that is too small', () => {
   const parts = { initial, actions: { count } };
   const view = (me: Node) => ({ ...me });
   const copied = mutableRole({ ...parts, durable: ['votes', 'decided'] });
+  const replayed = (replay: true | ReturnType<typeof eventLoop>) =>
+    mutableRole({ ...parts, view, replay });
   const specOf = (role: typeof copied) =>
     spec(protocol({ name: 'votes', rules, roles: () => ({ node: { count: 1, role } }) }), {
       about: 'counts votes',
@@ -98,8 +100,8 @@ describe('a quorum that is too small', () => {
     ['a mutable role', copied, []],
     ['a covering search', copied, ['--set=network=any']],
     ['a depth-first search', copied, ['--strategy=dfs']],
-    ['a replayed role', mutableRole({ ...parts, view, replay: true }), []],
-    ['an event loop', mutableRole({ ...parts, view, replay: eventLoop() }), []],
+    ['a replayed role', replayed(true), []],
+    ['an event loop', replayed(eventLoop()), []],
   ])('is blamed in one step, and a harmless rule in none: %s', async (_, role, options) => {
     const text = await report(specOf(role), '--variant=bug', ...options);
     expect(markedIn(text), text).toEqual([3]);
@@ -124,9 +126,7 @@ describe('a quorum that is too small', () => {
     });
     const text = await report(torn, '--variant=bug');
     expect(markedIn(text), text).toEqual([3]);
-    expect(text).toContain(
-      "This variant sets writeOrder: { node: ['decided', 'votes'] } instead of",
-    );
+    expect(text).toContain("This variant sets writeOrder: { node: ['decided', 'votes'] }.");
   });
 });
 
