@@ -5,6 +5,7 @@
 import { addTo } from '../../language/collections.ts';
 import { formatFrame } from '../../language/findings/source-location.ts';
 import { NO_EXCEPTION } from '../../language/model/built-in-properties.ts';
+import { FAULTS } from '../../language/spec/faults.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { describePruningBounds } from '../../search/combined-result.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
@@ -339,10 +340,14 @@ function explainUndecided({ result }: CheckReport): readonly string[] {
 /** Advice for a liveness property that is undecided because a bound prunes an execution. */
 function prunedAdvice({ pruned }: CheckReport): readonly string[] {
   if (pruned === undefined) return [];
-  const { bound, isShortest } = pruned;
+  const { trace, bound, isShortest } = pruned;
+  const kinds = new Set<string>(trace.steps.map(({ transition }) => transition.kind));
+  const faults = FAULTS.filter((fault) => fault !== 'restart' && kinds.has(fault));
+  const noFaults = faults.map((fault) => `${fault}=0`).join();
   return [
     `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. If a few more steps would settle the property, raise the bound: --set ${bound.label}=${bound.limit + 1}.`,
     `If it can continue like this forever, no bound is large enough. ${livenessRecipe()}`,
+    ...(noFaults ? [`To rule out this execution, leave out its faults (--set ${noFaults}).`] : []),
   ];
 }
 

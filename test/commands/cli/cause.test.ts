@@ -192,7 +192,7 @@ test('an undecided property comes with a pruned execution that replays, and with
   expect(code).toBe(3);
   expect(out).toContain('lagging: 6 steps\n\n   1  follower  crashes\n');
   expect(out).toContain('the bound termSpread ≤ 2 prunes the next step (node: timer alarm fires)');
-  expect(out.replaceAll(/\s+/g, ' ')).toContain('Keep the bound, and write the property');
+  expect(out.replaceAll(/\s+/g, ' ')).toContain('leave out its faults (--set crash=0)');
   const file = 'counterexamples/lagging/pruned/the-terms-agree.json';
   expect((await run(['replay', file], [lagging], { files })).out).toContain('confirmed');
   expect((await checked('lagging --set crash=0', lagging)).out).toContain('HOLDS');
