@@ -4,7 +4,7 @@
  */
 
 import type { CheckResult } from '../../search/engine/result.ts';
-import { COPIES, isGrowing, type StatePart } from '../../search/engine/state-parts.ts';
+import { COPIES, isGrowing, MESSAGE, type StatePart } from '../../search/engine/state-parts.ts';
 import { clip, table, WIDTH, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';
 
@@ -38,7 +38,7 @@ export function stateFieldLines({ parts = [] }: CheckResult): readonly string[] 
   const hasKinds = parts.some(({ name }) => name === COPIES);
   const rows = parts
     .filter(({ name, values }) => values > 1 && !(hasKinds && name === 'network'))
-    .filter((part) => part.name !== COPIES || isGrowing(part))
+    .filter((part) => isGrowing(part) || (part.name !== COPIES && !part.name.startsWith(MESSAGE)))
     .filter(({ name, most }) => !name.endsWith('[]') || most[1] > 0)
     .sort((a, b) => b.values - a.values)
     .filter((part, index) => index < MAX_ROWS || isGrowing(part))

@@ -7,7 +7,7 @@ import type { MessageJson, StateJson } from '../semantics/transition.ts';
 
 /** A part of the states of a search, such as a field, the members of a collection or the messages in flight. */
 export interface StatePart {
-  /** Such as `server.log`, `server.log[].term` for a field of its members, or `vote messages in flight`. */
+  /** Such as `server.log`, `server.log[].term` for a field of its members, `vote messages in flight`, or `any message.term`. */
   readonly name: string;
   /** The number of distinct values. */
   readonly values: number;
@@ -15,8 +15,10 @@ export interface StatePart {
   readonly sample?: number;
   /** Its maximum value (for a collection, its size) in the first half of the sampled states, and in all of them. */
   readonly most: readonly [early: number, late: number];
-  /** How often that maximum rose. */
+  /** How often that maximum rose; 0 if it did so only at the start of the search. */
   readonly rises: number;
+  /** If it is growing, its lowest positive values or sizes, in ascending order. */
+  readonly lowest?: readonly number[];
   /** What follows the name in an expression for its size. Undefined if it is not always a number or a collection, or cannot keep growing. */
   readonly accessor?: '' | '.size' | '.length' | undefined;
 }
@@ -24,16 +26,23 @@ export interface StatePart {
 /** The part that counts the equal messages on one link. */
 export const COPIES = 'copies of one message in flight';
 
+/** The start of the names of the parts that are fields of messages in flight. */
+export const MESSAGE = 'any message';
+
+const MAX_LOWEST = 32;
+
 /** Whether a maximum has risen again and again. No finite search can show that it would rise forever. */
 export const isGrowing = ({ rises }: StatePart): boolean => rises >= 3;
 
 /**
  * Measures the parts of some states. All processes of one role count as one part.
  * @param states in the order in which a search found them
+ * @param opening how many of them belong to the start of the search
  */
 export function statePartsOf(
   states: readonly StateJson[],
   isProtocol = false,
+  opening = 0,
 ): readonly StatePart[] {
   const measured = states.flatMap((state, index) =>
     Object.entries(state)
@@ -45,17 +54,21 @@ export function statePartsOf(
       .map((value) => ({ ...value, index })),
   );
   return [...groupBy(measured, ({ name }) => name)].map(([name, all]) => {
-    let [early, late, rises, accessor] = [0, 0, 0, all[0]!.accessor];
+    let [early, late, rises] = [0, 0, 0];
     for (const value of all) {
       if (value.size > late && value.index > 0) rises++;
       late = Math.max(late, value.size);
       if (value.index < states.length / 2) early = late;
-      if (value.accessor !== accessor) accessor = undefined;
     }
     const values = new Set(
       all.map(({ json }) => (typeof json === 'object' ? stringifyJson(json) : json)),
     ).size;
-    return { name, values, most: [early, late], rises, accessor };
+    if (all.some(({ size, index }) => size === late && index < opening)) rises = 0;
+    const accessor = commonAccessor(all);
+    const part: StatePart = { name, values, most: [early, late], rises, accessor };
+    if (!isGrowing(part)) return part;
+    const sizes = [...new Set(all.map(({ size }) => size))].filter((size) => size > 0);
+    return { ...part, lowest: sizes.sort((a, b) => a - b).slice(0, MAX_LOWEST) };
   });
 }
 
@@ -63,6 +76,9 @@ interface MeasuredValue extends Pick<StatePart, 'name' | 'accessor'> {
   readonly json: Json;
   readonly size: number;
 }
+
+const commonAccessor = ([first, ...others]: readonly MeasuredValue[]) =>
+  others.every(({ accessor }) => accessor === first?.accessor) ? first?.accessor : undefined;
 
 function networkParts(json: Json): readonly MeasuredValue[] {
   // This is the form that `jsonOfProtocolState` gives the network.
@@ -76,6 +92,7 @@ function networkParts(json: Json): readonly MeasuredValue[] {
     { name: 'network', json, size: all.length },
     { name: COPIES, json: copies, size: copies },
     ...Array.from(byKind, ([name, json]) => ({ name, json, size: json.length })),
+    ...all.flatMap(({ message }) => flattenParts(MESSAGE, message)),
   ];
 }
 

@@ -27,9 +27,14 @@ export function unfinishedStatistics(
 
 /** The parts of a sample of the states. A field whose values the engine has counted gets that count instead of the sample's. */
 function measureStateParts({ compiled, samples, states }: Search): readonly StatePart[] {
-  const counted = samples.states.slice(0, Math.ceil(states / samples.stride));
-  const sample = downsample(counted, (state) => compiled.jsonOf(state));
-  const parts = statePartsOf(sample, compiled.protocol !== undefined);
+  const { first, stride } = samples;
+  // Even if the states multiply with each depth, these lie in the first half of the depths.
+  const start = first.slice(0, Math.sqrt(states));
+  const rest = samples.states.slice(Math.ceil(start.length / stride), Math.ceil(states / stride));
+  const jsonOf = (state: Int32Array) => compiled.jsonOf(state);
+  const opening = downsample(start, jsonOf);
+  const sample = [...opening, ...downsample(rest, jsonOf)];
+  const parts = statePartsOf(sample, compiled.protocol !== undefined, opening.length);
   if (sample.length === states) return parts;
   const fields = compiled.slotLayout?.fields ?? [];
   const varyingFields = fields.filter((field) => !isSingleSlot(field) || field.values.size > 1);

@@ -23,5 +23,6 @@ test('the parts of states: one for all processes of a role, and one for the memb
     { name: 'network', values: 3, most: [1, 5] },
     { name: 'copies of one message in flight', values: 3, most: [1, 5] },
     { name: 'm messages in flight', values: 3, most: [1, 5] },
+    { name: 'any message.kind', values: 1 },
   ]);
 });

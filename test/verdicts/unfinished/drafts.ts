@@ -142,3 +142,45 @@ export function clocks(fields: object) {
     ...fields,
   });
 }
+
+export function backoff(fields: object) {
+  const client = role({
+    initial: () => ({ delay: 100, phase: 0 }),
+    actions: {
+      retry: (me) => step({ ...me, delay: 2 * me.delay }),
+      advance: (me) => me.phase < 3 && step({ ...me, phase: me.phase + 1 }),
+    },
+  });
+  return spec(protocol({ name: 'backoff', roles: () => ({ node: { count: 2, role: client } }) }), {
+    about,
+    properties: [
+      reachable(
+        'three retries',
+        some('node', ({ delay }) => delay === 800),
+      ),
+    ],
+    ...fields,
+  });
+}
+
+export function forwarding(fields: object) {
+  const relays = vocabulary<{ kind: 'get'; hops: number }, 'node'>();
+  const relay = relays.role<boolean>({
+    initial: ({ peers }) => relays.step(false, relays.sendAll(peers, { kind: 'get', hops: 0 })),
+    on: {
+      get: (_, { from, hops }) =>
+        relays.step(hops > 1, relays.send(from, { kind: 'get', hops: hops + 1 })),
+    },
+  });
+  const roles = () => ({ node: { count: 2, role: relay } });
+  return spec(relays.protocol({ name: 'forwarding', roles }), {
+    about,
+    properties: [
+      reachable(
+        'two hops',
+        some('node', (isFar) => isFar),
+      ),
+    ],
+    ...fields,
+  });
+}

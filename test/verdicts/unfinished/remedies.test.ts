@@ -17,7 +17,7 @@ import { compile } from '../../../checker/search/fast-engine/compile.ts';
 import { run } from '../../commands/cli/fake-io.ts';
 import { searching } from '../../reference/agreement.ts';
 import { bftQuorum } from './covering-wrong-advice.ts';
-import { clocks, election, journal, switches, workers } from './drafts.ts';
+import { backoff, clocks, election, forwarding, journal, switches, workers } from './drafts.ts';
 import { leaderAfterCrash, model } from './guard-advice.ts';
 import { unsyncedCommit } from './no-hint-of-any.ts';
 
@@ -48,6 +48,8 @@ test.each<[string, (fields: object) => Spec, string]>([
   ['undeclared symmetry', workers, 'symmetric: true'],
   ['a large fixed count', (fields) => workers({ count: 6, ...fields }, true), 'count: 3'],
   ['a log and a counter', journal, "atMost(8, 'node', (me) => me.log.length)"],
+  ['a delay that doubles', backoff, '(me) => me.delay)'],
+  ['a number in a message', forwarding, 'Object(message).hops'],
   ['a history', switches, 'history.size'],
   ['a state machine', clocks, 'state.clock.values()'],
 ])('the first remedy for %s, applied literally, gives a pass', async (_, draft, expected) => {
@@ -67,6 +69,12 @@ test('a remedy that Holds would reject is not offered', async () => {
   const assume = ({ nodes }: { nodes: number }) => nodes > 3;
   const text = await report(election({ nodes: 5 }, { assume }), 200);
   expect(text.match(/--set nodes=\d/g)).toEqual(['--set nodes=4']);
+});
+
+test('a maximum that is reached at once is not called growing', async () => {
+  const text = await report(backoff({}), 3000);
+  expect(text).toMatch(/node.delay .* rose repeatedly/);
+  expect(text).toMatch(/node.phase +at least 4 values\n/);
 });
 
 test('a finite protocol is offered network=any, and its small numbers are not blamed', async () => {

@@ -1,4 +1,5 @@
 const MIN_SAMPLES = 1000;
+const MAX_FIRST = 300;
 
 /**
  * An evenly spaced sample of a search's states, in order of discovery. If the search stops at a limit, the report uses it to show which
@@ -7,8 +8,11 @@ const MIN_SAMPLES = 1000;
 export class Samples {
   stride = 1;
   states: Int32Array[] = [];
+  /** The first states, without gaps. Small values, and maxima that are reached at once, may occur in no others. */
+  readonly first: Int32Array[] = [];
 
   add(number: number, state: Int32Array): void {
+    if (number < MAX_FIRST) this.first.push(state.slice());
     if (number % this.stride > 0) return;
     this.states.push(state.slice());
     if (this.states.length < 2 * MIN_SAMPLES) return;
