@@ -260,7 +260,7 @@ test('the error for a function that compares plain objects names this cause', as
       }),
     );
   const remedy =
-    /Equal values are not always the same object.*replace those with a Record or a List/;
+    /Equal values are not always the same object.*replace them with a List or a Record/;
   await expect(
     comparing((one, other) => one.size > other.size || other.take(one.size).equals(one)),
   ).rejects.toThrow(remedy);

@@ -15,14 +15,14 @@ const MAX_DEPTHS = 5;
 /** The frontier of an unfinished search, the sizes of its last depths, and its use of memory. */
 export function frontierLines(result: CheckResult): readonly string[] {
   const search = result.scopes?.find((scope) => scope.stopped !== undefined) ?? result;
-  const { frontier, levels = [], bytesPerState, strategy } = search;
+  const { frontier, levels = [], bytesPerState, strategy, stopped } = search;
   if (frontier === undefined) return [];
   const last = levels.slice(-MAX_DEPTHS);
   const depths = `${count(levels.length - last.length + 1)}–${count(levels.length)}`;
+  // States that were found beyond the limit are not counted.
+  const size = `${stopped === 'states' ? 'at least ' : ''}${pluralise(frontier, 'state')}`;
   return table([
-    ...(strategy === 'random'
-      ? []
-      : [['frontier', `${pluralise(frontier, 'state')} found but not yet expanded`]]),
+    ...(strategy === 'random' ? [] : [['frontier', `${size} found but not yet expanded`]]),
     ...(last.length < 2
       ? []
       : [['new states', `${last.map(count).join(' → ')} at depths ${depths}`]]),

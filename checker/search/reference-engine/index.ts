@@ -35,9 +35,8 @@ export const referenceEngine: Engine = {
         `${spec}: the reference engine does not support rising numbers. Add --set rising=false.`,
       );
     const location = `${spec}: a function of the model or a property`;
-    const system = await runInMacrotask(() =>
-      runAttributed(location, () => transitionSystemOf(configuration)),
-    );
+    const build = () => runAttributed(location, () => transitionSystemOf(configuration));
+    const system = await runInMacrotask(build);
     const search = new ReferenceSearch(configuration, undefined, system);
     const isEnough = stopConditionFor(configuration, options);
     const isDone = () => isEnough([...search.discoveries.keys()]);

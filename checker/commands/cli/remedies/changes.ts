@@ -92,7 +92,10 @@ function addBounds(spec: Spec, added: readonly WrittenBound[]) {
   const entries = added.map(({ name, code }) => `  ${name}: ${code},`);
   const kept = Object.keys(spec.bounds).length > 0 ? ['  // Keep the other bounds.'] : [];
   return {
-    text: `Add this to the spec.${added.length > 0 ? ' Executions that exceed a bound are not checked.' : ''}`,
+    text:
+      added.length > 0
+        ? 'Add this to the spec, with its imports. Executions that exceed a bound are not checked.'
+        : 'Add this to the spec.',
     code: added.length > 0 ? ['bounds: {', ...kept, ...entries, '},'] : [],
     spec: { ...spec, bounds, parameters },
     applies: () => added.every(({ name }) => !(name in spec.parameters)),
