@@ -47,6 +47,11 @@ export class CheckBudget {
     this.#quota = quota;
   }
 
+  /** The extra calls that all checks have made. */
+  get runs(): number {
+    return this.#runs;
+  }
+
   /** Whether every call is still tested. */
   isFull({ runs }: QuotaUsage): boolean {
     return this.#runs < this.#quota.total || runs < this.#quota.perFunction;

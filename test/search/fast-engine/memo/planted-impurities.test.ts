@@ -1,5 +1,5 @@
 // Impurities planted in Sailfish, as guards of its action `advance`. A change that makes the purity tests cheaper must still find them all.
-// The search restarts with split collections at 2,000 states, so a guard that waits for round 4 runs only on those.
+// The search restarts with split collections within 2,000 states, so a guard that waits for round 4 runs only on those.
 import { is } from 'immutable';
 import { expect, test } from 'vitest';
 import { behaviour, forEach, invariant, spec, system } from '../../../../checker/index.ts';
