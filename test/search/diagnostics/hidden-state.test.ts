@@ -116,7 +116,8 @@ test('clocks and random numbers are rejected in one rare state, also if a module
   );
   const { code, err } = await started([specs]);
   expect(code).toBe(2);
-  expect(err.replaceAll(/\. A model must be pure.*/g, '').split('\n')).toEqual([
+  expect(err).toMatch(/uses os\.freemem.*\n {2}at .*saved\.ts:12\n/);
+  expect(err.replaceAll(/\. A model must be pure.*(\n {2}at .*)+/g, '').split('\n')).toEqual([
     'days: property "it is so" uses the current date, through Intl.DateTimeFormat',
     'dice: property "it is so" uses Math.random',
     'memory: property "it is so" uses os.freemem',

@@ -9,7 +9,7 @@ export class Samples {
   stride = 1;
   states: Int32Array[] = [];
   /** The first states, without gaps. Small values, and maxima that are reached at once, may occur in no others. */
-  readonly first: Int32Array[] = [];
+  first: Int32Array[] = [];
 
   add(number: number, state: Int32Array): void {
     if (number < MAX_FIRST) this.first.push(state.slice());

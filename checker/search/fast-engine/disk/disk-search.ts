@@ -223,6 +223,7 @@ export class DiskSearch {
       found: discoveries.map((entry) => ({ ...entry, indexPath: entry.indexPath() })),
       apart: samples.stride,
       sampled: samples.states.map((state) => [...state]),
+      first: samples.first.map((state) => [...state]),
     };
     const rowFiles = this.#rows.filesFrom(cursor);
     this.#folder.save(checkpoint, [FINGERPRINTS, PARENTS, 'calls', ...rowFiles]);
@@ -266,6 +267,7 @@ export class DiskSearch {
       search.discoveries.push({ property, indexPath: () => indexPath, step });
     search.samples.stride = checkpoint.apart;
     search.samples.states = checkpoint.sampled.map((state) => Int32Array.from(state));
+    search.samples.first = checkpoint.first.map((state) => Int32Array.from(state));
     search.expander.resume(checkpoint.transitions, checkpoint.taken, checkpoint.cuts);
     this.#rows.resume(checkpoint);
     this.#storedCount = states;

@@ -31,9 +31,9 @@ import { AppendOnlyFile, detectingDiskFull, type FileExtent } from './append-onl
 import { Lock } from './lock.ts';
 
 /** The version of the file format. Increase it whenever the layout or the meaning of the files changes. */
-const FORMAT = 7;
+const FORMAT = 8;
 /** A search in one of these earlier formats restarts automatically. */
-const OUTDATED = [3, 4, 5, 6];
+const OUTDATED = [3, 4, 5, 6, 7];
 const CHECKPOINT = 'checkpoint';
 /** In format 5, the only file of a search that kept its states in memory. */
 const DEPTH = 'depth';
@@ -62,9 +62,10 @@ export interface Checkpoint {
     readonly indexPath: IndexPath;
     readonly step?: number | undefined;
   }[];
-  /** The sampling stride, and the sampled states. */
+  /** The sampling stride, the sampled states, and the first states. */
   readonly apart: number;
   readonly sampled: readonly (readonly number[])[];
+  readonly first: readonly (readonly number[])[];
   readonly layout: SlotLayout;
 }
 

@@ -111,12 +111,15 @@ test('a search that another version of Holds has started is rejected', async () 
   await expect(runSearch()).rejects.toThrow('it was written by another version of Holds');
 });
 
-test('a search of format 6 restarts automatically, reports it, and gives the same result', async () => {
-  const { states, transitions } = await runSearch();
-  const path = fileOf('checkpoint');
-  writeFileSync(path, readFileSync(path, 'utf8').replace(/^7 /, '6 '));
-  expect(await runSearch()).toMatchObject({ states, transitions, isOutdated: true });
-});
+test.each([6, 7])(
+  'a search of format %i restarts automatically, reports it, and gives the same result',
+  async (format) => {
+    const { states, transitions } = await runSearch();
+    const path = fileOf('checkpoint');
+    writeFileSync(path, readFileSync(path, 'utf8').replace(/^8 /, `${format} `));
+    expect(await runSearch()).toMatchObject({ states, transitions, isOutdated: true });
+  },
+);
 
 test.each(['finished', 'unfinished'])(
   'a search of format 3 restarts automatically, reports it, and gives the same result: %s',
@@ -201,6 +204,7 @@ test('after another process has taken over, the first one cannot write', async (
     cuts: [],
     found: [],
     sampled: [],
+    first: [],
     layout: { whole: [], split: {} },
   };
   const checkpoint = { ...counts, ...lists };
