@@ -85,6 +85,7 @@ for (const [vendored, names] of Object.entries(VENDORED)) {
     bundle: true,
     format: 'esm',
     external: ['node:*', ...builtinModules],
+    minifyWhitespace: true,
     write: false,
     metafile: true,
   });
