@@ -132,7 +132,8 @@ test('an unfinished search gives true counts or says that it sampled, and shows 
   const { parts, report } = await checked(hallSpec, { engine: 'auto', limits: { states: 4000 } });
   expect(parts).toMatchObject([
     { name: 'lit', values: 4000 },
-    { name: 'lit[]', sample: 1000 },
+    // The first 63 states, and every fourth of the others.
+    { name: 'lit[]', sample: 63 + 984 },
   ]);
   // The sets of k lamps are at depth k.
   expect(report).toContain('495 → 792 → 924 → 792 → 495 at depths 4–8');
