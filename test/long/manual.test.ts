@@ -142,3 +142,9 @@ test.each(claims)('docs/claims.md: $command', async ({ command, link }) => {
   const { code, out, err } = await ran(`npm run check -- ${command}`, clone);
   expect(code, out + err).toBe(link === undefined ? 0 : 1);
 });
+
+test('the report on Raft fits in 40 lines, from its title to the next prompt', async () => {
+  const { out } = await ran('npm run --silent check raft', clone);
+  expect(out).toContain('an old entry is replicated in a later term, as in figure 8');
+  expect(out.trimStart().split('\n').length).toBeLessThanOrEqual(40);
+});

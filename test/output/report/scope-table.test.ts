@@ -53,13 +53,13 @@ test('faults and the settings that get no column end the row', () => {
     "
       parameters  quorum = majority; stale = false
       network     fifo
-      scopes   servers  maxBallot  inFlight   faults and exceptions
+      scopes   servers  maxBallot  inFlight   faults; exceptions
         a name that is too long for the table
-               1        ≤ 2        ≤ 1        up to 1 lost message, 2 crashes, 2 restarts
-        quiet  2        ≤ 3        ≤ 2        no faults
-        stale  3        ≤ 4        ≤ 5        up to 1 lost message, 2 crashes, 2 restarts; quorum = all;
+               1        ≤ 2        ≤ 1        ≤ 1 lost message, 2 crashes, 2 restarts
+        quiet  2        ≤ 3        ≤ 2        none
+        stale  3        ≤ 4        ≤ 5        ≤ 1 lost message, 2 crashes, 2 restarts; quorum = all;
                                               stale = true
-        any    3        ≤ 4        unbounded  unlimited faults; network = any"
+        any    3        ≤ 4        unbounded  unlimited; network = any"
   `);
 });
 

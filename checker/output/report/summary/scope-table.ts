@@ -59,7 +59,7 @@ export function scopeTable(names: string[], settings: Setting[], faults: string[
   const starts = table([['  scopes', ...columns.map(({ name }) => name)], ...rows]);
   return starts.flatMap((start, row) => [
     ...(fits(names[row - 1]) ? [] : wrapAfter(INDENT, names[row - 1] ?? '')),
-    ...withEnding(start, endings[row - 1] ?? heading.join(' and ')),
+    ...withEnding(start, endings[row - 1] ?? heading.join('; ')),
   ]);
 }
 

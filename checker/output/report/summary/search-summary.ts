@@ -110,17 +110,17 @@ function settingsOf(report: CheckReport, searches: readonly CheckResult[]): Sett
 
 const boundText = (limit?: number): string => (limit === undefined ? 'unbounded' : `≤ ${limit}`);
 
-const faultsOf = (search: CheckResult): readonly string[] =>
-  faultBudgets(search.parameters, faultSettings(search).includes('delay'));
+const faultsOf = (search: CheckResult, upTo?: string): readonly string[] =>
+  faultBudgets(search.parameters, faultSettings(search).includes('delay'), upTo);
 
 /** The faults of a scope in the table, without the lost and duplicated messages that `network = any` implies. */
 function faultsCell(search: CheckResult): string {
-  if (search.parameters['network'] !== 'any') return faultsOf(search).join(', ') || 'no faults';
+  if (search.parameters['network'] !== 'any') return faultsOf(search, '≤').join(', ') || 'none';
   const { crash = 0, restart = 0 } = search.parameters;
   const onlyDisk = { ...search.parameters, ...fromKeys(RESERVED_FAULTS, () => 0) };
   if (crash === UNLIMITED && restart === UNLIMITED)
-    return ['unlimited faults', ...faultBudgets(onlyDisk)].join(', ');
-  return faultBudgets({ ...onlyDisk, crash, restart }).join(', ') || 'no crashes';
+    return ['unlimited', ...faultBudgets(onlyDisk, false, '≤')].join(', ');
+  return faultBudgets({ ...onlyDisk, crash, restart }, false, '≤').join(', ') || 'no crashes';
 }
 
 /** The faults that all scopes have. */
