@@ -51,8 +51,7 @@ test('faults and the settings that get no column end the row', () => {
     ),
   ).toMatchInlineSnapshot(`
     "
-      parameters  quorum = majority; stale = false
-      network     fifo
+      parameters  quorum = majority; stale = false; network = fifo
       scopes   servers  maxBallot  inFlight   faults; exceptions
         a name that is too long for the table
                1        ≤ 2        ≤ 1        ≤ 1 lost message, 2 crashes, 2 restarts

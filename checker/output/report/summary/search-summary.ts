@@ -89,8 +89,11 @@ function settingsOf(report: CheckReport, searches: readonly CheckResult[]): Sett
     ...searches.flatMap((search) => search.limits.map(({ name }) => name)),
     ...(hasFaults(report) ? faultSettings(result) : []),
   ];
+  // The network has a line of its own only if that line is true of every scope.
+  const networks = new Set(searches.map(({ parameters }) => parameters['network']));
+  const hasOneNetwork = report.kind === 'protocol' && networks.size === 1;
   const parameter = (name: string): Setting => ({
-    kind: report.kind === 'protocol' && name === 'network' ? 'network' : 'parameters',
+    kind: hasOneNetwork && name === 'network' ? 'network' : 'parameters',
     name,
     values: searches.map(({ parameters }) => String(parameters[name])),
   });
