@@ -6,15 +6,15 @@ import { livenessProperties, safetyProperties, type TinyModel } from '../propert
 import { allOf, asActions, type RandomSource, times } from '../random-source.ts';
 
 const Epoch = rising('epoch');
-const Token = rising('token');
+const Serial = rising('serial');
 
 interface State {
   readonly a: Rising<'epoch'>;
   readonly b: Rising<'epoch'>;
   readonly seen: Rising<'epoch'>;
   readonly held: Set<Rising<'epoch'>>;
-  readonly issued: Rising<'token'>;
-  readonly used: Rising<'token'>;
+  readonly issued: Rising<'serial'>;
+  readonly used: Rising<'serial'>;
   readonly n: number;
 }
 
@@ -65,10 +65,10 @@ export function risingNumbers(random: RandomSource): Spec {
       return (state: State) => guard(state, undefined) && { ...first(state), ...second(state) };
     }),
   );
-  const [a, issued] = [Epoch.first, Token.first];
+  const [a, issued] = [Epoch.first, Serial.first];
   const initial: State = { a, b: a, seen: Epoch.none, held: Set(), issued, used: issued, n: 0 };
   const model = system({ name: 'rising', define: () => behaviour(initial, actions) });
-  const windows = { epoch: 1 + below(2), token: 1 };
+  const windows = { epoch: 1 + below(2), serial: 1 };
   const atom = () => atomOf(random);
   const tiny: TinyModel<Subject> = {
     atom,
