@@ -43,7 +43,7 @@ test('the report of a pass counts executions, and states its bound and faults', 
   const { code, out } = await run(['check', 'counter', '--set', 'interruptions=1'], specs);
   expect(code).toBe(0);
   expect(out).toMatch(/explored +\d+ executions/);
-  expect(out).toContain('up to 1 late response');
+  expect(out).toContain('late   ≤ 1 late response');
   expect(out.replaceAll(/\s+/g, ' ')).toContain('every interleaving with up to 1 preemption.');
   expect(out).not.toMatch(/\bstates\b/);
 });

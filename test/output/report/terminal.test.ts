@@ -51,7 +51,7 @@ test('a spec that holds without any fault says so, unless one scope has a fault'
   expect(terminalReport({ ...holding, result: without }, plain)).toMatch(hint);
   const scopes = [without, result];
   expect(terminalReport({ ...holding, result: { ...without, scopes } }, plain)).not.toMatch(
-    /none|injected/,
+    /faults {6}none|injected/,
   );
 });
 
