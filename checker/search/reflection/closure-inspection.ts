@@ -111,13 +111,15 @@ function readProperties(
 ): void {
   const expression = `globalThis['${EXCHANGE_KEY}'].target`;
   Reflect.set(mainGlobal, EXCHANGE_KEY, exchange);
-  session.post('Runtime.evaluate', { expression }, (_, { result }) => {
+  session.post('Runtime.evaluate', { expression, objectGroup: EXCHANGE_KEY }, (_, { result }) => {
     const request = { objectId: result.objectId ?? '', ownProperties: true };
     session.post('Runtime.getProperties', request, (__, properties: Properties) =>
       onResult(properties),
     );
   });
   Reflect.deleteProperty(mainGlobal, EXCHANGE_KEY);
+  // The session would otherwise keep a copy of the bundle's scope, with thousands of variables, for each function.
+  session.post('Runtime.releaseObjectGroup', { objectGroup: EXCHANGE_KEY });
 }
 
 /** The names of the private fields and internal slots of an object, such as `#rows` and `[[PromiseState]]`. */
