@@ -242,8 +242,9 @@ export class Expander {
 
   #applyConstraints(isCounted: boolean): void {
     this.#prunedSteps = [];
+    const hasTornWrites = this.#compiled.labels.interrupted.size > 0;
     this.#filterSuccessors((successor) => {
-      if (this.#tearsPrunedStep(successor)) {
+      if (hasTornWrites && this.#tearsPrunedStep(successor)) {
         if (isCounted) this.#countStep(this.labelOf(successor), -1);
         return false;
       }
@@ -261,12 +262,8 @@ export class Expander {
 
   /** A step comes before its torn writes, so it is among the latest pruned steps if it was pruned. */
   #tearsPrunedStep(successor: number): boolean {
-    const { interrupted } = this.#compiled.labels;
-    if (interrupted.size === 0) return false;
-    const [parent, label] = [
-      this.#info(successor, PARENT),
-      interrupted.get(this.labelOf(successor)),
-    ];
+    const parent = this.#info(successor, PARENT);
+    const label = this.#compiled.labels.interrupted.get(this.labelOf(successor));
     return (
       this.#prunedSteps.findLast((step) => step.parent !== parent || step.label === label)
         ?.parent === parent
