@@ -97,6 +97,8 @@ export class StrongComponents {
   /** Whether a state has a transition to itself; with normalised rising numbers, one that only raises them. */
   #hasLoop(state: number): boolean {
     const { offsets, targets } = this.#graph;
-    return targets.subarray(offsets[state], offsets[state + 1]).includes(state);
+    for (let edge = offsets[state]!; edge < offsets[state + 1]!; edge++)
+      if (targets[edge] === state) return true;
+    return false;
   }
 }

@@ -285,11 +285,13 @@ export class Search implements Stoppable {
     };
   }
 
-  /** Copies the rows of some states into the expander's block. The search must have kept them. */
+  /** Copies the rows of some states into the expander's block, consecutive ones together. The search must have kept them. */
   load(numbers: readonly number[]): void {
     const { block } = this.expander;
-    for (const [index, number] of numbers.entries())
-      this.rows.copy(number, 1, block + index * this.#memory.rowSize);
+    for (let from = 0, to = 1; from < numbers.length; from = to++) {
+      while (numbers[to] === numbers[to - 1]! + 1) to++;
+      this.rows.copy(numbers[from]!, to - from, block + from * this.#memory.rowSize);
+    }
   }
 
   #addSuccessors(from: number, start: number, end: number): void {

@@ -3,7 +3,7 @@
 import { type Graph, PRUNED } from '../../liveness/graph.ts';
 import { INFO, PARENT } from '../core/expander.ts';
 import type { Search } from '../core/search.ts';
-import { ensureLength, growingInts } from '../memo/growing-ints.ts';
+import { ensureLength, type GrowingInts, growingInts } from '../memo/growing-ints.ts';
 import { sizeLimits } from '../size-limits.ts';
 
 /**
@@ -70,9 +70,12 @@ class Edges {
     expander.begin(batch.length);
     for (let index = 0; index < batch.length; ) {
       const to = expander.findAgain(index);
+      const { infos, fingerprints } = expander;
+      const targets = this.#index.numbersOf(fingerprints);
       let next = 0;
       for (; index < to; index++) {
-        next = this.#addSuccessors(batch[index]!, index, next);
+        for (; infos[INFO * next + PARENT] === index; next++)
+          this.#addSuccessor(batch[index]!, next, targets[next]!);
         if (mayPrune)
           for (const label of expander.prunedLabelsAt(index)) this.#push(PRUNED, label, 0);
         ends[batch[index]! + 1] = this.#count;
@@ -81,28 +84,25 @@ class Edges {
     }
   }
 
-  /** Adds the edges to a state's successors, which start at index `next`. Returns the index at which those of the next state start. */
-  #addSuccessors(state: number, index: number, next: number): number {
+  #addSuccessor(state: number, successor: number, target: number): void {
     const { expander } = this.#search;
-    const { infos, fingerprints } = expander;
-    let successor = next;
-    for (; infos[INFO * successor + PARENT] === index; successor++) {
-      const target = this.#index.numberOf(fingerprints, successor);
-      const raised = expander.increasesAt(successor);
-      // Stuttering does not matter for liveness.
-      if (target !== state || raised > 0)
-        this.#push(target < 0 ? PRUNED : target, expander.labelOf(successor), raised);
-    }
-    return successor;
+    const raised = expander.increasesAt(successor);
+    // Stuttering does not matter for liveness.
+    if (target !== state || raised > 0)
+      this.#push(target < 0 ? PRUNED : target, expander.labelOf(successor), raised);
   }
 
   #push(target: number, label: number, raised: number): void {
     const index = this.#count++;
-    for (const ints of [this.#targets, this.#labels, this.#raised]) ensureLength(ints, index + 1);
-    this.#targets.data[index] = target;
-    this.#labels.data[index] = label;
-    this.#raised.data[index] = raised;
+    store(this.#targets, index, target);
+    store(this.#labels, index, label);
+    if (this.#search.compiled.orbits) store(this.#raised, index, raised);
   }
+}
+
+function store(ints: GrowingInts, index: number, value: number): void {
+  ensureLength(ints, index + 1);
+  ints.data[index] = value;
 }
 
 /** A hash table from fingerprints to state numbers. */
@@ -126,6 +126,18 @@ class StateIndex {
   /** The number of the state whose fingerprint is at index `index` of `fingerprints`, or -1 if there is none. */
   numberOf(fingerprints: Int32Array, index: number): number {
     return this.#buckets[this.#bucketOf(fingerprints, index)]! - 1;
+  }
+
+  /** Like `numberOf` for each fingerprint. The first two loops only prefetch: they have no branches, so their cache misses overlap. */
+  numbersOf(fingerprints: Int32Array): Int32Array {
+    const numbers = new Int32Array(fingerprints.length / 4);
+    for (let index = 0; index < numbers.length; index++)
+      numbers[index] = this.#buckets[fingerprints[4 * index]! & this.#mask]!;
+    for (let index = 0; index < numbers.length; index++)
+      numbers[index] = this.#fingerprints[4 * Math.max(0, numbers[index]! - 1)]!;
+    for (let index = 0; index < numbers.length; index++)
+      numbers[index] = this.numberOf(fingerprints, index);
+    return numbers;
   }
 
   /** The bucket that holds a fingerprint, or the empty one where it belongs. */
