@@ -58,8 +58,9 @@ export class PropertyFilter {
   /** The properties that a row violates or witnesses. @param number the number of its state */
   check(row: number, number: number): readonly number[] {
     const { kernel } = this.#memory;
+    if (this.#readsAll) return this.#evaluate(row, number);
     // An earlier row of the same batch may have added a matching entry.
-    if (!this.#readsAll && kernel.findResult(this.#table, row) !== 0) return [];
+    if (kernel.findResult(this.#table, row) !== 0) return [];
     const properties = this.#evaluate(row, number);
     this.#refresh();
     if (properties.length === 0 && !this.#readsAll) this.#memory.addResult(this.#table, row, []);
