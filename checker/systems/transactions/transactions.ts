@@ -39,7 +39,13 @@ const EXPECTED = {
   }),
 };
 
-/** Exponential backoff after errors, in milliseconds, so that some transactions remain for when a server has restarted. */
+/**
+ * After this many errors without any commit, the server is presumed to be down. Fewer may be conflicts, after which a client must not
+ * pause, because the others would then run without concurrency.
+ */
+const OUTAGE_ERRORS = 10;
+
+/** Exponential backoff during an outage, in milliseconds, so that some transactions remain for when the server has restarted. */
 const MIN_BACKOFF = 100;
 const MAX_BACKOFF = 1000;
 
@@ -99,11 +105,14 @@ export async function transactions(
         responses && operations.some((operation) => operation.kind === kind),
     );
   let remaining = total;
+  let errorsInARow = 0;
   const recordAll = async (client: string): Promise<void> => {
     try {
       for (let backoff = MIN_BACKOFF; remaining-- > 0; ) {
-        if (await record(client, next())) backoff = MIN_BACKOFF;
-        else if (hasCommitted('append')) {
+        if (await record(client, next())) {
+          errorsInARow = 0;
+          backoff = MIN_BACKOFF;
+        } else if (++errorsInARow >= OUTAGE_ERRORS && hasCommitted('append')) {
           await pause(backoff);
           backoff = Math.min(2 * backoff, MAX_BACKOFF);
         }

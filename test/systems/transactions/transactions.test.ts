@@ -6,7 +6,7 @@ import { transactions } from '../../../checker/systems/transactions/transactions
 type Lists = ReadonlyMap<string, readonly number[]>;
 
 /** A store in memory. Its transactions read a snapshot; with `isSerial` none runs at the same time as another one. */
-function store(isSerial: boolean) {
+function store(isSerial: boolean, onConflict: 'retry' | 'throw' = 'retry') {
   let lists: Lists = new Map();
   return async (operations: readonly Operation[]): Promise<readonly unknown[]> => {
     for (;;) {
@@ -19,7 +19,10 @@ function store(isSerial: boolean) {
       });
       if (!isSerial) await new Promise(setImmediate);
       const changed = operations.filter(({ kind }) => kind === 'append').map(({ key }) => key);
-      if (changed.some((key) => lists.get(key) !== snapshot.get(key))) continue;
+      if (changed.some((key) => lists.get(key) !== snapshot.get(key))) {
+        if (onConflict === 'retry') continue;
+        throw new Error('conflict');
+      }
       lists = new Map([...lists, ...changed.map((key) => [key, own.get(key) ?? []] as const)]);
       return answers;
     }
@@ -34,6 +37,14 @@ test('a serial store is serializable, and one with snapshots has write skew', as
   expect(snapshots).toBeIsolated('snapshot isolation');
   expect(snapshots).not.toBeSerializable();
   expect(() => expect(snapshots).toBeSerializable()).toThrow('Write skew (G2-item)');
+});
+
+test('clients stay concurrent if a store throws on conflicts', async () => {
+  const options = { transactions: 300, clients: 4, isRefusal: () => true };
+  const history = await transactions(store(false, 'throw'), options);
+  const overlapping = history.filter(({ from, to = from }) => to > from + 1);
+  expect(overlapping).toHaveLength(300);
+  expect(() => expect(history).toBeSerializable()).toThrow('Write skew (G2-item)');
 });
 
 test('runs the same transactions for the same seed, in lists of their own', async () => {
