@@ -8,6 +8,11 @@ import type {
 import { normalizeResponse, toPlainData } from './normalize-responses.ts';
 import { anObject, type RecordedCall } from './recorded-call.ts';
 
+/** The calls whose results the built-in specifications ignore. */
+type Update = 'write' | 'put' | 'remove' | 'add' | 'enqueue' | 'acquire' | 'release';
+
+type IgnoredResult<Kind> = [Kind] extends [Update] ? unknown : never;
+
 /** Records a test's calls to a real system and their responses, as a history to check for linearizability. */
 export interface Recorder<C extends Call, Response> {
   /**
@@ -16,10 +21,13 @@ export interface Recorder<C extends Call, Response> {
    * @param run calls the real system. If it returns undefined, the response is 'ok', or null if the object returns values for this call
    * @returns the result of `run`
    */
-  // biome-ignore lint/suspicious/noConfusingVoidType: clients of databases return Promise<void>.
-  readonly call: <Result extends Response | undefined | void>(
+  readonly call: <
+    // biome-ignore lint/suspicious/noConfusingVoidType: clients of databases return Promise<void>.
+    Result extends Response | undefined | void | IgnoredResult<Kind>,
+    Kind extends C['kind'] = C['kind'],
+  >(
     client: string,
-    call: C,
+    call: C & { readonly kind: Kind },
     run: () => Promise<Result> | Result,
   ) => Promise<Result>;
   /** The calls so far, for `checkHistory` and `toBeLinearizable`. */

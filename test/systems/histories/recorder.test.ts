@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { casRegister } from '../../../checker/index.ts';
-import { recorder } from '../../../checker/systems/histories/recorder.ts';
+import { casRegister, keyValueMap } from '../../../checker/index.ts';
+import { type Recorder, recorder } from '../../../checker/systems/histories/recorder.ts';
 import '../../../checker/commands/library/vitest.ts';
 
 const object = casRegister<number | null>(null);
@@ -38,6 +38,30 @@ test('a call that throws may have taken effect, unless isRefusal recognizes the 
   await read(2);
   expect(calls.history).not.toBeLinearizable(object);
   expect(() => expect(calls.history).toBeLinearizable(object)).toThrow('produces this response');
+});
+
+test('an update may return a value of any type, but a read may not', async () => {
+  const map = keyValueMap<number, string>();
+  const calls = recorder(map);
+  const store = new Map<number, string>();
+  await calls.call('ann', { kind: 'put', key: 1, value: 'x' }, () => store.set(1, 'x'));
+  const existed: boolean = await calls.call('ann', { kind: 'remove', key: 1 }, async () =>
+    store.delete(1),
+  );
+  expect(existed).toBe(true);
+  expect(calls.history).toBeLinearizable(map);
+  // @ts-expect-error: the values are strings.
+  await calls.call('ann', { kind: 'get', key: 1 }, () => 7);
+  expect(calls.history).not.toBeLinearizable(map);
+});
+
+test('a generic function can make calls', async () => {
+  const respond = <C extends { readonly kind: string }, Response>(
+    calls: Recorder<C, Response>,
+    call: C,
+    response: Response,
+  ) => calls.call('ann', call, () => response);
+  expect(await respond(recorder(object), { kind: 'read' }, null)).toBe(null);
 });
 
 test('a client makes one call at a time', async () => {
