@@ -9,8 +9,9 @@ import { currentRuntime } from './runtime/runtime.ts';
 export const caller = (): string => currentRuntime()?.caller() ?? '';
 
 /**
- * Names the method of a fake that Holds calls when a task crashes or dies of an uncaught error. The method receives the task's name. Use
- * it to release what the task held, as a database does when a connection closes.
+ * Names the method of a fake that Holds calls when a task crashes, or dies of an unhandled rejection or an exception in a callback. It is
+ * not called when the task's own function throws. The method receives the task's name. Use it to release what the task held, as a database
+ * does when a connection closes.
  *
  * ```ts
  * async lock() { if (this.owner) return new Promise(() => {}); this.owner = caller(); }

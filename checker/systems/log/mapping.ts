@@ -136,10 +136,11 @@ const DEFINITION = fields({
  * });
  * ```
  *
- * @param model the protocol of the spec, which supplies the types
+ * @param model the protocol of the spec, which supplies the types of the roles' states
  * @param spec the spec whose safety properties the log must satisfy
  * @param definition `state` has a function for each role whose state is logged, which returns the logged fields. `message` does the same
- * for messages, and `line` translates a line of the log into a step.
+ * for messages, and `line` translates a line of the log into a step. To read more of a message than its `kind`, annotate the parameter of
+ * `message` with your type of messages.
  */
 export function logOf<
   Locals,
