@@ -136,21 +136,22 @@ const DEFINITION = fields({
  * });
  * ```
  *
- * @param model the protocol of the spec, which supplies the types of the roles' states
+ * @param model the protocol of the spec, which supplies the types
  * @param spec the spec whose safety properties the log must satisfy
  * @param definition `state` has a function for each role whose state is logged, which returns the logged fields. `message` does the same
- * for messages, and `line` translates a line of the log into a step. To read more of a message than its `kind`, annotate the parameter of
- * `message` with your type of messages.
+ * for messages, and `line` translates a line of the log into a step.
  */
 export function logOf<
   Locals,
   Parameters,
   History,
   R extends Rules,
-  M extends Message = Message,
+  Sent extends Message = Message,
   Line = unknown,
+  // The parameter of `message` may be annotated with another type than the model's.
+  M extends Message = Sent,
 >(
-  model: Protocol<Locals, Parameters, History, R>,
+  model: Protocol<Locals, Parameters, History, R, Sent>,
   spec: Spec,
   definition: LogDefinition<Locals, M, Line>,
 ): LogMapping {
