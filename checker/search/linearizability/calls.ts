@@ -80,7 +80,7 @@ export interface ProtocolWithCalls<Locals, Parameters, R extends Rules = Rules>
  * and to `linearizable` or `sequentiallyConsistent`.
  * @param protocol a protocol without a history variable
  * @param definition `object` is the sequential specification, and `clients` has the functions `invoked` and `answered` for each role
- * that calls it. `keep: 'monitor'` reduces the number of states, but supports only `linearizable`.
+ * that calls it. `keep: 'monitor'`, in place of the default `'history'`, reduces the number of states, but supports only `linearizable`.
  */
 export function calls<
   Locals,
