@@ -14,6 +14,8 @@ export class ServerClock {
   startDate = Date.now();
   /** The virtual milliseconds that have passed since then. */
   elapsed = 0;
+  /** The sequence number that the first entry of a Redis stream gets in each millisecond. */
+  firstSequence = 0;
   readonly findings = new Map<string, Finding>();
 
   /** Notes that a request depends on a real clock of a server, which is wrong only once virtual time has passed. */

@@ -179,6 +179,7 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
   }
 
   async advanceSequences(): Promise<void> {
+    this.clock.firstSequence = 1;
     await Promise.all(this.#databases.map((database) => database.advanceSequences?.()));
   }
 
@@ -212,6 +213,7 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
       this.#network.rejection = undefined;
       this.#hasThrownRejection = false;
       this.clock.elapsed = 0;
+      this.clock.firstSequence = 0;
       await this.#restoreData();
     }
   }

@@ -6,6 +6,7 @@ import {
   each,
   holds,
   type Setup,
+  sleep,
   startServers,
   type View,
   type ViewProperty,
@@ -131,6 +132,14 @@ function keys({ cache, io }: Setup): void {
     serial({ cache }, async (name, at) => {
       await io[at].xadd('events', '*', 'by', name);
       await io[at].zadd('seen', at, String(Math.random()));
+    }),
+  );
+
+  holds(
+    'entries of a stream whose ids share a millisecond only if the tasks overlap',
+    serial({ cache }, async (name, at) => {
+      await sleep(1000);
+      return io[at].xadd('events', '*', 'by', name);
     }),
   );
 

@@ -204,6 +204,24 @@ export function idleTime({ cache, io: [one, two] }: Setup): void {
     ];
     return ids.map((id) => id?.replace(/^\d+/, (time) => String(Number(time) - start)));
   }, ['60000-0', '60000-1', '60000-0', '0-7']);
+  returns(world)('the id of a stream entry ignores real time before the first timer', async () => {
+    const start = Date.now();
+    const spendRealTime = () => one.eval('for i = 1, 1e6 do end', 0);
+    const add = async () => {
+      await spendRealTime();
+      return String(await one.xadd('log', '*', 'a', 1));
+    };
+    const ids = [await add(), await add()];
+    await one.xdel('log', ...ids);
+    ids.push(await add());
+    await one.xadd('log', `${start + 1}-4`, 'a', 1);
+    ids.push(await add());
+    return ids.map((id) => id.replace(/^\d+/, (time) => String(Number(time) - start)));
+  }, ['0-0', '0-1', '0-2', '1-5']);
+  returns(world)('a stream entry may have more fields than a Lua call', async () => {
+    await one.xadd('log', '*', ...Array.from({ length: 9000 }, (_, index) => index));
+    return [await one.xlen('log')];
+  }, [1]);
   async function consume(name: string, client: Redis): Promise<void> {
     if (await client.setnx('ready', 1))
       await client

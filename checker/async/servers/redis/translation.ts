@@ -10,9 +10,11 @@ import { hashOf, type RedisRequest, toRedisRequest } from './commands.ts';
 import { buffersOf, encode, firstFrame } from './resp.ts';
 import { PRELUDE } from './virtual-ttls.ts';
 
-const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME)$/;
+const TIMED = /^(H?P?(EXPIRE(AT|TIME)?|TTL)|[HMP]?SETEX|H?GETEX|RESTORE|TIME|XADD)$/;
 const RANDOM = /\b(SRANDMEMBER|SPOP|RANDOMKEY|HRANDFIELD|ZRANDMEMBER|math\.random)\b/i;
 const REAL_CLOCK = /^(OBJECT IDLETIME|XINFO CONSUMERS|LASTSAVE)\b/i;
+/** The stack of Lua holds 8,000 values. */
+const MAX_LUA_ARGUMENTS = 7900;
 
 export const UNKNOWN_SCRIPT = [
   'the clock of a Redis script or function whose source Holds has not seen',
@@ -51,10 +53,11 @@ export function translateToVirtualTime(request: RedisRequest, clock: ServerClock
   if (REAL_CLOCK.test(text))
     clock.noteClockRead(`${name} in Redis`, 'Store timestamps from Date.now(), and compare those.');
   if (runsUnknownScript(request)) clock.noteClockRead(...UNKNOWN_SCRIPT);
-  const isTimed =
-    TIMED.test(name) ||
-    (name === 'SET' && args.length > 3) ||
-    (name === 'XADD' && clock.elapsed > 0);
+  if (name === 'XADD' && args.length > MAX_LUA_ARGUMENTS) {
+    clock.noteClockRead('the id of a very wide stream entry', 'Pass XADD an id, or fewer fields.');
+    return request;
+  }
+  const isTimed = TIMED.test(name) || (name === 'SET' && args.length > 3);
   if (source === undefined && !isTimed) return request;
   // A line with flags must stay the first.
   const [, flags = '', body = 'return redis.pcall(unpack(ARGV))'] =
@@ -63,7 +66,7 @@ export function translateToVirtualTime(request: RedisRequest, clock: ServerClock
     name.endsWith('_RO') ? 'EVAL_RO' : 'EVAL',
     Buffer.from(flags + PRELUDE + body, 'latin1'),
     ...(isTimed ? ['0', name, ...args] : args.slice(1)),
-    ...[clock.startDate, clock.elapsed].map(String),
+    ...[clock.startDate, clock.elapsed, clock.firstSequence].map(String),
   ]);
   return { ...request, bytes };
 }

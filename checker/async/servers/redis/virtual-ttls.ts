@@ -23,6 +23,7 @@ export const EXPIRY = `local function expiry(call, ...)
  * server rejects them. It is one line, which keeps the line numbers in the script's errors.
  */
 export const PRELUDE = `local redis = (function() ${EXPIRY}
+  local firstSequence = tonumber(table.remove(ARGV))
   local elapsed = tonumber(table.remove(ARGV))
   local now, date = ${EPOCH} + elapsed, tonumber(table.remove(ARGV)) + elapsed
   local function deadline(amount, isPrecise, isAbsolute)
@@ -35,6 +36,11 @@ export const PRELUDE = `local redis = (function() ${EXPIRY}
     if type(value) ~= 'number' or value < 0 then return value end
     value = value - (value < ${EPOCH} and date - elapsed or now) + (isAbsolute and date or 0)
     return isPrecise and value or math.floor(value / 1000 + 0.5) end
+  local function nextId(stream)
+    local info = redis.pcall('XINFO', 'STREAM', stream)
+    local time, sequence = (info.map and info.map['last-generated-id'] or info[8] or '0-0'):match('(%d+)%-(%d+)')
+    if tonumber(time) < math.floor(date) then return ('%.0f-%d'):format(math.floor(date), firstSequence) end
+    return ('%s-%.0f'):format(time, sequence + 1) end
   local FIRST_OPTION = { SET = 3, GETEX = 2, HGETEX = 2, HSETEX = 2, MSETEX = 2 }
   local function translated(call) return function(command, ...)
     local name, args = tostring(command):upper(), { ... }
@@ -56,8 +62,8 @@ export const PRELUDE = `local redis = (function() ${EXPIRY}
       while tostring(args[i]):match('^[%a~=]+$') and i < #args do
         local hasValue = ('MAXLEN MINID LIMIT ~ ='):find(args[i]:upper(), 1, true) and not tostring(args[i + 1]):match('^[~=]$')
         i = i + (hasValue and 2 or 1) end
-      if args[i] == '*' and elapsed > 0 then
-        args[i] = ('%.0f-0'):format(math.floor(date))
+      if args[i] == '*' then
+        args[i] = nextId(args[1])
         local id = redis.pcall(command, unpack(args))
         if type(id) == 'string' then return id end end
       return call(command, ...)
