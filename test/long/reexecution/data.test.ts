@@ -135,13 +135,13 @@ function keys({ cache, io }: Setup): void {
     }),
   );
 
-  holds(
-    'entries of a stream whose ids share a millisecond only if the tasks overlap',
-    serial({ cache }, async (name, at) => {
+  holds('entries of a stream whose ids share a millisecond only if the tasks overlap', {
+    ...serial({ cache }, async (name, at) => {
       await sleep(1000);
       return io[at].xadd('events', '*', 'by', name);
     }),
-  );
+    end: ({ ann, bob }) => [ann, bob].some(({ result }) => String(result).endsWith('-0')),
+  });
 
   const expiring = serial({ cache }, async (_, at) => {
     await io[at].set('lock', 'taken');

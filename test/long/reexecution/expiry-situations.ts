@@ -216,8 +216,10 @@ export function idleTime({ cache, io: [one, two] }: Setup): void {
     ids.push(await add());
     await one.xadd('log', `${start + 1}-4`, 'a', 1);
     ids.push(await add());
+    const withResp3 = "redis.setresp(3) return redis.call('XADD', 'log', '*', 'a', 1)";
+    ids.push(String(await one.eval(withResp3, 0)));
     return ids.map((id) => id.replace(/^\d+/, (time) => String(Number(time) - start)));
-  }, ['0-0', '0-1', '0-2', '1-5']);
+  }, ['0-0', '0-1', '0-2', '1-5', '1-6']);
   returns(world)('a stream entry may have more fields than a Lua call', async () => {
     await one.xadd('log', '*', ...Array.from({ length: 9000 }, (_, index) => index));
     return [await one.xlen('log')];

@@ -54,7 +54,10 @@ export function translateToVirtualTime(request: RedisRequest, clock: ServerClock
     clock.noteClockRead(`${name} in Redis`, 'Store timestamps from Date.now(), and compare those.');
   if (runsUnknownScript(request)) clock.noteClockRead(...UNKNOWN_SCRIPT);
   if (name === 'XADD' && args.length > MAX_LUA_ARGUMENTS) {
-    clock.noteClockRead('the id of a very wide stream entry', 'Pass XADD an id, or fewer fields.');
+    clock.noteClockRead(
+      'the id of a stream entry with thousands of fields',
+      'Use fewer fields. If the code chooses the id itself, accept this warning.',
+    );
     return request;
   }
   const isTimed = TIMED.test(name) || (name === 'SET' && args.length > 3);
