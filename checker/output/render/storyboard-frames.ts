@@ -19,7 +19,7 @@ import {
   FRAME_TITLE,
   FRAME_WRONG,
   FRAMED_CELL,
-  lastStepStyle,
+  markedStyle,
   PROCESS_NAME,
   SUBHEADING,
   TICK,
@@ -74,7 +74,7 @@ export function drawStoryboard(
     for (const [column, frame] of row.entries()) {
       const index = first + column;
       const rect = { left: column * (frameWidth + GAP), top: bottom, width: frameWidth, height };
-      const style = frame.step === trace.steps.length ? lastStepStyle(trace, FRAME) : FRAME;
+      const style = markedStyle(trace, steps[frame.step - 1]!, FRAME);
       boxes.push(boxAt(`frame_${index + 1}`, rect, titles[index]!, style));
       boxes.push(
         ...drawRows(frame, frames[index - 1], { ...rect, top: bottom + title, names, scale }),

@@ -8,11 +8,12 @@ const trace = traceFromJson(
   readFileSync('counterexamples/paxos/ignores-the-accepted-value.json', 'utf8'),
 );
 
-test('the diagram and the graph give a thick border to the same step', () => {
+test('the diagram, its storyboard and the graph give a thick border to the same step', () => {
   const inGraph = traceToDot(trace).match(/(?<=step)\d+(?= .*class="cause")/g);
   const thick = traceToDiagram(trace).boxes.filter(({ style }) => style?.thickness === 3);
   expect(inGraph).toHaveLength(1);
-  expect(thick.map(({ name }) => name)).toEqual([`step_${inGraph}`]);
+  const frame = trace.frames!.findIndex(({ step }) => step === Number(inGraph)) + 1;
+  expect(thick.map(({ name }) => name)).toEqual([`frame_${frame}`, `step_${inGraph}`]);
 });
 
 test('no arrow leads to a message that has not arrived', () => {
