@@ -199,15 +199,16 @@ test.each([
   expect(init({ 'package.json': MANIFEST, ...files }).out).toContain(`Next: ${manager} install\n`);
 });
 
-test('a packed file that Git ignores is reported with the remedy', () => {
+test.each([
+  ['holds-1.tgz', 'holds-1.tgz'],
+  ['für später/holds (1).tgz', '"für später/holds (1).tgz"'],
+])('the packed file %s is reported with the remedy if Git ignores it', (path, word) => {
   const repository = {
     '.git/HEAD': 'ref: refs/heads/main\n',
     '.git/objects/keep': '',
     '.git/refs/keep': '',
-    'package.json': '{ "dependencies": { "holds": "file:holds-1.tgz" } }',
+    'package.json': `{ "dependencies": { "holds": "file:${path}" } }`,
   };
-  expect(init({ ...repository, '.gitignore': '*.tgz' }).out).toContain(
-    'git add --force holds-1.tgz\n',
-  );
+  expect(init({ ...repository, '.gitignore': '*.tgz' }).out).toContain(`git add --force ${word}\n`);
   expect(init(repository).out).not.toContain('Warning');
 });

@@ -5,6 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { describeEncodingError } from '../../../loading/encoding.mjs';
+import { quoteFor } from '../../../loading/shell.mjs';
 
 /**
  * @typedef {object} Manifest The fields of a package.json that `init` reads.
@@ -105,11 +106,16 @@ export const isNewProject = (project) =>
  * @param {readonly string[]} paths
  */
 export function warnIfIgnored(paths) {
-  // Without Git or a repository, there is no output.
-  const { stdout } = spawnSync('git', ['check-ignore', '--', ...paths], { encoding: 'utf8' });
+  // Without Git or a repository, there is no output. Without -z, Git escapes unusual characters.
+  const input = paths.join('\0');
+  const { stdout } = spawnSync('git', ['check-ignore', '--stdin', '-z'], {
+    input,
+    encoding: 'utf8',
+  });
   if (!stdout) return;
-  const ignored = stdout.trim().split('\n');
+  const ignored = stdout.split('\0').slice(0, -1);
+  const words = ignored.map((path) => quoteFor(path, process.platform === 'win32'));
   process.stdout.write(
-    `\nWarning: Git ignores ${ignored.join(', ')}, which CI and other clones of this project need.\nRun this in the project: git add --force ${ignored.join(' ')}\n`,
+    `\nWarning: Git ignores ${ignored.join(', ')}, which CI and other clones of this project need.\nRun this in the project: git add --force ${words.join(' ')}\n`,
   );
 }
