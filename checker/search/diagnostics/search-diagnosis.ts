@@ -115,8 +115,9 @@ export class SearchDiagnosis {
 
   #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {
     const functions = this.#outerVariables?.functions ?? [];
+    const { model } = this.configuration;
     // Holds generates the actions of async code.
-    const isAsync = this.configuration.model.actions.some(({ isBuiltIn }) => isBuiltIn);
+    const isAsync = model.kind === 'system' && model.isAsync;
     if (isAsync || functions.length === 0) return [];
     const sample = sampleOf(this.configuration, functions, states);
     // A field that seems never to be read may be there for a property that is not selected.

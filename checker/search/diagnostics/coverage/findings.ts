@@ -25,8 +25,8 @@ export function coverageFindings(
   if (results.some(({ coverage }) => coverage === undefined)) return [notMeasured(results)];
   const unreached = findUnreachedBranches(results);
   const modelBranches = unreached.filter(({ property }) => property === undefined);
-  // Only async code has actions that Holds generates.
-  const isAsync = configuration.model.actions.some(({ isBuiltIn }) => isBuiltIn);
+  const { model } = configuration;
+  const isAsync = model.kind === 'system' && model.isAsync;
   return [
     ...(isAsync ? unreachedCode(modelBranches) : modelBranches.map(unreachedBranch)),
     ...unreached.filter(({ property }) => property !== undefined).map(unreachedConclusion),
