@@ -1,5 +1,6 @@
-/** Generates the pictures of the page on debugging from its own example. Vitest's `-u` rewrites the two SVG files. */
+/** Generates the pictures of the page on debugging from its own example, and tries its breakpoint. Vitest's `-u` rewrites the SVG files. */
 
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -9,10 +10,10 @@ import { follow, pages, write } from '../pages.ts';
 
 const project = resolve(mkdtempSync(join('test', '.docs-')));
 const TRACE = 'counterexamples/payment/one-charge';
+const tutorial = pages.get('docs/tutorials/debugging-a-counterexample.md') ?? '';
 
 beforeAll(async () => {
-  const [first] = follow(pages.get('docs/tutorials/debugging-a-counterexample.md') ?? '').commands;
-  write(project, first?.files ?? new Map());
+  write(project, follow(tutorial.slice(0, tutorial.indexOf('## Confirm the fix'))).files);
   await started(['payment', '--output', 'dot=graph.svg'], 'check', {}, project);
 });
 afterAll(() => rmSync(project, { recursive: true }));
@@ -24,6 +25,21 @@ test.each([
   await expect(readFileSync(join(project, file), 'utf8')).toMatchFileSnapshot(
     resolve('docs/images', image),
   );
+});
+
+/** A debugger that prints the bank's state at each stop. */
+const DEBUGGER = `data:text/javascript,
+  import { Session } from 'node:inspector';
+  const session = new Session();
+  session.connect();
+  session.post('Debugger.enable');
+  session.on('Debugger.paused', ({ params: { callFrames: [{ callFrameId }] } }) =>
+    session.post('Debugger.evaluateOnCallFrame', { callFrameId, expression: 'console.log(JSON.stringify(me))' }));`;
+
+test('a debugger stops in the handler of step 5', () => {
+  const args = ['--import', 'tsx', '--import', DEBUGGER, 'debug.ts'];
+  const out = execFileSync(process.execPath, args, { cwd: project, encoding: 'utf8' });
+  expect([...new Set(out.trim().split('\n'))]).toEqual(['{"charges":1,"seen":false}', 'VIOLATED']);
 });
 
 // Pixels differ between machines, so the screenshot is taken only if it has been deleted.
