@@ -68,6 +68,7 @@ const TEXTS: Readonly<Record<string, string>> = {
   'marks for the direction of writing': '\u202eabc\u2066\u200f\u061c',
   'the end of a script': '<!-- <script> </script> </style> ]]> -->',
   'Markdown, Mermaid and Graphviz': '| ``` ` [a](b) &lt; #35; end; %% \\N \\" {c} : $x$',
+  'other scripts, patterns and a final backslash': 'Ünï 日本語 😀 עברית e\u0301\u0301 %s $& /* \\',
 };
 
 /** What must not reach a reader, besides line breaks. */

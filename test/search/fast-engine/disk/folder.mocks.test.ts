@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeEach, expect, test, vi } from 'vitest';
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import type { Spec } from '../../../../checker/language/spec/spec.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
@@ -24,12 +24,16 @@ import { countersSpec } from './counters.ts';
 const disk = vi.hoisted(() => ({
   freeBytes: Number.POSITIVE_INFINITY,
   syncs: Number.POSITIVE_INFINITY,
+  isMounted: true,
 }));
 
 vi.mock('node:fs', async (original) => {
   const fs = await original<typeof import('node:fs')>();
   return {
     ...fs,
+    existsSync: (path: string) => disk.isMounted && fs.existsSync(path),
+    statSync: (...given: Parameters<typeof fs.statSync>) =>
+      disk.isMounted ? fs.statSync(...given) : undefined,
     writeSync: (...given: Parameters<typeof fs.writeSync>) => {
       disk.freeBytes -= Number(given[3]);
       if (disk.freeBytes < 0)
@@ -169,6 +173,14 @@ test('the files of Finder and Explorer do not keep a search from resuming', asyn
   const { states } = await runSearch();
   for (const name of ['.DS_Store', '._keys', 'desktop.ini']) writeFileSync(join(folder, name), '');
   expect(await runSearch()).toMatchObject({ states, restored: { states } });
+});
+
+test('a missing drive is named', async () => {
+  disk.isMounted = false;
+  onTestFinished(() => {
+    disk.isMounted = true;
+  });
+  await expect(runSearch()).rejects.toThrow(/the drive \S+ does not exist/);
 });
 
 test('a folder with other files is rejected', async () => {
