@@ -81,7 +81,7 @@ export async function runWithin(
   seconds: () => number = startStopwatch(),
 ): Promise<void> {
   let lastCheck = 0;
-  const isPauseDue = () => !search.isOver && pause?.isDue(search.effort ?? 0);
+  const isPauseDue = () => !search.isOver && pause?.isDue(search);
   /** Runs the search for one interval, and returns whether it has finished. */
   const runSlice = () => {
     while (!slices.next().done) if (isPauseDue() || seconds() - lastCheck >= INTERVAL) return false;

@@ -16,7 +16,7 @@ import type { SearchKind } from '../search-kind.ts';
 import { isWitness } from '../semantics/evaluate-predicate.ts';
 import { stateSearch } from '../state-search.ts';
 import { ENDED_BY_VIOLATION } from './combine-rounds.ts';
-import { effortBeforeHunt, roundsOfHunt } from './portfolio.ts';
+import { isHuntDue, roundsOfHunt } from './portfolio.ts';
 
 /** A hunt ends when the process has filled this share of the memory limit, so that it does not end the search that it interrupts. */
 const MEMORY_SHARE = 0.75;
@@ -33,7 +33,7 @@ async function search(configuration: Configuration, options: SearchOptions): Pro
   const result = await stateSearch.search(configuration, {
     ...options,
     pause: {
-      isDue: (effort) => violations.length === 0 && effort >= effortBeforeHunt(hunts),
+      isDue: (effort) => violations.length === 0 && isHuntDue(hunts, effort),
       async run(progress) {
         const onProgress = ({ megabytes, transitions }: SearchProgress) =>
           options.onProgress?.({

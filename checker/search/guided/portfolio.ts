@@ -7,7 +7,7 @@ import { sumOf } from '../../language/collections.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import { hasEventLoop } from '../../language/model/mutable/pure-role.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
-import type { SearchOptions } from '../engine/result.ts';
+import type { SearchEffort, SearchOptions } from '../engine/result.ts';
 import type { Episode, Heuristic, StrategyName } from '../engine/strategies.ts';
 
 /** One of the independent searches that make up a guided search. */
@@ -147,8 +147,14 @@ const HUNT_EFFORTS = [
   { chains: 400_000, episodes: 250_000 },
 ];
 
-/** Hunts begin after a few seconds, and the gaps between them grow, so that both short and very long searches pay little. */
-export const effortBeforeHunt = (hunt: number): number => 100_000 * (hunt + 1) ** 2;
+/** A search that more than doubles with each depth stays shallow and is unlikely to finish, so its hunts come this many times as early. */
+const EXPLOSION_FACTOR = 6;
+
+/** Hunts begin after some seconds, and the gaps between them grow, so that both short and very long searches pay little. */
+export function isHuntDue(hunt: number, { effort = 0, states, frontier }: SearchEffort): boolean {
+  const factor = frontier > states / 2 ? EXPLOSION_FACTOR : 1;
+  return factor * effort >= 60_000 * (hunt + 2) ** 2;
+}
 
 /** The options of the rounds for which a breadth-first search pauses. Each hunt begins its episodes with another heuristic. */
 export function roundsOfHunt(

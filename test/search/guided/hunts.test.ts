@@ -17,6 +17,7 @@ import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
 import { HUNTING } from '../../../checker/search/guided/hunts.ts';
+import { isHuntDue } from '../../../checker/search/guided/portfolio.ts';
 import { inSyncReplicasSpec } from '../../bench/models/in-sync-replicas.ts';
 import { slateSpec } from '../../bench/models/slate-spec.ts';
 import { run } from '../../commands/cli/fake-io.ts';
@@ -77,6 +78,11 @@ describe('deep bugs', () => {
     expect(activities).toContain(HUNTING);
     expect(hunted).toMatchObject({ outcome: 'holds', states: 16 ** 4 });
     expect(withoutCosts(hunted)).toEqual(withoutCosts(plain));
+  });
+
+  test('a search that more than doubles with each depth hunts earlier', () => {
+    expect(isHuntDue(0, { effort: 100_000, states: 1000, frontier: 700 })).toBe(true);
+    expect(isHuntDue(0, { effort: 100_000, states: 1000, frontier: 300 })).toBe(false);
   });
 
   test.each([
@@ -182,6 +188,7 @@ describe('full-size designs', { tags: ['nightly'], timeout: 900_000 }, () => {
   test.each([
     [LOST_WRITE, slateSpec],
     [['--set', 'awaitsProposed=false'], inSyncReplicasSpec],
+    [['--set', 'hasEarlierEpochs=true'], inSyncReplicasSpec],
   ])('the plain command finds a lost write with %j', async (args, design) => {
     const { properties } = await jsonOf(design, ...args, '--max-states', '100000000');
     expect(properties[0]).toMatchObject({ status: 'violated', mayNotBeShortest: true });

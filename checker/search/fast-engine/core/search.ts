@@ -178,9 +178,12 @@ export class Search implements Stoppable {
   get effort(): number {
     const { runs, budget } = this.compiled.calls;
     const { transitions } = this.expander;
+    // Under symmetry each transition also needs its orbit, at a cost that grows slowly with the group.
+    const groupSize = this.compiled.symmetry?.permutations.domain.groupSize ?? 1;
+    const orbitCost = Math.min(Math.sqrt(groupSize), 32);
     // Only breadth-first search expands states in blocks, which is far cheaper.
     const ofStates = this.#storage.isOrdered
-      ? this.size / 64 + transitions / 512
+      ? this.size / 64 + (orbitCost * transitions) / 512
       : this.size / 8 + transitions / 32 + this.#walkSteps / 16;
     return runs + budget.runs + ofStates;
   }

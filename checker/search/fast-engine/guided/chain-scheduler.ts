@@ -9,7 +9,9 @@
 import { getOrCreate } from '../../../language/collections.ts';
 import { stringifyJson } from '../../../language/values/canonical.ts';
 import { exactKindOf, type Transition } from '../../semantics/transition.ts';
+import type { CompiledModel } from '../compiled-model.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
+import { SlowLinks } from './slow-links.ts';
 import { type Cause, StepCauses } from './step-causes.ts';
 
 /** A step that keeps its identity while other steps are taken, such as the delivery of one message. Its label may change. */
@@ -18,16 +20,29 @@ interface PendingStep {
   readonly cause: Cause;
   /** The process that takes it, or the member of a state-machine model's action. */
   readonly actor: string | undefined;
+  readonly sender: string | undefined;
   /** The last turn in which it was enabled. */
   turn: number;
   due: number;
 }
+
+/** How one walk treats all steps of one name. Walks that differ in this way reach more extreme states (swarm testing). */
+interface Bias {
+  readonly meanDelay: number;
+  /** Which alternative of a step to take. Random choices would rarely let a request fail many times in a row. */
+  readonly alternative: (typeof ALTERNATIVES)[number];
+}
+
+const ALTERNATIVES = ['first', 'last', 'any', 'any', 'any', 'any'] as const;
 
 /** Within a walk, some kinds of step start chains up to this many times as often as others. */
 const MAX_BIAS = 8;
 
 /** A preempted chain waits this many times as long as a new one, on average. */
 const PREEMPTION_DELAY = 32;
+
+/** A message on a slow link usually waits until nothing else is left to do. */
+const SLOW_LINK_DELAY = 1000;
 
 export class ChainScheduler {
   /** The actor that began or resumed the running chain. */
@@ -37,21 +52,23 @@ export class ChainScheduler {
   readonly #random: (limit: number) => number;
   readonly #byLabel: (PendingStep | undefined)[] = [];
   readonly #byKey = new Map<string, PendingStep>();
-  /** The mean delay in this walk, by the name of the step. */
-  readonly #meanDelays = new Map<string, number>();
+  readonly #biases = new Map<string, Bias>();
+  readonly #links: SlowLinks;
   #enabled: readonly PendingStep[] = [];
   #previous: PendingStep | undefined;
   #turn = 0;
   #now = 0;
 
-  constructor(labels: StepLabels, random: (limit: number) => number) {
+  constructor({ labels, decomposition }: CompiledModel, random: (limit: number) => number) {
     this.#labels = labels;
     this.#causes = new StepCauses(labels);
     this.#random = random;
+    this.#links = new SlowLinks(decomposition.components, random);
   }
 
   beginWalk(): void {
-    this.#meanDelays.clear();
+    this.#biases.clear();
+    this.#links.beginWalk();
     this.#previous = undefined;
     this.#turn++;
     this.#now = 0;
@@ -62,7 +79,7 @@ export class ChainScheduler {
     this.#enabled = labels.map((label) => this.#stepOf(label));
     for (const step of this.#enabled) {
       if (step.turn < this.#turn && !isFault(step))
-        step.due = this.#now + (follows(step, this.#previous) ? 0 : this.#delayOf(step));
+        step.due = this.#now + this.#initialDelayOf(step);
       step.turn = this.#turn + 1;
     }
     this.#turn++;
@@ -70,7 +87,12 @@ export class ChainScheduler {
 
   /** The step that is due first; undefined if only faults are enabled. */
   next(): number | undefined {
-    return this.#earliest((step) => step.due);
+    const index = this.#earliest((step) => step.due);
+    if (index === undefined) return undefined;
+    const step = this.#enabled[index]!;
+    const { alternative } = this.#biasOf(step);
+    if (alternative === 'any') return index;
+    return alternative === 'first' ? this.#enabled.indexOf(step) : this.#enabled.lastIndexOf(step);
   }
 
   randomFault(): number | undefined {
@@ -97,6 +119,7 @@ export class ChainScheduler {
     if (isFault(step) || step.due === this.#now) return;
     this.#now = step.due;
     this.initiator = step.actor;
+    this.#links.beginChain();
   }
 
   /** Breaks ties at random. */
@@ -114,10 +137,23 @@ export class ChainScheduler {
     return best;
   }
 
+  #initialDelayOf(step: PendingStep): number {
+    const { sender, actor } = step;
+    if (sender && actor && this.#links.isSlow(sender, actor))
+      return SLOW_LINK_DELAY * this.#delayOf(step);
+    return follows(step, this.#previous) ? 0 : this.#delayOf(step);
+  }
+
   /** Delays are distributed exponentially, so a step that has waited is as likely to come next as a new one. */
-  #delayOf({ name }: PendingStep): number {
-    const mean = getOrCreate(this.#meanDelays, name, () => MAX_BIAS ** this.#fraction());
-    return -mean * Math.log(this.#fraction());
+  #delayOf(step: PendingStep): number {
+    return -this.#biasOf(step).meanDelay * Math.log(this.#fraction());
+  }
+
+  #biasOf({ name }: PendingStep): Bias {
+    return getOrCreate(this.#biases, name, () => ({
+      meanDelay: MAX_BIAS ** this.#fraction(),
+      alternative: ALTERNATIVES[this.#random(ALTERNATIVES.length)]!,
+    }));
   }
 
   #fraction(): number {
@@ -133,11 +169,11 @@ export class ChainScheduler {
 
   #identify(label: number, transition: Transition): PendingStep {
     const [name, actor] = [nameOf(transition), actorOf(transition)];
-    const sender = 'from' in transition ? transition.from : '';
+    const sender = 'from' in transition ? transition.from : undefined;
     const key = `${name} ${actor} ${sender} ${this.#labels.messageOf(label)}`;
     return getOrCreate(this.#byKey, key, () => {
       const cause = this.#causes.causeOf(label);
-      return { name, actor, cause, turn: -1, due: Infinity };
+      return { name, actor, sender, cause, turn: -1, due: Infinity };
     });
   }
 }

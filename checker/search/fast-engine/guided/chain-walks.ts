@@ -66,7 +66,7 @@ export class ChainWalks {
   constructor(search: Search, seed: number) {
     this.#search = search;
     this.#random = randomNumbers(seed);
-    this.#scheduler = new ChainScheduler(search.compiled.labels, this.#random);
+    this.#scheduler = new ChainScheduler(search.compiled, this.#random);
     this.#faults = new ChangePoints(this.#random);
     this.#beforeSteps = new ChangePoints(this.#random);
     this.#beforeWrites = new ChangePoints(this.#random);

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import { each, invariant, type Spec, spec, vocabulary } from '../../../../checker/index.ts';
+import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { checkConfiguration } from '../../../../checker/search/check.ts';
+import { searching } from '../../../reference/agreement.ts';
+
+const { protocol, role, sendAll, step } = vocabulary<{ readonly kind: 'write' }, 'node'>();
+
+async function outcomeOfWalks(checked: Spec) {
+  const options = { chains: {}, isPartial: true, maxEffort: 40_000, limits: { states: 1_000_000 } };
+  return (await checkConfiguration(configure(checked), searching('random', options))).outcome;
+}
+
+test.each([0, 3])('some walks take alternative %i of an action every time', async (failing) => {
+  const node = role({
+    initial: () => ({ calls: 0, failures: 0 }),
+    actions: {
+      call: ({ calls, failures }) =>
+        [0, 1, 2, 3].map((outcome) =>
+          step({ calls: calls + 1, failures: outcome === failing ? failures + 1 : 0 }),
+        ),
+    },
+  });
+  const model = protocol({ name: 'retries', roles: () => ({ node: { count: 1, role: node } }) });
+  const retries = spec(model, {
+    about: 'a call can fail many times in a row',
+    properties: [
+      invariant(
+        'the retries suffice',
+        each('node', ({ failures }) => failures < 15),
+      ),
+    ],
+  });
+  expect(await outcomeOfWalks(retries)).toBe('violated');
+});
+
+const replica = role({
+  initial: () => ({ sent: 0, received: 0 }),
+  actions: {
+    write: (me, { peers }) => step({ ...me, sent: me.sent + 1 }, sendAll(peers, { kind: 'write' })),
+  },
+  on: { write: (me) => step({ ...me, received: me.received + 1 }) },
+});
+const replicas = protocol({
+  name: 'replicas',
+  roles: () => ({ node: { count: 6, role: replica } }),
+});
+
+test('a partition cuts off one replica while the others keep up', async () => {
+  const partitioned = spec(replicas, {
+    about: 'one replica can miss the writes of all others',
+    properties: [
+      invariant('nobody is cut off', ({ node }) => {
+        const cutOff = node.count(({ received }) => received === 0);
+        const busy = node.count(({ sent, received }) => sent > 0 && received >= 10);
+        return cutOff !== 1 || busy !== 5;
+      }),
+    ],
+  });
+  expect(await outcomeOfWalks(partitioned)).toBe('violated');
+});
