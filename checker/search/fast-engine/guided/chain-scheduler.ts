@@ -111,6 +111,12 @@ export class ChainScheduler {
       if (step.actor === preempted.actor && step.due === this.#now) step.due = due;
   }
 
+  /** Ends the partitions, and makes every postponed delivery due. */
+  heal(): void {
+    this.#links.heal();
+    for (const step of this.#enabled) if (step.cause === 'consequence') step.due = this.#now;
+  }
+
   take(index: number): void {
     const step = this.#enabled[index]!;
     step.turn = -1;

@@ -22,6 +22,9 @@ const PROPERTY_SHARE = 1 / 4;
 /** Liveness is checked on one walk in this many. */
 const WALKS_PER_RECORDING = 8;
 
+/** A cycle is unfair while a message waits, so such a walk delivers every message during this many final chains. */
+const FAIR_CHAINS = 6;
+
 /** The walks have covered the model once they take this many steps for each distinct state, beyond a minimum. */
 const MAX_STEPS_PER_STATE = 32;
 const MIN_STEPS = 4_000;
@@ -80,11 +83,11 @@ export class ChainWalks {
       const index = this.#random(search.compiled.initial.length);
       const start = search.compiled.initial[index]!;
       search.beginWalk([index]);
-      const steps = this.#walk(start);
+      const isRecorded = onWalk !== undefined && this.#random(WALKS_PER_RECORDING) === 0;
+      const steps = this.#walk(start, isRecorded ? FAIR_CHAINS : 0);
       search.reach(steps.length);
       this.#steps += steps.length + 1;
-      if (!search.isOver && this.#random(WALKS_PER_RECORDING) === 0)
-        onWalk?.(recordingOf(search, start, steps));
+      if (!search.isOver && isRecorded) onWalk(recordingOf(search, start, steps));
       yield;
     }
     if (!search.isOver) search.stop('random walks never end');
@@ -99,7 +102,7 @@ export class ChainWalks {
     );
   }
 
-  #walk(start: Int32Array): readonly IndexedStep[] {
+  #walk(start: Int32Array, fairChains: number): readonly IndexedStep[] {
     const search = this.#search;
     const preemptions = this.#draw([this.#beforeSteps, this.#beforeWrites]);
     preemptions.beginWalk(this.#draw(PREEMPTIONS));
@@ -119,10 +122,11 @@ export class ChainWalks {
       if (isSwitch || this.#propertyCalls < PROPERTY_SHARE * search.compiled.calls.runs)
         this.#check(state);
       this.#scheduler.take(index);
+      if (lastChain - this.#chains < fairChains) this.#scheduler.heal();
       search.walk(state, step);
       steps.push(step);
       state = step.state;
-      if (search.visit(state)) this.#states++;
+      this.#states += Number(search.visit(state));
     }
     this.#check(state);
     return steps;

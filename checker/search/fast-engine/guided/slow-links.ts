@@ -25,6 +25,10 @@ export class SlowLinks {
     this.#sides.clear();
   }
 
+  heal(): void {
+    this.#duration = 0;
+  }
+
   beginChain(): void {
     if (this.#duration > 0 && this.#random(this.#duration) === 0) this.#sides.clear();
   }

@@ -1,5 +1,13 @@
 import { expect, test } from 'vitest';
-import { each, invariant, type Spec, spec, vocabulary } from '../../../../checker/index.ts';
+import {
+  each,
+  invariant,
+  leadsTo,
+  type Spec,
+  spec,
+  vocabulary,
+  weak,
+} from '../../../../checker/index.ts';
 import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { searching } from '../../../reference/agreement.ts';
@@ -58,4 +66,22 @@ test('a partition cuts off one replica while the others keep up', async () => {
     ],
   });
   expect(await outcomeOfWalks(partitioned)).toBe('violated');
+});
+
+test('a walk delivers its delayed messages at the end, so that it can stop fairly', async () => {
+  const lagging = spec(replicas, {
+    about: 'nothing forces the replicas to keep writing',
+    properties: [
+      leadsTo(
+        'a lag is followed by many writes',
+        ({ node }) => {
+          const counts = node.map(({ sent, received }) => sent + received);
+          return counts.max()! - counts.min()! >= 12;
+        },
+        ({ node }) => node.some(({ sent }) => sent > 1000),
+        { fairness: weak('deliver') },
+      ),
+    ],
+  });
+  expect(await outcomeOfWalks(lagging)).toBe('violated');
 });
