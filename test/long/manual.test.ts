@@ -40,6 +40,7 @@ const SKIPPED: readonly (readonly [RegExp, string])[] = [
 function concrete(line: string): string {
   const filled = line
     .replace(/\b(NAME|SPEC)\b/, 'lock-server')
+    .replace('$GITHUB_RUN_NUMBER', '1')
     .replace('FOLDER', '../my-project')
     .replace('FILE.ts', 'specs/lock-server.ts')
     .replace('FILE.json', 'counterexamples/lock-server/duplication.json');
