@@ -17,7 +17,7 @@ export interface Closure {
   readonly set: number;
   /** The steps that lead to other covering states. */
   readonly outgoing: readonly GraphStep[];
-  /** The steps that violate or witness a step property, or in which a function throws. */
+  /** The steps that violate or witness a step property that was still undecided, or in which a function throws. */
   readonly toCheck: readonly GraphStep[];
   /** Whether a silent path was too long, so that one of its steps counts as outgoing. */
   readonly isCut: boolean;
@@ -48,6 +48,7 @@ export class Closures {
   readonly #builder: StateBuilder;
   readonly #sets: NodeSets;
   readonly #maxSize: number;
+  readonly #isUndecided: (property: number) => boolean;
   #maxDepth = 0;
   #keys = pairInterner();
   #memos = new Map<number, Memo>();
@@ -56,11 +57,18 @@ export class Closures {
   /**
    * @param maxSize silent paths may branch without end, as when duplicates fill a queue, so a closure with more nodes sets `maxDepth` to 0
    */
-  constructor(graph: LocalGraph, builder: StateBuilder, sets: NodeSets, maxSize: number) {
+  constructor(
+    graph: LocalGraph,
+    builder: StateBuilder,
+    sets: NodeSets,
+    maxSize: number,
+    isUndecided: (property: number) => boolean,
+  ) {
     this.#graph = graph;
     this.#builder = builder;
     this.#sets = sets;
     this.#maxSize = maxSize;
+    this.#isUndecided = isUndecided;
   }
 
   /** After this many silent steps, the next one counts as outgoing. At 0, every step that changes a local state does. */
@@ -132,7 +140,7 @@ export class Closures {
     const visit = (step: GraphStep) => {
       const { from, to, effect } = step;
       this.usedSteps.add(step);
-      if (step.properties.length > 0 || step.failure) toCheck.push(step);
+      if (step.failure || step.properties.some(this.#isUndecided)) toCheck.push(step);
       if (effect !== NO_EFFECT && !dependencies.has(effect))
         dependencies.set(effect, this.#builder.isSilent(effect));
       if (dependencies.get(effect) === false)

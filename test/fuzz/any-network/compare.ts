@@ -3,7 +3,8 @@ import type { Configuration } from '../../../checker/language/spec/configuration
 import { combinationsOf } from '../../../checker/language/values/combinations.ts';
 import { confirmDecisions } from '../../../checker/search/confirm.ts';
 import { buildExploration } from '../../../checker/search/covering/index.ts';
-import { CoveringSearch, tuning } from '../../../checker/search/covering/search.ts';
+import { CoveringSearch } from '../../../checker/search/covering/search.ts';
+import { tuning } from '../../../checker/search/covering/tuning.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
 import { compile } from '../../../checker/search/fast-engine/compile.ts';
 import { Deadline } from '../../../checker/search/limits/deadline.ts';

@@ -8,7 +8,7 @@ import {
   spec,
   vocabulary,
 } from '../../../checker/index.ts';
-import { tuning } from '../../../checker/search/covering/search.ts';
+import { tuning } from '../../../checker/search/covering/tuning.ts';
 
 // From its first guess on, the search forms certificates at once. In these specs the adversary's single steps matter after that.
 
