@@ -73,15 +73,15 @@ export class MessageEquivalence {
   }
 
   #confirmsRepresentatives(earlier: MessageEquivalence): boolean {
-    return earlier.#representatives.every((row = new Int32Array(), node) =>
-      row.every(
-        (representative, message) =>
-          this.representativeOf(node, message) ===
-          (representative === IRRELEVANT
-            ? IRRELEVANT
-            : this.representativeOf(node, representative)),
-      ),
-    );
+    return earlier.#representatives.every((row = new Int32Array(), node) => {
+      for (let message = 0; message < row.length; message++) {
+        const before = row[message]!;
+        if (before === message) continue;
+        const expected = before === IRRELEVANT ? IRRELEVANT : this.representativeOf(node, before);
+        if (this.representativeOf(node, message) !== expected) return false;
+      }
+      return true;
+    });
   }
 
   /**
