@@ -5,6 +5,7 @@ import { asyncCommitSpec } from '../../../specs/field-bugs/async-commit.ts';
 import { gossipDetectorSpec } from '../../../specs/gossip-detector.ts';
 import { lockServerSpec } from '../../../specs/lock-server.ts';
 import { paxosSpec } from '../../../specs/paxos.ts';
+import { pbftSpec } from '../../../specs/pbft.ts';
 import { raftSpec } from '../../../specs/raft.ts';
 import { searching } from '../../reference/agreement.ts';
 
@@ -30,6 +31,17 @@ test('the counterexample of a vote that is not durable is as short as in the ord
     with: { type: 'json' },
   });
   expect(properties[0]?.path?.steps).toHaveLength(saved.default.steps.length);
+});
+
+test('a counterexample lets no third replica time out for a part that one of two others can play', async () => {
+  const { properties } = await checkConfiguration(
+    configure(pbftSpec, { variant: 'view-change-of-2f' }),
+    options,
+  );
+  const timeouts = properties[0]?.path?.steps.filter(
+    ({ transition }) => transition.kind === 'act' && transition.action === 'timeout',
+  );
+  expect(timeouts).toHaveLength(2);
 });
 
 test('a violation is found although duplicates fill a queue without end', async () => {

@@ -12,6 +12,8 @@ import type { LazyGraph } from './lazy-graph.ts';
 /** A step with its source state. In another state, it stands for the most similar step that is enabled there. */
 export interface ReplayableStep extends VectorSuccessor {
   readonly before: Int32Array;
+  /** The signature to match, if another process is to take the step. */
+  readonly signature?: string;
 }
 
 export const withSource = (
@@ -43,11 +45,14 @@ export class StepMatcher {
     state: Int32Array,
     steps: readonly VectorSuccessor[],
   ): VectorSuccessor | undefined {
-    const candidates = this.#withSignatureOf(recorded, steps);
+    const candidates = this.#withSignature(
+      recorded.signature ?? this.#signatureOf(recorded.label),
+      steps,
+    );
     if (candidates.length <= 1) return candidates[0];
     // The alternatives of an action may differ in nothing but their order.
-    const rank = this.#withSignatureOf(
-      recorded,
+    const rank = this.#withSignature(
+      this.#signatureOf(recorded.label),
       this.#graph.expand(recorded.before).steps,
     ).findIndex((step) => step.label === recorded.label && areEqual(step.state, recorded.state));
     const scores = candidates.map(
@@ -57,11 +62,7 @@ export class StepMatcher {
     return candidates[scores.indexOf(scores.reduce((a, b) => Math.max(a, b)))];
   }
 
-  #withSignatureOf(
-    { label }: ReplayableStep,
-    steps: readonly VectorSuccessor[],
-  ): readonly VectorSuccessor[] {
-    const signature = this.#signatureOf(label);
+  #withSignature(signature: string, steps: readonly VectorSuccessor[]): readonly VectorSuccessor[] {
     return steps.filter((step) => this.#signatureOf(step.label) === signature);
   }
 
