@@ -207,6 +207,7 @@ function collectResults(
     compiled,
     stopped,
     discoveries: Array.from(found.keys(), (property) => ({ property })),
+    swapsProcesses: true,
   };
   const paths = new TraceShortener(finished, configuration, options, elapsed, shouldShorten);
   return {

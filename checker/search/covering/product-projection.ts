@@ -4,7 +4,7 @@ import { internPair, pairInterner } from '../fast-engine/memo/pair-interner.ts';
  * Records tuples by some of their components. The properties that read the same processes share one projection, so a state of the covering
  * search is looked up once for all of them.
  */
-export class Projection {
+export class ProductProjection {
   readonly components: readonly number[];
   #prefixes = pairInterner();
   #latest: readonly number[] | undefined;
