@@ -69,7 +69,7 @@ const RANDOM_STEPS = 3_000;
 const CHAINS = { strategy: 'random', chains: {}, states: 4_000_000 } as const;
 
 /** In the first cycle, a model whose chains are short soon moves on to the episodes. */
-const FIRST_CHAINS = { effort: 400_000, trialEffort: 16_000 };
+const FIRST_CHAINS = { effort: 800_000, trialEffort: 16_000 };
 const CHAIN_EFFORT = 200_000;
 
 /** Successive cycles enlarge their episodes by these factors, in turn. */
