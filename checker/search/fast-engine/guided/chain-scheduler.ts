@@ -47,6 +47,8 @@ const SLOW_LINK_DELAY = 1000;
 export class ChainScheduler {
   /** The actor that began or resumed the running chain. */
   initiator: string | undefined;
+  /** The steps of all walks that were the only way to continue their chain, unlike the deliveries of a broadcast. */
+  sequentialSteps = 0;
   readonly #labels: StepLabels;
   readonly #causes: StepCauses;
   readonly #random: (limit: number) => number;
@@ -120,6 +122,8 @@ export class ChainScheduler {
   take(index: number): void {
     const step = this.#enabled[index]!;
     step.turn = -1;
+    if (this.#enabled.every((other) => other === step || other.due !== this.#now))
+      this.sequentialSteps++;
     // The recovery from a fault is a chain of its own, or no fault would last.
     this.#previous = isFault(step) ? undefined : step;
     if (isFault(step) || step.due === this.#now) return;

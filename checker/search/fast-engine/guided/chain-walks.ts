@@ -29,8 +29,8 @@ const FAIR_CHAINS = 6;
 const MAX_STEPS_PER_STATE = 32;
 const MIN_STEPS = 4_000;
 
-/** With fewer steps than this in the average chain, these walks differ little from uniform ones. */
-const LONG_CHAIN = 5;
+/** With fewer sequential steps than this in the average chain, bugs are shallow enough for the episodes, which find them sooner. */
+const LONG_CHAIN = 3;
 
 /** Picks some of the opportunities in a walk at random, estimating their number from the earlier walks. */
 class ChangePoints {
@@ -98,7 +98,7 @@ export class ChainWalks {
     return (
       this.#states < limits.maxStates &&
       this.#steps < MIN_STEPS + MAX_STEPS_PER_STATE * this.#states &&
-      (effort < trialEffort || this.#steps >= LONG_CHAIN * this.#chains)
+      (effort < trialEffort || this.#scheduler.sequentialSteps >= LONG_CHAIN * this.#chains)
     );
   }
 
