@@ -48,6 +48,8 @@ export const pbftSpec: Spec = spec(pbft, {
   ],
   labels: { [AGREEMENT]: 'Agreement' },
   faults: { crash: 'unlimited', restart: 'unlimited' },
+  scopes: { 'four rounds': {}, 'five rounds': { rounds: 5 } },
+  deepScopes: ['five rounds'],
   spare: { 'replica.decided': 'a replica that forgets its decision can only learn the same one' },
   variants: {
     'two-traitors': { set: { traitors: 2, rounds: 1 }, violates: AGREEMENT },

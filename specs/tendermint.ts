@@ -47,8 +47,12 @@ export const tendermintSpec: Spec = spec(tendermint, {
   ],
   labels: { [AGREEMENT]: 'Agreement' },
   faults: { crash: 'unlimited', restart: 'unlimited' },
-  scopes: { 'four replicas': {}, 'seven replicas': { f: 2, traitors: 2, rounds: 2 } },
-  deepScopes: ['seven replicas'],
+  scopes: {
+    'four replicas': {},
+    'seven replicas': { f: 2, traitors: 2, rounds: 2 },
+    'five rounds': { rounds: 5 },
+  },
+  deepScopes: ['seven replicas', 'five rounds'],
   spare: { 'replica.decided': 'a replica that forgets its decision can only learn the same one' },
   variants: {
     'two-traitors': { set: { traitors: 2, rounds: 1 }, violates: AGREEMENT },
