@@ -9,9 +9,8 @@
 import { getOrCreate } from '../../../language/collections.ts';
 import { stringifyJson } from '../../../language/values/canonical.ts';
 import { exactKindOf, type Transition } from '../../semantics/transition.ts';
-import type { CompiledModel } from '../compiled-model.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
-import { SlowLinks } from './slow-links.ts';
+import type { SlowLinks } from './slow-links.ts';
 import { type Cause, StepCauses } from './step-causes.ts';
 
 /** A step that keeps its identity while other steps are taken, such as the delivery of one message. Its label may change. */
@@ -61,11 +60,11 @@ export class ChainScheduler {
   #turn = 0;
   #now = 0;
 
-  constructor({ labels, decomposition }: CompiledModel, random: (limit: number) => number) {
+  constructor(labels: StepLabels, links: SlowLinks, random: (limit: number) => number) {
     this.#labels = labels;
     this.#causes = new StepCauses(labels);
     this.#random = random;
-    this.#links = new SlowLinks(decomposition.components, random);
+    this.#links = links;
   }
 
   beginWalk(): void {

@@ -10,6 +10,7 @@ import { areEqual } from '../core/path.ts';
 import { maxLengthOfWalk, type RecordedWalk } from '../core/random-walk.ts';
 import type { Search } from '../core/search.ts';
 import { ChainScheduler } from './chain-scheduler.ts';
+import { SlowLinks } from './slow-links.ts';
 
 /** The limits on the chains of a walk, and its expected numbers of preemptions and of faults. Each walk draws its own. */
 const CHAINS = [16, 16, 32, 64];
@@ -69,7 +70,8 @@ export class ChainWalks {
   constructor(search: Search, seed: number) {
     this.#search = search;
     this.#random = randomNumbers(seed);
-    this.#scheduler = new ChainScheduler(search.compiled, this.#random);
+    const links = new SlowLinks(search.compiled.decomposition.components, this.#random);
+    this.#scheduler = new ChainScheduler(search.compiled.labels, links, this.#random);
     this.#faults = new ChangePoints(this.#random);
     this.#beforeSteps = new ChangePoints(this.#random);
     this.#beforeWrites = new ChangePoints(this.#random);

@@ -15,7 +15,10 @@ export class SlowLinks {
   readonly #sides = new Map<string, number>();
   #duration = 0;
 
-  constructor(components: readonly StateComponent[], random: (limit: number) => number) {
+  constructor(
+    components: readonly Pick<StateComponent, 'id' | 'role'>[],
+    random: (limit: number) => number,
+  ) {
     this.#roles = new Map(components.map(({ id, role }) => [id, role]));
     this.#random = random;
   }

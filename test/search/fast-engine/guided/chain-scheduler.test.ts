@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { randomNumbers } from '../../../../checker/language/values/random-numbers.ts';
 import { ChainScheduler } from '../../../../checker/search/fast-engine/guided/chain-scheduler.ts';
+import { SlowLinks } from '../../../../checker/search/fast-engine/guided/slow-links.ts';
 import { StepLabels } from '../../../../checker/search/fast-engine/steps/step-labels.ts';
 import type { Transition } from '../../../../checker/search/semantics/transition.ts';
 
@@ -15,10 +16,14 @@ const to = (process: string): Transition => ({
 });
 const [TO_B, TO_C] = [to('b'), to('c')];
 
+/** Each has a role of its own, so no link between them is slow. */
+const PROCESSES = ['a', 'b', 'c'].map((id) => ({ id, role: id }));
+
 /** A scheduler that has taken one step. Each turn has new labels, as it does when local states change. */
 function after(first: Transition, seed: number) {
   const labels = new StepLabels();
-  const scheduler = new ChainScheduler(labels, randomNumbers(seed));
+  const random = randomNumbers(seed);
+  const scheduler = new ChainScheduler(labels, new SlowLinks(PROCESSES, random), random);
   const offer = (...steps: readonly Transition[]) =>
     scheduler.offer(steps.map((step) => labels.add(step.kind, () => step)));
   scheduler.beginWalk();
