@@ -8,7 +8,7 @@ const LIBRARY = 'checker/commands/library';
 
 /** A clone whose build only copies models/. */
 const clone = mkdtempSync(join(folder, 'clone-'));
-for (const path of [LIBRARY, 'checker/loading/encoding.mjs'])
+for (const path of [LIBRARY, 'checker/loading'])
   cpSync(path, join(clone, path), { recursive: true });
 write(
   `${LIBRARY}/build.mjs`,
