@@ -11,6 +11,7 @@ import type { Json } from '../../language/values/canonical.ts';
 import { escapeInvisible, formatJsonFile } from '../../language/values/escape.ts';
 import { isList, isObject } from '../../language/values/json.ts';
 import { commandLine } from '../../output/report/command-line.ts';
+import { isSameRevision } from '../../output/report/revisions.ts';
 import { type SpecResults, savedSize } from '../../output/report/spec-results.ts';
 import { listsSpecs, withSpecTable } from '../../output/report/spec-table.ts';
 import type { Files } from '../io/files.ts';
@@ -58,7 +59,7 @@ export function resultsFiles(
     files: [{ path: RESULTS, text: () => formatJsonFile(results) }, ...indexes],
     isEquivalent: (path, text) => {
       const current = results
-        .map((result) => withEarlierCoveringCounts(result, committed))
+        .map((result) => withEarlierRevisions(result, committed))
         .map((result) => withEarlierLengths(result, committed, specs));
       const comparable = current.map((result) => withEarlierCounts(result, committed));
       const isSame = INDEXES.includes(path)
@@ -93,23 +94,25 @@ function withEarlierLengths(
   return { ...results, variants };
 }
 
-/** The results with the saved figures of those covering searches that another revision has made. */
-function withEarlierCoveringCounts(
-  results: SpecResults,
-  saved: readonly SpecResults[],
-): SpecResults {
+/**
+ * The results with the saved figures of those searches that another revision has made. A revision adds executions, so a shortest
+ * counterexample may only have become shorter.
+ */
+function withEarlierRevisions(results: SpecResults, saved: readonly SpecResults[]): SpecResults {
   const earlier = saved.find(({ spec }) => spec === results.spec);
   const scopes = results.scopes.map((scope, index) => {
-    const { states, transitions, depth, coveringRevision } = earlier?.scopes[index] ?? scope;
-    return coveringRevision === scope.coveringRevision
-      ? scope
-      : { ...scope, states, transitions, depth, coveringRevision };
+    const old = earlier?.scopes[index] ?? scope;
+    if (isSameRevision(old, scope)) return scope;
+    const { states, transitions, depth, revisions, coveringRevision } = old;
+    return { ...scope, states, transitions, depth, revisions, coveringRevision };
   });
   const variants = results.variants.map((variant, index) => {
-    const { steps, coveringRevision } = earlier?.variants[index] ?? variant;
-    return coveringRevision === variant.coveringRevision
-      ? variant
-      : { ...variant, steps, coveringRevision };
+    const old = earlier?.variants[index] ?? variant;
+    if (isSameRevision(old, variant)) return variant;
+    const { steps, revisions, coveringRevision } = old;
+    const isExcused =
+      coveringRevision !== variant.coveringRevision || (variant.steps ?? Infinity) < (steps ?? 0);
+    return { ...variant, ...(isExcused && { steps }), revisions, coveringRevision };
   });
   return { ...results, scopes, variants };
 }

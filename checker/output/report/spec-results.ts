@@ -3,6 +3,7 @@ import type { ParameterValues } from '../../language/model/parameters.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import type { CheckReport } from './outcome.ts';
+import { type Revision, revisionOf } from './revisions.ts';
 
 /** What one scope decides, and for how large a system. Empty fields are left out, and format 3 has only the first two. */
 export interface ScopeGuarantees {
@@ -34,12 +35,6 @@ export interface Guarantees {
   readonly exemptions: readonly string[];
 }
 
-/** Rises when new reductions change the counts of covering searches. Results without a revision have the first. */
-const COVERING_REVISION = 2;
-
-const revisionOf = ({ kind }: Pick<CheckResult, 'kind'>): number | undefined =>
-  kind === 'covering' ? COVERING_REVISION : undefined;
-
 type Conditions = Pick<Guarantees, 'network' | 'definitions' | 'exemptions'>;
 
 /** The contents of a spec's `results.json`, which users commit and `--all` compares. It has only figures that are the same in every run. */
@@ -59,26 +54,24 @@ export interface SpecResults extends Partial<Conditions> {
   /** The path of the diagram of the spec's `normalRun`, if it names one. */
   readonly picture: string | null;
   /** Each search: its scope, if the spec has any, its settings and its size. */
-  readonly scopes: readonly (ScopeGuarantees & {
-    readonly states: number;
-    readonly transitions: number;
-    readonly depth: number;
-    /** Present if `states` counts covering states. */
-    readonly isCovering?: true | undefined;
-    readonly coveringRevision?: number | undefined;
-  })[];
+  readonly scopes: readonly (ScopeGuarantees &
+    Revision & {
+      readonly states: number;
+      readonly transitions: number;
+      readonly depth: number;
+      /** Present if `states` counts covering states. */
+      readonly isCovering?: true | undefined;
+    })[];
   readonly properties: readonly (Pick<PropertyResult, 'name' | 'kind' | 'status'> & {
     /** The digest of its meaning; several, separated by spaces, if that differs between scopes. A built-in property has none. */
     readonly digest?: string | undefined;
   })[];
   /** Each variant, the property it violates, and the length of its counterexample; null for a missing witness. */
-  readonly variants: readonly {
+  readonly variants: readonly (Revision & {
     readonly name: string;
     readonly violates: string;
     readonly steps: number | null;
-    /** Present if a covering search has found the counterexample, which need not be a shortest one. */
-    readonly coveringRevision?: number | undefined;
-  }[];
+  })[];
 }
 
 /** Whether results record the guarantees of their spec. */
@@ -101,12 +94,13 @@ export function savedSize({ scopes, isReexecuted }: Pick<SpecResults, 'scopes' |
 
 /** Collects the results from the checks of a spec and its variants, which must all have ended as expected. */
 export function collectSpecResults(
-  { about, section, model }: Pick<Spec, 'about' | 'section' | 'model'>,
+  declaration: Spec,
   { scopes, properties: declared, network, definitions, exemptions }: Guarantees,
   diagram: string | null,
   { result }: CheckReport,
   variants: readonly CheckReport[],
 ): SpecResults {
+  const { about, section, model } = declaration;
   const { spec, properties } = result;
   return {
     spec,
@@ -116,8 +110,9 @@ export function collectSpecResults(
     about,
     section,
     picture: diagram,
-    scopes: (result.scopes ?? [result]).map(
-      ({ scope = null, parameters, states, transitions, depth, kind }) => ({
+    scopes: (result.scopes ?? [result]).map((search) => {
+      const { scope = null, parameters, states, transitions, depth, kind } = search;
+      return {
         ...scopes.find(({ name }) => name === scope),
         name: scope,
         parameters,
@@ -126,9 +121,9 @@ export function collectSpecResults(
         transitions,
         depth,
         isCovering: kind === 'covering' || undefined,
-        coveringRevision: revisionOf({ kind }),
-      }),
-    ),
+        ...revisionOf(search, declaration),
+      };
+    }),
     network,
     properties: properties.map(({ name, kind, status }) => {
       return { name, kind, status, digest: declared.find((other) => other.name === name)?.digest };
@@ -140,7 +135,7 @@ export function collectSpecResults(
       violates,
       steps:
         variantResult.properties.find(({ name }) => name === violates)?.path?.steps.length ?? null,
-      coveringRevision: revisionOf(variantResult),
+      ...revisionOf(variantResult, declaration),
     })),
   };
 }

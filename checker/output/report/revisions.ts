@@ -1,0 +1,42 @@
+/**
+ * Names the changes to Holds that alter the counts of some searches. `results.json` records those that apply to each search, so that `--all`
+ * can accept the figures of an earlier release. A revision never excuses a verdict or a weaker guarantee.
+ */
+
+import type { Spec } from '../../language/spec/spec.ts';
+import type { CheckResult } from '../../search/engine/result.ts';
+
+/** Whether a change applies to a search, which is that of one scope or one variant. */
+type AppliesTo = (search: CheckResult, spec: Spec) => boolean;
+
+const allows = ({ parameters }: CheckResult, fault: string): boolean => Boolean(parameters[fault]);
+
+/** The names are saved in users' files. To change the same searches again, add another name. */
+const REVISIONS: Readonly<Record<string, AppliesTo>> = {
+  'ended connections are read': (search, { choices }) =>
+    choices.connections.length > 0 &&
+    search.kind !== 'covering' &&
+    (allows(search, 'crash') || allows(search, 'disconnect')),
+};
+
+/** Rises when new reductions change the counts of covering searches. Results without a revision have the first. */
+const COVERING_REVISION = 2;
+
+export interface Revision {
+  /** The names of the changes that apply to the search; absent if none does. */
+  readonly revisions?: readonly string[] | undefined;
+  /** Present for a covering search, whose counterexamples need not be shortest ones. */
+  readonly coveringRevision?: number | undefined;
+}
+
+export function revisionOf(search: CheckResult, spec: Spec): Revision {
+  const names = Object.keys(REVISIONS).filter((name) => REVISIONS[name]?.(search, spec));
+  return {
+    revisions: names.length > 0 ? names : undefined,
+    coveringRevision: search.kind === 'covering' ? COVERING_REVISION : undefined,
+  };
+}
+
+export const isSameRevision = (one: Revision, other: Revision): boolean =>
+  one.coveringRevision === other.coveringRevision &&
+  String(one.revisions) === String(other.revisions);
