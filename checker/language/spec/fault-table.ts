@@ -108,7 +108,7 @@ export const FAULT_TABLE: Readonly<Record<ProtocolFault, FaultDescription>> = {
       exposed.length === 0 && 'no process may be paused. Add a role to pausing',
   },
   jump: {
-    nouns: ['clock jump', 'clock jumps'],
+    nouns: ['forward jump of timers', 'forward jumps of timers'],
     roles: 'jumping',
     inAnyNetwork: 'included',
     allowsAsymmetry: true,

@@ -8,7 +8,7 @@ import { ENVIRONMENT_PARAMETERS } from './environment.ts';
 import type { Spec } from './spec.ts';
 import { replacementsOf } from './variant.ts';
 
-/** A parameter, or a fault that is not shadowed, takes precedence over a rule of the same name. */
+/** A parameter, or a fault that is not shadowed, takes precedence over a rule of the same name. The setting `partitions` does not. */
 export const isRuleSetting = (
   { model, parameters, shadowedFaults = [] }: Spec,
   name: string,
@@ -18,6 +18,7 @@ export const isRuleSetting = (
   !(
     model.kind === 'protocol' &&
     ENVIRONMENT_PARAMETERS.has(name) &&
+    name !== 'partitions' &&
     !shadowedFaults.includes(name)
   );
 

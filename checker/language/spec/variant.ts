@@ -59,8 +59,8 @@ export type ModelMutation =
     }
   | { readonly role: string; readonly field: string };
 
-/** The disk faults whose names belong to rules of the model. */
-type ShadowedFaults<R> = string extends keyof R ? never : keyof R & DiskFault;
+/** The settings of the environment whose names belong to rules of the model. */
+type ShadowedFaults<R> = string extends keyof R ? never : keyof R & (DiskFault | 'partitions');
 
 /** A variant as a spec declares it. */
 export interface VariantDefinition<Locals, SpecSettings, R extends Rules> {

@@ -90,7 +90,7 @@ export function partitions(
   }));
 }
 
-/** Every possible partition. Each isolates the processes in `away`. Of several that cut the same links, only the first is included. */
+/** Every possible partition. Of several that cut the same links, only the first is included. */
 export function possiblePartitions(
   { processes }: ProtocolInstance,
   { partitioning, partitions }: Environment,
@@ -103,10 +103,17 @@ export function possiblePartitions(
     { away: [name], links: 'out' },
     { away: [name], links: 'in' },
   ]);
-  const candidates = [
-    ...(partitions === 'one-way' ? [] : twoSided),
-    ...(partitions === 'symmetric' ? [] : oneSided),
-  ];
+  const all = processes.map(({ id }) => String(id));
+  const singleLinks = all
+    .flatMap((name, index) => all.slice(index + 1).map((peer) => [name, peer]))
+    .filter((ends) => ends.some((end) => names.includes(end)))
+    .map((away): NetworkPartition => ({ away, links: 'between' }));
+  const candidates = {
+    symmetric: twoSided,
+    'one-way': oneSided,
+    both: [...twoSided, ...oneSided],
+    'single-link': singleLinks,
+  }[partitions];
   const byLinks = new Map<string, NetworkPartition>();
   for (const candidate of candidates) {
     const links = processes.flatMap(({ id: from }) =>

@@ -58,6 +58,7 @@ export function isLinkCut(
   if (partition === null) return false;
   const isFromAway = partition.away.includes(String(from));
   const isToAway = partition.away.includes(String(to));
+  if (partition.links === 'between') return isFromAway && isToAway && String(from) !== String(to);
   if (isFromAway === isToAway) return false;
   return partition.links === 'both' || (partition.links === 'out') === isFromAway;
 }

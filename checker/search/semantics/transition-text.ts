@@ -101,7 +101,7 @@ export function briefDescriptionOf(transition: Transition, isByzantine = false):
     case 'resume':
       return 'resumes';
     case 'jump':
-      return `its clock jumps by ${transition.by}`;
+      return `its timers jump forward by ${transition.by}`;
     case 'drift':
       return transition.by > 0 ? 'its clock gains a tick' : 'its clock loses a tick';
     case 'clock tick':
@@ -143,6 +143,8 @@ function describePartition({ away: isolated, links }: NetworkPartition): string 
       return `messages from ${names} are blocked`;
     case 'in':
       return `messages to ${names} are blocked`;
+    case 'between':
+      return `the link between ${names} is cut`;
   }
 }
 

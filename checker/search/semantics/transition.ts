@@ -81,10 +81,13 @@ export const attemptedStep = (transition: Transition): Transition =>
 export const exactKindOf = (transition: Transition): string =>
   (transition.kind === 'crash' && transition.fault) || transition.kind;
 
-/** A network partition: it cuts all links between the processes in `away` and the rest, or only their outgoing or incoming links. */
+/**
+ * A network partition: it cuts all links between the processes in `away` and the rest, or only their outgoing or incoming links. With
+ * 'between', it cuts only the link between the two processes in `away`.
+ */
 export interface NetworkPartition {
   readonly away: readonly string[];
-  readonly links: 'both' | 'out' | 'in';
+  readonly links: 'both' | 'out' | 'in' | 'between';
 }
 
 /** A message as plain data. */

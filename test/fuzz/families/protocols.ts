@@ -82,6 +82,7 @@ const UNTIMED_FAULTS: readonly Environment[] = [
   { faults: { partition: 1 } },
   { faults: { partition: 'unlimited' }, partitions: 'both' },
   { faults: { partition: 1 }, partitions: 'one-way' },
+  { faults: { partition: 2 }, partitions: 'single-link' },
   { faults: { byzantine: 1 } },
 ];
 

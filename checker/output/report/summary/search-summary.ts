@@ -70,7 +70,9 @@ function settingLines(report: CheckReport, searches: readonly CheckResult[]): re
     ),
     ...listLines('network', [
       ...shared('network', usualValue),
-      ...(choices && result.parameters['network'] !== 'any' ? nonDefaultChoices(choices) : []),
+      ...(choices && result.parameters['network'] !== 'any'
+        ? nonDefaultChoices(choices, result)
+        : []),
     ]),
     ...(names.length > 1 ? scopeTable(names, settings, cells) : []),
   ];
@@ -177,11 +179,14 @@ function describeSearch({ result, seed }: CheckReport): readonly string[] {
   return result.strategy === 'bfs' && items.length === 1 ? [] : items;
 }
 
-/** The spec's environment options that differ from the defaults. */
-function nonDefaultChoices({ writeOrder: _, ...choices }: EnvironmentChoices): readonly string[] {
+/** The spec's environment options that differ from the defaults, unless a setting overrides them. */
+function nonDefaultChoices(
+  { writeOrder: _, ...choices }: EnvironmentChoices,
+  { parameters }: CheckResult,
+): readonly string[] {
   const defaults = new Map<string, unknown>(Object.entries(environmentChoices({})));
   return Object.entries(choices).flatMap(([name, choice]) =>
-    String(choice) === String(defaults.get(name))
+    String(choice) === String(defaults.get(name)) || typeof parameters[name] === 'string'
       ? []
       : [`${name}: ${[choice].flat().join(' and ') || 'none'}`],
   );

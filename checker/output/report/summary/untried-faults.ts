@@ -9,7 +9,7 @@ import {
   configureScopes,
 } from '../../../language/spec/configuration.ts';
 import { FAULT_TABLE } from '../../../language/spec/fault-table.ts';
-import { isFaultName } from '../../../language/spec/faults.ts';
+import { isAmong, isFaultName } from '../../../language/spec/faults.ts';
 import type { Selection } from '../../../language/spec/selection.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
 import { changesModel } from '../../../language/spec/variant.ts';
@@ -17,6 +17,7 @@ import type { CheckResult } from '../../../search/engine/result.ts';
 import { isWitness } from '../../../search/semantics/evaluate-predicate.ts';
 import { checkCommand, isNamedByFile } from '../check-command.ts';
 import type { UntriedFaults } from '../outcome.ts';
+import { FAULT_SETTINGS } from './fault-settings.ts';
 
 /** The table lacks `delay`, which only async code has. */
 const descriptionOf = (fault: string) => (isFaultName(fault) ? FAULT_TABLE[fault] : undefined);
@@ -108,10 +109,26 @@ function acceptsFault(spec: Spec, selection: Partial<Selection>, fault: string):
 const faultsOf = (spec: Spec, scope: Configuration): readonly string[] =>
   scope.properties.some(({ serial }) => serial)
     ? []
-    : (spec.model.faults ?? applicableFaults(spec, scope));
+    : (spec.model.faults ?? protocolFaults(spec, scope));
+
+function protocolFaults(spec: Spec, scope: Configuration): readonly string[] {
+  const impossible = hasOnlySockets(scope) ? ['loss', 'duplication'] : [];
+  return [
+    ...applicableFaults(spec, scope).filter((fault) => !impossible.includes(fault)),
+    ...[...FAULT_SETTINGS].flatMap(([name, { appliesTo }]) => (appliesTo(scope) ? name : [])),
+  ];
+}
+
+/** Whether every message travels over an ordered connection, which has neither gaps nor repeats. */
+const hasOnlySockets = ({ model, environment: { network, connections } }: Configuration): boolean =>
+  network === 'fifo' &&
+  model.processes.every(({ role: { on = {} } }) =>
+    Object.keys(on).every((kind) => isAmong(kind, connections)),
+  );
 
 /** The budgets without which a fault cannot take effect. */
 function requiredBudgets(fault: string): readonly string[] {
+  if (FAULT_SETTINGS.has(fault)) return [];
   const { needs = [], revealedBy = [] } = descriptionOf(fault) ?? {};
   return [needs, revealedBy, fault].flat();
 }
@@ -119,10 +136,16 @@ function requiredBudgets(fault: string): readonly string[] {
 const missingBudgets = ({ parameters }: Configuration, fault: string): readonly string[] =>
   requiredBudgets(fault).filter((budget) => !parameters[budget]);
 
-/** A disk fault happens even if the process never restarts. */
-const allows = (scope: Configuration, fault: string): boolean =>
-  missingBudgets(scope, fault).every((budget) => budget === descriptionOf(fault)?.revealedBy) ||
-  (scope.parameters['network'] === 'any' && descriptionOf(fault)?.inAnyNetwork === 'included');
+function allows(scope: Configuration, fault: string): boolean {
+  const hasAnyNetwork = scope.parameters['network'] === 'any';
+  const setting = FAULT_SETTINGS.get(fault);
+  if (setting) return hasAnyNetwork || setting.isAllowedIn(scope);
+  // A disk fault happens even if the process never restarts.
+  return (
+    missingBudgets(scope, fault).every((budget) => budget === descriptionOf(fault)?.revealedBy) ||
+    (hasAnyNetwork && descriptionOf(fault)?.inAnyNetwork === 'included')
+  );
+}
 
 /** The ways to add a fault to a check: in all of its scopes, or else in one, since another may reject the fault. */
 function selectionsWith(
@@ -144,5 +167,9 @@ function settingsFor(fault: string, scope: Configuration): Selection['set'] {
   const budgets = missingBudgets(scope, fault);
   // These faults reset a process's rising numbers, which the search rejects if it keeps only their distances.
   const resetsState = budgets.includes('crash') || fault === 'byzantine';
-  return { ...fromKeys(budgets, () => 1), ...(scope.rising && resetsState && { rising: false }) };
+  return {
+    ...fromKeys(budgets, () => 1),
+    ...FAULT_SETTINGS.get(fault)?.set,
+    ...(scope.rising && resetsState && { rising: false }),
+  };
 }

@@ -1,19 +1,21 @@
 import { expect, test } from 'vitest';
-import type { SpecSource } from '../../checker/commands/cli/load-specs.ts';
+import type { SpecSource } from '../../../checker/commands/cli/load-specs.ts';
 import {
   behaviour,
   each,
   inEveryOrder,
   invariant,
+  type Rising,
+  rising,
   type Spec,
   spec,
   system,
   vocabulary,
-} from '../../checker/index.ts';
-import { configureScopes } from '../../checker/language/spec/configuration.ts';
-import { findUntriedFaults } from '../../checker/output/report/summary/untried-faults.ts';
-import { lamportMutexSpec } from '../../specs/lamport-mutex.ts';
-import { run } from '../commands/cli/fake-io.ts';
+} from '../../../checker/index.ts';
+import { configureScopes } from '../../../checker/language/spec/configuration.ts';
+import { findUntriedFaults } from '../../../checker/output/report/summary/untried-faults.ts';
+import { lamportMutexSpec } from '../../../specs/lamport-mutex.ts';
+import { run } from '../../commands/cli/fake-io.ts';
 
 const { role, protocol, step, send } = vocabulary<{ kind: 'write' }, 'client' | 'store'>();
 const client = role({ initial: () => step(0, send('store', { kind: 'write' })) });
@@ -61,7 +63,13 @@ test.each<[Spec['scopes'], string, string, number]>([
     '--set crash=1',
     0,
   ],
-  [{ calm: {}, rough: common }, 'tornWrite, diskLoss', '--set tornWrite=1', 1],
+  [{ calm: {}, rough: common }, 'tornWrite, diskLoss, partitions=one-way', '--set tornWrite=1', 1],
+  [
+    { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
+    'tornWrite, partitions=one-way',
+    '--set partitions=one-way',
+    0,
+  ],
   [{ any: { network: 'any', ...reboot } }, 'tornWrite, diskLoss', '--set tornWrite=1', 1],
   [
     { calm: {}, deep: common },
@@ -69,7 +77,12 @@ test.each<[Spec['scopes'], string, string, number]>([
     '--set crash=1 --set restart=1 --set tornWrite=1',
     1,
   ],
-  [{ final: { ...common, restart: 0 } }, 'restart, tornWrite, diskLoss', '--set restart=1', 0],
+  [
+    { final: { ...common, restart: 0 } },
+    'restart, tornWrite, diskLoss, partitions=one-way',
+    '--set restart=1',
+    0,
+  ],
   [
     { calm: {}, timed: { synchronous: true }, deep: { ...common, tornWrite: 1, diskLoss: 1 } },
     'crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, late',
@@ -121,12 +134,12 @@ test('the command for a file must suit all of its specs', async () => {
   });
   const other = spec(counter, { about: 'counts', properties: [] });
   expect(await followAdvice({ [file]: () => ({ subject }) }, file)).toEqual([
-    'tornWrite, diskLoss',
+    'tornWrite, diskLoss, partitions=one-way',
     'store.ts --set tornWrite=1',
     1,
   ]);
   expect(await followAdvice({ [file]: () => ({ subject, other }) }, file)).toEqual([
-    'tornWrite, diskLoss',
+    'tornWrite, diskLoss, partitions=one-way',
     undefined,
     undefined,
   ]);
@@ -166,6 +179,56 @@ test('JSON lists the faults after a pass only', async () => {
     );
     return JSON.parse(out).untriedFaults;
   };
-  expect(await faultsWith('diskLoss=1')).toEqual(['tornWrite']);
+  expect(await faultsWith('diskLoss=1')).toEqual(['tornWrite', 'partitions=one-way']);
   expect(await faultsWith('tornWrite=1')).toBeUndefined();
+});
+
+test.each<[Spec['choices']['connections'], readonly string[]]>([
+  ['all', []],
+  [['write'], []],
+  [[], ['loss', 'duplication']],
+])('with the FIFO connections %j, the faults of single messages are %j', (connections, faults) => {
+  const subject = spec(model, { about: 'writes', properties: [], network: 'fifo', connections });
+  const untried = findUntriedFaults(subject, {}, configureScopes(subject), [], []).faults;
+  expect(untried.filter((fault) => ['loss', 'duplication'].includes(fault))).toEqual(faults);
+});
+
+test('drift is suggested for a model that reads clocks, where it breaks last-write-wins', async () => {
+  type Time = Rising<'time'>;
+  const Time = rising('time');
+  const { role, protocol, step, send } = vocabulary<
+    { kind: 'row'; at: Time },
+    'creator' | 'editor',
+    never,
+    Time
+  >();
+  const creator = role({
+    clock: Time,
+    initial: () => false,
+    actions: {
+      create: (isDone, { now }) => !isDone && step(true, send('editor', { kind: 'row', at: now })),
+    },
+  });
+  const editor = role<{ created: Time; edited: Time }>({
+    clock: Time,
+    initial: () => ({ created: Time.none, edited: Time.none }),
+    on: { row: (_, { at }, { now }) => step({ created: at, edited: now }) },
+  });
+  const roles = () => ({
+    creator: { count: 1, role: creator },
+    editor: { count: 1, role: editor },
+  });
+  const subject = spec(protocol({ name: 'timestamps', roles }), {
+    about: 'the write with the later timestamp wins',
+    rising: { time: 3 },
+    properties: [
+      invariant(
+        'an edit wins',
+        each('editor', ({ created, edited }) => edited >= created),
+      ),
+    ],
+  });
+  const [faults] = await followAdvice([subject], 'timestamps');
+  expect(faults).toBe('crash, restart, loss, duplication, partition, pause, drift');
+  expect(await run(['check', 'timestamps', '--set=drift=1'], [subject])).toMatchObject({ code: 1 });
 });

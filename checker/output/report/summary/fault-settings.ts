@@ -1,0 +1,49 @@
+/** The settings that add faults without being budgets: the kinds of partition, and the drift of clocks. */
+
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import type { Partitions } from '../../../language/spec/faults.ts';
+import type { SpecSettings } from '../../../language/spec/variant.ts';
+
+interface FaultSetting {
+  /** The settings that add it to a scope to which it applies. */
+  readonly set: SpecSettings;
+  appliesTo(scope: Configuration): boolean;
+  isAllowedIn(scope: Configuration): boolean;
+}
+
+/** Without a budget for partitions, the report names only the fault itself. */
+const hasPartitions = ({ environment }: Configuration): boolean => environment.budget.partition > 0;
+
+function partitionKind(kind: Exclude<Partitions, 'both'>): FaultSetting {
+  // Between two processes, a single link is the same as a symmetric partition.
+  const kindsIn = ({ model, environment: { partitions } }: Configuration): readonly string[] => {
+    if (partitions === 'both') return ['symmetric', 'one-way'];
+    return [
+      partitions === 'single-link' && model.processes.length === 2 ? 'symmetric' : partitions,
+    ];
+  };
+  return {
+    set: { partitions: kind },
+    appliesTo: (scope) =>
+      hasPartitions(scope) && scope.model.processes.length >= (kind === 'single-link' ? 3 : 2),
+    isAllowedIn: (scope) => hasPartitions(scope) && kindsIn(scope).includes(kind),
+  };
+}
+
+/** By the name that "not tried" lists. `network: 'any'` includes them all. */
+export const FAULT_SETTINGS: ReadonlyMap<string, FaultSetting> = new Map([
+  ['partitions=symmetric', partitionKind('symmetric')],
+  ['partitions=one-way', partitionKind('one-way')],
+  ['partitions=single-link', partitionKind('single-link')],
+  [
+    'drift',
+    {
+      set: { drift: 1 },
+      appliesTo: ({ model }) =>
+        model.processes.some(
+          ({ role: { clock, timers = {} } }) => clock || Object.keys(timers).length > 0,
+        ),
+      isAllowedIn: ({ environment }) => environment.drift > 0,
+    },
+  ],
+]);
