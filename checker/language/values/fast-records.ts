@@ -1,6 +1,6 @@
 /** Speeds up the Immutable.js Record methods that models call most often. */
 
-import { hash, is } from 'immutable';
+import { hash, is, Record } from 'immutable';
 
 /** The methods of Immutable.js by which collections and records are compared. */
 interface Comparable {
@@ -12,26 +12,21 @@ interface Comparable {
 interface AnyRecord extends Comparable {
   readonly _keys: readonly string[];
   /** The indices of the fields in `_values`, which holds undefined for a default. */
-  readonly _indices: Readonly<Record<string, unknown>>;
+  readonly _indices: Readonly<globalThis.Record<string, unknown>>;
   readonly _values: { get(index: number): unknown };
-  readonly _defaultValues: Readonly<Record<string, unknown>>;
+  readonly _defaultValues: Readonly<globalThis.Record<string, unknown>>;
   get(name: string, fallback?: unknown): unknown;
-  toSeq(): Comparable;
 }
-
-const patched = new WeakSet<object>();
 
 /**
  * Replaces `get`, `equals` and `hashCode` of all records with faster methods that have the same results. The originals create two lazy
- * sequences in each call. A model may use a different copy of Immutable.js than the checker, so this is called for one record of each
- * class.
+ * sequences in each call. Only the command calls this, for the copy of Immutable.js in its own bundle: the library shares its copy with a
+ * host, whose libraries must stay as they are.
  */
-export function speedUpRecords(record: object): void {
-  const basePrototype = sharedPrototypeOf(record);
-  if (patched.has(basePrototype)) return;
-  patched.add(basePrototype);
+export function speedUpRecords(): void {
+  const basePrototype: AnyRecord = Record.prototype;
   const { equals: originalEquals } = basePrototype;
-  const { hashCode: hashOfSequence } = (record as AnyRecord).toSeq();
+  const { hashCode: hashOfSequence } = Record({})().toSeq();
   basePrototype.equals = function (this: AnyRecord, other: AnyRecord | null | undefined) {
     if (this === other) return true;
     // Records of two classes can be equal, too.
@@ -47,13 +42,6 @@ export function speedUpRecords(record: object): void {
   basePrototype.hashCode = function (this: AnyRecord) {
     return hashOfSequence.call(new Entries(this));
   };
-}
-
-/** The prototype from which all records of one copy of Immutable.js inherit. */
-function sharedPrototypeOf(value: object): AnyRecord {
-  const prototype = Object.getPrototypeOf(value);
-  const isLast = Object.getPrototypeOf(prototype) === Object.prototype;
-  return isLast ? prototype : sharedPrototypeOf(prototype);
 }
 
 /** A minimal sequence of a record's fields, with just the members that Immutable.js reads to hash it. */
@@ -81,7 +69,7 @@ class Entries {
  */
 export function recordHasher(names: readonly string[]) {
   const fields = names.map((name) => ({ name, salt: (hash(name) + 0x9e3779b9) | 0 }));
-  return function (this: Readonly<Record<string, unknown>>): number {
+  return function (this: Readonly<globalThis.Record<string, unknown>>): number {
     let sum = 0;
     for (const { name, salt } of fields) {
       const item = hash(this[name]);

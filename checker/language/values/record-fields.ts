@@ -3,7 +3,6 @@
 import { Record } from 'immutable';
 import { addCount } from '../collections.ts';
 import { ModelError } from '../errors.ts';
-import { speedUpRecords } from './fast-records.ts';
 
 /** The type of an Immutable.js record. */
 export interface RecordType {
@@ -42,7 +41,6 @@ export function recordTypeOf(record: Record<object>): RecordType {
   const prototype: object = Object.getPrototypeOf(record);
   const cached = types.get(prototype);
   if (cached !== undefined) return cached;
-  speedUpRecords(record);
   const name = Record.getDescriptiveName(record);
   const fields = Object.keys(record.toObject());
   const method = fields.find(

@@ -59,10 +59,22 @@ const { record: records } = fc.letrec<{ value: Made; record: Made }>((tie) => {
   };
 });
 
+test('the library leaves Immutable.js as it is', async () => {
+  const methods = () => Object.entries(immutable.Record.prototype);
+  const before = methods();
+  const { check } = await import('../../../checker/commands/library/check.ts');
+  const { coreOf } = await import('../../../checker/systems/service/core-of.ts');
+  const { Entry, raft } = await import('../../../models/raft.ts');
+  const { raftSpec } = await import('../../../specs/raft.ts');
+  coreOf(raft, raftSpec, 'server', { records: [Entry] });
+  expect(await check(raftSpec, { scope: 'a server alone' })).toMatchObject({ verdict: 'HOLDS' });
+  expect(methods()).toEqual(before);
+});
+
 test('records are equal, and have the same hashes, as with the methods of Immutable.js', () => {
   const record = immutable.Record({})();
   const { equals, hashCode } = record;
-  speedUpRecords(record);
+  speedUpRecords();
   expect([equals, hashCode]).not.toContain(record.equals);
   expect([equals, hashCode]).not.toContain(record.hashCode);
   let equal = 0;
@@ -82,7 +94,7 @@ test('a record gives a default for a field without a value, and the fallback for
   const record = immutable.Record<{ a: number; b: number | undefined }>({ a: 1, b: undefined })({
     b: 2,
   });
-  speedUpRecords(record);
+  speedUpRecords();
   const names = ['a', 'b', 'c', 'constructor', '__proto__', '0'];
   expect(names.map((name) => record.get(name as 'a', 7))).toEqual([1, 2, 7, 7, 7, 7]);
 });
