@@ -4,7 +4,7 @@ import type { Mutant } from '../../language/spec/mutants.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import type { PropertyResult } from '../../search/engine/result.ts';
-import type { WideningResult } from '../../search/widening/widen.ts';
+import type { WideningResult } from '../../search/other-sizes/widening/widen.ts';
 import type { Colours } from './colours.ts';
 import { table, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';

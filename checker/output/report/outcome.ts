@@ -54,6 +54,8 @@ export interface CheckReport {
   readonly isChangeUnused?: boolean;
   /** An execution that shows why the bounds leave a liveness property undecided. */
   readonly pruned?: PrunedExecution | undefined;
+  /** Whether there is such an execution, but the search for it reached a limit. */
+  readonly isPrunedMissing?: boolean;
   readonly limits: SearchLimits;
   /** The state limit, if it is the one that the variant declares. */
   readonly declaredLimit?: number | undefined;

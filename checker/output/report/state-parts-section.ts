@@ -3,6 +3,7 @@
  * kept growing.
  */
 
+import { isNearlyDone } from '../../search/engine/nearly-done.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { COPIES, isGrowing, MESSAGE, type StatePart } from '../../search/engine/state-parts.ts';
 import { clip, table, WIDTH, wrapAfter } from './layout.ts';
@@ -34,7 +35,10 @@ export function frontierLines(result: CheckResult): readonly string[] {
 }
 
 /** Lists the parts with the most values, and then others that have kept growing. A protocol's network is listed by kind of message. */
-export function stateFieldLines({ parts = [] }: CheckResult): readonly string[] {
+export function stateFieldLines(result: CheckResult): readonly string[] {
+  const { parts = [] } = result;
+  // Growth is no concern in a search that is about to end.
+  if (isNearlyDone(result)) return [];
   const hasKinds = parts.some(({ name }) => name === COPIES);
   const rows = parts
     .filter(({ name, values }) => values > 1 && !(hasKinds && name === 'network'))

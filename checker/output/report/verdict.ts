@@ -10,6 +10,7 @@ import { joinNames } from '../../language/values/format.ts';
 import { describePruningBounds } from '../../search/combined-result.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { isSymbolic } from '../../search/engine/kind-traits.ts';
+import { isNearlyDone } from '../../search/engine/nearly-done.ts';
 import type { CheckResult, PropertyResult, Stop } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
 import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
@@ -105,18 +106,44 @@ function explainOutcome(report: CheckReport, isTraceShown: boolean): readonly st
           `${explainStop(report)} No violation was found, but executions that begin differently were not checked.`,
           ...explainUndecided(report),
         ];
-      if (report.result.isUnchecked) return [`${explainStop(report)} No violation was found.`];
-      return [
-        `${explainStop(report)} No violation was found, but the unexplored ${unitOf(report.result)}s may contain one.`,
-        ...progressNotes(report.result),
-        ...anyNetworkRemarks(report),
-        ...byzantineAdvice(report),
-        ...remedyRemarks(report),
-        ...(report.guidedOptions
-          ? [`To look for bugs that lie deeper, try ${report.guidedOptions}.`]
-          : []),
-      ];
+      return explainUnfinished(report);
   }
+}
+
+/** Says where a limit stopped a search that found no violation, and what to do about it. */
+function explainUnfinished(report: CheckReport): readonly string[] {
+  const { result, guidedOptions } = report;
+  const search = searchesOf(result).at(-1) ?? result;
+  if (isLivenessCutOff(search))
+    return [
+      `Every state was explored, but ${limitName(search)} ended the liveness check. No violation was found.`,
+      ...remedyRemarks(report),
+    ];
+  if (result.isUnchecked) return [`${explainStop(report)} No violation was found.`];
+  const stop = `${explainStop(report)} No violation was found, but the unexplored ${unitOf(result)}s may contain one.`;
+  if (isNearlyDone(search))
+    return [
+      stop,
+      'The new states were falling, so the search is probably nearly done: raise the limit.',
+      ...anyNetworkRemarks(report),
+    ];
+  return [
+    stop,
+    ...progressNotes(result),
+    ...anyNetworkRemarks(report),
+    ...byzantineAdvice(report),
+    ...remedyRemarks(report),
+    ...(guidedOptions ? [`To look for bugs that lie deeper, try ${guidedOptions}.`] : []),
+  ];
+}
+
+/** An engine reports a frontier only if it was stopped, and after the last state it has only liveness left to check. */
+const isLivenessCutOff = ({ complete, isUnchecked, frontier }: CheckResult): boolean =>
+  (complete || isUnchecked === true) && frontier !== undefined;
+
+function limitName({ stopped }: CheckResult): string {
+  if (stopped === 'time') return 'the time limit (--max-seconds)';
+  return stopped === 'memory' ? 'the memory limit (--memory)' : 'the interruption';
 }
 
 const remedyRemarks = ({ result, remedies = [] }: CheckReport): readonly string[] =>
@@ -340,7 +367,12 @@ function explainUndecided({ result }: CheckReport): readonly string[] {
 }
 
 /** Advice for a liveness property that is undecided because a bound prunes an execution. */
-function prunedAdvice({ pruned }: CheckReport): readonly string[] {
+function prunedAdvice({ pruned, isPrunedMissing }: CheckReport): readonly string[] {
+  if (isPrunedMissing)
+    return [
+      'No such execution is shown, because the search for one reached its limit.',
+      livelockAdvice('an execution can continue forever'),
+    ];
   if (pruned === undefined) return [];
   const { trace, bound, isShortest } = pruned;
   const kinds = new Set<string>(trace.steps.map(({ transition }) => transition.kind));
@@ -421,7 +453,7 @@ function explainStop(report: CheckReport): string {
     return declaredLimitText(declaredLimit, unitOf(result));
   if (result.memoryNeeded !== undefined) return outOfMemoryText(result, result.memoryNeeded);
   if (result.isUnchecked)
-    return `Every state was explored, but ${result.stopped === 'time' ? 'the time limit (--max-seconds)' : 'the interruption'} cut off the checks that follow a search, such as those for purity.`;
+    return `Every state was explored, but ${limitName(result)} cut off the checks that follow a search, such as those for purity.`;
   if (hasTimeBudget && result.stopped === 'time')
     return 'The search was stopped because it was not going to finish within the time budget (--for).';
   const reasons: Record<Stop, string> = {

@@ -11,10 +11,10 @@ import {
   type SettingExtent,
   searchedExtents,
   smallestUnfinished,
-} from '../../search/widening/extent.ts';
-import { changedParameters } from '../../search/widening/ranked-settings.ts';
-import type { ExhaustiveSummary } from '../../search/widening/summaries.ts';
-import type { WideningResult } from '../../search/widening/widen.ts';
+} from '../../search/other-sizes/widening/extent.ts';
+import { changedParameters } from '../../search/other-sizes/widening/ranked-settings.ts';
+import type { ExhaustiveSummary } from '../../search/other-sizes/widening/summaries.ts';
+import type { WideningResult } from '../../search/other-sizes/widening/widen.ts';
 import { checkCommand } from './check-command.ts';
 import type { Colours } from './colours.ts';
 import { clip, table, WIDTH, wrapAfter } from './layout.ts';

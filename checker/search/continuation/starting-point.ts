@@ -14,6 +14,7 @@ import { runAttributed } from '../limits/running-call.ts';
 import { type ModelExecution, pathOf } from '../trace/execution.ts';
 import { findMatches, isLegacyAsyncTrace } from '../trace/legacy-async-trace.ts';
 import {
+  budgetFieldsOf,
   executionsOfTrace,
   type ReplayMismatch,
   replayTrace,
@@ -85,13 +86,9 @@ function resolveOverrides(spec: Spec, trace: Trace, overrides: Overrides): Overr
   };
 }
 
-/** The fields of a protocol's state that record the fault budgets. They change with the settings, and follow from the transitions. */
-const FAULT_FIELDS = ['faults', 'partition', 'connectionEnds'];
-
 function replayPrefix(configuration: Configuration, trace: Trace): SearchPath {
   if (isLegacyAsyncTrace(trace, configuration)) return replayLegacyPrefix(configuration, trace);
-  const ignored = configuration.model.kind === 'protocol' ? FAULT_FIELDS : [];
-  const executions = executionsOfTrace(trace, configuration, ignored);
+  const executions = executionsOfTrace(trace, configuration, budgetFieldsOf(configuration));
   if ('verdict' in executions) throw mismatchError(executions);
   return pathWithLoop(executions[0]!, trace.loop);
 }

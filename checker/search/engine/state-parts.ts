@@ -1,6 +1,6 @@
 /** Measures which parts of the state have the most values and which keep growing, so that a report can explain a state-space explosion. */
 
-import { groupBy } from '../../language/collections.ts';
+import { groupBy, minBy } from '../../language/collections.ts';
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { decodeJson, isObject } from '../../language/values/json.ts';
 import type { MessageJson, StateJson } from '../semantics/transition.ts';
@@ -29,10 +29,19 @@ export const COPIES = 'copies of one message in flight';
 /** The start of the names of the parts that are fields of messages in flight. */
 export const MESSAGE = 'any message';
 
+/** The end of the names of the parts that are the messages of one kind. */
+const IN_FLIGHT = ' messages in flight';
+
 const MAX_LOWEST = 32;
 
 /** Whether a maximum has risen again and again. No finite search can show that it would rise forever. */
 export const isGrowing = ({ rises }: StatePart): boolean => rises >= 3;
+
+/** Whether the messages of one kind take more values than any field. The whole network and the fields of messages do not compete. */
+export function areMessagesLargest(parts: readonly StatePart[] = []): boolean {
+  const rivals = parts.filter(({ name }) => name !== 'network' && !name.startsWith(MESSAGE));
+  return minBy(rivals, ({ values }) => -values)?.name.endsWith(IN_FLIGHT) === true;
+}
 
 /**
  * Measures the parts of some states. All processes of one role count as one part.
@@ -85,7 +94,7 @@ const commonAccessor = ([first, ...others]: readonly MeasuredValue[]) =>
 function networkParts(json: Json): readonly MeasuredValue[] {
   // This is the form that `jsonOfProtocolState` gives the network.
   const all = json as readonly { readonly message: MessageJson }[];
-  const byKind = groupBy(all, ({ message }) => `${message.kind} messages in flight`);
+  const byKind = groupBy(all, ({ message }) => message.kind + IN_FLIGHT);
   const copies = Math.max(
     0,
     ...Array.from(groupBy(all, stringifyJson).values(), ({ length }) => length),

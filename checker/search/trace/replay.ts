@@ -79,6 +79,21 @@ function replay(trace: Trace, configuration: Configuration): ReplayResult {
   return results.find(({ verdict }) => verdict === 'confirmed') ?? results[0]!;
 }
 
+/** The fields of a state that record the fault budgets. They change with the settings, and follow from the transitions. */
+export const budgetFieldsOf = ({ model }: Configuration): readonly string[] =>
+  model.kind === 'protocol' ? ['faults', 'partition', 'connectionEnds'] : [];
+
+/** Whether a counterexample is one in a configuration, whose fault budgets may differ from those of the trace. */
+export function showsViolationIn(trace: Trace, configuration: Configuration): boolean {
+  if (trace.property.shows !== 'violation') return false;
+  if (isLegacyAsyncTrace(trace, configuration))
+    return replayVisibleSteps(trace, configuration).verdict === 'confirmed';
+  const executions = executionsOfTrace(trace, configuration, budgetFieldsOf(configuration));
+  const isViolation = (execution: ModelExecution) =>
+    replayProperty(trace, configuration, execution).verdict === 'confirmed';
+  return !('verdict' in executions) && executions.some(isViolation);
+}
+
 function replayVisibleSteps(trace: Trace, configuration: Configuration): ReplayResult {
   let longest = -1;
   let mismatch: ReplayMismatch | undefined;

@@ -5,7 +5,7 @@
 
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
-import { RESULT_NOT_NEEDED, type SearchOptions } from '../../engine/result.ts';
+import { RESULT_NOT_NEEDED, type SearchOptions, type SearchProgress } from '../../engine/result.ts';
 import {
   limitsOfLivenessCheck,
   limitsOfSearch,
@@ -55,7 +55,16 @@ export async function checkLiveness(
   const expandedCount = search.isAborted ? search.states - search.frontier : search.states;
   if (!search.isAborted) {
     const work = until(decideLiveness(configuration, search, results), () => search.isAborted);
-    await runWithin(reserveForLiveness(configuration, options), search, work, seconds);
+    // The check counts down its own work in the frontier, which would mean nothing to the user.
+    const activity = { name: 'checking liveness', count: search.states, unit: 'state' };
+    const onProgress = (progress: SearchProgress) =>
+      options.onProgress?.({ ...progress, activity });
+    await runWithin(
+      { ...reserveForLiveness(configuration, options), onProgress },
+      search,
+      work,
+      seconds,
+    );
   }
   if (search.isAborted && expandedCount > 0 && options.signal?.reason !== RESULT_NOT_NEEDED)
     await checkAfterAbort(configuration, options, search, expandedCount, results);
