@@ -209,6 +209,7 @@ function classOf(term: FairTerm, transition: Transition, choice: unknown): strin
     return `${name} ${JSON.stringify(transition)} ${String(choice)}`;
   if (typeof term !== 'string' && ('oneOf' in term || 'anyStep' in term)) return name;
   if (transition.kind === 'disconnect') return name;
+  if (transition.kind === 'overtake') return `${name} ${transition.process}`;
   return typeof term !== 'string' && 'role' in term && 'process' in transition
     ? `${name} ${transition.process}`
     : `${name} ${stringifyJson({ ...transition, reconnected: null } as unknown as Json)}`;

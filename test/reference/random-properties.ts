@@ -57,7 +57,9 @@ export const conditions: fc.Arbitrary<Condition> = fc.oneof(
   fc.record({ about: fc.constantFrom('quiet', 'crowded', 'pongs', 'all low', 'history') }),
   fc.record({
     about: fc.constant('fault' as const),
-    fault: fc.constantFrom(...FAULTS.filter((fault) => fault !== 'disconnect')),
+    fault: fc.constantFrom(
+      ...FAULTS.filter((fault) => fault !== 'disconnect' && fault !== 'overtake'),
+    ),
   }),
 );
 

@@ -20,6 +20,8 @@ export interface Finding {
   readonly why: string;
   /** The suggested fix. */
   readonly remedy: string;
+  /** Whether it is the likely cause of the other findings, and so comes first. */
+  readonly explainsOthers?: true;
 }
 
 /** Identifies a finding across scopes. */

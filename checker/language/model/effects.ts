@@ -13,6 +13,12 @@ export interface Send<M extends Message = Message> {
   readonly message: M;
 }
 
+/** Stands for `close(peer)` among the sends of a step, because the order of the two matters. It never enters the network. */
+export const CLOSE: Message = Object.freeze({ kind: '~ close' });
+
+export const isClose = ({ message }: Pick<Send, 'message'>): boolean =>
+  message?.kind === CLOSE.kind;
+
 /** A timer that a step starts or stops. */
 export interface TimerChange {
   readonly timer: string;

@@ -39,6 +39,8 @@ export interface FaultsSoFar {
   readonly tornWrite: number;
   readonly diskLoss: number;
   readonly disconnect: number;
+  /** Ended connections that a newer one was allowed to pass. */
+  readonly overtake: number;
 }
 
 /** The state of a protocol apart from the local states: history variable, network, faults and timers. */

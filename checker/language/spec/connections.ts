@@ -12,7 +12,7 @@ export const roleWithOnDisconnect = ({ processes }: ModelInstance): string | und
 export const tracksConnections = (model: ModelInstance, { budget }: Environment): boolean =>
   budget.disconnect > 0 || roleWithOnDisconnect(model) !== undefined;
 
-/** Why neither the fault `disconnect` nor its handler can be used, with the remedy; false if they can. */
+/** Why `disconnect`, `overtake`, `close` and `onDisconnect` cannot be used, with the remedy; false if they can. */
 export function whyNoConnections({ network, connections, budget }: Environment): string | false {
   if (network !== 'fifo')
     return "a connection keeps its messages in order. Set network: 'fifo' in every scope that uses it";
@@ -35,11 +35,23 @@ export function validateOnDisconnect(
     );
 }
 
-function whyEndless({ budget, equalMessages }: Environment): string | false {
-  const maxEnded = budget.disconnect + Math.min(budget.crash, budget.restart);
+/** @throws ModelError if the environment does not support a `close`, or if its peer is the process itself */
+export function validateClose(location: string, environment: Environment, isSelf: boolean): void {
+  const reason = isSelf
+    ? 'a process has no connection to itself. Pass a peer'
+    : whyNoConnections(environment);
+  if (reason)
+    throw new ModelError(`${location} calls close, which cannot be checked, because ${reason}.`);
+}
+
+/** Whether faults can end any number of connections in one execution. */
+export const hasEndlessBreaks = ({ budget }: Environment): boolean =>
+  budget.disconnect + Math.min(budget.crash, budget.restart) === Infinity;
+
+function whyEndless(environment: Environment): string | false {
   return (
-    maxEnded === Infinity &&
-    equalMessages === 'kept' &&
+    hasEndlessBreaks(environment) &&
+    environment.equalMessages === 'kept' &&
     "notices would pile up without limit. Give disconnect and crash a finite budget, or merge equal notices with equalMessages: 'merged'"
   );
 }

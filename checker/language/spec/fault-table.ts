@@ -162,4 +162,11 @@ export const FAULT_TABLE: Readonly<Record<ProtocolFault, FaultDescription>> = {
     whyImpossible: ({ processCount }) => processCount < 2 && 'a connection needs two processes',
     whyUnsupported: ({ connectionObstacle }) => connectionObstacle,
   },
+  overtake: {
+    nouns: ['overtaken connection', 'overtaken connections'],
+    shadowedBy: ['parameter', 'rule'],
+    inAnyNetwork: 'rejected',
+    whyImpossible: ({ processCount }) => processCount < 2 && 'a connection needs two processes',
+    whyUnsupported: ({ connectionObstacle }) => connectionObstacle,
+  },
 };

@@ -42,9 +42,13 @@ export function diagnose(
   ];
   const properties = combined.properties.map((property) => withFindings(property, findings));
   const unused = variantFindings ? unusedAcceptEntries(configuration.accept ?? {}, findings) : [];
-  const diagnostics = [...findings, ...unused]
-    .map((finding) => diagnosticOf(finding, configurations))
-    .toSorted(bySeverityAndLocation);
+  const all = [...findings, ...unused];
+  const sorted = (part: readonly Finding[]) =>
+    part.map((finding) => diagnosticOf(finding, configurations)).toSorted(bySeverityAndLocation);
+  const diagnostics = [
+    ...sorted(all.filter(({ explainsOthers }) => explainsOthers)),
+    ...sorted(all.filter(({ explainsOthers }) => !explainsOthers)),
+  ];
   return { ...combined, properties, diagnostics };
 }
 

@@ -1,74 +1,61 @@
 /**
- * The state machine of one end of the connections between two processes, which both engines use. A pair has at most one open connection,
- * and a broken one carries no messages, so connections need no identity.
+ * What a state records of the connections between two processes. A pair has at most one open connection, so that one needs no identity. An
+ * ended connection is remembered only by the notice that it owes, and by a tag on each of its unread messages.
  */
-
-import type { Environment } from '../../language/spec/faults.ts';
 
 export interface ConnectionEnd {
   /** Whether the pair has an open connection. Both ends agree on this. */
   readonly isOpen: boolean;
-  /** Whether this end still sends on a connection that has ended, and awaits its notice. */
+  /** Whether this end is still on a connection that has ended, and awaits its notice. */
   readonly isStale: boolean;
+  /** Whether this end has closed that connection itself, so that its next send leaves it. */
+  readonly isClosed: boolean;
   /** The number of ended connections that this end has left for a newer one, and whose notices it awaits. */
   readonly superseded: number;
 }
 
-export const UNCONNECTED: ConnectionEnd = { isOpen: false, isStale: false, superseded: 0 };
+export const UNCONNECTED: ConnectionEnd = {
+  isOpen: false,
+  isStale: false,
+  isClosed: false,
+  superseded: 0,
+};
 
 export const awaitsNotice = ({ isStale, superseded }: ConnectionEnd): boolean =>
   isStale || superseded > 0;
 
 export const isUnconnected = (end: ConnectionEnd): boolean => !end.isOpen && !awaitsNotice(end);
 
-/** The open connection, if there is one, ends. An end that is already stale never used it, and gets no further notice. */
-export const afterClose = (end: ConnectionEnd, hasHandler: boolean): ConnectionEnd =>
-  end.isOpen ? { ...end, isOpen: false, isStale: hasHandler } : end;
+/** The tag of a message whose connection has ended. It is an alias because an interface is not assignable to `Json`. */
+export type EndedConnection = {
+  /** Its position among the ended connections that have messages in this channel. The oldest is 1. */
+  readonly number: number;
+  /** Whether its sender has closed it. Unlike a broken connection, it can still break. */
+  readonly isClosed: boolean;
+  /** Whether the fault `overtake` has let later messages pass it. */
+  readonly isOvertaken: boolean;
+  /**
+   * Whether the receiver has yet to reach it, is on it, has left it and awaits its notice, or has passed it without reading from it. It
+   * stays `ahead` for a receiver without `onDisconnect`.
+   */
+  readonly use: 'ahead' | 'current' | 'left' | 'passed';
+};
 
-/** This end sends a message. A connection to a process that is down ends as soon as it is opened. */
-export function afterSend(
-  end: ConnectionEnd,
-  hasHandler: boolean,
-  isPeerDown: boolean,
-): ConnectionEnd {
-  if (end.isStale) return end;
-  const opened = { ...end, isOpen: true };
-  return isPeerDown ? afterClose(opened, hasHandler) : opened;
-}
+/** Whether a message of a FIFO channel may be delivered before an earlier one, given their tags. */
+export const mayPass = (later?: EndedConnection, earlier?: EndedConnection): boolean =>
+  earlier?.isOvertaken === true && earlier.number !== later?.number;
 
-/** Whether the message for which `afterSend` returned this end enters the network. */
-export const isWorking = ({ isOpen, isStale }: ConnectionEnd): boolean => isOpen && !isStale;
+export type ConnectionDetails = {
+  /** Present if the connection of the message has ended. */
+  readonly connection?: 'ended' | 'overtaken';
+};
 
-/** This end receives a message, and from then on uses the connection that carried it. */
-export function afterReceive(end: ConnectionEnd, { equalMessages }: Environment): ConnectionEnd {
-  if (!end.isStale) return end;
-  const superseded = equalMessages === 'merged' ? 1 : end.superseded + 1;
-  return { ...end, isStale: false, superseded };
-}
+export const connectionDetails = (ended?: EndedConnection): ConnectionDetails =>
+  ended ? { connection: ended.isOvertaken ? 'overtaken' : 'ended' } : {};
 
-/** An alias, unlike an interface, is assignable to `Json`. */
 export type NoticeDetails = {
   /** As in `DisconnectNotice`. */
   readonly reconnected: boolean;
   /** Whether the process had left this connection for a newer one, which may have ended since. */
   readonly superseded: boolean;
 };
-
-/** The notices that an end can get next, each with the end after it. */
-export function nextNotices(
-  end: ConnectionEnd,
-): readonly (readonly [NoticeDetails, ConnectionEnd])[] {
-  const { isOpen, isStale, superseded } = end;
-  const notices: [NoticeDetails, ConnectionEnd][] = [];
-  if (isStale)
-    notices.push([
-      { reconnected: false, superseded: false },
-      { ...end, isStale: false },
-    ]);
-  if (superseded > 0)
-    notices.push([
-      { reconnected: isOpen || isStale, superseded: true },
-      { ...end, superseded: superseded - 1 },
-    ]);
-  return notices;
-}

@@ -1,19 +1,14 @@
-/** Connections in the reference semantics: how sending, receiving and faults change their ends. A state without `ends` is left unchanged. */
+/** Connections in the reference semantics: reads each `Channel` from a state, and writes it back. */
 
+import { isClose } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import type { Environment } from '../../language/spec/faults.ts';
+import { canonicalKey } from '../../language/values/canonical-key.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import {
-  afterClose,
-  afterReceive,
-  afterSend,
-  type ConnectionEnd,
-  isUnconnected,
-  isWorking,
-  UNCONNECTED,
-} from './connection-end.ts';
-import { isOverConnection } from './inbox.ts';
+import { Channel, outputOf } from './channel.ts';
+import { type EndedConnection, isUnconnected, UNCONNECTED } from './connection-end.ts';
+import { envelopeOf, isOverConnection, sortInbox, withSent, withTag } from './inbox.ts';
 import { indexOfProcess, type ProcessState, type ProtocolState } from './protocol-state.ts';
 
 interface Network {
@@ -21,68 +16,146 @@ interface Network {
   readonly environment: Environment;
 }
 
-export const endTowards = ({ ends = {} }: ProcessState, peer: ProcessId): ConnectionEnd =>
-  ends[String(peer)] ?? UNCONNECTED;
+/** A process, and the peer whose messages its channel holds. */
+export type Side = readonly [self: ProcessId, peer: ProcessId];
 
-/** The state after a change of the end that `self` has towards `peer`. */
-export function updateEnd(
-  { protocol }: Network,
+const stateOf = ({ protocol }: Network, state: ProtocolState, id: ProcessId): ProcessState =>
+  state.processes[indexOfProcess(protocol.processes, id)]!;
+
+export function channelOf(
+  { protocol, environment }: Network,
   state: ProtocolState,
-  [self, peer]: readonly [ProcessId, ProcessId],
-  change: (end: ConnectionEnd, hasHandler: boolean) => ConnectionEnd,
-): ProtocolState {
+  [self, peer]: Side,
+): Channel<Envelope> {
   const index = indexOfProcess(protocol.processes, self);
-  const process = state.processes[index]!;
-  if (process.ends === undefined) return state;
-  const { [String(peer)]: before = UNCONNECTED, ...others } = process.ends;
-  const after = change(before, protocol.processes[index]!.role.onDisconnect !== undefined);
-  const ends = isUnconnected(after) ? others : { ...others, [String(peer)]: after };
-  return { ...state, processes: state.processes.with(index, { ...process, ends }) };
+  const { ends, inbox } = state.processes[index]!;
+  const setup = {
+    environment,
+    isTracked: ends !== undefined,
+    hasHandler: protocol.processes[index]!.role.onDisconnect !== undefined,
+    keyOf: canonicalKey,
+  };
+  const queue = inbox
+    .filter(({ from }) => from === peer)
+    .map((entry) => ({
+      item: envelopeOf(entry),
+      needsConnection: isOverConnection(environment, entry),
+      ended: entry.ended,
+    }));
+  return new Channel<Envelope>(setup, ends?.[String(peer)] ?? UNCONNECTED, queue);
 }
 
-/** Opens the connections that some messages need. Returns the new state, and the messages that are sent on a broken connection. */
-export function connectFor(
+export const withChannel = (
+  network: Network,
+  state: ProtocolState,
+  [self, peer]: Side,
+  { end, queue }: Channel<Envelope>,
+): ProtocolState =>
+  updateProcess(network, state, self, ({ ends, inbox }) => {
+    const { [String(peer)]: _, ...others } = ends ?? {};
+    return {
+      inbox: sortInbox(network.environment, [
+        ...inbox.filter(({ from }) => from !== peer),
+        ...queue.map(({ item, ended }) => withTag(item, ended)),
+      ]),
+      ...(ends && { ends: isUnconnected(end) ? others : { ...others, [String(peer)]: end } }),
+    };
+  });
+
+function updateProcess(
+  { protocol }: Network,
+  state: ProtocolState,
+  id: ProcessId,
+  change: (process: ProcessState) => Partial<ProcessState>,
+): ProtocolState {
+  const index = indexOfProcess(protocol.processes, id);
+  const process = state.processes[index]!;
+  return { ...state, processes: state.processes.with(index, { ...process, ...change(process) }) };
+}
+
+/** The ended connection from which a step has read its message, as `Channel.read` gives it. */
+export interface Source {
+  readonly peer: ProcessId;
+  readonly connection: EndedConnection | undefined;
+}
+
+/** The state after sends and closes, in order, and the messages that are lost because their connection has ended. */
+export function transmit(
   network: Network,
   before: ProtocolState,
-  sent: readonly Envelope[],
+  outputs: readonly Envelope[],
+  source?: Source,
 ): readonly [state: ProtocolState, undeliverable: readonly Envelope[]] {
-  if (before.processes[0]?.ends === undefined) return [before, []];
-  let state = before;
-  const stateOf = (id: ProcessId) =>
-    state.processes[indexOfProcess(network.protocol.processes, id)]!;
+  let [state, repliesTo] = [before, source];
   const undeliverable: Envelope[] = [];
-  for (const envelope of sent) {
-    const { from, to } = envelope;
-    if (from === to || !isOverConnection(network.environment, envelope)) continue;
-    state = updateEnd(network, state, [from, to], (end, hasHandler) =>
-      afterSend(end, hasHandler, stateOf(to).status === 'down'),
-    );
-    if (isWorking(endTowards(stateOf(from), to)))
-      state = updateEnd(network, state, [to, from], (end) => ({ ...end, isOpen: true }));
-    else undeliverable.push(envelope);
+  for (const envelope of outputs) {
+    const isReply = repliesTo?.peer === envelope.to;
+    const [after, arrives] = connect(network, state, envelope, isReply ? repliesTo : undefined);
+    state = after;
+    if (isClose(envelope)) repliesTo = isReply ? undefined : repliesTo;
+    else if (!arrives) undeliverable.push(envelope);
+    else
+      state = updateProcess(network, state, envelope.to, ({ inbox }) => ({
+        inbox: withSent(network.environment, inbox, [envelope]),
+      }));
   }
   return [state, undeliverable];
 }
 
-/** The receiver of a message takes up the connection that carried it. */
-export const acceptFor = (
-  network: Network,
-  state: ProtocolState,
-  received: Envelope,
-): ProtocolState =>
-  isOverConnection(network.environment, received)
-    ? updateEnd(network, state, [received.to, received.from], (end) =>
-        afterReceive(end, network.environment),
-      )
-    : state;
-
-/** The peers of a crashed process lose their connections to it, and it forgets its own ends with their notices. */
-export const closeEndsOf = (
+/** The effect of a send or a close on both sides of its connection, and whether it reaches the peer. */
+function connect(
   network: Network,
   before: ProtocolState,
-  crashed: ProcessId,
+  { from, to, message }: Envelope,
+  source: Source | undefined,
+): readonly [ProtocolState, boolean] {
+  const output = outputOf(network.environment, message);
+  if (from === to || output === 'other message') return [before, true];
+  const isPeerDown = stateOf(network, before, to).status === 'down';
+  const [own, arrives] = channelOf(network, before, [from, to]).perform(
+    output,
+    isPeerDown,
+    source?.connection,
+  );
+  const state = withChannel(network, before, [from, to], own);
+  if (!arrives) return [state, false];
+  const theirs = channelOf(network, state, [to, from]).arrived(output);
+  return [withChannel(network, state, [to, from], theirs), true];
+}
+
+/** The state in which a process has forgotten its connections, with their notices and the messages on their way to it. */
+export const withoutConnectionsOf = (
+  network: Network,
+  state: ProtocolState,
+  id: ProcessId,
 ): ProtocolState =>
-  network.protocol.processes.reduce((state, { id: peer }) => {
-    const closed = updateEnd(network, state, [peer, crashed], afterClose);
-    return updateEnd(network, closed, [crashed, peer], () => UNCONNECTED);
-  }, before);
+  updateProcess(network, state, id, ({ ends, inbox }) => ({
+    inbox: inbox.filter((entry) => !isOverConnection(network.environment, entry)),
+    ...(ends && { ends: {} }),
+  }));
+
+/** The possible states after a fault has cut some channels. Nothing is kept for a process that is down. */
+export const cutChannels = (
+  network: Network,
+  before: ProtocolState,
+  sides: readonly Side[],
+  fault: 'crash' | 'disconnect',
+): readonly ProtocolState[] =>
+  sides.reduce<readonly ProtocolState[]>(
+    (states, side) => {
+      const all = channelOf(network, before, side).cuts(fault);
+      const cuts = stateOf(network, before, side[0]).status === 'down' ? all.slice(0, 1) : all;
+      return states.flatMap((state) => cuts.map((cut) => withChannel(network, state, side, cut)));
+    },
+    [before],
+  );
+
+/** The messages in some channels whose connections have ended. */
+export const keptIn = (
+  network: Network,
+  state: ProtocolState,
+  sides: readonly Side[],
+): readonly Envelope[] =>
+  sides.flatMap((side) =>
+    channelOf(network, state, side).queue.flatMap(({ item, ended }) => (ended ? [item] : [])),
+  );

@@ -3,6 +3,7 @@
 import { afterWrites, hasDisk, partialWrites } from '../../language/model/disk.ts';
 import { isAmong } from '../../language/spec/faults.ts';
 import { crash } from './fault-transitions.ts';
+import { envelopeOf } from './inbox.ts';
 import type { Successors, TransitionContext } from './process-step.ts';
 import { actions, deliveries, dueTimers, notices } from './process-transitions.ts';
 import type { ProtocolState } from './protocol-state.ts';
@@ -35,7 +36,7 @@ export function tornWrites(
           ...before,
           local: afterWrites(before.local, after.local, writes),
           timers: writes.unwritten.length === 0 ? after.timers : before.timers,
-          inbox: before.inbox.filter((other) => other !== envelope),
+          inbox: before.inbox.filter((other) => envelopeOf(other) !== envelope),
         }),
       )
       .map((successor) => ({ ...successor, interrupted, choice, ...(envelope && { envelope }) }));

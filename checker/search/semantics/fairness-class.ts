@@ -134,10 +134,12 @@ function classOfInput(transition: Transition): FairnessClass | undefined {
     return { key: label, label };
   }
   if (!('message' in transition)) return undefined;
-  const { process, from, message } = transition;
+  // Equal messages on newer connections must not keep an old one waiting either.
+  const { process, from, message, connection } = transition;
+  const place = connection === undefined ? '' : ` on an ${connection} connection`;
   return {
-    key: stringifyJson([process, from, message]),
-    label: `${formatMessage(message)} from ${from} to ${process}`,
+    key: stringifyJson([process, from, message]) + place,
+    label: `${formatMessage(message)} from ${from} to ${process}${place}`,
     isSingleMessage: true,
   };
 }

@@ -1,19 +1,23 @@
 /**
- * The fault transitions of the reference semantics: message loss and duplication, crashes, pauses, clock faults and Byzantine processes.
+ * The fault transitions of the reference semantics: message loss and duplication, broken connections, crashes, pauses, clock faults and Byzantine processes.
  */
 
 import { filterEntries, mapValues } from '../../language/collections.ts';
 import { afterCrash, afterDiskLoss, fieldOf } from '../../language/model/disk.ts';
 import { type Message, Step } from '../../language/model/effects.ts';
 import type { OverriddenCall } from '../../language/model/rules.ts';
-import type { Envelope } from '../../language/model/subject.ts';
 import { isAmong } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
-import type { ProcessId } from '../../language/values/process-id.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
-import { afterClose } from './connection-end.ts';
-import { closeEndsOf, endTowards, updateEnd } from './connections.ts';
-import { isFull, isOverConnection, sortInbox } from './inbox.ts';
+import {
+  channelOf,
+  cutChannels,
+  keptIn,
+  type Side,
+  withChannel,
+  withoutConnectionsOf,
+} from './connections.ts';
+import { envelopeOf, type InboxEntry, isFull, keyOfEntry, sortInbox, withTag } from './inbox.ts';
 import {
   contextOf,
   initialStepsOfProcess,
@@ -24,7 +28,7 @@ import {
   takeStepsOrStay,
   withProcess,
 } from './process-step.ts';
-import { distinctMessages, messageTransition } from './process-transitions.ts';
+import { afterRemoval, distinctMessages, messageTransition } from './process-transitions.ts';
 import {
   jsonOfMessage,
   type ProcessState,
@@ -36,32 +40,35 @@ import type { Successor } from './transition-system.ts';
 
 /** The network loses a message. */
 export const losses = (context: TransitionContext): Successors =>
-  distinctInFlight(context).map((envelope) => {
-    const inbox = context.processState.inbox.filter((other) => other !== envelope);
-    const target = withProcess(context, { inbox });
-    return { transition: messageTransition('loss', envelope), target, envelope };
-  });
+  distinctInFlight(context).map((entry) => ({
+    transition: messageTransition('loss', entry),
+    target: afterRemoval(context, entry, 'lost')[0],
+    envelope: envelopeOf(entry),
+  }));
 
 /** The network duplicates a message, unless its channel is full. In a FIFO channel, the duplicate directly follows the original. */
 export const duplications = (context: TransitionContext): Successors =>
   distinctInFlight(context)
     .filter((envelope) => !isFull(context.environment, context.processState.inbox, envelope))
-    .map((envelope) => {
+    .map((entry) => {
       const { inbox: before } = context.processState;
-      const inbox = before.toSpliced(before.indexOf(envelope) + 1, 0, { ...envelope });
-      const target = withProcess(context, { inbox });
-      return { transition: messageTransition('duplication', envelope), target, envelope };
+      const envelope = envelopeOf(entry);
+      const copy = withTag({ ...envelope }, entry.ended);
+      const target = withProcess(context, {
+        inbox: before.toSpliced(before.indexOf(entry) + 1, 0, copy),
+      });
+      return { transition: messageTransition('duplication', entry), target, envelope };
     });
 
 /** The messages that the network may lose or duplicate. In a FIFO network equal consecutive messages of a channel count once. */
 const distinctInFlight = ({
   processState: { inbox },
   environment,
-}: TransitionContext): readonly Envelope[] =>
+}: TransitionContext): readonly InboxEntry[] =>
   environment.network === 'fifo'
     ? inbox.filter((envelope, position) => {
         const before = inbox.slice(0, position).findLast(({ from }) => from === envelope.from);
-        return canonicalKey(before?.message) !== canonicalKey(envelope.message);
+        return before === undefined || keyOfEntry(before) !== keyOfEntry(envelope);
       })
     : distinctMessages(inbox);
 
@@ -79,56 +86,65 @@ export function crash(
     return [];
   const { durable = [], durableTimers = [] } = process.role;
   const timers = filterEntries(remains.timers, ([timer]) => durableTimers.includes(timer));
-  const down = withoutConnections(
+  const down = withProcess(context, { ...remains, status: 'down', timers });
+  const sides =
+    context.environment.connections.length === 0
+      ? []
+      : peersOf(context).map((peer): Side => [peer, process.id]);
+  const states = cutChannels(
     context,
-    closeEndsOf(context, withProcess(context, { ...remains, status: 'down', timers }), process.id),
+    withoutConnectionsOf(context, down, process.id),
+    sides,
+    'crash',
   );
-  return initialStepsOfProcess(protocol, index).map((start) => {
+  return initialStepsOfProcess(protocol, index).flatMap((start) => {
     const next =
       transition.fault === 'diskLoss'
         ? afterDiskLoss(remains.local, start.next)
         : afterCrash(remains.local, start.next, durable);
     const lostFields = transition.fault === 'diskLoss' ? [] : lostDurableFields(context, next);
-    return {
+    return states.map((state) => ({
       transition,
-      ...takeStep(context, 'crash', down, new Step(next, [])),
+      ...takeStep(context, 'crash', state, new Step(next, [])),
+      kept: keptIn(context, state, sides),
       ...(lostFields.length > 0 && { overriddenCalls: lostFields }),
-    };
+    }));
   });
 }
 
-/** An open connection breaks. Each pair is listed once, for the process with the lower id. */
+const peersOf = ({ protocol, process }: TransitionContext) =>
+  protocol.processes.map(({ id }) => id).filter((id) => id !== process.id);
+
+/** A connection breaks. An open one is listed for the process with the lower id, and a closed one for the process that has yet to read it. */
 export function disconnects(context: TransitionContext): Successors {
-  const { processState, protocol, state } = context;
-  const self = context.process.id;
-  return protocol.processes
-    .filter(({ id: peer }) => String(self) < String(peer) && endTowards(processState, peer).isOpen)
-    .map(({ id: peer }) => {
-      const emptied = withoutConnections(context, state, [self, peer]);
-      const halfClosed = updateEnd(context, emptied, [self, peer], afterClose);
-      return {
-        transition: { kind: 'disconnect', between: [String(self), String(peer)] },
-        target: updateEnd(context, halfClosed, [peer, self], afterClose),
-      };
-    });
+  const { process, state } = context;
+  return peersOf(context).flatMap((peer) => {
+    const own: Side = [process.id, peer];
+    const sides: readonly Side[] = [own, [peer, process.id]];
+    const channel = channelOf(context, state, own);
+    const breaksOpen = channel.end.isOpen && String(process.id) < String(peer);
+    return [
+      ...(breaksOpen ? cutChannels(context, state, sides, 'disconnect') : []),
+      ...channel.cutsOfClosed().map((cut) => withChannel(context, state, own, cut)),
+    ].map((target) => ({
+      transition: { kind: 'disconnect', between: own.map(String).sort() },
+      target,
+      kept: keptIn(context, target, sides),
+    }));
+  });
 }
 
-/** The state without the messages on the connections that have all these processes as an end. */
-const withoutConnections = (
-  { environment, process: { id } }: TransitionContext,
-  state: ProtocolState,
-  ends: readonly ProcessId[] = [id],
-): ProtocolState => ({
-  ...state,
-  processes: state.processes.map((process) => ({
-    ...process,
-    inbox: process.inbox.filter(
-      (envelope) =>
-        ends.some((end) => envelope.from !== end && envelope.to !== end) ||
-        !isOverConnection(environment, envelope),
-    ),
-  })),
-});
+/** The messages of newer connections from a peer may from now on pass those of an ended one. */
+export const overtakes = (context: TransitionContext): Successors =>
+  peersOf(context).flatMap((peer) => {
+    const side: Side = [context.process.id, peer];
+    const channel = channelOf(context, context.state, side).overtaken();
+    if (channel === undefined) return [];
+    return {
+      transition: { kind: 'overtake', process: String(context.process.id), from: String(peer) },
+      target: withChannel(context, context.state, side, channel),
+    };
+  });
 
 /** The durable fields that a variant loses in a crash, with both values. */
 const lostDurableFields = (
@@ -146,7 +162,7 @@ const lostDurableFields = (
 export function restart(context: TransitionContext): Successors {
   const { processState, process, protocol, index } = context;
   if (processState.status !== 'down') return [];
-  const up = withoutConnections(context, withProcess(context, { status: 'up' }));
+  const up = withoutConnectionsOf(context, withProcess(context, { status: 'up' }), process.id);
   const invoke = () =>
     process.role.recover?.(processState.local, contextOf(protocol, index, processState));
   const transition = { kind: 'restart', process: String(process.id) } as const;
@@ -217,7 +233,7 @@ export function byzantineSends(context: TransitionContext): Successors {
   return protocol.processes.flatMap(({ id: from }, sender) => {
     if (state.processes[sender]?.status !== 'byzantine') return [];
     const queued = processState.inbox
-      .filter((envelope) => envelope.from === from)
+      .filter((entry) => entry.from === from && !entry.ended)
       .map(({ message }) => message);
     return alphabetOf(context, sender)
       .filter(

@@ -4,6 +4,24 @@ import type { Envelope } from '../../language/model/subject.ts';
 import { type Environment, isAmong } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { sortedBy } from '../../language/values/sort-by-key.ts';
+import type { EndedConnection } from './connection-end.ts';
+
+/** A message in an inbox. */
+export interface InboxEntry extends Envelope {
+  /** Present if its connection has ended. */
+  readonly ended?: EndedConnection | undefined;
+  /** With `ended`, the envelope as it was sent. Traces follow a message by the identity of that object. */
+  readonly original?: Envelope;
+}
+
+export const envelopeOf = (entry: InboxEntry): Envelope => entry.original ?? entry;
+
+export const withTag = (original: Envelope, ended: EndedConnection | undefined): InboxEntry =>
+  ended ? { ...original, ended, original } : original;
+
+/** Equal for the entries of an inbox that no transition can tell apart. */
+export const keyOfEntry = ({ from, message, ended }: InboxEntry): string =>
+  canonicalKey([from, message]) + (ended ? canonicalKey(ended) : '');
 
 /**
  * Sorts an inbox, so that equal states are equal values: in a FIFO network by sender, else by sender and message. Messages with the same
@@ -11,12 +29,9 @@ import { sortedBy } from '../../language/values/sort-by-key.ts';
  */
 export const sortInbox = (
   { network }: Environment,
-  messages: readonly Envelope[],
-): readonly Envelope[] =>
-  sortedBy(
-    ({ from, message }) => (network === 'fifo' ? String(from) : canonicalKey([from, message])),
-    messages,
-  );
+  messages: readonly InboxEntry[],
+): readonly InboxEntry[] =>
+  sortedBy(network === 'fifo' ? ({ from }) => String(from) : keyOfEntry, messages);
 
 /**
  * Adds messages to an inbox, in order. A network that merges equal messages drops a message that is already in flight, and a full channel
@@ -24,9 +39,9 @@ export const sortInbox = (
  */
 export function withSent(
   environment: Environment,
-  inbox: readonly Envelope[],
+  inbox: readonly InboxEntry[],
   sent: readonly Envelope[],
-): readonly Envelope[] {
+): readonly InboxEntry[] {
   const result = [...inbox];
   for (const envelope of sent)
     if (!isInFlight(environment, result, envelope) && !isFull(environment, result, envelope))
@@ -36,13 +51,15 @@ export function withSent(
 
 function isInFlight(
   { network, equalMessages }: Environment,
-  inbox: readonly Envelope[],
+  inbox: readonly InboxEntry[],
   { from, message }: Envelope,
 ): boolean {
   if (equalMessages === 'kept') return false;
   const channel = inbox.filter((queued) => queued.from === from);
   const compared = network === 'fifo' ? channel.slice(-1) : channel;
-  return compared.some((queued) => canonicalKey(queued.message) === canonicalKey(message));
+  return compared.some(
+    (queued) => !queued.ended && canonicalKey(queued.message) === canonicalKey(message),
+  );
 }
 
 /** Whether the channel from a message's sender has reached its capacity. */
@@ -53,7 +70,7 @@ export const isFull = (
 ): boolean =>
   capacity !== Infinity && inbox.filter((queued) => queued.from === from).length >= capacity;
 
-/** Whether a message is lost in a crash of its sender or receiver. */
+/** Whether a message is of a kind that is sent over connections. */
 export const isOverConnection = (
   { connections }: Environment,
   { message }: Pick<Envelope, 'message'>,

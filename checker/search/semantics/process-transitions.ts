@@ -1,10 +1,10 @@
 /** The transitions of the reference semantics in which a process runs its own code: actions, timers, deliveries and notices. */
 
-import type { Envelope } from '../../language/model/subject.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
-import { nextNotices } from './connection-end.ts';
-import { acceptFor, endTowards, updateEnd } from './connections.ts';
+import { connectionDetails, mayPass } from './connection-end.ts';
+import { channelOf, withChannel } from './connections.ts';
+import { envelopeOf, type InboxEntry, isOverConnection, keyOfEntry } from './inbox.ts';
 import {
   contextOf,
   type Successors,
@@ -48,25 +48,35 @@ export const deliveries = (context: TransitionContext): Successors =>
     ? []
     : deliverable(context).flatMap((envelope) => delivery(context, envelope));
 
-function delivery(context: TransitionContext, consumed: Envelope): Successors {
+function delivery(context: TransitionContext, consumed: InboxEntry): Successors {
   const { processState, process, protocol, index } = context;
-  const rest = withProcess(context, {
-    inbox: processState.inbox.filter((envelope) => envelope !== consumed),
-  });
+  const [rest, connection] = afterRemoval(context, consumed, 'read');
+  const envelope = envelopeOf(consumed);
   if (processState.status !== 'up')
-    return [
-      { transition: messageTransition('discard', consumed), target: rest, envelope: consumed },
-    ];
+    return [{ transition: messageTransition('discard', consumed), target: rest, envelope }];
   const { from, message } = consumed;
   const handler = process.role.on?.[message.kind];
   const invoke = (local: unknown) =>
     handler?.(local, { ...message, from }, contextOf(protocol, index, processState));
   const transition = messageTransition('deliver', consumed);
-  return takeStepsOrStay(context, transition, 'deliver', acceptFor(context, rest, consumed), invoke)
+  const replying = { ...context, source: { peer: from, connection } };
+  return takeStepsOrStay(replying, transition, 'deliver', rest, invoke)
     .filter(
       (successor) => context.environment.ignored === 'received' || hasEffect(context, successor),
     )
-    .map((successor) => ({ ...successor, envelope: consumed }));
+    .map((successor) => ({ ...successor, envelope }));
+}
+
+/** The state after a message has left the inbox, and the second result of `Channel.read`. */
+export function afterRemoval(context: TransitionContext, entry: InboxEntry, how: 'read' | 'lost') {
+  const { environment, state, processState } = context;
+  const inbox = processState.inbox.filter((other) => other !== entry);
+  if (!isOverConnection(environment, entry)) return [withProcess(context, { inbox })] as const;
+  const side = [entry.to, entry.from] as const;
+  const before = channelOf(context, state, side);
+  const position = before.queue.findIndex(({ item }) => item === envelopeOf(entry));
+  const [after, source] = how === 'read' ? before.read(position) : [before.without(position)];
+  return [withChannel(context, state, side, after), source] as const;
 }
 
 /** Each notice of an ended connection that a process that is up may get next. */
@@ -75,15 +85,17 @@ export function notices(context: TransitionContext): Successors {
   const { onDisconnect } = process.role;
   if (processState.status !== 'up' || onDisconnect === undefined) return [];
   return protocol.processes.flatMap(({ id: peer }) =>
-    nextNotices(endTowards(processState, peer)).flatMap(([details, end]) => {
-      const notice = { peer, reconnected: details.reconnected };
-      const invoke = (local: unknown) =>
-        onDisconnect(local, notice, contextOf(protocol, index, processState));
-      const names = { process: String(process.id), peer: String(peer) };
-      const transition: Transition = { kind: 'notice', ...names, ...details };
-      const told = updateEnd(context, state, [process.id, peer], () => end);
-      return takeStepsOrStay(context, transition, 'deliver', told, invoke);
-    }),
+    channelOf(context, state, [process.id, peer])
+      .notices()
+      .flatMap(([details, channel]) => {
+        const notice = { peer, reconnected: details.reconnected };
+        const invoke = (local: unknown) =>
+          onDisconnect(local, notice, contextOf(protocol, index, processState));
+        const names = { process: String(process.id), peer: String(peer) };
+        const transition: Transition = { kind: 'notice', ...names, ...details };
+        const told = withChannel(context, state, [process.id, peer], channel);
+        return takeStepsOrStay(context, transition, 'deliver', told, invoke);
+      }),
   );
 }
 
@@ -96,29 +108,32 @@ const hasEffect = (
   sent.length > 0 ||
   canonicalKey(processState.timers) !== canonicalKey(target.processes[index]?.timers);
 
-/** The messages that a process may receive next: in a FIFO network the oldest of each sender, else each distinct one. */
-export function deliverable(context: TransitionContext): readonly Envelope[] {
+/** The messages that a process may receive next: in a FIFO network the oldest of each sender and those that may overtake it, else each distinct one. */
+export function deliverable(context: TransitionContext): readonly InboxEntry[] {
   const { processState, environment, state } = context;
   const unblocked = processState.inbox.filter(
     ({ from, to }) => !isLinkCut(state.partition, from, to),
   );
   if (environment.network !== 'fifo') return distinctMessages(unblocked);
-  return unblocked.filter(
-    (envelope) => unblocked.find(({ from }) => from === envelope.from) === envelope,
+  return unblocked.filter(({ from, ended }, position) =>
+    unblocked.every(
+      (other, index) => index >= position || other.from !== from || mayPass(ended, other.ended),
+    ),
   );
 }
 
 /** The oldest of each set of equal messages. */
-export const distinctMessages = (inbox: readonly Envelope[]): readonly Envelope[] =>
-  uniqueBy(inbox, ({ from, message }) => canonicalKey([from, message]));
+export const distinctMessages = (inbox: readonly InboxEntry[]): readonly InboxEntry[] =>
+  uniqueBy(inbox, keyOfEntry);
 
 /** The transition that delivers, discards, loses or duplicates a message in flight. */
 export const messageTransition = (
   kind: 'deliver' | 'discard' | 'loss' | 'duplication',
-  { from, to, message }: Envelope,
+  { from, to, message, ended }: InboxEntry,
 ): Transition => ({
   kind,
   process: String(to),
   from: String(from),
   message: jsonOfMessage(message),
+  ...connectionDetails(ended),
 });

@@ -17,6 +17,7 @@ import type { ProcessId } from '../../language/values/process-id.ts';
 import type { Rising } from '../../language/values/rising.ts';
 import { sortedBy } from '../../language/values/sort-by-key.ts';
 import { awaitsNotice, type ConnectionEnd } from './connection-end.ts';
+import { envelopeOf, type InboxEntry } from './inbox.ts';
 import type { ProcessSummary, StateView } from './state-view.ts';
 import type { MessageJson, NetworkPartition, StateJson } from './transition.ts';
 
@@ -42,7 +43,7 @@ export interface ProcessState {
   /** The value of its clock, if its role can read the clock. */
   readonly clock?: Rising | undefined;
   /** The messages sent to it and not yet received, in the order of `sortInbox`. */
-  readonly inbox: readonly Envelope[];
+  readonly inbox: readonly InboxEntry[];
   /** Its ends of connections by the id of the peer, without the unconnected ones. Absent unless `tracksConnections`. */
   readonly ends?: Readonly<Record<string, ConnectionEnd>> | undefined;
 }
@@ -89,7 +90,7 @@ export function viewOfProtocolState(
     );
   const stateOf = (process: ProcessId) =>
     state.processes[indexOfProcess(protocol.processes, process)];
-  const inFlight = state.processes.flatMap(({ inbox }) => inbox);
+  const inFlight = state.processes.flatMap(({ inbox }) => inbox).map(envelopeOf);
   const world: World<unknown> = {
     history: state.history,
     inFlight: List<Envelope>(inFlight),
@@ -127,10 +128,11 @@ export function jsonOfProtocolState(
     jsonOfProcess(process),
   ]);
   const network = state.processes.flatMap(({ inbox }) =>
-    inbox.map(({ from, to, message }) => ({
+    inbox.map(({ from, to, message, ended }) => ({
       from: String(from),
       to: String(to),
       message: jsonOfMessage(message),
+      ...(ended && { ended }),
     })),
   );
   const { partition } = state;
@@ -149,7 +151,12 @@ export function jsonOfProtocolState(
 
 function jsonOfEnds(processes: ProtocolInstance['processes'], state: ProtocolState): Json {
   const all = state.processes.flatMap(({ ends = {} }, index) =>
-    Object.entries(ends).map(([to, end]) => ({ from: String(processes[index]?.id), to, ...end })),
+    Object.entries(ends).map(([to, { isClosed, ...end }]) => ({
+      from: String(processes[index]?.id),
+      to,
+      ...end,
+      ...(isClosed && { isClosed }),
+    })),
   );
   return sortedBy(({ from, to }) => `${from} ${to}`, all);
 }

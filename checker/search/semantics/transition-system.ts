@@ -2,6 +2,7 @@ import type { OverriddenCall } from '../../language/model/rules.ts';
 import type { Envelope } from '../../language/model/subject.ts';
 import type { ProcessStep } from '../../language/property/property.ts';
 import type { Cloner } from '../../language/values/clones.ts';
+import type { ProcessId } from '../../language/values/process-id.ts';
 import type { ProtocolState } from './protocol-state.ts';
 import type { StateView } from './state-view.ts';
 import type { StateJson, Transition } from './transition.ts';
@@ -37,6 +38,10 @@ export interface Successor<State = ModelState> {
   readonly sent?: readonly Envelope[];
   /** Those of them that were sent on a broken connection. */
   readonly undeliverable?: readonly Envelope[];
+  /** The peers to which it closed a connection. */
+  readonly closed?: readonly ProcessId[];
+  /** For a crash or a break, the messages that stay in flight although their connection has ended. */
+  readonly kept?: readonly Envelope[];
   /** The message that was received, lost or duplicated. */
   readonly envelope?: Envelope;
   /** For a torn write, the step as it would have ended without the crash. */

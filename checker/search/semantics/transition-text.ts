@@ -86,6 +86,8 @@ export function briefDescriptionOf(transition: Transition, isByzantine = false):
       return `learns that its ${transition.superseded ? 'old ' : ''}connection to ${transition.peer} has ended`;
     case 'disconnect':
       return `the connection between ${transition.between.join(' and ')} breaks`;
+    case 'overtake':
+      return `is slow to read its old connection to ${transition.from}`;
     case 'discard':
       return isByzantine ? 'is Byzantine and ignores' : 'is down and misses';
     case 'loss':

@@ -1,6 +1,6 @@
 import type { PartialWrite } from '../../language/model/disk.ts';
 import type { Json } from '../../language/values/canonical.ts';
-import type { NoticeDetails } from './connection-end.ts';
+import type { ConnectionDetails, NoticeDetails } from './connection-end.ts';
 
 /**
  * The label of one transition, as plain data, from which traces, diagrams and fairness classes are derived. Processes are named by their
@@ -24,6 +24,8 @@ export type Transition =
     }
   /** The connection between two processes breaks. Their ids are sorted. */
   | { readonly kind: 'disconnect'; readonly between: readonly string[] }
+  /** The messages of newer connections from a peer may now pass those of an ended one. */
+  | { readonly kind: 'overtake'; readonly process: string; readonly from: string }
   | ({ readonly kind: 'partition' } & NetworkPartition)
   /** `late` is a tick that passes although a synchronous network still has messages to deliver. */
   | { readonly kind: 'heal' | 'tick' | 'late' }
@@ -42,12 +44,12 @@ export type Transition =
 type HandlerTransition =
   | ({ readonly kind: 'notice'; readonly process: string; readonly peer: string } & NoticeDetails)
   | { readonly kind: 'act'; readonly process: string; readonly action: string }
-  | {
+  | ({
       readonly kind: 'deliver' | 'discard' | 'loss' | 'duplication';
       readonly process: string;
       readonly from: string;
       readonly message: MessageJson;
-    }
+    } & ConnectionDetails)
   | { readonly kind: 'timer'; readonly process: string; readonly timer: string };
 
 export type Crash =
@@ -98,7 +100,7 @@ export type MessageJson = { readonly kind: string; readonly [field: string]: Jso
  * - each process's local state, by id. It is wrapped, with its clock skew in `ahead`, as `{"#timed": state, "timers": …, "ahead": …,
  *   "clock": …}` while a timer is running or its clock deviates or can be read, and then as `{"#down": state}`, `#paused` or `#byzantine`
  *   unless the process is up;
- * - `network`: the messages in flight, sorted;
+ * - `network`: the messages in flight, sorted, each with `ended` if its connection has ended;
  * - `faults`: how often each fault has happened;
  * - `partition`, `connectionEnds` and `history`, if the model can have them.
  */

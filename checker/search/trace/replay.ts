@@ -252,8 +252,16 @@ function compare(trace: Trace, model: Trace): ReplayResult {
 }
 
 /** The fields of a step that must match the model. Its description is left out, because it varies between versions of Holds. */
-const effectOf = ({ transition, sentAt, changed, sent, abstract }: TraceStep): Json =>
-  jsonOf({ transition: withoutDescription(transition), sentAt, changed, sent, abstract });
+const effectOf = ({ transition, sentAt, changed, sent, kept, closed, abstract }: TraceStep): Json =>
+  jsonOf({
+    transition: withoutDescription(transition),
+    sentAt,
+    changed,
+    sent,
+    kept,
+    closed,
+    abstract,
+  });
 
 function withoutDescription(transition: Transition): Transition {
   if (transition.kind !== 'action') return transition;

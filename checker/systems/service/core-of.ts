@@ -47,6 +47,8 @@ export interface Step<Local, M extends Message> {
     readonly to: string;
     readonly message: Sendable<M>;
   }[];
+  /** The connections that it closes, each after the first `after` messages of `sent`. Absent if there are none. */
+  readonly closes?: readonly { readonly peer: string; readonly after: number }[];
   /** The timers that it starts, with their ticks, and those that it stops. */
   readonly timers: readonly TimerChange[];
   /** The lines for `holds log`; empty without a mapping. */
@@ -146,6 +148,7 @@ export function coreOf<
     // The functions of this role return states of this role.
     next: local as Local,
     sent: steps.flatMap(({ sent }) => serializeSent(sent)),
+    ...closesOf(steps),
     timers: steps.flatMap((step) => step.timers),
     lines: projection && log ? logLinesForStep(steps, projection, log, input) : [],
   });
@@ -162,7 +165,8 @@ export function coreOf<
     steps: (local, event, timers = {}) => {
       const from = { processIndex, local, timers, steps: [], stepCount: 0 };
       const hasEffect = ({ local: next, steps }: ReachedState) =>
-        next !== local || steps.some(({ sent, timers }) => sent.length + timers.length > 0);
+        next !== local ||
+        steps.some(({ sent, closes, timers }) => sent.length + closes.length + timers.length > 0);
       return handleEvent(from, event)
         .filter(hasEffect)
         .map((step) => toPublicStep(step, 'act' in event ? event.input : undefined));
@@ -179,6 +183,14 @@ export function coreOf<
       return local as Local;
     },
   };
+}
+
+/** Of the steps for one event, only the last runs a function that can send or close. */
+function closesOf(steps: readonly LocalStep[]) {
+  const closes = steps
+    .flatMap((step) => step.closes)
+    .map(({ peer, after }) => ({ peer: String(peer), after }));
+  return closes.length > 0 && { closes };
 }
 
 /** The model with the real clock and real random numbers in its roles that are written as mutable classes. */

@@ -10,11 +10,17 @@ import {
   sumOf,
 } from './plan.ts';
 
+interface Message {
+  readonly kind: 'm' | 'n';
+  /** Identifies its connection if that has ended, and is 0 otherwise. */
+  readonly ended: number;
+}
+
 interface Process {
   local: Local;
   isUp: boolean;
   isTimerDue: boolean;
-  inbox: ('m' | 'n')[];
+  inbox: Message[];
 }
 
 interface State {
@@ -42,19 +48,35 @@ function isAllowed({ bounds }: Plan, { processes, budget }: State): boolean {
   );
 }
 
-const run = (state: State, self: number, reaction: Reaction | undefined): State =>
+const run = (state: State, self: number, reaction: Reaction | undefined, isLost = false): State =>
   changed(state, self, (me, { processes }) => {
     const next = reaction && react(reaction, me.local);
     if (!reaction || !next) return;
     me.local = next;
     me.isTimerDue ||= reaction.startsTimer;
-    processes[(self + 1) % processes.length]!.inbox.push(...reaction.sends);
+    const sent = isLost ? [] : reaction.sends.map((kind) => ({ kind, ended: 0 }));
+    processes[(self + 1) % processes.length]!.inbox.push(...sent);
   });
 
-/** With at most two processes, every message is from or to the one that disconnects. */
-function disconnect({ hasConnections }: Plan, { processes }: State): void {
-  if (hasConnections) for (const one of processes) one.inbox = [];
+/** The inboxes that a crash of their only sender may leave: a prefix of each connection, or any subset if the network is unordered. */
+function remainsOf({ isFifo, budget }: Plan, inbox: readonly Message[]): readonly Message[][] {
+  const newest = Math.max(0, ...inbox.map(({ ended }) => ended));
+  const isLimited = newest > 0 && Math.min(budget.crash, budget.restart) === Infinity;
+  const tagged = inbox
+    .filter(({ ended }) => ended !== 0 || !isLimited)
+    .map(({ kind, ended }) => ({ kind, ended: isFifo ? ended || newest + 1 : 1 }));
+  const subsets: Message[][] = [[]];
+  for (const [index, message] of tagged.entries()) {
+    const earlier = tagged.slice(0, index).filter(({ ended }) => isFifo && ended === message.ended);
+    const gapless = subsets.filter((kept) => earlier.every((one) => kept.includes(one)));
+    subsets.push(...gapless.map((kept) => [...kept, message]));
+  }
+  const keyOfKept = (kept: Message[]) =>
+    String(isFifo ? kept.map(textOf) : kept.map(textOf).sort());
+  return [...new Map(subsets.map((kept) => [keyOfKept(kept), kept])).values()];
 }
+
+const textOf = ({ kind, ended }: Message): string => kind + ended;
 
 function crash(
   plan: Plan,
@@ -62,15 +84,23 @@ function crash(
   self: number,
   fault: 'crash' | 'tornWrite' | 'diskLoss',
   disk: Pick<Process, 'local' | 'isTimerDue'>,
-): Move {
+): readonly Move[] {
   const target = changed(state, self, (me, copy) => {
     me.local = overwrite(EMPTY, plan.durable, disk.local);
     me.isTimerDue = plan.hasDurableTimer && disk.isTimerDue;
     me.isUp = false;
     for (const used of new Set(['crash', fault] as const)) copy.budget[used]--;
-    disconnect(plan, copy);
+    if (plan.hasConnections) me.inbox = [];
   });
-  return [fault, target];
+  // There are at most two processes.
+  const other = target.processes[1 - self];
+  if (!plan.hasConnections || other === undefined) return [[fault, target]];
+  return remainsOf(plan, other.isUp ? other.inbox : []).map((inbox) => [
+    fault,
+    changed(target, 1 - self, (process) => {
+      process.inbox = inbox;
+    }),
+  ]);
 }
 
 const overwrite = (local: Local, fields: readonly Field[], source: Local): Local => ({
@@ -97,8 +127,9 @@ function attempts(
   started: State,
   self: number,
   reaction: Reaction,
+  isLost = false,
 ): readonly Move[] {
-  const finished = run(started, self, reaction);
+  const finished = run(started, self, reaction, isLost);
   if (!isAllowed(plan, finished)) return [];
   const after = finished.processes[self]!;
   const disks = new Map(
@@ -107,25 +138,26 @@ function attempts(
   const torn = [...disks.values()].flatMap((local) => {
     const isComplete = plan.durable.every((field) => local[field] === after.local[field]);
     if (isComplete && reaction.sends.length === 0) return [];
-    return [crash(plan, started, self, 'tornWrite', isComplete ? after : { ...before, local })];
+    return crash(plan, started, self, 'tornWrite', isComplete ? after : { ...before, local });
   });
   return [['step', finished], ...torn];
 }
 
 function movesOf(plan: Plan, state: State, self: number): readonly Move[] {
   const me = state.processes[self]!;
-  const kinds = [...new Set(plan.isFifo ? me.inbox.slice(0, 1) : me.inbox)];
-  const without = (kind: 'm' | 'n') =>
-    changed(state, self, ({ inbox }) => inbox.splice(inbox.indexOf(kind), 1));
+  const next = plan.isFifo ? me.inbox.slice(0, 1) : me.inbox;
+  const messages = [...new Map(next.map((message) => [textOf(message), message])).values()];
+  const without = (message: Message) =>
+    changed(state, self, ({ inbox }) => inbox.splice(inbox.indexOf(message), 1));
   if (!me.isUp) {
     const up = changed(state, self, (process, copy) => {
       process.isUp = true;
       copy.budget.restart--;
-      disconnect(plan, copy);
+      if (plan.hasConnections) process.inbox = [];
     });
     return [
       ['restart', run(up, self, plan.recover)],
-      ...kinds.map((kind): Move => ['step', without(kind)]),
+      ...messages.map((message): Move => ['step', without(message)]),
     ];
   }
   const fired = changed(state, self, (process) => {
@@ -134,15 +166,21 @@ function movesOf(plan: Plan, state: State, self: number): readonly Move[] {
   return [
     ...(react(plan.action, me.local) ? attempts(plan, me, state, self, plan.action) : []),
     ...(me.isTimerDue ? attempts(plan, me, fired, self, plan.timer) : []),
-    ...kinds.flatMap((kind) => attempts(plan, me, without(kind), self, plan.on[kind])),
-    crash(plan, state, self, 'crash', me),
-    crash(plan, state, self, 'diskLoss', { local: EMPTY, isTimerDue: false }),
+    ...messages.flatMap((one) =>
+      attempts(plan, me, without(one), self, plan.on[one.kind], one.ended !== 0),
+    ),
+    ...crash(plan, state, self, 'crash', me),
+    ...crash(plan, state, self, 'diskLoss', { local: EMPTY, isTimerDue: false }),
   ];
 }
 
 const keyOf = ({ isFifo }: Plan, { processes, budget }: State): string =>
   JSON.stringify([
-    processes.map((one) => (isFifo ? one : { ...one, inbox: one.inbox.toSorted() })),
+    processes.map(({ inbox, ...rest }) => {
+      const ids = [...new Set([0, ...inbox.map(({ ended }) => ended)])];
+      const texts = inbox.map(({ kind, ended }) => kind + ids.indexOf(ended));
+      return [rest, isFifo ? texts : texts.sort()];
+    }),
     budget,
   ]);
 

@@ -136,7 +136,7 @@ describe('errors that a compiler would find, in a model in JavaScript', () => {
       'a message that is not sent to anybody',
       { actions: { tell: () => step(0, { kind: 'none' } as never) } },
       {},
-      'a step has an effect that was not created with send, start or stop',
+      'a step has an effect that was not created with send, close, start or stop',
     ],
   ])('%s', async (_, role, population, said) => {
     await expect(checked(role, population)).rejects.toThrow(said);

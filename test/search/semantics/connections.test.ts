@@ -62,8 +62,8 @@ const askingSpec = (connections: readonly string[] | 'all'): Spec =>
 test.each([
   [[], ['reached', 'reached', 'unreachable']],
   [['ask'], ['unreachable', 'reached', 'unreachable']],
-  [['answer'], ['reached', 'unreachable', 'reached']],
-  ['all', ['unreachable', 'unreachable', 'reached']],
+  [['answer'], ['reached', 'reached', 'reached']],
+  ['all', ['unreachable', 'reached', 'reached']],
 ] as const)('with connections for %o', async (connections, expected) => {
   const configuration = configure(askingSpec(connections));
   await expectAgreementOf(configuration);

@@ -75,13 +75,13 @@ async function report(subject: Spec, ...options: readonly string[]) {
 }
 
 describe('a broken connection', () => {
-  // The server has 0, 1 or 2 rows, before or after the break.
+  // The server has 0, 1 or 2 rows before the break, and after it any prefix of the rest is in flight: 3 + (3 + 2 + 1) states.
   test.each<CheckOptions>([{}, { engine: 'reference' }])(
     'delivers a prefix with %j',
     async (options) => {
       expect(await check(rowsSpec(), options)).toMatchObject({
         outcome: 'holds',
-        states: 6,
+        states: 9,
         unreached: [],
       });
     },
@@ -97,9 +97,10 @@ describe('a broken connection', () => {
   test('is a choice in the explorer', () => {
     const replayed = new PathReplayer([rowsSpec()]).replay(emptyPath({ spec: 'rows' }));
     if (typeof replayed === 'string') throw new Error(replayed);
-    expect(replayed.nodes[0]!.enabled.at(-1)!.effects).toEqual([
-      'loses row {n 1} to server',
-      'loses row {n 2} to server',
+    expect(replayed.nodes[0]!.enabled.slice(-3).map(({ effects }) => effects)).toEqual([
+      ['loses row {n 1} to server', 'loses row {n 2} to server'],
+      ['loses row {n 2} to server'],
+      [],
     ]);
   });
 

@@ -9,7 +9,14 @@ import { currentInspector } from '../../inspector.ts';
 import { useVirtualSources } from '../../sources/install.ts';
 import { providers, type SourceOptions, type VirtualSources } from '../../sources/sources.ts';
 import { ProcessId } from '../../values/process-id.ts';
-import { createdEffects, type Message, type Send, Step, type TimerChange } from '../effects.ts';
+import {
+  CLOSE,
+  createdEffects,
+  type Message,
+  type Send,
+  Step,
+  type TimerChange,
+} from '../effects.ts';
 import { asyncRejection, USE_EVENT_LOOP } from '../rejections.ts';
 import type { AnyContext } from '../role.ts';
 import { areGuardsOn } from './class-copies.ts';
@@ -162,6 +169,7 @@ const COMMANDS: Commands<Message, string> = {
   sendAll(to, message) {
     for (const receiver of to) COMMANDS.send(receiver, message);
   },
+  close: (peer) => sendWith(peer, CLOSE),
   start: (timer, ticks) => void current().timers.push({ timer, ticks }),
   stop: (timer) => void current().timers.push({ timer, ticks: null }),
   choose(values) {

@@ -13,6 +13,8 @@ export interface Commands<M extends Message, TimerName extends string> {
   /** Sends a copy of the message to a process, or to the process with this name. */
   send(to: ProcessId | string, message: M): void;
   sendAll(to: Iterable<ProcessId | string>, message: M): void;
+  /** Closes the connection to a peer, which can still read what was sent before. */
+  close(peer: ProcessId | string): void;
   start(timer: TimerName, ticks: number): void;
   stop(timer: TimerName): void;
   /** Returns each of the values in a step of its own. */

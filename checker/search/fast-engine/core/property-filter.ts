@@ -31,7 +31,7 @@ export class PropertyFilter {
     this.#memory = memory;
     this.#steps = steps;
     this.#views = views;
-    this.#slots = compiled.slots;
+    this.#slots = compiled.slots - (compiled.derivedSlots ?? 0);
     this.#state = new Int32Array(compiled.width);
     this.#table = memory.newMemoTable([]);
   }

@@ -28,6 +28,7 @@ const CAUSES: Readonly<Record<Transition['kind'], Cause>> = {
   byzantine: 'fault',
   late: 'fault',
   disconnect: 'fault',
+  overtake: 'fault',
   notice: 'consequence',
   deliver: 'consequence',
   discard: 'consequence',

@@ -15,7 +15,7 @@ const FIRST_MARKER_RANK = 2 ** 20;
 /**
  * Interns inboxes as tuples of envelope ids. An unordered network sorts them by id, so that equal multisets share a tuple. A FIFO network
  * sorts them by sender, keeping each sender's messages in sending order.
- * If connections are tracked, the messages are followed by markers, which are the envelopes in which `Connections` stores their ends.
+ * With connections, the messages are followed by markers, which are the envelopes in which `Connections` stores their ends.
  */
 export class Inboxes {
   readonly #tuples = new TupleInterner();
@@ -25,8 +25,8 @@ export class Inboxes {
   readonly #isMarker: ((envelope: number) => boolean) | undefined;
 
   /**
-   * @param isOverConnection whether a message is lost when its sender or receiver crashes
-   * @param isMarker undefined if connections are not tracked
+   * @param isOverConnection whether a message is of a kind that is sent over connections
+   * @param isMarker undefined if there are no connections
    */
   constructor(
     network: Network,
@@ -77,13 +77,16 @@ export class Inboxes {
     );
   }
 
-  /** Drops the messages that were sent over connections, either from one process or from all. */
-  disconnected(inbox: number, from?: number): number {
-    return this.filter(
-      inbox,
-      (envelope) =>
-        (from !== undefined && this.#senderOf(envelope) !== from) ||
-        !this.#isOverConnection(envelope),
+  /** Drops the messages that were sent over connections. */
+  disconnected(inbox: number): number {
+    return this.filter(inbox, (envelope) => !this.#isOverConnection(envelope));
+  }
+
+  /** Replaces the messages and the marker from one sender. */
+  withChannel(inbox: number, sender: number, entries: readonly number[]): number {
+    const others = this.entriesOf(inbox).filter((entry) => this.#senderOf(entry) !== sender);
+    return this.#tuples.idOf(
+      [...others, ...entries].sort((a, b) => this.#rankOf(a) - this.#rankOf(b)),
     );
   }
 
@@ -111,7 +114,6 @@ export class Inboxes {
 
   /** Applies a `MessageBatch` to an inbox. It must drop the same messages as `withSent` in `semantics/inbox.ts`. */
   withSent(inbox: number, sent: readonly number[]): number {
-    if (sent[0]! < 0) return this.disconnected(inbox, -1 - sent[0]!);
     const { equalMessages, capacity } = this.#network;
     if (equalMessages === 'kept' && capacity === Infinity) return this.with(inbox, sent);
     return sent.reduce(

@@ -40,6 +40,7 @@ export function decodeProtocolState(decoders: Decoders, state: Int32Array): Stat
           from: values.process(values.senderOf(envelope)).id,
           to,
           message: values.message(envelope),
+          ended: values.tagOf(envelope),
         })),
       };
     }),

@@ -5,7 +5,7 @@
 
 import type { NetworkOrder } from '../../../language/spec/faults.ts';
 import type { Interner } from '../memo/interner.ts';
-import { internPair, secondOf } from '../memo/pair-interner.ts';
+import { secondOf } from '../memo/pair-interner.ts';
 import type { ProcessStates } from '../protocol-state/process-states.ts';
 import type { MessageBatch, ProtocolValues } from '../protocol-state/protocol-values.ts';
 
@@ -46,10 +46,10 @@ export abstract class ProtocolImages<Values extends Images = Images> {
 
   envelope(envelope: number, transform: number): number {
     const { envelopes } = this.values;
-    return internPair(
-      envelopes,
+    return this.values.tagged(
       this.process(this.values.senderOf(envelope), transform),
       this.messages.image(secondOf(envelopes, envelope), transform),
+      this.values.tagOf(envelope),
     );
   }
 
