@@ -2,9 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
 import { readResults } from '../checker/commands/result-files/results-json.ts';
-import { scopesOf } from '../checker/language/spec/scopes.ts';
 import type { Spec } from '../checker/language/spec/spec.ts';
-import { savedSize } from '../checker/output/report/spec-results.ts';
 import { fencingSpec } from '../specs/fencing.ts';
 import { paxosSpec } from '../specs/paxos.ts';
 import { raftSpec } from '../specs/raft.ts';
@@ -20,16 +18,11 @@ function resultsOf({ name }: Spec) {
 }
 
 test('the report on Raft has the figures and properties of a real check', () => {
-  const { scopes, properties, variants } = resultsOf(raftSpec);
-  const searched = scopesOf(raftSpec, false);
-  const { size } = savedSize({
-    scopes: scopes.filter(({ name }) => searched.includes(name ?? '')),
-  });
+  const { properties, variants } = resultsOf(raftSpec);
   const holding = properties.filter(({ status }) => status === 'holds');
   const report = [
-    `explored    ${size.toLocaleString('en')} states after symmetry reduction, …`,
     ...holding.map(({ name }) => `✓ ${raftSpec.labels[name]}: ${name}`),
-    `✓ ${variants.length} of ${variants.length} variants caught (planted bugs that must violate a property)`,
+    `✓ ${variants.length} of ${variants.length} variants caught (planted bugs that must violate a property)…`,
     'HOLDS  raft',
   ];
   const [, shown = ''] = /^```text\n(.*?)\n```$/ms.exec(readme) ?? [];

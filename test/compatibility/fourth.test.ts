@@ -32,7 +32,7 @@ test('the trace of then replays', async () => {
 
 test('a search on disk goes on, or begins anew and says so: the result is the same', async () => {
   const { code, out } = await ran(
-    `check shop -- ${NO_FAULTS} --set customers=1 --disk searches/shop`,
+    `check shop -- ${NO_FAULTS} --set customers=1 --disk searches/shop --details`,
   );
   expect(code).toBe(0);
   expect(out).toContain('45 distinct states, 68 transitions, depth 6');

@@ -52,7 +52,7 @@ test.each([
 ])(
   'a search on disk of the %s version gives the same result: %s',
   async (version, line, states) => {
-    const { code, out } = await runScript(projectOf(version), line);
+    const { code, out } = await runScript(projectOf(version), `${line} --details`);
     expect(code).toBe(0);
     expect(out).toContain(states);
     expect(out).toContain('Started from scratch: the --disk folder was written by another version');

@@ -73,13 +73,13 @@ test('the report says what was proved, and ignores a bound on the messages in fl
   const bounds = { most: messagesInFlight<Subject>(0) };
   const { code, text } = await report(
     spec(idempotent, { about, properties: [safe], bounds }),
-    '--set network=any',
+    '--set network=any --details',
   );
   expect(text).toContain('explored 2 covering states');
   expect(text).toContain(
     '1 safety property holds for any number of lost, duplicated and delayed messages.',
   );
-  expect(text).toContain('payments faults any number of');
+  expect(text).toContain(' faults any number of');
   expect(code).toBe(0);
 });
 
@@ -93,6 +93,7 @@ test('a sentence about some of the scopes states their bounds, and which roles c
       crashing: ['bank'],
       scopes: { plain: {}, small: { ...any, most: 1 }, large: { ...any, most: 2 } },
     }),
+    '--details',
   );
   expect(text).toContain('depth 2, plus 4 covering states');
   expect(text).toContain(
@@ -128,10 +129,10 @@ describe('a property that the search cannot decide', () => {
 
   test('holds if another scope decides it, and only ordinary states are summed', async () => {
     const one = spec(idempotent, { about, properties, scopes: BOTH });
-    const { code, text } = await report(one);
+    const { code, text } = await report(one, '--details');
     expect(text).toContain('explored 3 distinct states');
-    expect(text).toContain('scopes network faults');
-    expect(text).toContain('Only the other scopes check "paid"');
+    expect(text).toContain('scopes faults');
+    expect(text).toContain('The scopes with any network do not check "paid"');
     expect(code).toBe(0);
   });
 });
@@ -247,7 +248,7 @@ describe('one message and exit code 2', () => {
     );
     expect({ code, text }).toEqual({
       code: 0,
-      text: expect.stringContaining("In scope 'any', 1 safety"),
+      text: expect.stringContaining('faults any any network, no crashes'),
     });
   });
 });

@@ -2,6 +2,7 @@
 
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { uniqueJson } from '../../language/model/rules.ts';
+import type { Spec } from '../../language/spec/spec.ts';
 import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import type { Colours } from './colours.ts';
@@ -42,9 +43,7 @@ export function checklistLines(report: CheckReport, ansi: Colours, excess = 0): 
           reachedCount === witnesses.length ? ['✓', ansi.green] : ['!', ansi.yellow],
           `${reachedCount} of ${pluralise(witnesses.length, 'witness', 'witnesses')} reached (situations that must be possible)`,
         )),
-    ...(branches
-      ? checklistItem(branches.isComplete ? ['✓', ansi.green] : ['·', String], branches.text)
-      : []),
+    ...(branches && !branches.isComplete ? checklistItem(['·', String], branches.text) : []),
   ];
 }
 
@@ -79,21 +78,32 @@ export function variantLines(variants: readonly VariantCheck[], ansi: Colours): 
   const decided = variants.length - namesOf('undecided').length;
   const { length } = variants.filter((one) => one.status === 'caught' && !one.failsAnyway);
   const caught = `${length} of ${pluralise(decided, undecided ? 'decided variant' : 'variant')} caught`;
-  const text = `${decided === 0 ? 'No variants decided' : caught} (planted bugs that must violate a property)${undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`}`;
+  const text = `${decided === 0 ? 'No variants decided' : caught} (planted bugs that must violate a property)${largerBoundsText(variants)}${undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`}`;
   const symbol: StatusSymbol = undecided === '' ? ['✓', ansi.green] : ['?', ansi.yellow];
-  return [
-    ...checklistItem(length < decided ? ['!', ansi.yellow] : symbol, text),
-    ...largerBoundsLines(variants),
-  ];
+  return checklistItem(length < decided ? ['!', ansi.yellow] : symbol, text);
 }
 
 /** Summarises the notes `variant-beyond-scopes`, which only a detailed report prints. */
-function largerBoundsLines(variants: readonly VariantCheck[]): readonly string[] {
-  const [first, ...others] = variants.filter(({ largerSettings }) => largerSettings);
-  const more = others.length === 0 ? '' : ` and ${others.length} more`;
-  return first
-    ? wrapAfter('    ', `With larger bounds than any scope that ran: ${first.name}${more}`)
-    : [];
+function largerBoundsText(variants: readonly VariantCheck[]): string {
+  const { length } = variants.filter(({ largerSettings }) => largerSettings);
+  return length === 0 ? '' : `, ${length} only with larger bounds`;
+}
+
+/**
+ * The name of each variant, with the property that it must violate.
+ * @param checked the results of the variants, if they were checked
+ */
+export function variantList(
+  declared: Spec['variants'],
+  checked: readonly VariantCheck[] | undefined,
+  ansi: Colours,
+): readonly string[] {
+  const lines = Object.entries(declared).flatMap(([name, { violates }]) => {
+    const check = checked?.find((variant) => variant.name === name);
+    const status = check?.failsAnyway ? 'the original fails too' : check?.status;
+    return wrapAfter(`    ${name}: `, `must violate "${violates}"${status ? ` (${status})` : ''}`);
+  });
+  return [...(checked ? variantLines(checked, ansi) : []), ...lines];
 }
 
 /** The properties, each after its status. Names are never truncated, since `--show` and `--scope` take them as arguments. */

@@ -67,10 +67,14 @@ export interface CheckReport {
 /** The faults that apply to a model, but that no searched scope allows. */
 export interface UntriedFaults {
   readonly faults: readonly string[];
+  /** Those of them that a deep scope allows. */
+  readonly inDeepScopes: readonly string[];
   /** Other faults, which were tried only in scopes that skip some property. */
   readonly forSomeProperties: readonly string[];
   /** The command that adds one of them; undefined if each would be rejected. */
   readonly command: string | undefined;
+  /** Whether that command runs a variant, which is known to fail. */
+  readonly isCommandFailing: boolean;
 }
 
 /** The name of a property, after its label if it has one. */

@@ -3,7 +3,8 @@
  */
 
 import { UNLIMITED } from '../../language/model/parameters.ts';
-import type { NamesOrAll } from '../../language/spec/faults.ts';
+import { deepScopesOf } from '../../language/spec/scopes.ts';
+import type { Spec } from '../../language/spec/spec.ts';
 import { joinNames } from '../../language/values/format.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import { isWitness } from '../../search/semantics/evaluate-predicate.ts';
@@ -44,10 +45,34 @@ export function scopeLines(result: CheckResult, isDetailed: boolean): readonly s
   });
 }
 
+/** The size of each scope that was searched, and the names of the spec's others. */
+export function scopeDetails(report: CheckReport, spec: Spec | undefined): readonly string[] {
+  const { result } = report;
+  const searched = (result.scopes ?? [result]).map(({ scope }) => scope);
+  const deep = spec ? deepScopesOf(spec) : [];
+  const others = Object.keys(spec?.scopes ?? {}).filter((name) => !searched.includes(name));
+  return [
+    ...scopeLines(result, true),
+    ...others.flatMap((name) =>
+      wrapAfter('  ', `${name} (${deep.includes(name) ? 'deep, ' : ''}not searched)`),
+    ),
+    ...(hasScopeTable(result) ? provedRemarks(report) : []).flatMap((text) =>
+      wrapAfter('  ', text),
+    ),
+  ];
+}
+
+/** Whether the report is of a pass whose table of scopes already says which of them have any network. */
+const hasScopeTable = (result: CheckResult): boolean =>
+  result.outcome === 'holds' && hasSeveralScopes(result);
+
+const coveringSearches = (result: CheckResult): readonly CheckResult[] =>
+  searchesOf(result).filter(({ kind }) => kind === 'covering');
+
 /** Sentences on the properties that the scopes with `network: 'any'` proved, and on those that they skipped. */
-export function anyNetworkRemarks({ result, choices }: CheckReport): readonly string[] {
-  const all = searchesOf(result);
-  const searches = all.filter(({ kind }) => kind === 'covering');
+export function anyNetworkRemarks(report: CheckReport): readonly string[] {
+  const { result } = report;
+  const searches = coveringSearches(result);
   const hasAdversary = searches.some(({ traitors }) => traitors !== undefined);
   const complete = searches.filter((search) => search.complete);
   if (complete.length === 0) return [];
@@ -60,8 +85,10 @@ export function anyNetworkRemarks({ result, choices }: CheckReport): readonly st
   const others = skipped.filter((property) => !isUndecided(property) && !isWitness(property.kind));
   const checkedElsewhere = list(others.map(({ name }) => `"${name}"`));
   return [
-    ...provedRemarks(complete, complete.length < all.length, choices?.crashing),
-    ...(checkedElsewhere === '' ? [] : [`Only the other scopes check ${checkedElsewhere}.`]),
+    ...(hasScopeTable(result) ? [] : provedRemarks(report)),
+    ...(checkedElsewhere === ''
+      ? []
+      : [`The scopes with any network do not check ${checkedElsewhere}.`]),
     ...(undecided === ''
       ? []
       : [
@@ -70,13 +97,10 @@ export function anyNetworkRemarks({ result, choices }: CheckReport): readonly st
   ];
 }
 
-/** @param crashing the roles that may crash */
-function provedRemarks(
-  searches: readonly CheckResult[],
-  hasOtherScopes: boolean,
-  crashing: NamesOrAll = 'all',
-): readonly string[] {
-  const proved = searches[0]!.properties.filter((_, index) =>
+function provedRemarks({ result, choices }: CheckReport): readonly string[] {
+  const { crashing = 'all' } = choices ?? {};
+  const searches = coveringSearches(result).filter(({ complete }) => complete);
+  const proved = (searches[0]?.properties ?? []).filter((_, index) =>
     searches.every(({ properties }) => properties[index]?.status === 'holds'),
   );
   if (proved.length === 0) return [];
@@ -88,9 +112,10 @@ function provedRemarks(
       ? `, and any number of crashes and restarts${roles}`
       : '';
   const scopes = joinNames(searches.map(scopeWithBounds), 'conjunction', Infinity);
-  const where = hasOtherScopes
-    ? `In ${searches.length === 1 ? 'scope' : 'the scopes'} ${scopes}`
-    : 'Within these bounds';
+  const where =
+    searches.length < searchesOf(result).length
+      ? `In ${searches.length === 1 ? 'scope' : 'the scopes'} ${scopes}`
+      : 'Within these bounds';
   const subject = `${pluralise(proved.length, 'safety property', 'safety properties')} ${proved.length === 1 ? 'holds' : 'hold'}`;
   return [
     `${where}, ${subject} for any number of lost, duplicated and delayed messages${crashes}.`,

@@ -17,7 +17,7 @@ import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
 import { storyOf } from '../render/adversary-story.ts';
 import type { Colours } from './colours.ts';
 import { manualPage, shellQuote } from './command-line.ts';
-import { count, pluralise } from './numbers.ts';
+import { count, duration, pluralise } from './numbers.ts';
 import {
   type CheckReport,
   caveatsOf,
@@ -25,8 +25,6 @@ import {
   exceedsDeclaredLimit,
   expectationOf,
   failureToShow,
-  faultSettings,
-  hasFaults,
   isFailed,
   isUntested,
   MISSED_BY_ENGINE,
@@ -200,13 +198,12 @@ function explainPass(report: CheckReport): readonly string[] {
       ...warningAdvice(report),
     ];
   return [
-    `Every ${unit} within these bounds was ${isSymbolic(report.result) ? 'covered' : 'explored'}, and no ${subject} is violated.${modelBoundsText(report.result)}`,
+    `No execution within these bounds violates a ${subject} (${effortText(report.result)}).${modelBoundsText(report.result)}`,
     ...caveatsOf(report.result),
     ...anyNetworkRemarks(report),
     ...traitorAssumptions(report),
     ...warningAdvice(report),
     ...(report.hasTimeBudget ? ['This verdict does not cover larger configurations.'] : []),
-    ...(isWithoutFaults(report) ? ['No faults were injected.'] : []),
   ];
 }
 
@@ -220,12 +217,11 @@ function warningAdvice({ result, isStrict }: CheckReport): readonly string[] {
   ];
 }
 
-/** Whether a model that can have faults was searched without any. */
-const isWithoutFaults = (report: CheckReport): boolean =>
-  hasFaults(report) &&
-  searchesOf(report.result).every(({ parameters }) =>
-    faultSettings(report.result).every((fault) => !parameters[fault]),
-  );
+/** The size and duration of a search. A symbolic search has no count that could be added to those of others. */
+const effortText = (result: CheckResult): string =>
+  searchesOf(result).some(isSymbolic)
+    ? duration(result.seconds)
+    : `${pluralise(result.states, unitOf(result) === 'state' ? 'distinct state' : unitOf(result))}, ${duration(result.seconds)}`;
 
 /** A sentence on the executions that lie within the model's built-in bounds, if these pruned anything. */
 function modelBoundsText(result: CheckResult): string {

@@ -40,7 +40,7 @@ export function wideningReport(spec: Spec, widening: WideningResult, ansi: Colou
     ...(isOutdated ? [OUTDATED_NOTE] : []),
   ];
   const guided = widening.guided.length === 0 ? [] : [ansi.bold(guidedTitle(widening))];
-  if (violated !== undefined) return [...heading, ...guided, ''].join('\n');
+  if (violated !== undefined) return [...heading, ...guided, '', ''].join('\n');
   return [
     ...heading,
     ...(isWithinScopes ? [] : [...extentTable(spec, widening), ...nextSearchLines(spec, widening)]),

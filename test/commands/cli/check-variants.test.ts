@@ -85,7 +85,10 @@ describe('the report', () => {
   const textOf = async (subject: Spec, ...options: readonly string[]) => {
     const { out, files } = await run(['check', subject.name, ...options], [subject]);
     expect([...files.keys()]).toEqual([]);
-    return out.slice(out.indexOf('  ✓')).trimEnd();
+    return out
+      .slice(out.indexOf('  ✓'))
+      .trimEnd()
+      .replace(/[\d.]+ s\)/, '… s)');
   };
 
   test('explains a missed variant', async () => {
@@ -100,8 +103,7 @@ describe('the report', () => {
         Branch coverage was not measured, because Holds did not load the model itself.
 
         HOLDS  store, with 1 warning
-
-        Every state within these bounds was explored, and no property is violated.
+        No execution within these bounds violates a property (4 distinct states, … s).
         Read the warnings above before you trust this. If one is harmless, add its key to the spec:
         accept: { 'CODE: SUBJECT': 'the reason' }."
     `);
@@ -110,7 +112,9 @@ describe('the report', () => {
   test('has one line for the variants that are caught, also with --details', async () => {
     const line = '  ✓ 1 of 1 variant caught (planted bugs that must violate a property)\n';
     expect(await textOf(sameSpec(false))).toContain(line);
-    expect(await textOf(sameSpec(false), '--details')).toContain(line);
+    expect(await textOf(sameSpec(false), '--details')).toContain(
+      `${line}    bug: must violate "no write is lost" (caught)\n`,
+    );
   });
 
   test('names an undecided variant', async () => {

@@ -25,7 +25,7 @@ test('a variant that breaks its property: 1, as expected, and a counterexample',
     'counterexamples/room/unlocked.svg',
   ]);
   expect(out).toMatch(
-    /\n {2}diagram {2}counterexamples\/room\/unlocked\.svg\n {2}dot {6}counterexamples\/room\/unlocked\.dot\n {2}replay .*\n {2}explore .*\n\n$/,
+    /\n {2}diagram {2}counterexamples\/room\/unlocked\.svg\n {2}explore .*\n {2}replay .*\n {2}dot {6}counterexamples\/room\/unlocked\.dot\n\n$/,
   );
 });
 

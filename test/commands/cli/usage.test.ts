@@ -167,8 +167,9 @@ test('help goes to standard output and lists the exit codes', async () => {
   for (const option of ['--set', '--variant', '--memory', '--all', '--update'])
     expect(out).toContain(option);
   expect(out.match(/^\w[\w ]*(?=:$)/gm)?.join(', ')).toBe(
-    'Arguments, What to check, Limits, Search, Output, Exit codes',
+    'Examples, Arguments, What to check, Limits, Search, Output, Exit codes',
   );
+  expect(out).toContain('  npm run check NAME -- --set crash=1  add a fault\n');
   expect(out).toContain('130  interrupted');
   expect(Math.max(...out.split('\n').map((line) => line.length))).toBeLessThanOrEqual(100);
 });

@@ -53,7 +53,7 @@ describe.skipIf(missingPostgres)('the tutorial on real databases', () => {
       node(resolve('checker/commands/cli/holds.mjs'), ...args);
     write(folder, new Map([...follow(page).files, ['specs/booking.ts', SPEC]]));
     await server.seed('create table bookings (slot text, guest text)');
-    const found = await holds('check', 'specs/booking.ts');
+    const found = await holds('check', 'specs/booking.ts', '--details');
     expect(found).toMatchObject({
       code: 1,
       text: expect.stringMatching(/explored +\d+ executions/),

@@ -22,21 +22,19 @@ function scope(name: string, set: ParameterValues): CheckResult {
 const reportOf = (scopes: readonly CheckResult[], isDetailed = false): string =>
   terminalReport({ ...holding, result: combineResults(scopes) }, plain, { isDetailed });
 
-const settingsOf = (...scopes: readonly CheckResult[]) =>
-  reportOf(scopes).split('\nregister\n')[1]?.split('\n  left out')[0];
+const settingsOf = (...scopes: readonly CheckResult[]) => `\n${reportOf(scopes).split('\n\n')[2]}`;
 
 test('each scope has a row with the settings in which the scopes differ', () => {
   expect(
     settingsOf(scope('many servers', { servers: 10 }), scope('many ballots', { maxBallot: 6 })),
   ).toMatchInlineSnapshot(`
     "
-      parameters  quorum = majority; stale = false
-      bounds      inFlight ≤ 5
-      faults      up to 1 lost message, 2 crashes, 2 restarts
-      network     fifo
       scopes          servers  maxBallot
         many servers  10       ≤ 4
-        many ballots  3        ≤ 6"
+        many ballots  3        ≤ 6
+      otherwise   quorum = majority; stale = false; inFlight ≤ 5
+      faults      up to 1 lost message, 2 crashes, 2 restarts
+      network     fifo"
   `);
 });
 
@@ -51,35 +49,55 @@ test('faults and the settings that get no column end the row', () => {
     ),
   ).toMatchInlineSnapshot(`
     "
-      parameters  quorum = majority; stale = false; network = fifo
-      scopes   servers  maxBallot  inFlight   faults; exceptions
+      scopes   servers  quorum    maxBallot  inFlight  faults; other settings
+        any    3        majority  ≤ 4        any       any network, any crashes
+        stale  3        all       ≤ 4        ≤ 5       ≤ 1 lost message, 2 crashes, 2 restarts; stale
         a name that is too long for the table
-               1        ≤ 2        ≤ 1        ≤ 1 lost message, 2 crashes, 2 restarts
-        quiet  2        ≤ 3        ≤ 2        none
-        stale  3        ≤ 4        ≤ 5        ≤ 1 lost message, 2 crashes, 2 restarts; quorum = all;
-                                              stale = true
-        any    3        ≤ 4        unbounded  unlimited; network = any"
+               1        majority  ≤ 2        ≤ 1       ≤ 1 lost message, 2 crashes, 2 restarts
+        quiet  2        majority  ≤ 3        ≤ 2       none
+      otherwise   stale = false; network = fifo"
   `);
 });
 
-test('a long pass counts its last properties, so that it fits in 40 lines', () => {
+test('the scopes with any network come first, then those with more faults, then the larger ones', () => {
+  const calm = { loss: 0, crash: 0, restart: 0 };
+  const table = settingsOf(
+    scope('small', calm),
+    scope('large', { ...calm, servers: 5 }),
+    scope('faulty', {}),
+    scope('endless', { ...calm, loss: 'unlimited' }),
+    scope('any', { ...calm, network: 'any' }),
+  );
+  expect(table.match(/(?<=^ {4})\w+/gm)).toEqual(['any', 'endless', 'faulty', 'large', 'small']);
+});
+
+test('the network has a column if the scopes have different ordinary networks', () => {
+  const table = settingsOf(
+    scope('a', {}),
+    scope('b', { network: 'unordered' }),
+    scope('c', { network: 'any' }),
+  );
+  expect(table.match(/(?<=^ {4}\w +)\w+/gm)).toEqual(['any', 'fifo', 'unordered']);
+});
+
+test('a long pass counts its last properties, so that it fits in 28 lines', () => {
   const properties = Array.from({ length: 20 }, (_, at) => ({
     name: `property ${at + 1}`,
     kind: 'invariant' as const,
     status: 'holds' as const,
     ...(at === 18 && { untested: 'it reads nothing' }),
   }));
-  const scopes = Array.from({ length: 10 }, (_, servers) => ({
+  const scopes = Array.from({ length: 6 }, (_, servers) => ({
     ...scope(`scope ${servers}`, { servers }),
     properties,
   }));
   const report = reportOf(scopes);
-  expect(report.split('\n')).toHaveLength(40);
+  expect(report.split('\n')).toHaveLength(28);
   expect(report.match(/^ {2}[✓!] .*/gm)?.slice(-3)).toMatchInlineSnapshot(`
     [
-      "  ✓ property 11",
+      "  ✓ property 6",
       "  ! property 19 (holds vacuously)",
-      "  ✓ 8 more properties (--details lists them)",
+      "  ✓ 13 more properties (--details lists them)",
     ]
   `);
   expect(reportOf(scopes, true)).toContain('property 20');
@@ -113,7 +131,7 @@ test.each([
     ],
     scopes,
   });
-  const { out } = await run(['check', 'counters'], [countersSpec]);
+  const { out } = await run(['check', 'counters', '--details'], [countersSpec]);
   expect(out).toContain('symmetry reduced (up to 6 permutations)');
   // One counter has 5 values. Three have 125, which form 35 multisets.
   expect(out).toContain('40 states after symmetry reduction, 130 without it');

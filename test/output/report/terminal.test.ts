@@ -14,23 +14,21 @@ const unbroken = (report: string): string => report.replaceAll(/\s+/g, ' ');
 
 test('a spec that holds', () => {
   expect(terminalReport(holding, plain)).toMatchInlineSnapshot(`
-    "
-    register
-
-      parameters  servers = 3; quorum = majority; stale = false
-      bounds      maxBallot ≤ 4; inFlight ≤ 5
-      faults      up to 1 lost message, 2 crashes, 2 restarts
-      network     fifo
-      left out    larger configurations (try --for 10m)
-      explored    1,234,567 distinct states, 7,654,321 transitions, depth 41, 12.3 s
+    "register
 
       ✓ reads see the last write
       ✓ ballots never fall
       ✓ 1 of 1 witness reached (situations that must be possible)
 
-      HOLDS  register
+      parameters  servers = 3; quorum = majority; stale = false
+      bounds      maxBallot ≤ 4; inFlight ≤ 5
+      faults      up to 1 lost message, 2 crashes, 2 restarts
+      network     fifo
 
-      Every state within these bounds was explored, and no property is violated.
+      left out    larger configurations (try --for 10m)
+
+      HOLDS  register
+      No execution within these bounds violates a property (1,234,567 distinct states, 12.3 s).
 
     "
   `);
@@ -47,12 +45,53 @@ test('a spec that holds without any fault says so, unless one scope has a fault'
   const { result } = holding;
   const parameters = { ...result.parameters, crash: 0, loss: 0, restart: 0 };
   const without = { ...result, parameters };
-  const hint = /faults {6}none\n.*No faults were injected/s;
+  const hint = /faults {6}none\n/;
   expect(terminalReport({ ...holding, result: without }, plain)).toMatch(hint);
   const scopes = [without, result];
   expect(terminalReport({ ...holding, result: { ...without, scopes } }, plain)).not.toMatch(
-    /faults {6}none|injected/,
+    /faults {6}none/,
   );
+});
+
+test('only a detailed pass has the audit and the permutations, but every pass has what limits it', () => {
+  const symmetry = { group: 6, unreduced: 7_000_000, isProven: true };
+  const result = {
+    ...holding.result,
+    symmetry,
+    audit: { states: 700, isWhole: false },
+    hashBits: 91,
+  };
+  const figures = /audit|permutations|collision|transitions/;
+  expect(terminalReport({ ...holding, result }, plain)).not.toMatch(figures);
+  expect(terminalReport({ ...holding, result }, plain, { isDetailed: true })).toMatch(
+    /6 permutations.*transitions.*audit.*collision/s,
+  );
+  const limited = { ...result, states: 20_000_000, symmetry: { ...symmetry, isProven: false } };
+  expect(terminalReport({ ...holding, result: limited }, plain)).toMatch(
+    /symmetry tested, not proven.*chance of a collision/s,
+  );
+});
+
+test('only an unfinished search has its counts in a short report without a pass', () => {
+  expect(terminalReport(stopped('time'), plain)).toContain('1,234,567 distinct states');
+  expect(terminalReport(violated, plain)).not.toContain('999');
+});
+
+test('what was not checked follows the traces, directly before the verdict', () => {
+  const untried = {
+    faults: ['tornWrite', 'diskLoss'],
+    inDeepScopes: ['tornWrite'],
+    forSomeProperties: [],
+    command: 'COMMAND',
+    isCommandFailing: true,
+  };
+  const report = terminalReport({ ...holding, untried }, plain, { traces: ['a witness'] });
+  expect(report).toContain(`a witness
+
+  not tried   tornWrite (--all), diskLoss; this fails: COMMAND
+  left out    larger configurations (try --for 10m)
+
+  HOLDS`);
 });
 
 test('a violation as expected, with its counterexample', () => {
@@ -60,19 +99,19 @@ test('a violation as expected, with its counterexample', () => {
   expect(
     terminalReport(violated, plain, { traces: [trace], isDetailed: true }),
   ).toMatchInlineSnapshot(`
-    "
-    register
-
-      parameters  servers = 3; quorum = majority; stale = true
-      bounds      maxBallot ≤ 4; inFlight ≤ 5
-      faults      up to 1 lost message, 2 crashes, 2 restarts
-      network     fifo
-      explored    999 distinct states, 1,998 transitions, depth 7, 0.01 s
+    "register
 
     Properties
       ✗ violated after 7 steps  reads see the last write
       ? undecided               ballots never fall
       ? not reached so far      a write is chosen
+
+    Settings and size
+      parameters  servers = 3; quorum = majority; stale = true
+      bounds      maxBallot ≤ 4; inFlight ≤ 5
+      faults      up to 1 lost message, 2 crashes, 2 restarts
+      network     fifo
+      explored    999 distinct states, 1,998 transitions, depth 7, 0.01 s
 
     Transitions taken
       propose              1,200      receive promise         77
@@ -103,8 +142,8 @@ test('the files that were written, how to replay one, and why one was not', () =
   const json = { path: `${path}.json` };
   expect(savedTraceLines(path, [json, svg], plain)).toMatchInlineSnapshot(`
     "  not written  counterexamples/register/stale-reads.svg: ENOSPC: no space left on device, write
-      replay   npm run replay counterexamples/register/stale-reads.json
       explore  npm run explore counterexamples/register/stale-reads.json
+      replay   npm run replay counterexamples/register/stale-reads.json
 
     "
   `);
@@ -188,32 +227,35 @@ test('a state-machine model has no network to report, and faults only if it is a
   );
 });
 
-test('if a declared symmetry is not used, the report says why', () => {
+test('if a declared symmetry is not used, the details say why', () => {
   const { result, ...rest } = holding;
   const report = terminalReport(
     { ...rest, result: { ...result, whyUnreduced: 'a property is a refinement' } },
     plain,
+    { isDetailed: true },
   );
   expect(report).toContain(
     'breadth-first, declared symmetry not used: a property is a refinement\n',
   );
 });
 
-test('with several scopes, the report says in how many the symmetry was not used', () => {
+test('with several scopes, the details say in how many the symmetry was not used', () => {
   const unreduced = { ...holding.result, scope: 'a', whyUnreduced: 'it is wrong' };
   const symmetry = { group: 2, unreduced: 9, isProven: true };
   const result = combineResults([{ ...holding.result, scope: 'b', symmetry }, unreduced]);
   expect(result.whyUnreduced).toBe('it is wrong');
-  expect(terminalReport({ ...holding, result }, plain)).toMatch(
+  expect(terminalReport({ ...holding, result }, plain, { isDetailed: true })).toMatch(
     /symmetry reduced .*,\s+declared symmetry not used in 1 scope: it is wrong\n/,
   );
 });
 
-test('with symmetry the report has the number of states without reduction', () => {
+test('with symmetry the details have the number of states without reduction', () => {
   const { result, ...rest } = holding;
   const reportOf = (isProven: boolean) => {
     const symmetry = { group: 6, unreduced: 7_000_000, isProven };
-    return terminalReport({ ...rest, result: { ...result, symmetry } }, createColours(false));
+    return terminalReport({ ...rest, result: { ...result, symmetry } }, plain, {
+      isDetailed: true,
+    });
   };
   expect(reportOf(true)).toContain('symmetry reduced (6 permutations)');
   expect(reportOf(true)).toContain(
@@ -236,7 +278,7 @@ test('an unfinished search lists the parts with the most values, and marks only 
 test('the report says what a search has restored from its folder', () => {
   const reportOf = (more: object) =>
     unbroken(
-      terminalReport({ ...holding, result: { ...holding.result, ...more } }, plain).slice(-300),
+      terminalReport({ ...holding, result: { ...holding.result, ...more } }, plain).slice(-400),
     );
   expect(reportOf({ restored: { states: 2_000, seconds: 7 } })).toContain(
     '2,000 states restored from the folder in 7.00 s (not counted towards the time limit)',

@@ -47,8 +47,8 @@ async function followAdvice(specs: SpecSource, ...args: readonly string[]) {
   const files = new Map([['store.ts', '']]);
   const { out, code } = await run(['check', ...args], specs, { files });
   expect(code).toBe(0);
-  const faults = /not tried +([^;\n]+)/.exec(out)?.[1];
-  const command = /try: npm run check (.+)/.exec(out)?.[1]?.replace(' -- ', ' ');
+  const faults = /not tried +((?:[^;\n]|(?<=,)\n)+)/.exec(out)?.[1]?.replaceAll(/\s+/g, ' ');
+  const command = /(?:try|this fails): npm run check (.+)/.exec(out)?.[1]?.replace(' -- ', ' ');
   return [
     faults,
     command,
@@ -66,14 +66,14 @@ test.each<[Spec['scopes'], string, string, number]>([
   [{ calm: {}, rough: common }, 'tornWrite, diskLoss, partitions=one-way', '--set tornWrite=1', 1],
   [
     { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
-    'tornWrite, partitions=one-way',
+    'tornWrite (--all), partitions=one-way',
     '--set partitions=one-way',
     0,
   ],
   [{ any: { network: 'any', ...reboot } }, 'tornWrite, diskLoss', '--set tornWrite=1', 1],
   [
-    { calm: {}, deep: common },
-    'crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss',
+    { calm: {}, deep: { ...reboot, loss: 1 } },
+    'crash (--all), restart (--all), tornWrite, loss (--all), duplication, partition, pause, diskLoss',
     '--set crash=1 --set restart=1 --set tornWrite=1',
     1,
   ],
@@ -85,7 +85,7 @@ test.each<[Spec['scopes'], string, string, number]>([
   ],
   [
     { calm: {}, timed: { synchronous: true }, deep: { ...common, tornWrite: 1, diskLoss: 1 } },
-    'crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, late',
+    `${'crash restart tornWrite loss duplication partition pause diskLoss '.replaceAll(' ', ' (--all), ')}late`,
     '--set late=1',
     0,
   ],

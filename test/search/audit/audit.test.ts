@@ -45,7 +45,7 @@ const specOf = (size: number, ...properties: GridProperty[]) =>
 const natural: GridProperty = invariant('natural', ({ x, y }) => x + y >= 0);
 
 const report = async (one: ReturnType<typeof specOf>, ...options: string[]) => {
-  const { code, out, err } = await run(['check', 'grid', ...options], [one]);
+  const { code, out, err } = await run(['check', 'grid', '--details', ...options], [one]);
   return { code, text: (out + err).replace(/\s+/g, ' ') };
 };
 

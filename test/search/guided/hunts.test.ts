@@ -57,7 +57,7 @@ const race = spec(track, {
 
 describe('deep bugs', () => {
   test('the plain command finds one, at the same point in every run, and does not call it shortest', async () => {
-    const { code, out } = await check(race, '--max-states', '100000');
+    const { code, out } = await check(race, '--max-states', '100000', '--details');
     expect(code).toBe(1);
     expect(out).toMatch(/after 60 steps \(.*may not be the shortest\)/);
     const json = await jsonOf(race, '--max-states', '100000');

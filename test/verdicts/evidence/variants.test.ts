@@ -44,7 +44,7 @@ test.each([
 
 test('a variant says if it was caught beyond the scopes', async () => {
   const subject = quota(3, { mayGrant: true, rounds: 4 });
-  expect(await textOf(subject)).toContain('With larger bounds than any scope that ran: bug');
+  expect(await textOf(subject)).toContain(', 1 only with larger bounds');
   expect(await textOf(subject, '--details')).toMatch(
     /✓ 1 of 1 variant caught.*larger bounds than any scope that ran: rounds=4\./,
   );

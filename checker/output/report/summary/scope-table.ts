@@ -28,28 +28,35 @@ export const settingText = (setting: Setting, value = usualValue(setting)): stri
 
 const variety = ({ values }: Setting): number => new Set(values).size;
 
+const differsByScope = (setting: Setting): boolean => variety(setting) > 1;
+
 const widthOf = ({ name, values }: Setting): number => maxLength([name, ...values]) + 2;
 
 /** The settings that get a column: of those that differ between scopes, the ones with the most values, as far as they fit. */
 export const columnsOf = (settings: readonly Setting[]): readonly Setting[] =>
   settings
-    .filter((setting) => variety(setting) > 1)
+    .filter(differsByScope)
     .sort((a, b) => variety(b) - variety(a))
     .filter((_, index, ranked) => sumOf(ranked.slice(0, index + 1), widthOf) <= MAX_COLUMNS_WIDTH);
 
 /**
  * One row for each scope. It ends with the scope's faults, and with its exceptions: the unusual values of settings that have no column.
+ * A switch that is on is shown by its name alone, as in diagrams.
  * @param faults the faults of each scope; empty if all have the same
  */
 export function scopeTable(names: string[], settings: Setting[], faults: string[]): string[] {
   const columns = settings.filter((setting) => columnsOf(settings).includes(setting));
-  const others = settings.filter((setting) => variety(setting) > 1 && !columns.includes(setting));
+  const others = settings.filter(
+    (setting) => differsByScope(setting) && !columns.includes(setting),
+  );
   const endings = names.map((_, row) => {
     const exceptions = others.filter((setting) => setting.values[row] !== usualValue(setting));
-    const texts = exceptions.map((setting) => settingText(setting, setting.values[row]));
+    const texts = exceptions.map((setting) =>
+      setting.values[row] === 'true' ? setting.name : settingText(setting, setting.values[row]),
+    );
     return [faults[row] ?? [], texts].flat().join('; ');
   });
-  const heading = [faults.length && 'faults', others.length && 'exceptions'].filter(Boolean);
+  const heading = [faults.length && 'faults', others.length && 'other settings'].filter(Boolean);
   const room = Math.max(MIN_NAME_WIDTH, WIDTH - sumOf(columns, widthOf) - maxLength(endings) - 2);
   const fits = (name = '') => INDENT.length + name.length <= room;
   const rows = names.map((name, row) => [

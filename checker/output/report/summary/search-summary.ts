@@ -1,17 +1,16 @@
-/** Formats the block at the top of a report that says under which settings its verdict holds. */
+/** Formats the block of a report that says under which settings its verdict holds. */
 
 import { fromKeys, groupBy, sumOf } from '../../../language/collections.ts';
 import { UNLIMITED } from '../../../language/model/parameters.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import { type EnvironmentChoices, environmentChoices } from '../../../language/spec/environment.ts';
 import { RESERVED_FAULTS } from '../../../language/spec/faults.ts';
-import { escapeInvisible } from '../../../language/values/escape.ts';
+import { coverageSummary } from '../../../search/diagnostics/coverage/findings.ts';
 import { isSymbolic, KIND_TRAITS } from '../../../search/engine/kind-traits.ts';
 import type { CheckResult } from '../../../search/engine/result.ts';
 import { STRATEGIES } from '../../../search/engine/strategies.ts';
 import { formatWriteOrder } from '../../../search/trace/causes/torn-writes.ts';
 import { faultBudgets } from '../fault-budgets.ts';
-import { WIDTH, wrapItems } from '../layout.ts';
 import { count, duration, pluralise } from '../numbers.ts';
 import {
   boundsToShow,
@@ -23,43 +22,53 @@ import {
   unitOf,
 } from '../outcome.ts';
 import { searchesOf } from '../scopes-section.ts';
+import { listLines } from './list-lines.ts';
+import { strongestFirst } from './scope-order.ts';
 import { columnsOf, type Setting, scopeTable, settingText, usualValue } from './scope-table.ts';
 
-/**
- * Lists the settings that the scopes share, the table of scopes, and then the strategy and size of the search. A line without contents is
- * omitted, except the one on faults.
- */
+/** Lists the settings or the table of scopes, and then the search itself. A line without contents is omitted, except the one on faults. */
 export function searchSummary(report: CheckReport, isDetailed: boolean): readonly string[] {
   const { result } = report;
   const changed = report.isScopeChanged ? ["but with the variant's settings"] : [];
+  // The method and the figures show how far an unfinished search came.
+  const isUnfinished = result.outcome === 'inconclusive' || result.stopped !== undefined;
+  const hasFigures = isDetailed || isUnfinished;
   return [
     ...(result.scope === undefined ? [] : listLines('scope', [result.scope, ...changed])),
-    ...settingLines(report, searchesOf(result)),
-    ...untriedLines(report),
-    ...listLines('left out', omissions(report, isDetailed), '; '),
+    ...settingLines(report, strongestFirst(searchesOf(result))),
     ...(result.prefix === undefined
       ? []
       : listLines('from', [`the end of a trace of ${pluralise(result.prefix, 'step')}`])),
-    ...listLines('search', describeSearch(report)),
-    ...listLines('explored', describeSize(result)),
-    ...auditLines(result),
+    ...listLines('search', hasFigures || isRemarkable(result) ? describeSearch(report) : []),
+    ...listLines('explored', hasFigures ? describeSize(result) : []),
+    ...(isDetailed ? [...auditLines(result), ...coverageLines(result)] : []),
   ];
 }
 
-/** The settings that all or most scopes share, and a table of the others. */
+/** Whether a search has a strategy that the user must know to repeat it, or a pass that rests on a sampled test of symmetry. */
+const isRemarkable = (result: CheckResult): boolean =>
+  result.strategy !== 'bfs' ||
+  (result.outcome === 'holds' && result.symmetry !== false && !result.symmetry.isProven);
+
+/** The table of the settings in which the scopes differ, and the settings that all or most of them share. */
 function settingLines(report: CheckReport, searches: readonly CheckResult[]): readonly string[] {
   const { result, choices } = report;
   const settings = settingsOf(report, searches);
-  const shared = (kind: Setting['kind'], format: (setting: Setting) => string = settingText) =>
-    settings
-      .filter((setting) => setting.kind === kind && !columnsOf(settings).includes(setting))
-      .map((setting) => format(setting));
-  const budgets = new Set(hasFaults(report) ? searches.map((one) => faultsOf(one).join()) : []);
+  const withoutColumn = settings.filter((setting) => !columnsOf(settings).includes(setting));
+  const shared = (...kinds: readonly Setting['kind'][]) =>
+    withoutColumn.filter(({ kind }) => kinds.includes(kind)).map((one) => settingText(one));
+  const budgets = new Set(hasFaults(report) ? searches.map(faultsCell) : []);
   const names = searches.map(({ scope = '' }) => scope);
-  const cells = budgets.size > 1 ? searches.map(faultsCell) : [];
   return [
-    ...listLines('parameters', shared('parameters'), '; '),
-    ...listLines('bounds', shared('bounds'), '; '),
+    ...(names.length > 1
+      ? [
+          ...scopeTable(names, settings, budgets.size > 1 ? searches.map(faultsCell) : []),
+          ...listLines('otherwise', shared('parameters', 'bounds'), '; '),
+        ]
+      : [
+          ...listLines('parameters', shared('parameters'), '; '),
+          ...listLines('bounds', shared('bounds'), '; '),
+        ]),
     ...listLines('faults', budgets.size === 1 ? sharedFaults(result) : []),
     ...listLines(
       'writes',
@@ -69,12 +78,9 @@ function settingLines(report: CheckReport, searches: readonly CheckResult[]): re
       '; ',
     ),
     ...listLines('network', [
-      ...shared('network', usualValue),
-      ...(choices && result.parameters['network'] !== 'any'
-        ? nonDefaultChoices(choices, result)
-        : []),
+      ...withoutColumn.filter(({ kind }) => kind === 'network').map(usualValue),
+      ...(choices ? nonDefaultChoices(choices, result) : []),
     ]),
-    ...(names.length > 1 ? scopeTable(names, settings, cells) : []),
   ];
 }
 
@@ -89,12 +95,10 @@ function settingsOf(report: CheckReport, searches: readonly CheckResult[]): Sett
   const listedElsewhere = [
     ...searches.flatMap((search) => search.limits.map(({ name }) => name)),
     ...(hasFaults(report) ? faultSettings(result) : []),
+    ...(report.kind === 'protocol' ? ['network'] : []),
   ];
-  // The network has a line of its own only if that line is true of every scope.
-  const networks = new Set(searches.map(({ parameters }) => parameters['network']));
-  const hasOneNetwork = report.kind === 'protocol' && networks.size === 1;
   const parameter = (name: string): Setting => ({
-    kind: hasOneNetwork && name === 'network' ? 'network' : 'parameters',
+    kind: 'parameters',
     name,
     values: searches.map(({ parameters }) => String(parameters[name])),
   });
@@ -109,10 +113,22 @@ function settingsOf(report: CheckReport, searches: readonly CheckResult[]): Sett
   const mayPrune = !result.isAsync || (unitOf(result) === 'execution' && !result.complete);
   const relevant = limits.flat().filter(({ words, cut }) => !words || cut > 0 || mayPrune);
   const names = Object.keys(result.parameters).filter((name) => !listedElsewhere.includes(name));
-  return [...names.map(parameter), ...Array.from(new Set(relevant.map(({ name }) => name)), bound)];
+  return [
+    ...names.map(parameter),
+    ...(report.kind === 'protocol' ? [networkOf(searches)] : []),
+    ...Array.from(new Set(relevant.map(({ name }) => name)), bound),
+  ];
 }
 
-const boundText = (limit?: number): string => (limit === undefined ? 'unbounded' : `≤ ${limit}`);
+/** The network has a line of its own only if that line is true of every scope. A scope with any network says so among its faults. */
+function networkOf(searches: readonly CheckResult[]): Setting {
+  const all = searches.map(({ parameters }) => String(parameters['network']));
+  const [ordinary, ...others] = new Set(all.filter((network) => network !== 'any'));
+  const values = ordinary !== undefined && others.length === 0 ? all.map(() => ordinary) : all;
+  return { kind: new Set(all).size === 1 ? 'network' : 'parameters', name: 'network', values };
+}
+
+const boundText = (limit?: number): string => (limit === undefined ? 'any' : `≤ ${limit}`);
 
 const faultsOf = (search: CheckResult, upTo?: string): readonly string[] =>
   faultBudgets(search, faultSettings(search).includes('delay'), upTo);
@@ -122,40 +138,16 @@ function faultsCell(search: CheckResult): string {
   if (search.parameters['network'] !== 'any') return faultsOf(search, '≤').join(', ') || 'none';
   const { crash = 0, restart = 0 } = search.parameters;
   const onlyDisk = { ...search.parameters, ...fromKeys(RESERVED_FAULTS, () => 0) };
-  if (crash === UNLIMITED && restart === UNLIMITED)
-    return ['unlimited', ...faultBudgets({ ...search, parameters: onlyDisk }, false, '≤')].join(
-      ', ',
-    );
-  const parameters = { ...onlyDisk, crash, restart };
-  return faultBudgets({ ...search, parameters }, false, '≤').join(', ') || 'no crashes';
+  const isUnlimited = crash === UNLIMITED && restart === UNLIMITED;
+  const parameters = isUnlimited ? onlyDisk : { ...onlyDisk, crash, restart };
+  const budgets = faultBudgets({ ...search, parameters }, false, '≤');
+  const crashes = [...(isUnlimited ? ['any crashes'] : []), ...budgets].join(', ');
+  return `any network, ${crashes || 'no crashes'}`;
 }
 
 /** The faults that all scopes have. */
 const sharedFaults = (result: CheckResult): readonly string[] =>
   faultsOf(result).length > 0 ? faultsOf(result) : ['none'];
-
-/** The command is never wrapped, so that it can be copied. */
-function untriedLines({ untried }: CheckReport): readonly string[] {
-  const { faults = [], forSomeProperties = [] } = untried ?? {};
-  const prefix = `${faults.length > 0 ? 'and ' : ''}for some properties: `;
-  const partly = forSomeProperties.map((fault, index) => (index === 0 ? prefix + fault : fault));
-  const lines = listLines('not tried', [...faults, ...partly]);
-  if (untried?.command === undefined) return lines;
-  const advice = `try: ${escapeInvisible(untried.command)}`;
-  const joined = `${lines.at(-1)}; ${advice}`;
-  return joined.length <= WIDTH ? lines.with(-1, joined) : [...lines, headingCell('') + advice];
-}
-
-/** What a check without a violation has not searched. A variant must fail without the deep scopes. */
-function omissions(report: CheckReport, isDetailed: boolean): readonly string[] {
-  const { result, omittedScopes = [], violates, wideningOption } = report;
-  const deep = violates === undefined && result.outcome !== 'violated' ? omittedScopes : [];
-  const names = isDetailed ? `: '${deep.join("', '")}'` : '';
-  return [
-    deep.length > 0 && `${pluralise(deep.length, 'deep scope')} (try --all or --scope)${names}`,
-    result.outcome === 'holds' && wideningOption && `larger configurations (try ${wideningOption})`,
-  ].flatMap((text) => text || []);
-}
 
 function auditLines({ audit, properties }: CheckResult): readonly string[] {
   if (audit === undefined) return [];
@@ -163,6 +155,11 @@ function auditLines({ audit, properties }: CheckResult): readonly string[] {
   const extent = audit.isWhole ? 'confirmed in full' : 'spot-checked';
   const size = pluralise(audit.states, 'state');
   return listLines('audit', [`${subject}${extent} by the reference semantics in ${size}`]);
+}
+
+function coverageLines(result: CheckResult): readonly string[] {
+  const summary = coverageSummary(result);
+  return listLines('coverage', summary ? [summary.text] : []);
 }
 
 /** How the search differs from a plain breadth-first one; empty if it does not. */
@@ -185,7 +182,8 @@ function nonDefaultChoices(
   { parameters }: CheckResult,
 ): readonly string[] {
   const defaults = new Map<string, unknown>(Object.entries(environmentChoices({})));
-  return Object.entries(choices).flatMap(([name, choice]) =>
+  const applied = parameters['network'] === 'any' ? { crashing: choices.crashing } : choices;
+  return Object.entries(applied).flatMap(([name, choice]) =>
     String(choice) === String(defaults.get(name)) || typeof parameters[name] === 'string'
       ? []
       : [`${name}: ${[choice].flat().join(' and ') || 'none'}`],
@@ -241,15 +239,4 @@ function describeSize(result: CheckResult): readonly string[] {
     ...(covering > 0 ? [`plus ${pluralise(covering, 'covering state')}`] : []),
     duration(seconds),
   ];
-}
-
-const headingCell = (heading: string): string => `  ${heading.padEnd(12)}`;
-
-/** A heading and a list, with line breaks only between items; nothing if the list is empty. */
-function listLines(heading: string, items: readonly string[], separator = ', '): readonly string[] {
-  if (items.length === 0) return [];
-  const start = headingCell(heading);
-  return wrapItems(items, WIDTH - start.length, separator).map(
-    (line, index) => `${index === 0 ? start : ' '.repeat(start.length)}${line}`,
-  );
 }

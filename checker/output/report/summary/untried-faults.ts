@@ -59,34 +59,37 @@ export function findUntriedFaults(
     (scope) => ignoringErrors(() => configure(spec, { ...selection, scope })) ?? [],
   );
   const undeclared = faults.filter((fault) => !isAllowedIn(deep, fault));
+  const trial = selectionToTry(undeclared, spec, selection, scopes, checked);
   return {
     faults,
+    inDeepScopes: faults.filter((fault) => !undeclared.includes(fault)),
     forSomeProperties,
-    command: commandToTry(undeclared, spec, selection, scopes, checked),
+    command: trial && checkCommand(spec, trial),
+    isCommandFailing: trial !== undefined && trial.variant !== selection.variant,
   };
 }
 
 const isAllowedIn = (scopes: readonly Configuration[], fault: string): boolean =>
   scopes.some((scope) => allows(scope, fault));
 
-function commandToTry(
+function selectionToTry(
   faults: readonly string[],
   spec: Spec,
   selection: Partial<Selection>,
   scopes: readonly Configuration[],
   checked: readonly Spec[],
-): string | undefined {
+): Partial<Selection> | undefined {
   // A command that names a file checks all of its specs.
   const specs = isNamedByFile(spec) ? checked : [spec];
   // A variant is known to fail only with the spec's own settings.
   const isPlain = !(selection.variant || selection.scope || selection.set) && specs.length === 1;
   const variant = isPlain ? variantWithFault(spec, faults) : undefined;
-  if (variant !== undefined) return checkCommand(spec, { variant });
+  if (variant !== undefined) return { variant };
   for (const fault of faults) {
     const trial = selectionsWith(fault, selection, scopes).find((candidate) =>
       specs.every((one) => acceptsFault(one, candidate, fault)),
     );
-    if (trial !== undefined) return checkCommand(spec, trial);
+    if (trial !== undefined) return trial;
   }
   return undefined;
 }
