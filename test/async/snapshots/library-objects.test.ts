@@ -39,6 +39,27 @@ test('a fake sees whether a signal was aborted before the call', async () => {
   ]);
 });
 
+test('a fake sees the method, headers and options of a request, but cannot read its body', async () => {
+  const put = () =>
+    new Request('https://api.test/a', {
+      method: 'PUT',
+      headers: { etag: '7' },
+      redirect: 'manual',
+      body: 'text',
+    });
+  const summary = (given: Request, last?: Request) =>
+    last && `${last.method} ${last.headers.get('etag')} ${given.redirect}`;
+  expect(await endsOf(put, summary)).toEqual(['PUT 7 manual']);
+  await expect(endsOf(put, (given) => given.text())).rejects.toThrow('reads the body of a Request');
+});
+
+test('a fake that listens to the signal of a request is rejected', async () => {
+  const request = () => new Request('https://api.test/a', { signal: timeout() });
+  await expect(
+    endsOf(request, ({ signal }) => signal.addEventListener('abort', () => {})),
+  ).rejects.toThrow('live fakes that receive the signal itself');
+});
+
 test.each<readonly [string, (signal: AbortSignal, last?: AbortSignal) => unknown]>([
   ['listens to it', (signal) => signal.addEventListener('abort', () => {})],
   ['sleeps with it', (signal) => sleep(9000, 1, { signal })],

@@ -3,6 +3,7 @@
 import { pairsOf } from '../../../language/collections.ts';
 import { abortSearch } from '../../runtime/runtime.ts';
 import { abortSignal } from './abort-signal.ts';
+import { request } from './request.ts';
 
 /** A kind of built-in object, whose contents are not in its properties. */
 export interface Kind<Instance extends object = object> {
@@ -183,6 +184,7 @@ const KIND_TABLE = {
   URLSearchParams: stringBased('URLSearchParams'),
   Headers: headers,
   AbortSignal: abortSignal,
+  Request: request,
   Timer: timer,
 };
 

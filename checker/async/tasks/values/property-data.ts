@@ -36,6 +36,7 @@ const CONTENT_NAMES: Partial<Record<KindName, readonly string[]>> = {
   Date: ['time'],
   DOMException: ['message', 'name'],
   RegExp: ['source', 'flags'],
+  Request: ['url', 'method', 'headers'],
   TypedArray: ['hex'],
   ArrayBuffer: ['hex'],
   URL: ['href'],

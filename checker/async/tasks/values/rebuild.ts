@@ -21,7 +21,7 @@ export function rebuild(
   classes: ClassTable,
   pinned?: (pin: number) => object | undefined,
 ): unknown {
-  const objects: object[] = [];
+  const objects: (object | undefined)[] = [];
 
   function valueFrom(tree: JsonTree): unknown {
     if (typeof tree !== 'object' || tree === null) return tree;
@@ -35,8 +35,10 @@ export function rebuild(
     const kind = tree.kind && KINDS[tree.kind];
     const original = tree.pin === undefined ? undefined : pinned?.(tree.pin);
     if (original) clearProperties(original, tree.kind);
+    // An object is numbered before its contents, even if it is created from them.
+    const number = objects.push(undefined) - 1;
     const object = original ?? emptyObject(tree, kind);
-    objects.push(object);
+    objects[number] = object;
     kind?.fill?.(object, contents.map(valueFrom));
     for (const field of fields) define(object, field);
     if (!tree.isClosed) return object;
@@ -44,7 +46,6 @@ export function rebuild(
   }
 
   function emptyObject(tree: ObjectTree, kind: Kind | undefined): object {
-    // Contents that cannot be filled in later are primitives, so they take no numbers.
     const object = kind?.create(kind.fill ? [] : (tree.contents ?? []).map(valueFrom)) ?? {};
     if (tree.class === undefined) return object;
     const prototype = tree.class === null ? null : Object(classes.get(tree.class));
