@@ -9,7 +9,7 @@ const NUMBER = Symbol('number');
 /**
  * A rising number: a term, a ballot, an epoch or a fencing token. Made by `rising`.
  *
- * It is opaque. Numbers of a family can be compared (`<`, `>=`, `===`) and have a `next` one, but have no arithmetic.
+ * It is opaque. Numbers of a family can be compared (`<`, `>=`, `===`) and advanced (`next`, `plus`), but have no other arithmetic.
  * So a model depends only on their order and on which number follows which, and states that differ only by a shift
  * of all numbers of a family are equivalent: the checker explores one of them. This keeps the state space of
  * unbounded terms finite.
@@ -78,11 +78,23 @@ export class Rising<Family extends string = string> {
    * @throws TypeError if this is `none`: use the family's `first` instead
    */
   get next(): Rising<Family> {
+    return this.plus(1);
+  }
+
+  /**
+   * The number that lies `distance` steps after this one, such as the end of a lease: `now.plus(ttl)`.
+   * @throws TypeError if this is `none`, or the distance is not a non-negative integer
+   */
+  plus(distance: number): Rising<Family> {
+    if (!Number.isSafeInteger(distance) || distance < 0)
+      throw new TypeError(
+        `${this.family} ${this}: plus(${String(distance)}) is invalid; the distance must be a non-negative integer`,
+      );
     if (this[NUMBER] === NONE)
       throw new TypeError(
         `${this.family} none has no next value; start from the first ${this.family}`,
       );
-    return Rising.at(this.family, this[NUMBER] + 1);
+    return Rising.at(this.family, this[NUMBER] + distance);
   }
 
   /** The number as a string. The family's `none` is `none`, or 0 if the family begins with 1. */
@@ -109,7 +121,7 @@ export class Rising<Family extends string = string> {
     if (hint === 'string') return this.toString();
     if (hint === 'number') return this[NUMBER];
     throw new TypeError(
-      `${this.family} ${this} was used in an addition or compared with ==; a rising number supports only <, === and next`,
+      `${this.family} ${this} was used in an addition or compared with ==; a rising number supports only <, ===, next and plus(n)`,
     );
   }
 }

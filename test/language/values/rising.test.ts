@@ -44,7 +44,7 @@ describe('a rising number', () => {
   test('has no sum', () => {
     // @ts-expect-error nor do types allow it
     expect(() => first + 1).toThrowErrorMatchingInlineSnapshot(
-      `[TypeError: term 0 was used in an addition or compared with ==; a rising number supports only <, === and next]`,
+      `[TypeError: term 0 was used in an addition or compared with ==; a rising number supports only <, ===, next and plus(n)]`,
     );
     // @ts-expect-error nor a difference, as far as types can tell
     expect(second - first).toBe(1);
@@ -80,4 +80,15 @@ describe('a rising number', () => {
     expect(new CloneCache().copyOf({ term: second })).toEqual({ term: second });
     expect({ term: second }).not.toEqual({ term: first });
   });
+});
+
+test('a rising number can be advanced by a distance', () => {
+  expect([second.plus(0), second.plus(3)]).toEqual([second, second.next.next.next]);
+  expect(() => none.plus(2)).toThrow('none has no next value');
+});
+
+test.each([-1, 0.5, Number.NaN])('a rising number cannot be advanced by %s', (distance) => {
+  expect(() => second.plus(distance)).toThrow(
+    `term 1: plus(${distance}) is invalid; the distance must be a non-negative integer`,
+  );
 });
