@@ -8,6 +8,9 @@ import { PREFIX } from './job.ts';
 /** The time that a server may take to respond, in milliseconds. */
 const PROBE_TIMEOUT = 10_000;
 
+/** The oldest major version of Redis that BullMQ supports. */
+const MIN_VERSION = 5;
+
 /** The remedy for an error, by a pattern of its message. */
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [/READONLY/, 'The server is a replica. Use the URL of its primary.'],
@@ -64,7 +67,11 @@ export async function findUsableServer(
   const target = isRedirected ? undefined : redirectTarget(url, failure);
   if (target !== undefined) return findUsableServer(target, client, warn, true);
   if (failure !== '') throw new UsageError(describeQueueError(url, failure));
-  const { maxmemory, maxmemory_policy: policy } = info;
+  const { maxmemory, maxmemory_policy: policy, redis_version: version = '' } = info;
+  if (Number.parseInt(version, 10) < MIN_VERSION)
+    throw new UsageError(
+      `The queue at ${publicAddress(url)} cannot be used: it runs Redis ${version}. Upgrade it to ${MIN_VERSION}.0 or later.`,
+    );
   if (maxmemory !== '0' && policy !== 'noeviction')
     warn(
       `The queue at ${publicAddress(url)} may lose searches when Redis runs out of memory. Change its maxmemory-policy from ${policy} to noeviction.`,

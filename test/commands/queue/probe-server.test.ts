@@ -34,6 +34,27 @@ test('a server that is not Redis is named so', async () => {
   server.close();
 });
 
+test('a server that is too old for BullMQ is rejected', async () => {
+  const info = 'redis_version:4.0.14\r\nmaxmemory:0\r\n';
+  const replies: Record<string, string> = {
+    hello: "-ERR unknown command 'HELLO'",
+    info: `$${info.length}\r\n${info}`,
+  };
+  const server = createServer((socket) =>
+    socket
+      .on('error', () => {})
+      .on('data', (bytes) => {
+        for (const [, command = ''] of String(bytes).matchAll(/\*\d+\r\n\$\d+\r\n(\w+)/g))
+          socket.write(`${replies[command.toLowerCase()] ?? '+OK'}\r\n`);
+      }),
+  ).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  expect(await said(`redis://127.0.0.1:${Object(server.address()).port}`)).toBe(
+    'The queue at URL cannot be used: it runs Redis 4.0.14. Upgrade it to 5.0 or later.',
+  );
+});
+
 test.each([
   ['10.0.0.2:6380', 'redis://me:pw@10.0.0.2:6380'],
   [':6380', 'redis://me:pw@one:6380'],
