@@ -8,7 +8,8 @@
  */
 export function quoteFor(word, isWindows) {
   if ((isWindows ? /^[\w./\\:=-]+$/ : /^[\w./:=@-]+$/).test(word)) return word;
-  const isExpanded = isWindows ? /[$`"]|%.*%|\\$/ : /[$`"\\!]/;
+  const isExpanded = isWindows ? /[$`"“”„]|%.*%|\\$/ : /[$`"\\!]/;
   if (!isExpanded.test(word)) return `"${word}"`;
-  return `'${word.replaceAll("'", isWindows ? "''" : "'\\''")}'`;
+  // PowerShell also takes typographic quotes for quotes.
+  return `'${isWindows ? word.replaceAll(/['‘’‚‛]/g, '$&$&') : word.replaceAll("'", "'\\''")}'`;
 }

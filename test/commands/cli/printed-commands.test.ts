@@ -35,6 +35,15 @@ test('on Windows, -- is quoted and a backslash is not', () => {
   );
 });
 
+test('on Windows, typographic quotes count as quotes', () => {
+  setPlatform('win32');
+  onTestFinished(() => setPlatform('linux'));
+  expect(['the “leader” is alive', 'costs $5, isn’t free'].map(shellQuote)).toEqual([
+    "'the “leader” is alive'",
+    "'costs $5, isn’’t free'",
+  ]);
+});
+
 test.each([
   [['raft', 'no-vote'], ['--variant'], ': npm run check raft -- --variant no-vote'],
   [
