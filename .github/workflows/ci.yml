@@ -18,12 +18,12 @@ jobs:
       fail-fast: false
       matrix:
         part: [quick, specs, long-1, long-2, long-3, long-4]
-        node: ['20']
-        # The oldest version that package.json allows, and the current LTS.
+        node: [lts/*]
+        # The oldest version that package.json allows, and the newest release.
         include:
           - { part: specs, node: 20.15.0 }
-          - { part: quick, node: lts/* }
-          - { part: specs, node: lts/* }
+          - { part: quick, node: latest }
+          - { part: specs, node: latest }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

@@ -12,10 +12,10 @@ jobs:
     timeout-minutes: 150
     steps:
       - uses: actions/checkout@v6
-        # One test takes the catalogue of version 1.0 from the history.
+        # One test takes the catalogues of earlier versions from the history.
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v6
-        with: { node-version: 20, cache: npm }
+        with: { node-version: lts/*, cache: npm }
       - run: .ci/run nightly
       - uses: actions/upload-artifact@v6
         if: ${{ !cancelled() }}

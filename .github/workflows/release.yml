@@ -19,7 +19,7 @@ jobs:
       - uses: actions/checkout@v6
         with: { persist-credentials: false }
       - uses: actions/setup-node@v6
-        with: { node-version: 20 }
+        with: { node-version: lts/* }
       - run: npm ci
       - run: npm pack --pack-destination "$RUNNER_TEMP"
       - name: Install the packed file in an empty project, and run a first check
