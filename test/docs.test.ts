@@ -173,7 +173,7 @@ test('the model of the example service holds', async () => {
   await expectStrictPass('order-saga', [orderSagaSpec]);
 });
 
-const manual = [...pages].filter(([path]) => /^docs\/.*\//.test(path));
+const manual = [...pages].filter(([path]) => /^docs\/(?!skills\/).*\//.test(path));
 
 test('the indexes of the manual and of the API link to every page', () => {
   const index = `${pages.get('docs/README.md')}${pages.get('docs/reference/api-reference.md')}`;
@@ -184,6 +184,11 @@ test('the indexes of the manual and of the API link to every page', () => {
 
 test.each(manual)('%s is named after its title', (path, text) => {
   expect(basename(path, '.md')).toBe(fileNameOf(text.split('\n', 1).join()));
+});
+
+test('the pages that the skill names exist', () => {
+  const named = pages.get('docs/skills/holds/SKILL.md')?.match(/(?<=`)[\w-]+\/[\w-]+\.md(?=`)/g);
+  expect(named?.filter((path) => !pages.has(`docs/${path}`))).toEqual([]);
 });
 
 test('the pages that reports and sources name exist', () => {

@@ -43,11 +43,10 @@ function withWholeExamples(page: string): string {
 
 /** The pages that users read, by their paths. */
 export const pages: ReadonlyMap<string, string> = new Map(
-  [
-    'README.md',
-    'checker/commands/library/agents-section.md',
-    ...entriesIn('docs').filter((path) => path.endsWith('.md')),
-  ].map((path) => [path, withWholeExamples(readFileSync(path, 'utf8'))]),
+  ['README.md', ...entriesIn('docs').filter((path) => path.endsWith('.md'))].map((path) => [
+    path,
+    withWholeExamples(readFileSync(path, 'utf8')),
+  ]),
 );
 
 /** The pages of the API reference, without its index. */
