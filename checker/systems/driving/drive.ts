@@ -189,6 +189,7 @@ function handlerCallFor(
     case 'duplication':
       return { path: [transition.kind], input: [message, id], isOptional: true };
     case 'discard':
+    case 'overtake':
       return undefined;
     default:
       throw new UsageError(

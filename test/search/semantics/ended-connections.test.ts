@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
+import { runsToDrive } from '../../../checker/commands/library/vitest.ts';
 import {
   behaviour,
   each,
@@ -404,6 +405,79 @@ test.each<[typeof reopening, EnvironmentDefinition<'client' | 'server'>, RegExp]
   const { code, text } = await report(replacing(client, environment));
   expect(text).toMatch(reason);
   expect(code).toBe(2);
+});
+
+test('a synchronous tick drops the kept messages behind a cut link, but not their notice', async () => {
+  const { role, protocol, step, send, close } = vocabulary<
+    { kind: 'open' },
+    'client' | 'server',
+    'retry'
+  >();
+  const hello = () => send('server', { kind: 'open' });
+  const client = role<null>({
+    initial: () => step(null, hello()),
+    initialTimers: { retry: 1 },
+    timers: { retry: () => step(null, hello(), close('server'), hello()) },
+  });
+  const counting = role<{ read: number; told: number }>({
+    initial: () => ({ read: 0, told: 0 }),
+    initialTimers: { retry: 2 },
+    timers: { retry: () => false },
+    on: { open: (me) => step({ ...me, read: me.read + 1 }) },
+    onDisconnect: (me) => step({ ...me, told: me.told + 1 }),
+  });
+  const roles = () => ({
+    client: { count: 1, role: client },
+    server: { count: 1, role: counting },
+  });
+  const subject = spec(protocol({ name: 'ticking', roles }), {
+    ...SOCKETS,
+    synchronous: true,
+    faults: { partition: 1, overtake: 1 },
+    properties: [
+      reachable(
+        'told without reading',
+        some('server', ({ read, told }) => read === 0 && told === 1),
+      ),
+      eventually(
+        'told once',
+        each('server', ({ told }) => told === 1),
+        { fairness: weak('deliver', 'tick', 'timer retry', 'heal') },
+      ),
+    ],
+  });
+  expect(await checked(subject)).toMatchObject({
+    properties: [{ status: 'reached' }, { status: 'holds' }],
+  });
+});
+
+test('a driver needs no function for overtake', async () => {
+  const client = role<boolean>({
+    initial: () => step(false, toServer('open')),
+    actions: { go: (done) => !done && step(true, close('server'), toServer('bye')) },
+  });
+  const logging = role<string>({
+    initial: () => '',
+    on: { open: (log) => step(`${log}o`), bye: (log) => step(`${log}b`) },
+  });
+  const model = pairOf(client, logging);
+  const properties = [
+    reachable(
+      'reversed',
+      some('server', (log) => log === 'bo'),
+    ),
+  ];
+  const logs: string[] = [];
+  for (const run of await runsToDrive(
+    model,
+    spec(model, { ...SOCKETS, faults: { overtake: 1 }, properties }),
+  )) {
+    let log = '';
+    const on = { open: () => (log += 'o'), bye: () => (log += 'b') };
+    await run.drive({ roles: { server: { on } }, compare: () => {} });
+    logs.push(log);
+  }
+  expect(logs).toContain('bo');
 });
 
 test('a service learns which connections a step closes', () => {
