@@ -24,18 +24,18 @@ import type { EnvironmentDefinition } from '../../../checker/language/spec/envir
 import { fastEngine } from '../../../checker/search/fast-engine/index.ts';
 import type { Properties } from '../properties.ts';
 import { type RandomSource, times } from '../random-source.ts';
-import { type NaiveResult, naiveSearch } from './naive.ts';
+import { type NaiveResult, naiveSearch, type Tag } from './naive.ts';
 import { drawPlan, type Effect, type Kind, type Plan, type RolePlan, VALUES } from './plan.ts';
 
 type Name = 'a' | 'b';
 type Subject = ProtocolSubject<Record<Name, number>, undefined>;
 type Environment = EnvironmentDefinition<Name>;
 
-const { role, protocol, step, sendAll } = vocabulary<{ kind: Kind }, Name, 't'>();
+const { role, protocol, step, send, close } = vocabulary<{ kind: Kind }, Name, 't'>();
 const MAX_STATES = 300;
 
 function stepOf(
-  { next, sends }: Effect,
+  { next, outputs }: Effect,
   { self, peers, all }: ProcessContext<Name>,
   back?: ProcessId,
 ) {
@@ -43,7 +43,11 @@ function stepOf(
   const targets = { across, peers, self: [self], back: back ? [back] : across };
   return step(
     next,
-    sends.map(([target, kind]) => sendAll(targets[target], { kind })),
+    outputs.flatMap(([target, kind]) =>
+      kind === 'close'
+        ? targets[target].filter((to) => to !== self).map((to) => close(to))
+        : targets[target].map((to) => send(to, { kind })),
+    ),
   );
 }
 
@@ -77,11 +81,11 @@ function specOf(plan: Plan, properties: Properties<Subject>, extra: Environment 
   };
   return spec<Subject, unknown, string>(protocol({ name: 'sockets', roles: () => roles }), {
     about: 'a tiny protocol over sockets',
-    network: 'fifo',
+    network: plan.network,
     connections: plan.connections,
     crashing: [plan.crashing],
     ...(plan.isMerged
-      ? { equalMessages: 'merged', capacity: 1 }
+      ? { equalMessages: 'merged', capacity: plan.inFlight }
       : { bounds: { inFlight: messagesInFlight(plan.inFlight) } }),
     ...extra,
     faults: {
@@ -147,12 +151,14 @@ export function sockets(random: RandomSource): Spec {
 
 /**
  * Compares counts, verdicts and the lengths of counterexamples, and throws if they differ.
- * @returns undefined if the protocol was skipped, because it is too large or no connection breaks in it
+ * @returns undefined if the protocol was skipped, because it is too large or no connection ends in it
  */
 export async function compareWithSockets(random: RandomSource): Promise<NaiveResult | undefined> {
   const plan = drawPlan(random);
   const naive = naiveSearch(plan, MAX_STATES);
-  if (!naive?.transitions.includes('disconnect')) return undefined;
+  const count = (...tags: readonly Tag[]) =>
+    naive?.transitions.filter((one) => tags.some((tag) => one.includes(tag))).length;
+  if (naive === undefined || count('disconnect', 'crash', 'close') === 0) return undefined;
   const { states, transitions, actions, decisions } = await fastEngine.explore(
     configure(specOf(plan, INVARIANTS)),
     {
@@ -163,13 +169,12 @@ export async function compareWithSockets(random: RandomSource): Promise<NaiveRes
     },
   );
   const taken = (action: string) => actions.find(({ name }) => name === action)?.taken ?? 0;
-  const count = (...names: string[]) =>
-    naive.transitions.filter((name) => names.includes(name)).length;
   deepStrictEqual(
     {
       states,
       transitions,
       breaks: taken('disconnect'),
+      overtakes: taken('overtake'),
       notices: taken('onDisconnect'),
       verdicts: decisions.map((one) => (one.kind === 'found' ? one.path.steps.length : one.kind)),
     },
@@ -177,6 +182,7 @@ export async function compareWithSockets(random: RandomSource): Promise<NaiveRes
       states: naive.states,
       transitions: naive.transitions.length,
       breaks: count('disconnect'),
+      overtakes: count('overtake'),
       notices: count('closed', 'reconnected'),
       verdicts: INVARIANTS.map(({ name }) => naive.depths.get(name) ?? 'nothing'),
     },

@@ -1,61 +1,65 @@
-// A search that keeps every socket as an object with two holders. It follows docs/reference/semantics.md, and imports nothing from the checker.
-import type { Effect, Fault, Kind, Plan } from './plan.ts';
+// A breadth-first search of a plan on a network with explicit sockets. It imports nothing from the checker.
+import {
+  currentOf,
+  drop,
+  endOf,
+  isLate,
+  isOvertaken,
+  Network,
+  type Packet,
+  peerOf,
+  socketsOf,
+  unions,
+  type Wire,
+} from './network.ts';
+import type { Effect, Fault, Plan } from './plan.ts';
 
-interface Socket {
-  readonly ends: readonly number[];
-  isAlive: boolean;
-}
-
-interface Host {
-  value: number;
-  isUp: boolean;
-  /** For each peer, the socket that this host writes to. */
-  current: (Socket | undefined)[];
-  /** The sockets whose close events are queued. */
-  closed: Socket[];
-}
-
-interface Packet {
-  readonly from: number;
-  readonly to: number;
-  readonly kind: Kind;
-  readonly socket: Socket | undefined;
-}
-
-interface World {
-  readonly hosts: readonly Host[];
-  sockets: Socket[];
-  wire: Packet[];
+interface World extends Wire {
+  /** The local state of each host. */
+  readonly values: number[];
   readonly left: Record<Fault, number>;
 }
 
-/** An event at a host. `begin` consumes it in a copy of the world, before the effect of its handler. */
-interface HostEvent {
-  readonly name: string;
-  readonly effect: Effect | undefined;
-  readonly back?: number;
-  readonly begin: (world: World) => void;
+/** Something that happens in a transition. `closed` and `reconnected` are notices, and `close` is the effect. */
+export type Tag =
+  | Fault
+  | 'closed'
+  | 'reconnected'
+  | 'close'
+  | 'late read'
+  | 'overtaken read'
+  | 'close after a late read';
+
+interface Move {
+  readonly tags: readonly Tag[];
+  readonly world: World;
 }
 
-type Move = readonly [name: string, world: World];
+/** An event at a host. `begin` consumes it in a copy of the world, before the effect of its handler, and returns the message, if any. */
+interface HostEvent {
+  readonly tags: readonly Tag[];
+  readonly effect: Effect | undefined;
+  readonly back?: number;
+  readonly begin: (world: World) => Packet | undefined;
+}
 
-const peerOf = ({ ends }: Socket, self: number) => ends.find((end) => end !== self)!;
-const liveSocket = (world: World, one: number, other: number) =>
-  world.sockets.find(({ ends }) => ends.includes(one) && ends.includes(other));
-const channel = (world: World, from: number, to: number) =>
-  world.wire.filter((packet) => packet.from === from && packet.to === to);
-
-function changed(before: World, change: (world: World) => void): World {
-  const world = structuredClone(before);
-  change(world);
+/** Changes a copy of the world, given the copies of some of its parts. */
+function changed<Parts>(before: World, parts: Parts, change: (world: World, parts: Parts) => void) {
+  const [world, copies] = structuredClone([before, parts] as const);
+  change(world, copies);
   return world;
 }
 
-function fault(before: World, budgets: readonly Fault[], change: (world: World) => void): Move[] {
+function fault<Parts>(
+  before: World,
+  budgets: readonly Fault[],
+  parts: Parts,
+  change: (world: World, parts: Parts) => void,
+): Move[] {
   if (budgets.some((name) => before.left[name] === 0)) return [];
-  const world = changed(before, change);
+  const world = changed(before, parts, change);
   for (const name of budgets) world.left[name]--;
-  return [[budgets[0]!, world]];
+  return [{ tags: budgets, world }];
 }
 
 /** Host 0 has role b. */
@@ -64,188 +68,191 @@ const roleName = (self: number) => (self === 0 ? 'b' : 'a');
 class Simulator {
   readonly #plan: Plan;
   readonly #ids: readonly number[];
+  readonly #network: Network;
 
   constructor(plan: Plan) {
     this.#plan = plan;
     this.#ids = [...Array(plan.countOfA + 1).keys()];
+    this.#network = new Network(plan, (host) => this.#role(host).onDisconnect !== undefined);
   }
 
   initial(): World {
-    const hosts = this.#ids.map(() => ({ value: 0, isUp: true, current: [], closed: [] }));
-    const world = { hosts, sockets: [], wire: [], left: { ...this.#plan.budget } };
+    const values = this.#ids.map(() => 0);
+    const world = { values, sockets: [], packets: [], down: [], left: { ...this.#plan.budget } };
     for (const self of this.#ids) this.#apply(world, self, this.#role(self).first);
     return world;
   }
 
-  /** Describes what each host can observe, which leaves out the identity of dead sockets. */
   keyOf(world: World): string {
-    const hosts = world.hosts.map(({ value, isUp, current, closed }, self) => [
-      value,
-      isUp,
-      this.#ids.map((peer) => [
-        current[peer]?.isAlive,
-        closed.filter((socket) => peerOf(socket, self) === peer).length,
-        channel(world, peer, self).map(({ kind }) => kind),
-      ]),
+    const hosts = this.#ids.map((self) => [
+      world.down.includes(self),
+      this.#ids.map((peer) => this.#network.describe(world, self, peer)),
     ]);
-    return JSON.stringify([hosts, world.left]);
+    return JSON.stringify([world.values, hosts, world.left]);
   }
 
   moves(before: World): Move[] {
-    const breaks = before.sockets.flatMap((_, index) =>
-      fault(before, ['disconnect'], (world) => this.#kill(world, world.sockets[index]!)),
-    );
-    const losses = before.wire.flatMap((packet, index) => {
-      const queue = channel(before, packet.from, packet.to);
-      if (queue[queue.indexOf(packet) - 1]?.kind === packet.kind) return [];
-      return fault(before, ['loss'], (world) => world.wire.splice(index, 1));
-    });
-    const steps = this.#ids.flatMap((self) =>
-      before.hosts[self]!.isUp ? this.#whileUp(before, self) : this.#whileDown(before, self),
-    );
-    return [...breaks, ...losses, ...steps].filter(([, world]) => this.#fits(world));
+    const ofHosts = this.#ids.flatMap((self) => [
+      ...this.#ids.flatMap((peer) => this.#channelFaults(before, self, peer)),
+      ...(before.down.includes(self) ? this.#whileDown(before, self) : this.#whileUp(before, self)),
+    ]);
+    return [...this.#breaks(before), ...ofHosts].filter(({ world }) => this.#fits(world));
   }
 
   #fits(world: World): boolean {
-    return this.#plan.isMerged || world.wire.length <= this.#plan.inFlight;
+    return this.#plan.isMerged || world.packets.length <= this.#plan.inFlight;
   }
 
   #role(self: number) {
     return this.#plan.roles[roleName(self)];
   }
 
-  #whileDown(before: World, self: number): Move[] {
-    const discards = this.#arrivals(before, self).map(
-      ({ begin }): Move => ['discard', changed(before, begin)],
+  #breaks(before: World): Move[] {
+    const network = this.#network;
+    return before.sockets
+      .filter((socket) => network.isBreakable(before, socket))
+      .flatMap((socket) =>
+        unions(socket.ends.map(({ host }) => network.possibleLosses(before, socket, host))).flatMap(
+          (lost) =>
+            fault(before, ['disconnect'], { socket, lost }, (world, { socket, lost }) => {
+              drop(world, lost);
+              network.end(socket);
+            }),
+        ),
+      );
+  }
+
+  #channelFaults(before: World, self: number, peer: number): Move[] {
+    const losses = this.#network
+      .distinct(before, peer, self)
+      .flatMap((packet) => fault(before, ['loss'], [packet], drop));
+    const slow = this.#network.overtakable(before, self, peer);
+    if (slow === undefined) return losses;
+    const overtakes = fault(before, ['overtake'], endOf(slow, self), (_, end) => {
+      end.isOvertaken = true;
+    });
+    return [...losses, ...overtakes];
+  }
+
+  #crashes(before: World, budgets: readonly Fault[], self: number, value: number): Move[] {
+    const losses = socketsOf(before, self).map((socket) =>
+      this.#network.possibleLosses(before, socket, peerOf(socket, self)),
     );
-    const restarts = fault(before, ['restart'], (world) => {
-      const host = world.hosts[self]!;
-      host.isUp = true;
-      this.#apply(world, self, this.#role(self).recover[host.value]);
+    return unions(losses).flatMap((lost) =>
+      fault(before, budgets, lost, (world, lost) => {
+        drop(world, lost);
+        this.#network.crash(world, self);
+        world.values[self] = value;
+      }),
+    );
+  }
+
+  #whileDown(before: World, self: number): Move[] {
+    const discards = this.#ids
+      .flatMap((peer) => this.#network.readable(before, self, peer))
+      .map((packet) => ({ tags: [], world: changed(before, [packet], drop) }));
+    const restarts = fault(before, ['restart'], undefined, (world) => {
+      this.#network.restart(world, self);
+      this.#apply(world, self, this.#role(self).recover[world.values[self]!]);
     });
     return [...discards, ...restarts];
   }
 
   #whileUp(before: World, self: number): Move[] {
-    const { value } = before.hosts[self]!;
+    const value = before.values[self]!;
     const { act, isDurable } = this.#role(self);
     const mayCrash = this.#plan.crashing === roleName(self);
-    const events = [...this.#arrivals(before, self), ...this.#closeEvents(before, self)];
-    if (act[value]) events.push({ name: 'act', effect: act[value], begin: () => {} });
-    const moves = events.flatMap(({ name, effect, back, begin }): Move[] => {
-      const begun = changed(before, begin);
-      const done = changed(begun, (world) => this.#apply(world, self, effect, back));
+    const events = [...this.#arrivals(before, self), ...this.#notices(before, self)];
+    if (act[value]) events.push({ tags: [], effect: act[value], begin: () => undefined });
+    const moves = events.flatMap(({ tags, effect, back, begin }): Move[] => {
+      const world = structuredClone(before);
+      const closes = this.#apply(world, self, effect, back, begin(world));
+      const done = { tags: [...tags, ...closes], world };
       const writesAndSends =
         isDurable &&
         effect &&
         effect.next !== value &&
-        this.#sendsOf(self, effect, back).length > 0;
-      if (!(mayCrash && writesAndSends && this.#fits(done))) return [[name, done]];
-      return [
-        [name, done],
-        ...fault(begun, ['tornWrite', 'crash'], (world) => this.#crash(world, self, effect.next)),
-      ];
+        this.#outputsOf(self, effect, back).some(({ kind }) => kind !== 'close');
+      if (!(mayCrash && writesAndSends && this.#fits(world))) return [done];
+      const begun = changed(before, undefined, begin);
+      return [done, ...this.#crashes(begun, ['tornWrite', 'crash'], self, effect.next)];
     });
     if (!mayCrash) return moves;
-    return [
-      ...moves,
-      ...fault(before, ['crash'], (world) => this.#crash(world, self, isDurable ? value : 0)),
-    ];
+    return [...moves, ...this.#crashes(before, ['crash'], self, isDurable ? value : 0)];
   }
 
   #arrivals(before: World, self: number): HostEvent[] {
     return this.#ids
-      .flatMap((from) => channel(before, from, self).slice(0, 1))
+      .flatMap((peer) => this.#network.readable(before, self, peer))
       .map((packet) => ({
-        name: 'deliver',
-        effect: this.#role(self).on[packet.kind][before.hosts[self]!.value],
+        tags: isLate(packet) ? [isOvertaken(packet) ? 'overtaken read' : 'late read'] : [],
+        effect: this.#role(self).on[packet.kind][before.values[self]!],
         back: packet.from,
         begin: (world) => {
-          const { socket, from } = world.wire.splice(before.wire.indexOf(packet), 1)[0]!;
-          const host = world.hosts[self]!;
-          if (socket === undefined) return;
-          host.current[from] = socket;
-          const repeated = host.closed.filter((old) => peerOf(old, self) === from).slice(1);
-          if (this.#plan.isMerged)
-            host.closed = host.closed.filter((old) => !repeated.includes(old));
+          const copy = world.packets[before.packets.indexOf(packet)]!;
+          this.#network.read(world, copy);
+          return copy;
         },
       }));
   }
 
-  /** The close events of all the sockets that a host has abandoned for one peer are alike, and count as one. */
-  #closeEvents(before: World, self: number): HostEvent[] {
-    const { value, current, closed } = before.hosts[self]!;
-    const events = closed.map((socket, index): [string, HostEvent] => {
-      const peer = peerOf(socket, self);
-      const isCurrent = current[peer] === socket;
-      const name = current[peer] === undefined || isCurrent ? 'closed' : 'reconnected';
-      const begin = (world: World) => {
-        const host = world.hosts[self]!;
-        host.closed.splice(index, 1);
-        if (isCurrent) host.current[peer] = liveSocket(world, self, peer);
-      };
-      return [
-        `${peer} ${isCurrent}`,
-        { name, effect: this.#role(self).onDisconnect![name][value], back: peer, begin },
-      ];
-    });
-    return [...new Map(events).values()];
+  #notices(before: World, self: number): HostEvent[] {
+    const { onDisconnect } = this.#role(self);
+    if (onDisconnect === undefined) return [];
+    return this.#ids
+      .filter((peer) => peer !== self)
+      .flatMap((peer) =>
+        this.#network.dueNotices(before, self, peer).map((socket): HostEvent => {
+          const current = currentOf(before, self, peer);
+          const name = current === undefined || current === socket ? 'closed' : 'reconnected';
+          const begin = (world: World) =>
+            void this.#network.notify(world, self, world.sockets[before.sockets.indexOf(socket)]!);
+          return {
+            tags: [name],
+            effect: onDisconnect[name][before.values[self]!],
+            back: peer,
+            begin,
+          };
+        }),
+      );
   }
 
-  #sendsOf(self: number, { sends }: Effect, back?: number) {
+  #outputsOf(self: number, { outputs }: Effect, back?: number) {
     const across = this.#ids.filter((id) => roleName(id) !== roleName(self));
     const peers = this.#ids.filter((id) => id !== self && !across.includes(id));
     const targets = { across, peers, self: [self], back: back === undefined ? across : [back] };
-    return sends.flatMap(([target, kind]) => targets[target].map((to) => ({ to, kind })));
+    return outputs
+      .flatMap(([target, kind]) => targets[target].map((to) => ({ to, kind })))
+      .filter(({ to, kind }) => kind !== 'close' || to !== self);
   }
 
-  #apply(world: World, from: number, effect: Effect | undefined, back?: number): void {
-    if (effect === undefined) return;
-    const host = world.hosts[from]!;
-    host.value = effect.next;
-    for (const { to, kind } of this.#sendsOf(from, effect, back)) {
-      const needsSocket = to !== from && this.#plan.connections.includes(kind);
-      const socket = needsSocket ? (host.current[to] ?? this.#dial(world, from, to)) : undefined;
-      const isFull = this.#plan.isMerged && channel(world, from, to).length > 0;
-      if (socket?.isAlive !== false && !isFull) world.wire.push({ from, to, kind, socket });
+  /** Returns a tag for each socket that the effect closes. */
+  #apply(world: World, self: number, effect?: Effect, back?: number, received?: Packet): Tag[] {
+    if (effect === undefined) return [];
+    world.values[self] = effect.next;
+    const tags: Tag[] = [];
+    let request = received && isLate(received) ? received : undefined;
+    for (const { to, kind } of this.#outputsOf(self, effect, back)) {
+      if (kind !== 'close') this.#network.send(world, self, to, kind, request);
+      else if (request?.socket && request.from === to) {
+        this.#network.close(world, self, request.socket);
+        tags.push('close after a late read');
+        request = undefined;
+      } else {
+        const socket = currentOf(world, self, to);
+        if (socket === undefined) continue;
+        this.#network.close(world, self, socket);
+        tags.push('close');
+      }
     }
-  }
-
-  #dial(world: World, from: number, to: number): Socket {
-    const socket = { ends: [from, to], isAlive: true };
-    world.sockets.push(socket);
-    world.hosts[from]!.current[to] = socket;
-    if (world.hosts[to]!.isUp) world.hosts[to]!.current[from] ??= socket;
-    else this.#kill(world, socket);
-    return socket;
-  }
-
-  #kill(world: World, socket: Socket): void {
-    socket.isAlive = false;
-    world.sockets = world.sockets.filter((other) => other !== socket);
-    world.wire = world.wire.filter((packet) => packet.socket !== socket);
-    for (const self of socket.ends) {
-      const { current, closed } = world.hosts[self]!;
-      if (!current.includes(socket)) continue;
-      if (this.#role(self).onDisconnect) closed.push(socket);
-      else current[peerOf(socket, self)] = undefined;
-    }
-  }
-
-  #crash(world: World, self: number, value: number): void {
-    for (const socket of world.sockets) if (socket.ends.includes(self)) this.#kill(world, socket);
-    const loopback = channel(world, self, self).filter(({ kind }) =>
-      this.#plan.connections.includes(kind),
-    );
-    world.wire = world.wire.filter((packet) => !loopback.includes(packet));
-    Object.assign(world.hosts[self]!, { value, isUp: false, current: [], closed: [] });
+    return tags;
   }
 }
 
 export interface NaiveResult {
   readonly states: number;
-  /** The name of each transition. */
-  readonly transitions: readonly string[];
+  /** The tags of each transition. */
+  readonly transitions: readonly (readonly Tag[])[];
   /** The fewest steps to each `VALUE_OF_AN_A VALUE_OF_B DOES_B_AWAIT_A_NOTICE`. */
   readonly depths: ReadonlyMap<string, number>;
 }
@@ -255,17 +262,18 @@ export function naiveSearch(plan: Plan, maxStates: number): NaiveResult | undefi
   const simulator = new Simulator(plan);
   const initial = simulator.initial();
   const found = new Map([[simulator.keyOf(initial), { world: initial, depth: 0 }]]);
-  const transitions: string[] = [];
+  const transitions: (readonly Tag[])[] = [];
   const depths = new Map<string, number>();
   for (const { world, depth } of found.values()) {
     if (found.size > maxStates) return undefined;
-    const [b, ...others] = world.hosts;
-    for (const { value } of others) {
-      const seen = `${value} ${b!.value} ${b!.closed.length > 0}`;
+    const [ofB, ...others] = world.values;
+    const awaits = socketsOf(world, 0).some((socket) => endOf(socket, 0).awaitsNotice);
+    for (const ofA of others) {
+      const seen = `${ofA} ${ofB} ${awaits}`;
       depths.set(seen, depths.get(seen) ?? depth);
     }
-    for (const [name, next] of simulator.moves(world)) {
-      transitions.push(name);
+    for (const { tags, world: next } of simulator.moves(world)) {
+      transitions.push(tags);
       const key = simulator.keyOf(next);
       if (!found.has(key)) found.set(key, { world: next, depth: depth + 1 });
     }
