@@ -166,6 +166,7 @@ export const FAULT_TABLE: Readonly<Record<ProtocolFault, FaultDescription>> = {
     nouns: ['overtaken connection', 'overtaken connections'],
     shadowedBy: ['parameter', 'rule'],
     inAnyNetwork: 'rejected',
+    priority: 0,
     whyImpossible: ({ processCount }) => processCount < 2 && 'a connection needs two processes',
     whyUnsupported: ({ connectionObstacle }) => connectionObstacle,
   },

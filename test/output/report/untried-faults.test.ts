@@ -232,3 +232,21 @@ test('drift is suggested for a model that reads clocks, where it breaks last-wri
   expect(faults).toBe('crash, restart, loss, duplication, partition, pause, drift');
   expect(await run(['check', 'timestamps', '--set=drift=1'], [subject])).toMatchObject({ code: 1 });
 });
+
+test.each<[Spec['scopes'], string]>([
+  [{ broken: { disconnect: 1 } }, '--set overtake=1'],
+  [{ rebooted: reboot, deep: { disconnect: 1 } }, '--set overtake=1'],
+  [{ calm: {}, deep: { disconnect: 1 } }, '--set disconnect=1 --set overtake=1'],
+])('with connections and the scopes %j, overtake is tried with %s', (scopes, options) => {
+  const sockets = { network: 'fifo', connections: 'all' } as const;
+  const subject = spec(model, { about: 'writes', properties: [], ...sockets, scopes });
+  const { faults, command } = findUntriedFaults(
+    subject,
+    {},
+    configureScopes(subject),
+    [subject],
+    [],
+  );
+  expect(faults).toContain('overtake');
+  expect(command).toBe(`npm run check store -- ${options}`);
+});

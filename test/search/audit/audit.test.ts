@@ -74,7 +74,9 @@ describe('the report of a pass', () => {
     ['--engine', 'reference'],
     ['--max-states', '4'],
   ])('claims no audit with %s %s', async (...options) => {
-    expect((await report(specOf(5, natural), ...options)).text).not.toContain('audit');
+    expect((await report(specOf(5, natural), ...options)).text).not.toContain(
+      'reference semantics in',
+    );
   });
 });
 

@@ -167,7 +167,10 @@ function selectionsWith(
 }
 
 function settingsFor(fault: string, scope: Configuration): Selection['set'] {
-  const budgets = missingBudgets(scope, fault);
+  // A connection must end before another can overtake it.
+  const { disconnect, crash, restart } = scope.environment.budget;
+  const ending = fault === 'overtake' && !disconnect && !(crash && restart) ? ['disconnect'] : [];
+  const budgets = [...ending, ...missingBudgets(scope, fault)];
   // These faults reset a process's rising numbers, which the search rejects if it keeps only their distances.
   const resetsState = budgets.includes('crash') || fault === 'byzantine';
   return {
