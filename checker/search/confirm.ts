@@ -94,7 +94,7 @@ const unconfirmed = (
  * The result of a property, after its path has been replayed through the reference semantics.
  * @throws ModelError if the replay does not reproduce the engine's decision
  */
-function confirmPath(
+export function confirmPath(
   configuration: Configuration,
   property: Property<Subject>,
   path: SearchPath,

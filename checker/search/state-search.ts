@@ -2,6 +2,8 @@ import { withPrefixSupport } from './continuation/search-after-prefix.ts';
 import type { EngineResult } from './engine/result.ts';
 import { searchWithEngine } from './engine-pipeline.ts';
 import { fastEngine } from './fast-engine/index.ts';
+import { withFewerFaults } from './fewer-faults.ts';
+import { limitsAfter, startStopwatch } from './limits/stopwatch.ts';
 import { referenceEngine } from './reference-engine/index.ts';
 import type { SearchKind } from './search-kind.ts';
 
@@ -22,8 +24,19 @@ export const stateSearch: SearchKind<EngineResult> = {
   ],
   rejection: (option, spec) =>
     `${option} does not work with ${spec}, which has neither real servers nor live fakes. Replay its traces with holds replay.`,
-  search(configuration, options) {
+  async search(configuration, options) {
     const engine = options.engine === 'reference' ? referenceEngine : fastEngine;
-    return searchWithEngine(withPrefixSupport(engine), configuration, options);
+    const seconds = startStopwatch();
+    const result = await searchWithEngine(withPrefixSupport(engine), configuration, options);
+    // The other strategies shorten their traces, which removes needless faults too.
+    if (options.strategy !== 'bfs' || options.prefix || options.isPartial) return result;
+    const properties = [];
+    for (const property of result.properties) {
+      const limits = limitsAfter(options.limits, seconds());
+      properties.push(
+        await withFewerFaults(engine, configuration, property, { ...options, limits }),
+      );
+    }
+    return { ...result, properties };
   },
 };

@@ -20,7 +20,7 @@ async function blockedSteps(name: string, ...args: readonly string[]): Promise<r
   );
 }
 
-test('a deadlock, a starved action and two stuck protocols name their causes', async () => {
+test('a deadlock, a starved action and a stuck protocol name their causes', async () => {
   expect(await blockedSteps('stuck-models.ts')).toMatchInlineSnapshot(`
     [
       "receive ask (replica in step 1) makes no progress: \`isReady\` is false <ready>, with replica false",
@@ -28,7 +28,6 @@ test('a deadlock, a starved action and two stuck protocols name their causes', a
       "takeRight (0 and 1) is not enabled: \`free.has(1 - seat)\` is false <right>, with at [left, left], free {}",
       "takeLeft (0 and 1) is not enabled: \`at.get(seat) !== 'idle'\` is true <>, with at [left, left], free {}",
       "eat (0 and 1) is not enabled: \`at.get(seat) === 'both'\` is false <>, with at [left, left]",
-      "receive ack (leader in step 4) skips a branch: \`acks.size > needed\` is false <quorum>, with leader {acks {replica-1}, isDone false}",
       "write is repeatedly disabled: \`s.readers === 0\` is false <write>, with isWritten false, readers 1",
     ]
   `);

@@ -35,6 +35,18 @@ export function because(reason: string): Because {
   return new Because(reason);
 }
 
+const genericReasons = new WeakSet<Because>();
+
+/** The reason that `some` and `somePair` give. */
+export function falseForEvery(subject: string): Because {
+  const reason = because(`the condition is false for every ${subject}`);
+  genericReasons.add(reason);
+  return reason;
+}
+
+/** Whether a reason only says that the condition is false. */
+export const isGeneric = (reason: Because): boolean => genericReasons.has(reason);
+
 /**
  * Wraps a predicate so that it throws if its result is neither a boolean nor a reason, such as a promise, or is true although `because` was called. In
  * `every`, `some`, `&&` and `!` a reason counts as true, because it is an object, and the property would wrongly hold.

@@ -20,7 +20,7 @@ import {
 } from '../validators.ts';
 import type { ProcessId } from '../values/process-id.ts';
 import { definedBy, markAsWrapper } from '../values/wrappers.ts';
-import { because, type Verdict, withResultCheck } from './because.ts';
+import { because, falseForEvery, type Verdict, withResultCheck } from './because.ts';
 import type { CallsJson } from './calls-json.ts';
 import type { Fairness } from './fairness.ts';
 import { type Formula, predicatesIn, type StepAtom } from './formula.ts';
@@ -256,7 +256,7 @@ export const some = <S extends Subject, R extends RoleOf<S>>(
     const locals = localsOf('some', role, state);
     const isTrue = (local: unknown, self: ProcessId) =>
       perProcess.holds(local, { self, world }) === true;
-    return locals.some(isTrue) || because(`the condition is false for every ${role}`);
+    return locals.some(isTrue) || falseForEvery(role);
   };
   witnessPredicates.set(predicate, perProcess);
   return definedBy(markAsWrapper(predicate, holds), ['some', role, holds]);
@@ -320,9 +320,7 @@ export const somePair = <S extends Subject, R extends RoleOf<S>>(
         (other, second) =>
           first !== second && perPair.holds(one, other, { first, second, world }) === true,
       );
-    return (
-      locals.some(hasPartner) || because(`the condition is false for every pair of role ${role}`)
-    );
+    return locals.some(hasPartner) || falseForEvery(`pair of role ${role}`);
   };
   witnessPredicates.set(predicate, perPair);
   return definedBy(markAsWrapper(predicate, holds), ['somePair', role, holds]);

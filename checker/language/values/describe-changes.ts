@@ -11,7 +11,7 @@ const MAX_ELEMENT_LENGTH = 48;
 const MAX_LIST_LENGTH = 24;
 
 /**
- * The changes from one value to another, one short line each: `term 0 → 1`, `votes + server-1`,
+ * The changes from one value to another, one short line each: `term 0 → 1`, `votes + {server-1}`,
  * `log [1] → [1, 2]`, `nextIndex server-2: 2 → 1`. Empty if the values are equal.
  */
 export function describeChanges(before: Json, after: Json, path = ''): readonly string[] {
@@ -27,6 +27,7 @@ export function describeChanges(before: Json, after: Json, path = ''): readonly 
       path,
       without(old.items, current.items),
       without(current.items, old.items),
+      '{}',
     );
   if (old.kind === 'list' && current.kind === 'list')
     return diffLists(old.items, current.items, path);
@@ -63,7 +64,11 @@ function diffMaps(before: Entries, after: Entries, path: string): readonly strin
     const next = current.get(stringifyJson(key));
     return next === undefined ? [] : describeChanges(value, next, keyPath(path, key));
   });
-  return [...formatItems(path, '−', removed), ...formatItems(path, '+', added), ...changed];
+  return [
+    ...formatItems(path, '−', removed, '{}'),
+    ...formatItems(path, '+', added, '{}'),
+    ...changed,
+  ];
 }
 
 /** Short lists are printed in full. Of longer lists, only the part between the common prefix and suffix is printed. */
@@ -84,7 +89,7 @@ function diffLists(
   const [old, current] = [removed[0], added[0]];
   if (removed.length === 1 && added.length === 1 && old !== undefined && current !== undefined)
     return diffElement(old, current, `${path}[${start}]`);
-  return formatMembership(path, removed, added);
+  return formatMembership(path, removed, added, '[]');
 }
 
 function diffElement(before: Json, after: Json, path: string): readonly string[] {
@@ -97,18 +102,25 @@ function diffElement(before: Json, after: Json, path: string): readonly string[]
 const formatChange = (path: string, before: Json, after: Json): string =>
   joinWithSpaces(path, formatJson(before), '→', formatJson(after));
 
-const formatMembership = (
+/** The removed and the added items. They get the brackets of their collection, unless they are records, which cannot be read as arithmetic. */
+function formatMembership(
   path: string,
   removed: readonly Json[],
   added: readonly Json[],
-): readonly string[] => [
-  ...formatItems(path, '−', removed.map(formatJson)),
-  ...formatItems(path, '+', added.map(formatJson)),
-];
+  brackets: string,
+): readonly string[] {
+  const areRecords = [...removed, ...added].every((item) => decodeJson(item).kind === 'record');
+  return [
+    ...formatItems(path, '−', removed.map(formatJson), areRecords ? '' : brackets),
+    ...formatItems(path, '+', added.map(formatJson), areRecords ? '' : brackets),
+  ];
+}
 
 /** The removed or added items in one line; no line if there are none. */
-const formatItems = (path: string, sign: string, items: readonly string[]): readonly string[] =>
-  items.length === 0 ? [] : [joinWithSpaces(path, sign, items.join(', '))];
+function formatItems(path: string, sign: string, items: readonly string[], brackets = '') {
+  const [open = '', close = ''] = brackets;
+  return items.length === 0 ? [] : [joinWithSpaces(path, sign, open + items.join(', ') + close)];
+}
 
 function without(items: readonly Json[], others: readonly Json[]): readonly Json[] {
   const keys = new Set(others.map(stringifyJson));

@@ -1,10 +1,11 @@
 /** Draws the arrows of a message sequence chart, with their labels and the markers of lost and duplicated messages. */
 
+import { groupBy } from '../../language/collections.ts';
 import { ARROW_HEAD, type ChartLayout, SELF_ARROW_WIDTH } from './chart-layout.ts';
 import type { IncomingArrow } from './chart-rows.ts';
-import { CROSS, IN_FLIGHT, TITLE } from './chart-style.ts';
+import { CROSS, TITLE } from './chart-style.ts';
 import { type Box, boxAt, type Diagram, PADDING, type Point, type Polyline } from './diagram.ts';
-import { type Arrow, isStub, isToSelf } from './message-arrows.ts';
+import { type Arrow, endsInGutter, isToSelf } from './message-arrows.ts';
 import { heightOf, paragraph } from './text.ts';
 
 /** Half the height of the marker of a loss or a duplication. */
@@ -16,32 +17,38 @@ const SELF_LOOP_WIDTH = 10;
 /** The distance between a marker and its text. */
 const MARKER_OFFSET = 15;
 
-export function drawArrows(layout: ChartLayout, colourOf: (kind: string) => string): Diagram {
-  const { rows } = layout;
-  const allIncoming = rows.flatMap(({ incoming }) => incoming ?? []);
-  const nextIteration = rows.flatMap(({ outgoing }) =>
-    outgoing.flatMap(({ arrow }) => (arrow.endsAt === 'next iteration' ? [arrow] : [])),
-  );
+export function drawArrows(
+  arrows: readonly Arrow[],
+  layout: ChartLayout,
+  colourOf: (kind: string) => string,
+): Diagram {
+  const allIncoming = layout.rows.flatMap(({ incoming }) => incoming ?? []);
   const lineOf = (arrow: Arrow, points: readonly Point[], to: number | string): Polyline => ({
     name: `message_${arrow.fromStep}_${to}`,
     points,
-    colour:
-      arrow.endsAt === 'missing' && arrow.lifetime.lostAt === undefined
-        ? IN_FLIGHT.border
-        : colourOf(arrow.lifetime.message.kind),
-    style: arrow.lifetime.isCopy || arrow.endsAt === 'missing' ? 'dashed' : 'solid',
+    colour: colourOf(arrow.lifetime.message.kind),
+    style: arrow.lifetime.isCopy ? 'dashed' : 'solid',
     thickness: 1.3,
-    arrow: !endsAtMarker(arrow),
+    arrow: arrow.endsAt === 'box' || arrow.endsAt === 'next iteration',
   });
+  const gutterOf = (arrow: Arrow) =>
+    `${arrow.toStep} ${Math.min(...Object.values(slantOf(arrow, layout)))}`;
+  const inGutters = [...groupBy(arrows.filter(endsInGutter), gutterOf).values()].flatMap((group) =>
+    group.map((arrow, index) => {
+      const points = routeIntoGutter(arrow, layout, (index + 1) / (group.length + 1));
+      const to = arrow.endsAt === 'side effect' ? `${arrow.toStep}_lost` : 'on';
+      return lineOf(arrow, points, `${to}_${index + 1}`);
+    }),
+  );
+  const crosses = inGutters
+    .filter(({ arrow }) => !arrow)
+    .map(({ name, points }) => drawMarker(`cross_${name}`, points.at(-1)!, true));
   return {
     lines: [
       ...allIncoming.map(({ arrow }) => lineOf(arrow, routeArrow(arrow, layout), arrow.toStep)),
-      ...nextIteration.map((arrow, index) => {
-        const fraction = (index + 1) / (nextIteration.length + 1);
-        return lineOf(arrow, routeToCycleEnd(arrow, layout, fraction), `on_${index + 1}`);
-      }),
+      ...inGutters,
     ],
-    boxes: allIncoming.flatMap((incoming) => drawLabels(incoming, layout)),
+    boxes: [...allIncoming.flatMap((incoming) => drawLabels(incoming, layout)), ...crosses],
   };
 }
 
@@ -49,29 +56,37 @@ const endsAtMarker = ({ endsAt }: Arrow): boolean => endsAt === 'loss' || endsAt
 
 /** The route of an arrow: horizontally to the gutter before the receiver's lane, diagonally through it, and horizontally into the lane. */
 function routeArrow(arrow: Arrow, layout: ChartLayout): readonly Point[] {
-  const { fromStep, toStep, fromMarker } = arrow;
   const tip = endOf(arrow, layout);
   const end = endsAtMarker(arrow)
-    ? [markerAt(arrow, toStep, layout)]
+    ? [markerAt(arrow, arrow.toStep, layout)]
     : [{ x: slantOf(arrow, layout).to, y: tip.y }, tip];
-  if (isStub(arrow)) return end;
-  if (fromMarker) {
-    const marker = markerAt(arrow, fromStep, layout);
-    return [{ x: marker.x, y: marker.y + HALF_MARKER }, ...end];
+  return [...routeToGutter(arrow, layout, slantOf(arrow, layout).from), ...end];
+}
+
+/** The beginning of an arrow: below the marker of a duplication, or horizontally from its sender to `x`. */
+function routeToGutter(arrow: Arrow, layout: ChartLayout, x: number): readonly Point[] {
+  if (arrow.fromMarker) {
+    const marker = markerAt(arrow, arrow.fromStep, layout);
+    return [{ x: marker.x, y: marker.y + HALF_MARKER }];
   }
   const start = startOf(arrow, layout);
-  return [start, { x: slantOf(arrow, layout).from, y: start.y }, ...end];
+  return [start, { x, y: start.y }];
 }
 
 /**
- * The route of a message that arrives in the next iteration of a cycle: to the gutter before the receiver's lane, then down to the end.
+ * The route of a message that ends in the gutter before the receiver's lane: there, and down to the step that loses it or to the end of a cycle.
  * @param fraction how far into the gutter it bends, so that such arrows do not overlap
  */
-function routeToCycleEnd(arrow: Arrow, layout: ChartLayout, fraction: number): readonly Point[] {
-  const start = startOf(arrow, layout);
+function routeIntoGutter(arrow: Arrow, layout: ChartLayout, fraction: number): readonly Point[] {
   const { from, to } = slantOf(arrow, layout);
   const x = from + fraction * (to - from);
-  return [start, { x, y: start.y }, { x, y: layout.bottom }];
+  const start = routeToGutter(arrow, layout, x);
+  if (arrow.fromStep === arrow.toStep) return start;
+  const row = layout.rows[arrow.toStep - 1];
+  return [
+    ...start,
+    { x, y: row ? layout.tops[arrow.toStep - 1]! + row.height / 2 : layout.bottom },
+  ];
 }
 
 function startOf(arrow: Arrow, { rows, lanes, tops, starts }: ChartLayout): Point {
@@ -123,26 +138,20 @@ function drawLabels(incoming: IncomingArrow, layout: ChartLayout): readonly Box[
     const height = heightOf(text[name]);
     const top = name === 'above' ? y - 2 - height : y + 2;
     const rect = { left, top, width: width + 2 * PADDING, height };
-    // Only the boxes of a step have names that end in its number.
-    return boxAt(
-      `${name}_${arrow.toStep}${arrow.endsAt === 'missing' ? '_missing' : ''}`,
-      rect,
-      text[name],
-    );
+    return boxAt(`${name}_${arrow.toStep}`, rect, text[name]);
   });
-  return endsAtMarker(arrow) ? [...boxes, drawMarker(arrow, layout)] : boxes;
+  if (!endsAtMarker(arrow)) return boxes;
+  const centre = markerAt(arrow, arrow.toStep, layout);
+  return [...boxes, drawMarker(`mark_${arrow.toStep}`, centre, arrow.endsAt === 'loss')];
 }
 
 /** A cross for a loss, `×2` for a duplication. */
-function drawMarker(arrow: Arrow, layout: ChartLayout): Box {
-  const isLoss = arrow.endsAt === 'loss';
-  return {
-    name: `mark_${arrow.toStep}`,
-    centre: markerAt(arrow, arrow.toStep, layout),
-    width: 2 * HALF_MARKER + 2,
-    height: 2 * HALF_MARKER,
-    align: 'centre',
-    text: [paragraph(isLoss ? '×' : '×2', isLoss ? CROSS : TITLE, 40)],
-    style: isLoss ? undefined : { fill: '#FFFFFF', border: CROSS.colour },
-  };
-}
+const drawMarker = (name: string, centre: Point, isLoss: boolean): Box => ({
+  name,
+  centre,
+  width: 2 * HALF_MARKER + 2,
+  height: 2 * HALF_MARKER,
+  align: 'centre',
+  text: [paragraph(isLoss ? '×' : '×2', isLoss ? CROSS : TITLE, 40)],
+  style: isLoss ? undefined : { fill: '#FFFFFF', border: CROSS.colour },
+});

@@ -7,11 +7,16 @@ import type { Json } from '../../language/values/canonical.ts';
 import { decodeJson, HIDDEN_FIELD } from '../../language/values/json.ts';
 import type { StateJson } from '../../search/semantics/transition.ts';
 import { actorFields, actorsOf, sharedFields } from '../../search/trace/actors.ts';
-import { type DisplayStep, lanesOf } from '../../search/trace/display-steps.ts';
+import {
+  type DisplayStep,
+  describeUndelivered,
+  lanesOf,
+} from '../../search/trace/display-steps.ts';
 import { describeInitialState } from '../../search/trace/initial-state.ts';
-import { missingMessages } from '../../search/trace/message-lifetimes.ts';
+import { isLost, messageLifetimes, missingMessages } from '../../search/trace/message-lifetimes.ts';
 import { reasonTokens } from '../../search/trace/phrases.ts';
 import { decodeProcess, describeTimers } from '../../search/trace/process-json.ts';
+import { isShown } from '../../search/trace/shared-reads.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { CHANGE, LANE_NAME, NOTE } from './chart-style.ts';
 import { type Paragraph, paragraph, widthOf } from './text.ts';
@@ -38,13 +43,17 @@ export function lanesToDraw(
   const active = new Set(
     visibleSteps.flatMap(({ lane = globalLane, received }) => [lane, received?.from]),
   );
-  const missing = missingMessages(trace).flatMap(({ from, to }) => [from, to]);
+  const lost = messageLifetimes(trace).filter(isLost);
+  const missing = [...lost, ...missingMessages(trace)].flatMap(({ from, to }) => [from, to]);
   const mentioned = new Set([...varyingFields, ...reasonTokens(trace), ...missing]);
   const lanes = all.filter((name) => isInteractive || active.has(name) || mentioned.has(name));
   const hasGlobalLane =
     active.has(globalLane) ||
     varyingFields.some((field) => !all.includes(field)) ||
-    steps.some(({ shared, reads }) => shared.length > 0 || reads !== undefined);
+    steps.some(
+      ({ shared, reads, sharedReads }) =>
+        shared.length > 0 || reads !== undefined || sharedReads.some(isShown),
+    );
   return [...(hasGlobalLane ? [globalLane] : []), ...(lanes.length === 0 ? all : lanes)];
 }
 
@@ -69,7 +78,7 @@ export const laneHeaders = (
 
 const nameText = (name: string): Paragraph => paragraph(name, LANE_NAME, Infinity);
 
-/** The initial state of a lane. */
+/** The initial state of a lane, and its initial messages that never arrive. */
 function initialStateText(
   trace: Trace,
   lane: string,
@@ -85,9 +94,11 @@ function initialStateText(
     );
     if (lane === globalLane)
       return variations.map(({ text }) => paragraph(`begins with ${text}`, CHANGE, width));
+    const sends = messageLifetimes(trace).filter(({ start, from }) => start === 0 && from === lane);
     return [
       ...processStateText(trace.initial[lane], Math.max(usedWidth, 0.7 * width)),
       ...variations.map(() => paragraph(SEVERAL_INITIAL, NOTE, width)),
+      ...describeUndelivered(sends).map((line) => paragraph(line, NOTE, width)),
     ];
   }
   const { initial, starts: varyingFields } = trace;

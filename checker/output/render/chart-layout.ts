@@ -35,7 +35,7 @@ export interface ChartLayout {
 
 const MIN_LANE_WIDTH = 84;
 /** The width of an arrow's diagonal segment. */
-const SLANT = 40;
+const SLANT = 30;
 const ROW_GAP = 9;
 
 /** Space between the end of an arrow and its label. */
@@ -51,6 +51,7 @@ export const SELF_ARROW_WIDTH = 26;
 export function layOutChart(
   headers: readonly (readonly Paragraph[])[],
   rows: readonly ChartRow[],
+  arrows: readonly Arrow[],
   top: number,
   gapBefore: { readonly row: number; readonly height: number } | undefined,
 ): ChartLayout {
@@ -69,21 +70,17 @@ export function layOutChart(
   }
   const tops: number[] = [];
   const starts = new Map(
-    rows
-      .flatMap(({ incoming }) => (incoming?.arrow.fromStep === 0 ? incoming.arrow : []))
+    arrows
+      .filter(({ fromStep }) => fromStep === 0)
       .toSorted((a, b) => a.fromLane - b.fromLane || farthestFirst(a, b))
       .map((arrow, index) => [arrow, top + index * ARROW_SPACING]),
   );
   let bottom = top + starts.size * ARROW_SPACING;
-  // Missing messages have no order in time, so each lane stacks its own below the last step.
-  const laneEnds = new Map<number, number>();
-  for (const [index, { step, lane, height }] of rows.entries()) {
+  for (const [index, { height }] of rows.entries()) {
     if (index === gapBefore?.row) bottom += gapBefore.height;
-    tops.push(laneEnds.get(lane) ?? bottom);
-    if (step === undefined) laneEnds.set(lane, tops[index]! + height + ROW_GAP);
-    else if (height > 0) bottom += height + ROW_GAP;
+    tops.push(bottom);
+    if (height > 0) bottom += height + ROW_GAP;
   }
-  bottom = Math.max(bottom, ...laneEnds.values());
   return { rows, lanes, gutters, tops, starts, bottom, right: x };
 }
 

@@ -1,24 +1,23 @@
 /** Builds and measures the rows of a message sequence chart, one for each step, so that the layout can position them. */
 
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
-import {
-  abstractStyle,
-  CHANGE,
-  IN_FLIGHT,
-  MISSING,
-  READ,
-  SHARED,
-  stepStyle,
-  TITLE,
-} from './chart-style.ts';
+import { describeReads } from '../../search/trace/shared-reads.ts';
+import { abstractStyle, CHANGE, READ, SHARED, stepStyle, TITLE } from './chart-style.ts';
 import { type BoxStyle, INSET, outerHeight } from './diagram.ts';
-import { type Arrow, farthestFirst, type Side, sideIn, sideOut } from './message-arrows.ts';
-import { type ArrowText, arrowText, missingText, stepText } from './step-text.ts';
+import {
+  type Arrow,
+  endsInGutter,
+  farthestFirst,
+  type Side,
+  sideIn,
+  sideOut,
+} from './message-arrows.ts';
+import { type ArrowText, arrowText, stepText } from './step-text.ts';
 import { heightOf, type Paragraph, paragraph, widthOfAll } from './text.ts';
 
-/** One step, or a message that never arrives: its boxes, its arrows and its height. */
+/** One step: its boxes, its arrows and its height. */
 export interface ChartRow {
-  readonly step?: DisplayStep;
+  readonly step: DisplayStep;
   readonly lane: number;
   /** Empty for a step without an effect, and for a loss or a duplication, which is drawn as a small marker. */
   readonly cells: readonly Cell[];
@@ -30,9 +29,9 @@ export interface ChartRow {
   readonly height: number;
 }
 
-/** A box in one lane: the step itself, its accesses to shared fields, the step of a refinement's abstract system, or a missing message. */
+/** A box in one lane: the step itself, its accesses to shared fields, or the step of a refinement's abstract system. */
 interface Cell {
-  readonly name: 'step' | 'shared' | 'abstract' | 'missing';
+  readonly name: 'step' | 'shared' | 'abstract';
   readonly lane: number;
   readonly text: readonly Paragraph[];
   readonly style: BoxStyle;
@@ -67,29 +66,13 @@ interface Chart {
   readonly colourOf: (kind: string) => string;
 }
 
-export function buildStepRow(step: DisplayStep, lane: number, chart: Chart): Required<ChartRow> {
+export function buildStepRow(step: DisplayStep, lane: number, chart: Chart): ChartRow {
   // A certificate lists whole messages, which a narrow box would break into many lines.
   const width = chart.widths.box * (step.isCertificate ? 1.5 : 1);
   const cells = buildCells(step, lane, chart.lanes, width);
-  return { step, ...buildRow(step, lane, cells, chart) };
-}
-
-export function buildMissingRow(arrow: Arrow, chart: Chart): ChartRow {
-  const { toLane: lane, toStep: number } = arrow;
-  const text = missingText(arrow, chart.widths.box);
-  const style = arrow.lifetime.lostAt === undefined ? IN_FLIGHT : MISSING;
-  const cell: Cell = { name: 'missing', lane, text, style };
-  const colourOf = style === IN_FLIGHT ? () => style.border : chart.colourOf;
-  return buildRow({ number, sends: [] }, lane, [cell], { ...chart, arrows: [arrow], colourOf });
-}
-
-function buildRow(
-  { number, sends }: Pick<DisplayStep, 'number' | 'sends'>,
-  lane: number,
-  cells: readonly Cell[],
-  { arrows, widths, colourOf }: Chart,
-): ChartRow {
-  const received = arrows.find(({ toStep }) => toStep === number);
+  const { number, sends } = step;
+  const { arrows, widths, colourOf } = chart;
+  const received = arrows.find((arrow) => arrow.toStep === number && !endsInGutter(arrow));
   const incoming = received && buildIncoming(received, sends, widths.arrow, colourOf);
   const incomingY = Math.max(MIN_ARROW_Y, 4 + heightOf(incoming?.text.above ?? []));
   const outgoing = placeOutgoing(
@@ -103,7 +86,7 @@ function buildRow(
     incoming === undefined ? 0 : belowIncoming(incomingY, incoming),
     ...outgoing.map(({ offset }) => offset + ARROW_SPACING),
   );
-  return { lane, cells, incoming, incomingY, outgoing, height };
+  return { step, lane, cells, incoming, incomingY, outgoing, height };
 }
 
 function buildCells(step: DisplayStep, lane: number, last: number, width: number): readonly Cell[] {
@@ -113,10 +96,17 @@ function buildCells(step: DisplayStep, lane: number, last: number, width: number
   const cells: Cell[] = [];
   if (!isMarker && !isNoOp)
     cells.push({ name: 'step', lane, text: stepText(step, width), style: stepStyle(transition) });
-  if (shared.length > 0)
-    cells.push({ name: 'shared', lane: 0, text: changes(shared), style: SHARED });
-  else if (reads !== undefined)
-    cells.push({ name: 'shared', lane: 0, text: changes([`read ${reads}`]), style: READ });
+  const read =
+    reads === undefined || shared.length > 0 ? describeReads(step.sharedReads) : [`read ${reads}`];
+  const accesses = changes([...read, ...shared]);
+  // A step without an actor is itself in the lane of the shared fields.
+  if (accesses.length > 0 && lane > 0)
+    cells.push({
+      name: 'shared',
+      lane: 0,
+      text: accesses,
+      style: shared.length > 0 ? SHARED : READ,
+    });
   if (abstract !== undefined && abstract.kind !== 'stutters') {
     const text = [paragraph(abstract.title, TITLE, width), ...changes(abstract.changes)];
     cells.push({ name: 'abstract', lane: last, text, style: abstractStyle(abstract.kind) });

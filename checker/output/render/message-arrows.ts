@@ -1,7 +1,7 @@
 /** Derives the message arrows of a sequence diagram from a trace: which step and lane each starts at, and where it ends. */
 
 import type { DisplayStep } from '../../search/trace/display-steps.ts';
-import type { MessageLifetime } from '../../search/trace/message-lifetimes.ts';
+import { isLost, type MessageLifetime } from '../../search/trace/message-lifetimes.ts';
 
 /**
  * A message, from the step that sent it to the step that consumed it. Where the network duplicates it, one arrow ends and another starts.
@@ -14,21 +14,18 @@ export interface Arrow {
   readonly toStep: number;
   /** Whether it starts at the marker of a duplication, not at the box of its sender. */
   readonly fromMarker: boolean;
-  /** Its receiver's box, the marker of a loss or a duplication, the end of a cycle, or the box of a message that never arrives. */
-  readonly endsAt: 'box' | 'loss' | 'duplication' | 'next iteration' | 'missing';
+  /** Its receiver's box, the marker of a loss or a duplication, the end of a cycle, or a cross beside a step that loses it as a side effect. */
+  readonly endsAt: 'box' | 'loss' | 'duplication' | 'next iteration' | 'side effect';
 }
 
 /** The side of a lane. */
 export type Side = 'left' | 'right';
 
-/**
- * One arrow to each step that consumes a message, and one for each message that leaves a cycle or is `missing`. Each missing message ends
- * in its own row below the last step. Other messages that stay in flight have no arrow.
- */
+/** One arrow for each message that a step consumes or loses, or that leaves a cycle. A message that stays in flight has only a note. */
 export const collectArrows = (
   steps: readonly DisplayStep[],
   processes: readonly string[],
-  missing: readonly MessageLifetime[],
+  lifetimes: readonly MessageLifetime[],
 ): readonly Arrow[] => {
   const arrowTo = (toStep: number, lifetime: MessageLifetime, endsAt: Arrow['endsAt']): Arrow => {
     const { from, to, start, duplicatedAt, isCopy } = lifetime;
@@ -51,16 +48,13 @@ export const collectArrows = (
       .filter(({ arrivesNextIteration }) => arrivesNextIteration)
       .map((send) => arrowTo(steps.length + 1, send, 'next iteration')),
   ]);
-  const whole = missing.map((sent, index) => arrowTo(steps.length + 1 + index, sent, 'missing'));
-  const stubs = whole.map((arrow) => ({ ...arrow, fromStep: arrow.toStep }));
-  return [...arrows, ...(missing.length > MAX_WHOLE_ARROWS ? stubs : whole)];
+  const lost = lifetimes.filter(isLost).map((sent) => arrowTo(sent.lostAt!, sent, 'side effect'));
+  return [...arrows, ...lost];
 };
 
-/** The arrows of more missing messages would cross much of the chart, so they become stubs. */
-const MAX_WHOLE_ARROWS = 2;
-
-/** Whether only the tip of an arrow is drawn, in the row in which it ends. */
-export const isStub = ({ fromStep, toStep }: Arrow): boolean => fromStep === toStep;
+/** Whether an arrow ends in the gutter before its receiver's lane, without a label. */
+export const endsInGutter = ({ endsAt }: Arrow): boolean =>
+  endsAt === 'next iteration' || endsAt === 'side effect';
 
 /** The side on which an arrow leaves its sender. A self-addressed message leaves and arrives on the right. */
 export const sideOut = ({ fromLane, toLane }: Arrow): Side =>

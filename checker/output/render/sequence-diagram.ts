@@ -1,13 +1,13 @@
 /** Draws a trace as a message sequence chart: a lane for each process, time running downward, and an arrow for each message. */
 
 import { type DisplayStep, displayStepsOf, lanesOf } from '../../search/trace/display-steps.ts';
-import { missingMessages } from '../../search/trace/message-lifetimes.ts';
+import { messageLifetimes } from '../../search/trace/message-lifetimes.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { drawCalls } from './call-history.ts';
 import { drawArrows } from './chart-arrows.ts';
 import { laneHeaders, lanesToDraw } from './chart-lanes.ts';
 import { type ChartLayout, layOutChart } from './chart-layout.ts';
-import { buildMissingRow, buildStepRow, type ChartRow, type LabelWidths } from './chart-rows.ts';
+import { buildStepRow, type ChartRow, type LabelWidths } from './chart-rows.ts';
 import {
   LANE_HEADER,
   LIFELINE,
@@ -49,22 +49,20 @@ export function drawSequenceDiagram(
   );
   const lanes = lanesToDraw(trace, steps, isInteractive);
   const isDrawn = ({ toStep }: Arrow) => !steps[toStep - 1]?.isNoOp;
-  const messages = collectArrows(steps, lanes, missingMessages(trace)).filter(isDrawn);
+  const messages = collectArrows(steps, lanes, messageLifetimes(trace)).filter(isDrawn);
   const widths =
     lanesOf(trace).length === 0 ? SINGLE_LANE : (explorerWidths ?? widthsFor(lanes.length));
   const colourOf = messageColours(trace);
   const context = { lanes: lanes.length, arrows: messages, widths, colourOf };
   const rows = steps.map((step) => buildStepRow(step, laneIndex(lanes, step), context));
-  const missingArrows = messages.filter(({ endsAt }) => endsAt === 'missing');
-  const allRows = [...rows, ...missingArrows.map((arrow) => buildMissingRow(arrow, context))];
-  const cells = allRows.flatMap((row) => row.cells);
+  const cells = rows.flatMap((row) => row.cells);
   const usedWidths = lanes.map((_, index) =>
     widthOfAll(cells.flatMap(({ lane, text }) => (lane === index ? text : []))),
   );
   const headers = laneHeaders(trace, lanes, widths.box, usedWidths);
   const header = Math.max(HEADER_HEIGHT, ...headers.map(outerHeight));
   const gap = trace.loop === undefined ? undefined : { row: trace.loop, height: LOOP_GAP };
-  const layout = layOutChart(headers, allRows, top + header + 10, gap);
+  const layout = layOutChart(headers, rows, messages, top + header + 10, gap);
   const calls = drawCalls(trace, {
     top,
     header,
@@ -72,7 +70,7 @@ export function drawSequenceDiagram(
     bottom: layout.bottom,
     steps: [top + header, ...rows.map(({ height }, index) => layout.tops[index]! + height / 2)],
   });
-  const arrows = drawArrows(layout, colourOf);
+  const arrows = drawArrows(messages, layout, colourOf);
   const footer = isInteractive || rows.length < MIN_STEPS_FOR_FOOTER ? 0 : HEADER_HEIGHT + 8;
   const loop = drawLoop(trace, {
     start: (layout.tops[trace.loop ?? 0] ?? layout.bottom) - LOOP_GAP,
@@ -93,7 +91,7 @@ export function drawSequenceDiagram(
     boxes: [
       ...loop.boxes,
       ...drawLaneNames(trace, 'lane', layout, headers, { top, height: header }),
-      ...allRows.flatMap((row, index) => drawStep(trace, row, index, layout)),
+      ...rows.flatMap((row, index) => drawStep(trace, row, index, layout)),
       ...arrows.boxes,
       ...(footer === 0
         ? []
@@ -111,7 +109,7 @@ export const laneIndex = (lanes: readonly string[], { lane }: Pick<DisplayStep, 
 
 /** A line across all lanes, for an environment transition that affects every process. */
 function drawGlobalLine(
-  { step, height }: Required<ChartRow>,
+  { step, height }: ChartRow,
   index: number,
   { lanes, tops }: ChartLayout,
 ): readonly Polyline[] {
@@ -135,7 +133,7 @@ const SINGLE_LANE: LabelWidths = { box: 420, arrow: 0 };
 
 function widthsFor(lanes: number): LabelWidths {
   if (lanes <= 3) return { box: 190, arrow: 120 };
-  return lanes <= 5 ? { box: 165, arrow: 105 } : { box: 145, arrow: 95 };
+  return lanes <= 5 ? { box: 165, arrow: 105 } : { box: 118, arrow: 62 };
 }
 
 /** The headers or footers of the lanes. In a trace without steps, they are highlighted as the violation or the witness. */
@@ -163,13 +161,13 @@ const drawStep = (
     const { left, right } = layout.lanes[lane]!;
     const height = lane === row.lane ? row.height : outerHeight(text);
     const rect = { left, top: layout.tops[index]!, width: right - left, height };
-    const boxStyle = name === 'step' && row.step ? markedStyle(trace, row.step, style) : style;
+    const boxStyle = name === 'step' ? markedStyle(trace, row.step, style) : style;
     return boxAt(`${name}_${index + 1}`, rect, text, boxStyle);
   });
 
 /** The arrow from a step to the shared fields that it writes; dashed if it only reads them. */
 const drawAccesses = (
-  { step, lane, cells }: Required<ChartRow>,
+  { step, lane, cells }: ChartRow,
   index: number,
   layout: ChartLayout,
 ): readonly Polyline[] =>
@@ -190,7 +188,7 @@ const drawAccesses = (
 
 /** The lifelines of all processes: a grey bar while down, a dashed bar while paused, and red while Byzantine. */
 function drawLifelines(
-  rows: readonly Required<ChartRow>[],
+  rows: readonly ChartRow[],
   layout: ChartLayout,
   top: number,
 ): readonly Polyline[] {

@@ -1,46 +1,57 @@
 /** The labels of the step boxes and message arrows in a sequence diagram. */
 
+import type { MessageJson } from '../../search/semantics/transition.ts';
 import { describeEvent } from '../../search/semantics/transition-text.ts';
 import {
   type DisplayStep,
-  deliveryStatus,
-  describeOrigin,
+  describeConnection,
   describeUndelivered,
   isIgnored,
 } from '../../search/trace/display-steps.ts';
 import { briefFields } from '../../search/trace/phrases.ts';
+import { describeReads } from '../../search/trace/shared-reads.ts';
 import { CHANGE, messageName, NOTE, SMALL, TITLE, WRONG_RESULT } from './chart-style.ts';
-import { type Arrow, isStub } from './message-arrows.ts';
+import type { Arrow } from './message-arrows.ts';
 import { type Paragraph, paragraph, type TextStyle } from './text.ts';
 
 /** The label of a step's box: its number and transition, the changes, a variant's wrong results, and the messages that never arrive. */
 export function stepText(step: DisplayStep, width: number): readonly Paragraph[] {
+  const reads = step.lane === undefined ? describeReads(step.sharedReads) : [];
   return [
-    paragraph(`${step.number}. ${stepTitle(step)}`, TITLE, width),
-    ...[...step.changes, ...step.signatures].map((line) => paragraph(line, CHANGE, width)),
+    paragraph(`${stepNumber(step)}. ${stepTitle(step)}`, TITLE, width),
+    ...[...reads, ...step.changes, ...step.signatures].map((line) =>
+      paragraph(line, CHANGE, width),
+    ),
     ...step.wrongResults.map((line) => paragraph(line, WRONG_RESULT, width)),
     ...notesOf(step).map((line) => paragraph(line, NOTE, width)),
   ];
 }
 
-/** The label of the box of a missing message. */
-export const missingText = (arrow: Arrow, width: number): readonly Paragraph[] => [
-  paragraph(arrow.lifetime.message.kind, TITLE, width),
-  ...(isStub(arrow) ? [paragraph(describeOrigin(arrow.lifetime), CHANGE, width)] : []),
-  paragraph(deliveryStatus(arrow.lifetime), CHANGE, width),
-];
-
 /** The title of a step: `receives vote`. A `lie` is a Byzantine process's arbitrary message. */
-export const stepTitle = ({ transition, isByzantine }: DisplayStep): string =>
-  transition.kind === 'lie'
-    ? `lies to ${transition.to}`
-    : describeEvent(transition, isByzantine, ({ kind }) => kind);
+export const stepTitle = (step: DisplayStep): string =>
+  step.transition.kind === 'lie'
+    ? `lies to ${step.transition.to}`
+    : stepEvent(step, ({ kind }) => kind);
+
+/** The number of a step, or the range of the ticks that it stands for: `2–4`. */
+export const stepNumber = ({ number, ticks }: DisplayStep): string =>
+  ticks ? `${number - ticks + 1}–${number}` : `${number}`;
+
+/** The transition of a step without its process, or the ticks that it stands for. */
+export function stepEvent(
+  { transition, isByzantine, ticks }: DisplayStep,
+  format: (message: MessageJson) => string,
+): string {
+  if (!ticks) return describeEvent(transition, isByzantine, format);
+  return transition.kind === 'tick' ? `${ticks} ticks pass` : `its clock ticks ${ticks} times`;
+}
 
 /** The effects of a step that its arrows do not show. */
 const notesOf = (step: DisplayStep): readonly string[] => [
+  ...describeConnection(step),
   ...(isIgnored(step) ? ['no effect'] : []),
   ...step.historyChanges,
-  ...describeUndelivered(step),
+  ...describeUndelivered(step.sends),
 ];
 
 /** The label of an arrow: the kind of the message above its end, and the fields below. */
@@ -58,15 +69,19 @@ export function arrowText(
   const { message, isCopy } = lifetime;
   const fields = briefFields(message);
   const name = isCopy ? `${message.kind} (copy)` : message.kind;
+  const nameWidth = Math.max(width, MIN_NAME_WIDTH);
   const caption = {
     box: '',
     loss: `${toStep}. lost`,
     duplication: `${toStep}. duplicated`,
     'next iteration': '',
-    missing: '',
+    'side effect': '',
   }[endsAt];
   return {
-    above: [...paragraphs(caption, TITLE, width), paragraph(name, messageName(colour), width)],
+    above: [
+      ...paragraphs(caption, TITLE, nameWidth),
+      paragraph(name, messageName(colour), nameWidth),
+    ],
     below: [
       ...paragraphs(fields, SMALL, width),
       ...paragraphs(
@@ -77,6 +92,9 @@ export function arrowText(
     ],
   };
 }
+
+/** The kind of a message is one word, which a narrow label should not split. */
+const MIN_NAME_WIDTH = 95;
 
 const COPY_IN_FLIGHT = 'the copy has not arrived';
 

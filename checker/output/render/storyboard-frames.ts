@@ -37,7 +37,10 @@ const ITEM_GAP = 9;
 
 const ROW_HEIGHT = 22;
 
-const MIN_FRAME_WIDTH = 220;
+const MIN_FRAME_WIDTH = 206;
+
+/** A frame grows to keep its heading on one line, up to this width. */
+const MAX_HEADING_WIDTH = 300;
 
 const MAX_COLUMNS = 4;
 
@@ -53,15 +56,21 @@ export function drawStoryboard(
 ): Drawing {
   const frames = dropEmptyRows(trace.frames ?? []);
   const names = Math.max(0, ...frames.flatMap(({ shows }) => Object.keys(shows)).map(nameWidth));
-  const items = Math.max(0, ...frames.flatMap(({ shows }) => Object.values(shows)).map(itemsWidth));
-  const minWidth = Math.max(MIN_FRAME_WIDTH, names + items + 2 * PADDING);
+  const rows = frames.flatMap(({ shows }) => Object.values(shows));
+  const badges = Math.max(0, ...rows.map(badgesWidth));
+  const items = Math.max(0, ...rows.map((row) => itemsWidth(row) - badgesWidth(row)));
+  const steps = displayStepsOf(trace);
+  const headings = frames.map((frame) =>
+    widthOf(frameHeading(frame, steps[frame.step - 1]!), FRAME_TITLE),
+  );
+  const heading = Math.min(MAX_HEADING_WIDTH, Math.max(MIN_FRAME_WIDTH, ...headings));
+  const minWidth = Math.max(heading, names + badges + items) + 2 * PADDING;
   const columnsAt = (size: number) => Math.floor((width + GAP) / (size * minWidth + GAP));
   // Two columns of smaller frames are better than one.
   const minColumns = Math.max(1, Math.min(2, columnsAt(1)));
   const columns = Math.max(minColumns, Math.min(MAX_COLUMNS, columnsAt(maxScale)));
   const frameWidth = Math.max(minWidth, (width + GAP) / columns - GAP);
   const scale = Math.min(maxScale, frameWidth / minWidth);
-  const steps = displayStepsOf(trace);
   const titles = frames.map((frame) =>
     frameTitle(frame, steps[frame.step - 1]!, frameWidth - 2 * PADDING, scale),
   );
@@ -77,7 +86,12 @@ export function drawStoryboard(
       const style = markedStyle(trace, steps[frame.step - 1]!, FRAME);
       boxes.push(boxAt(`frame_${index + 1}`, rect, titles[index]!, style));
       boxes.push(
-        ...drawRows(frame, frames[index - 1], { ...rect, top: bottom + title, names, scale }),
+        ...drawRows(frame, frames[index - 1], {
+          ...rect,
+          top: bottom + title,
+          names: names + badges,
+          scale,
+        }),
       );
     }
     bottom += height + GAP;
@@ -124,7 +138,7 @@ interface FrameLayout {
   readonly left: number;
   readonly top: number;
   readonly width: number;
-  /** The width of the names of the processes, before it is magnified. */
+  /** The width of the names of the processes and of their leading badges, before it is magnified. */
   readonly names: number;
   readonly scale: number;
 }
@@ -141,7 +155,7 @@ const drawRows = (
     const name = `frame_${step}_${index + 1}`;
     const isChanged = JSON.stringify(items) !== JSON.stringify(previous?.shows[process] ?? items);
     const title = [paragraph(process, scaleFont(PROCESS_NAME, scale), Infinity)];
-    let x = PADDING / scale + names;
+    let x = PADDING / scale + names - badgesWidth(items);
     return [
       boxAt(name, rect, title, isChanged ? CHANGED_ROW : undefined),
       ...items.flatMap((item, itemIndex) => {
@@ -156,6 +170,12 @@ const nameWidth = (name: string): number => widthOf(name, PROCESS_NAME) + ITEM_G
 
 const itemsWidth = (items: readonly StoryboardPart[]): number =>
   sumOf(items, (item) => itemWidth(item) + ITEM_GAP);
+
+/** The width of the badges at the start of a row. They have a column of their own, so that the other items line up. */
+const badgesWidth = (items: readonly StoryboardPart[]): number =>
+  itemsWidth(
+    items.filter((_, index) => items.slice(0, index + 1).every((item) => 'badge' in item)),
+  );
 
 /** How an item is drawn: a label, followed by a row of cells. */
 interface ItemContent {

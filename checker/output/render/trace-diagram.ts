@@ -21,6 +21,7 @@ import {
   verdictStyle,
 } from './chart-style.ts';
 import { boxAt, type Diagram, INSET, PADDING } from './diagram.ts';
+import { withFoldedTicks } from './folded-ticks.ts';
 import {
   correctRules,
   describeSettings,
@@ -50,7 +51,7 @@ const SCREEN = { width: 965, height: 550 };
 
 /** Draws a trace. Unless its chart fits on the first screen, a storyboard comes first, with the verdict below it. */
 export function traceToDiagram(original: Trace): Diagram {
-  const trace = withThrowingStep(storyOf(original));
+  const trace = withFoldedTicks(withThrowingStep(storyOf(original)));
   const chart = (trace.primaryKeys ? drawStatements : drawSequenceDiagram)(trace, 0);
   // A declared storyboard's frames hold (in `shows`) what to draw for each process.
   const hasFrames = trace.frames?.some(({ shows }) => Object.keys(shows).length > 0);

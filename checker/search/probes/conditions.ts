@@ -6,16 +6,15 @@ import type { BranchCondition, Probe } from '../../loading/user-code.mjs';
 /**
  * Quotes the conditions at which a call turned away from an effect, each with its line.
  * @param reached the probes that the call reached
- * @param excused those and any other probes whose effects need no explanation
  */
-export function obstaclesOf(probes: readonly Probe[], reached: number[], excused: number[]) {
+export function obstaclesOf(probes: readonly Probe[], reached: number[]) {
   // In `a && b && effect`, the first operand that was skipped has the condition that failed.
   const firstSkipped = (probe: Probe): Probe => {
     const earlier = probes.find(({ id }) => id === probe.predecessor && !reached.includes(id));
     return earlier ? firstSkipped(earlier) : probe;
   };
   const skipped = probes.filter(
-    ({ id, parent }) => reached.includes(parent) && !excused.includes(id),
+    ({ id, parent }) => reached.includes(parent) && !reached.includes(id),
   );
   const guarded = new Set(skipped.filter((probe) => probe.isEffect()).map(firstSkipped));
   return [...guarded].flatMap((probe) => probe.condition() ?? []).map(quote);

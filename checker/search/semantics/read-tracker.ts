@@ -1,13 +1,13 @@
 /** Tracks which parts of a state a predicate reads, so that the reason of a counterexample shows only the relevant fields. */
 
 import { Map as ImmutableMap, List, Record } from 'immutable';
-import { getOrCreate } from '../../language/collections.ts';
+import { getOrCreate, mapValues } from '../../language/collections.ts';
 import { ignoringErrors } from '../../language/errors.ts';
 import { formatAbbreviated } from '../../language/values/abbreviate.ts';
 import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { isObject } from '../../language/values/json.ts';
+import { decodeJson, isObject } from '../../language/values/json.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { PEEK } from '../../language/values/state-value.ts';
 import type { StateView } from './state-view.ts';
@@ -32,6 +32,9 @@ const ALL = '*';
 export class ReadTracker {
   readonly values = new Map<string, TrackedValue>();
 
+  /** For each process, the clock and the timers that were read through the world. */
+  readonly times = new Map<string, Map<string, unknown>>();
+
   /** Wraps a value in a proxy that records which fields are read. */
   readonly track = (name: string | ProcessId, value: unknown): unknown => {
     const tracked = getOrCreate(this.values, `${name}`, () => ({
@@ -50,25 +53,38 @@ export class ReadTracker {
     const view = mapFieldsLazily(state.view, (name, value) =>
       state.locals(name).length > 0 ? ImmutableMap(locals(name)) : this.track(name, value),
     );
-    const world = mapFieldsLazily(state.world, (name, value) =>
-      typeof value === 'function' || value === undefined
-        ? value
-        : this.track(name === 'inFlight' ? 'in flight' : name, value),
-    );
+    const world = mapFieldsLazily(state.world, (name, value) => {
+      if (typeof value !== 'function')
+        return value === undefined
+          ? value
+          : this.track(name === 'inFlight' ? 'in flight' : name, value);
+      if (name !== 'now' && name !== 'remaining') return value;
+      return (process: ProcessId, timer?: string) => {
+        const time: unknown = value(process, timer);
+        const times = getOrCreate(this.times, `${process}`, () => new Map());
+        times.set(name === 'now' ? 'clock' : `timer ${timer}`, time ?? null);
+        return time;
+      };
+    });
     return { ...state, view, world, locals };
   }
 
   reset(): void {
     for (const { readFields } of this.values.values()) readFields?.clear();
+    this.times.clear();
   }
 
   /** The paths that were read: `server-1.term`, or the name of a part that was read as a whole. */
   paths(): readonly string[] {
-    return [...this.values].flatMap(([name, { value, readFields }]) => {
+    const times = [...this.times].flatMap(([process, read]) =>
+      Array.from(read.keys(), (name) => `${process}.${name === 'clock' ? '(clock)' : name}`),
+    );
+    const parts = [...this.values].flatMap(([name, { value, readFields }]) => {
       if (readFields === undefined || readFields.has(ALL)) return name;
       const fields = Object.keys(Object(canonicalJson(value)));
       return fields.filter((field) => readFields.has(field)).map((field) => `${name}.${field}`);
     });
+    return [...parts, ...times];
   }
 }
 
@@ -88,12 +104,20 @@ export function formatReads(
   const readValues = [...tracker.values].filter(([, { readFields }]) => readFields?.size !== 0);
   if (tracker.values.size === 0)
     for (const name of Object.keys(Object(view))) Reflect.get(Object(view), name);
-  const jsons = (readValues.length === 0 ? [...tracker.values] : readValues).map(
-    ([name, { value, readFields }]) => ({
-      name,
-      json: pickReadFields(canonicalJson(value), readFields),
-    }),
-  );
+  const hasReads = readValues.length > 0 || tracker.times.size > 0;
+  const parts = new Map<string, Json>();
+  for (const [name, { value, readFields }] of hasReads ? readValues : tracker.values)
+    parts.set(name, pickReadFields(canonicalJson(value), readFields));
+  for (const [process, read] of tracker.times) {
+    const local = parts.get(process) ?? {};
+    const shape = decodeJson(local);
+    const times = mapValues(Object.fromEntries(read), (time) => canonicalJson(time));
+    parts.set(process, {
+      ...(shape.kind === 'record' ? shape.fields : { state: local }),
+      ...times,
+    });
+  }
+  const jsons = Array.from(parts, ([name, json]) => ({ name, json }));
   const unabridged = jsons.map(({ name, json }) => `${name} ${formatJson(json)}`);
   if (unabridged.join(', ').length <= MAX_TOTAL_LENGTH) return unabridged;
   const maxLength = Math.max(MIN_VALUE_LENGTH, MAX_TOTAL_LENGTH / jsons.length);

@@ -96,7 +96,7 @@ function candidatesOf(transition: Transition): readonly Json[] {
 }
 
 /** The entries of a Map, an object or a list, by the names of their keys. */
-function entriesByName(json: Json): ReadonlyMap<string, Json> {
+export function entriesByName(json: Json): ReadonlyMap<string, Json> {
   const shape = decodeJson(json);
   switch (shape.kind) {
     case 'map':

@@ -7,9 +7,10 @@ import { decodeJson, type JsonObject } from '../../language/values/json.ts';
 import { isFault } from '../semantics/configured-system.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import { actorFields, actorsOf, sharedFields } from './actors.ts';
-import type { DisplayStep } from './display-steps.ts';
+import { type DisplayStep, lanesOf } from './display-steps.ts';
 import { type MessageLifetime, missingMessages } from './message-lifetimes.ts';
 import { decodeProcess } from './process-json.ts';
+import { isShown } from './shared-reads.ts';
 import type { Trace } from './trace.ts';
 
 /** One field throughout a trace. */
@@ -22,6 +23,8 @@ export interface FieldHistory {
   readonly ownerIndex: number;
   /** Whether the property reads it. */
   readonly isRead: boolean;
+  /** Whether it is a shared field of a state-machine model that a step reads. */
+  readonly isInput: boolean;
   /** Whether it is listed only because a decisive step may have read it. */
   readonly isContext?: boolean;
   /** Its value in each state; undefined where there is none, as for a timer that is not running. */
@@ -31,13 +34,20 @@ export interface FieldHistory {
 }
 
 /**
- * The fields that the property reads, then the others that change or await a missing message, and last the constant ones on which the
+ * The fields that the property reads, then the others that change or await a missing message, with the inputs of steps first, and last the constant ones on which the
  * decisive steps may depend. `meanwhile` has the changes of omitted steps.
  */
 export function fieldHistories(trace: Trace): readonly FieldHistory[] {
   const states = [trace.initial];
   for (const { meanwhile, changed } of trace.steps)
     states.push({ ...states.at(-1), ...meanwhile, ...changed });
+  const lanes = lanesOf(trace);
+  const inputs = trace.steps.flatMap((step) => step.inputs ?? []);
+  const isInput = (owner: string, field: string) =>
+    !lanes.includes(owner) &&
+    inputs.some(([name, key]) =>
+      owner === SHARED ? name === field : name === owner && key === field,
+    );
   const histories = ownersOf(trace).flatMap(({ owner, fieldsIn, isRead }, ownerIndex) => {
     const records = states.map(fieldsIn);
     return [...new Set(records.flatMap(Object.keys))].map((field) => {
@@ -45,7 +55,15 @@ export function fieldHistories(trace: Trace): readonly FieldHistory[] {
       const steps = values.flatMap((now, index) =>
         index === 0 || isSame(values[index - 1], now) ? [] : index,
       );
-      return { owner, field, ownerIndex, isRead: isRead(field), values, changes: new Set(steps) };
+      return {
+        owner,
+        field,
+        ownerIndex,
+        isRead: isRead(field),
+        isInput: isInput(owner, field),
+        values,
+        changes: new Set(steps),
+      };
     });
   });
   const missing = missingMessages(trace);
@@ -61,14 +79,16 @@ export function fieldHistories(trace: Trace): readonly FieldHistory[] {
       );
   const main = [
     ...histories.filter(({ isRead }) => isRead),
-    ...histories.filter((one) => !one.isRead && (one.changes.size > 0 || isAwaiting(one))),
+    ...histories
+      .filter((one) => !one.isRead && (one.changes.size > 0 || isAwaiting(one)))
+      .sort((a, b) => Number(b.isInput) - Number(a.isInput)),
   ];
   const context = histories.filter((one) => !main.includes(one) && isDecisive(one, trace, missing));
   return [...main, ...context.map((one) => ({ ...one, isContext: true }))];
 }
 
 /**
- * Whether a decisive step may have read a field. A trace does not record the reads of its steps, so this is true of the local state of a
+ * Whether a decisive step may have read a field. A trace does not record the reads of a protocol's steps, so this is true of the local state of a
  * process that misses a message, and of the whole state of a state-machine model.
  */
 function isDecisive(
@@ -120,7 +140,11 @@ function ownersOf(trace: Trace): readonly FieldOwner[] {
   if (processes.length > 0)
     return [
       ...processes.flatMap((owner) => [
-        { owner, fieldsIn: (state: StateJson) => runtimeFields(state[owner]), isRead: () => false },
+        {
+          owner,
+          fieldsIn: (state: StateJson) => runtimeFields(state[owner]),
+          isRead: (field: string) => reads.has(`${owner}.${field}`),
+        },
         createOwner(owner, (state) => fieldsOf(decodeProcess(state[owner]).local)),
       ]),
       // The history variable repeats what the processes did, so only the fields that the property reads matter.
@@ -158,9 +182,10 @@ function runtimeFields(json: Json | undefined): JsonObject {
 }
 
 /**
- * The steps that have an effect, the most important first: the last step, the first wrong result of a variant's rule and
- * the first dropped message; then faults, certificates, the spec's own key steps (`frames`), the last wrong result, the sending of the last
- * step's message, and the decisive changes of each field that the property reads; then the causes of those, the nearest first.
+ * The steps that have an effect, the most important first: the last step, the last wrong result of a variant's rule, the first dropped
+ * message or closed connection, and a stale read; then the steps that explain these, and the first wrong result; then faults, certificates,
+ * the spec's own key steps (`frames`), the sending of the last step's message, and
+ * the decisive changes of each field that the property reads; then the causes of those, the nearest first.
  */
 export function stepsByImportance(
   { loop = Infinity, frames = [] }: Trace,
@@ -168,19 +193,29 @@ export function stepsByImportance(
   histories: readonly FieldHistory[],
 ): readonly DisplayStep[] {
   const readFields = histories.filter(({ isRead }) => isRead);
-  const faultySteps = steps
-    .filter(({ wrongResults }) => wrongResults.length > 0)
-    .map(({ number }) => number);
+  const faultySteps = steps.filter(({ wrongResults }) => wrongResults.length > 0);
+  const [firstFaulty, lastFaulty] = [faultySteps[0], faultySteps.at(-1)];
   const decisive = new Set([
-    faultySteps.at(-1),
     steps.at(-1)?.received?.start,
     ...steps.filter(({ isCertificate }) => isCertificate).map(({ number }) => number),
     ...frames.map(({ step }) => step),
     ...readFields.flatMap((field) => decisiveChanges(field, loop)),
   ]);
-  const drop = steps.find(({ transition: { kind } }) => kind === 'loss' || kind === 'discard');
+  const drop = steps.find(
+    ({ transition: { kind }, networkChanges }) =>
+      kind === 'loss' || kind === 'discard' || networkChanges.length > 0,
+  );
+  const stale = findStaleRead(steps);
+  const explanations = [
+    ...(stale?.sharedReads.map(({ until }) => until) ?? []),
+    stale &&
+      steps.findLast((step) => step.lane === stale.lane && step.sharedReads.some(isShown))?.number,
+    ...(lastFaulty?.sharedReads.map(({ since }) => since) ?? []),
+  ];
   const ranks = steps.map(({ number, transition }) => {
-    if ([steps.length, faultySteps[0], drop?.number].includes(number)) return 0;
+    if ([steps.length, lastFaulty?.number, drop?.number, stale?.number].includes(number)) return 0;
+    if (explanations.includes(number)) return 0.5;
+    if (number === firstFaulty?.number) return 0.75;
     if (decisive.has(number) || isFault(transition)) return 1;
     return number > loop || readFields.some(({ changes }) => changes.has(number))
       ? 3
@@ -199,6 +234,14 @@ export function stepsByImportance(
   return steps
     .filter(({ isNoOp }) => !isNoOp)
     .sort((a, b) => ranks[a.number - 1]! - ranks[b.number - 1]! || b.number - a.number);
+}
+
+/** The last step whose actor goes on after another has overwritten what it read. The actor of the last step is preferred. */
+function findStaleRead(steps: readonly DisplayStep[]): DisplayStep | undefined {
+  const stale = steps.filter(({ sharedReads }) =>
+    sharedReads.some((read) => isShown(read) && read.until !== undefined),
+  );
+  return stale.findLast(({ lane }) => lane === steps.at(-1)?.lane) ?? stale.at(-1);
 }
 
 /** The changes of a field within the cycle, its last change, and the step that had removed the entries which that change adds again. */

@@ -8,7 +8,7 @@ import { areEqualJson, type Json } from '../../language/values/canonical.ts';
 import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/json.ts';
-import type { StateJson, Transition } from '../semantics/transition.ts';
+import { attemptedStep, type StateJson, type Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { actorsOf } from './actors.ts';
 import { describeInterruption, describeWrites } from './causes/torn-writes.ts';
@@ -21,8 +21,9 @@ import {
 } from './message-lifetimes.ts';
 import { briefMessage, describeOverride } from './phrases.ts';
 import { decodeProcess, timerChanges } from './process-json.ts';
+import { type SharedRead, sharedReadsOf } from './shared-reads.ts';
 import { describeSystemStep } from './system-step.ts';
-import type { Trace, TraceStep } from './trace.ts';
+import type { LostMessage, Trace, TraceStep } from './trace.ts';
 
 /** One step of a trace, prepared for display. */
 export interface DisplayStep {
@@ -42,18 +43,24 @@ export interface DisplayStep {
   readonly shared: readonly string[];
   /** As in `TraceStep`. */
   readonly reads: string | undefined;
+  /** The parts of a state-machine model's state that the step reads, and that others change during the trace. */
+  readonly sharedReads: readonly SharedRead[];
+  /** As in `TraceStep`. */
+  readonly ticks: number | undefined;
   readonly signatures: readonly string[];
   readonly isCertificate: boolean;
   /** The changes of the history variable, if nothing else changed. Empty for calls of a shared object, which are drawn separately. */
   readonly historyChanges: readonly string[];
-  /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out. */
+  /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out, like a folded tick. */
   readonly isNoOp: boolean;
   /** The rules for which the variant differs from the original model, with both results, what a torn write leaves undone, and whether the step throws. */
   readonly wrongResults: readonly string[];
   /** The messages that the step sent or duplicated. */
   readonly sends: readonly MessageLifetime[];
-  /** Those of `sends` that never arrive and matter to the violation. They are shown after the last step. */
+  /** Those of `sends` that never arrive and matter to the violation. */
   readonly missing: readonly MessageLifetime[];
+  /** The lines of `changes` with the connections that it closes, and the messages of earlier steps that it loses or spares, which summaries show too. */
+  readonly networkChanges: readonly string[];
   /** The message that the step removed from the network or duplicated. */
   readonly received: MessageLifetime | undefined;
   /** In the trace of a refinement: the step of the abstract system. */
@@ -83,7 +90,9 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   const lifetimes = messageLifetimes(trace);
   const missing = missingMessages(trace, lifetimes);
   const abstractSteps = abstractDisplaySteps(trace);
+  const sharedReads = sharedReadsOf(trace, actors);
   const sentIn = groupBy(lifetimes, ({ start }) => start);
+  const lostIn = groupBy(lifetimes.filter(isLostLater), ({ lostAt }) => lostAt);
   const receivedIn = new Map(
     lifetimes.flatMap((lifetime) =>
       [...lifetime.duplicatedAt, lifetime.end?.step].map((step) => [step, lifetime] as const),
@@ -97,28 +106,18 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
     state = { ...before, ...changed };
     const sends = sentIn.get(number) ?? [];
     const received = receivedIn.get(number);
-    const stored = describeWrites(step, 'written');
-    const written = stored.length === 0 ? [] : [`written: ${stored.join(', ')}`];
+    const networkChanges = describeNetworkChanges(step, lostIn.get(number) ?? []);
     const effects =
       transition.kind === 'action'
-        ? describeSystemStep(step, before, actors, reads)
-        : {
-            transition: withChoice(step),
-            lane: laneOf(transition),
-            shared: [],
-            changes: [
-              ...choiceOf(step),
-              ...changesOf(before, changed, transition, reads),
-              ...lostInBreak(step),
-            ]
-              .filter((line) => !stored.includes(line))
-              .concat(written),
-          };
+        ? { ...describeSystemStep(step, before, actors, reads), written: [] }
+        : describeProtocolStep(step, before, reads, networkChanges);
     return {
       number,
       ...effects,
-      written,
+      networkChanges,
       reads: step.reads,
+      sharedReads: sharedReads[index]!,
+      ticks: step.ticks,
       signatures: step.signatures ?? [],
       isCertificate: step.isCertificate === true,
       isByzantine:
@@ -139,7 +138,34 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
     };
   });
   const noOps = noOpSteps(displaySteps, trace);
-  return displaySteps.map((step) => ({ ...step, isNoOp: noOps.has(step.number) }));
+  return displaySteps.map((step) => ({
+    ...step,
+    isNoOp: noOps.has(step.number) || step.ticks === 0,
+  }));
+}
+
+/** The lane and the changes of a step of a protocol. @param reads the paths that the property reads */
+function describeProtocolStep(
+  step: TraceStep,
+  before: StateJson,
+  reads: readonly string[],
+  networkChanges: readonly string[],
+) {
+  const { transition, changed } = step;
+  const stored = describeWrites(step, 'written');
+  const written = stored.length === 0 ? [] : [`written: ${stored.join(', ')}`];
+  const changes = [
+    ...choiceOf(step),
+    ...changesOf(before, changed, transition, reads),
+    ...networkChanges,
+  ];
+  return {
+    transition: withChoice(step),
+    lane: laneOf(transition),
+    shared: [],
+    changes: [...changes.filter((line) => !stored.includes(line)), ...written],
+    written,
+  };
 }
 
 /** Appends the choice of a process's action to its name: `add b`. */
@@ -152,11 +178,27 @@ const withChoice = ({ transition, choice }: TraceStep): Transition =>
 const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
   transition.kind === 'act' || choice === undefined ? [] : [`chooses ${formatJson(choice)}`];
 
-/** Describes the messages that were on a connection when it broke. */
-const lostInBreak = ({ transition, lost = [] }: TraceStep): readonly string[] =>
-  transition.kind === 'disconnect'
-    ? lost.map(({ message, to }) => `loses ${briefMessage(message)} to ${to}`)
-    : [];
+function describeNetworkChanges(
+  { transition: { kind }, closed = [], kept = [] }: TraceStep,
+  lost: readonly MessageLifetime[],
+): readonly string[] {
+  // A tick may lose anyone's message, so it also names the sender.
+  const describe = ({ message, from, to }: Omit<LostMessage, 'sentAt'>) =>
+    `${briefMessage(message)}${kind === 'tick' || kind === 'late' ? ` from ${from}` : ''} to ${to}`;
+  return [
+    ...closed.map((peer) => `closes its connection to ${peer}`),
+    ...kept.map((sent) => `leaves ${describe(sent)} in flight`),
+    ...lost.map((sent) => `loses ${describe(sent)}`),
+  ];
+}
+
+/** The note for a step that takes a message of a connection that has ended. */
+export const describeConnection = ({ transition }: DisplayStep): readonly string[] => {
+  const step = attemptedStep(transition);
+  return 'connection' in step && step.connection ? [`on an ${step.connection} connection`] : [];
+};
+
+const isLostLater = ({ start, lostAt = start }: MessageLifetime): boolean => lostAt > start;
 
 const hasChanges = (step: Omit<DisplayStep, 'isNoOp'>): boolean =>
   [step.changes, step.signatures, step.historyChanges, step.wrongResults].some(
@@ -176,7 +218,7 @@ function noOpSteps(
     if (trace.steps[number - 1]!.changed['connectionEnds']) continue;
     const changesNothing = !hasChanges(step) && !callSteps.has(number) && !sends.some(isDuplicated);
     const sendsNothingEffective = sends.every((sent) =>
-      sent.end === undefined ? !step.missing.includes(sent) : noOps.has(sent.end.step),
+      sent.end ? noOps.has(sent.end.step) : !step.missing.includes(sent) && !isLostLater(sent),
     );
     const isStuttering = abstract === undefined || abstract.kind === 'stutters';
     if (transition.kind === 'deliver' && changesNothing && sendsNothingEffective && isStuttering)
@@ -189,41 +231,50 @@ function noOpSteps(
 export const isIgnored = (step: DisplayStep): boolean =>
   step.transition.kind === 'deliver' && !hasChanges(step) && step.sends.length === 0;
 
-/** Describes each kind of message that a step sends and that no step consumes, except the `missing`: `ack → coordinator: has not arrived`. */
-export function describeUndelivered({ sends, missing }: DisplayStep): readonly string[] {
-  const others = sends.filter((sent) => !missing.includes(sent));
-  return [...groupBy(others, ({ message }) => message.kind)]
-    .filter(([, all]) => all.every((sent) => !sent.end && !sent.isCopy && !isDuplicated(sent)))
-    .flatMap(([kind, all]) =>
-      [...groupBy(all, deliveryStatus)].map(
-        ([status, some]) => `${kind} → ${some.map(({ to }) => to).join(', ')}: ${status}`,
-      ),
-    );
+/** Describes the messages that no later step receives or loses, by kind: `ack → coordinator: has not arrived`. */
+export function describeUndelivered(sends: readonly MessageLifetime[]): readonly string[] {
+  const undelivered = sends.filter(
+    (sent) => !sent.end && !sent.isCopy && !isDuplicated(sent) && !isLostLater(sent),
+  );
+  const groups = groupBy(undelivered, (sent) => `${sent.message.kind} ${deliveryStatus(sent)}`);
+  return Array.from(groups.values(), (all) => {
+    const receivers = all.map(({ to }) => to).join(', ');
+    return `${all[0]!.message.kind} → ${receivers}: ${deliveryStatus(all[0]!)}`;
+  });
 }
+
+/**
+ * The messages of a step that its line in a list of steps names. Of those in flight, it omits the missing ones, which follow the last step,
+ * and the rest of a multicast that has reached someone.
+ */
+export const notableSends = ({ sends, missing }: DisplayStep): readonly MessageLifetime[] =>
+  sends.filter(
+    (sent) =>
+      sent.lostAt !== undefined ||
+      (!missing.includes(sent) &&
+        !sends.some(({ message, end }) => end && message.kind === sent.message.kind)),
+  );
 
 const isDuplicated = ({ duplicatedAt }: MessageLifetime): boolean => duplicatedAt.length > 0;
 
 /** A longer message is named by its kind, so that its description fits on one line. */
 const MAX_MESSAGE_LENGTH = 28;
 
-/** A missing message, without its receiver: `fence from recoverer (step 2) has not arrived`. */
-export function describeMissing(lifetime: MessageLifetime): string {
-  const { message, lostAt } = lifetime;
-  const text = briefMessage(message);
-  const subject = `${text.length > MAX_MESSAGE_LENGTH ? message.kind : text} ${describeOrigin(lifetime)}`;
-  return `${subject} ${lostAt === undefined ? '' : 'was '}${deliveryStatus(lifetime)}`;
-}
+/** The missing messages that are still in flight, each with a phrase without its receiver: `fence from recoverer (step 2) has not arrived`. */
+export const describeMissing = (trace: Trace): readonly Record<'to' | 'text', string>[] =>
+  missingMessages(trace).flatMap(({ from, to, message, start, lostAt }) => {
+    if (lostAt !== undefined) return [];
+    const whole = briefMessage(message);
+    const name = whole.length > MAX_MESSAGE_LENGTH ? message.kind : whole;
+    const origin = start === 0 ? 'sent at the start' : `step ${start}`;
+    return { to, text: `${name} from ${from} (${origin}) has not arrived` };
+  });
 
-/** Who sent a message, and when: `from recoverer (step 2)`. */
-export const describeOrigin = ({ from, start }: MessageLifetime): string =>
-  `from ${from} (${start === 0 ? 'sent at the start' : `step ${start}`})`;
-
-/** What becomes of a message that no step consumes. */
-export function deliveryStatus(lifetime: MessageLifetime): string {
-  const { start, lostAt, isRepeat, arrivesNextIteration } = lifetime;
+/** What becomes of a message that no later step receives or loses. */
+function deliveryStatus(lifetime: MessageLifetime): string {
+  const { lostAt, isRepeat, arrivesNextIteration } = lifetime;
   if (arrivesNextIteration) return 'arrives in the next iteration';
   if (lostAt === undefined) return 'has not arrived';
-  if (lostAt > start) return `lost in step ${lostAt}`;
   if (lifetime.isUndeliverable) return 'lost on a broken connection';
   return isRepeat ? 'already in flight' : 'dropped by a full channel';
 }

@@ -1,7 +1,7 @@
 /** Evaluates a liveness property such as `leadsTo` directly on a lasso, to confirm a counterexample and explain it. */
 
 import type { Subject } from '../../language/model/subject.ts';
-import { Because } from '../../language/property/because.ts';
+import { Because, isGeneric } from '../../language/property/because.ts';
 import type { Predicate, Property } from '../../language/property/property.ts';
 import { casesOf, type PredicateCase } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
@@ -87,7 +87,7 @@ export const describePosition = (state: number): string =>
 /** The process, and the author's reason (a `Because`) or else its state. */
 function describeCase({ label, detail, verdict }: PredicateCase, when: string): string {
   const suffix = label === '' ? '' : ` for ${label}`;
-  return verdict instanceof Because
+  return verdict instanceof Because && !isGeneric(verdict)
     ? `${suffix}: ${verdict.reason}`
     : `${suffix} (${when}${detail})`;
 }

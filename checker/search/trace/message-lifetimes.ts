@@ -149,6 +149,10 @@ export const messagesIn = (network: Json = []): readonly Omit<LostMessage, 'sent
       : [];
   });
 
+/** Whether a message is lost as a side effect of a step, without an equal one taking its place. */
+export const isLost = ({ start, lostAt, isRepeat }: MessageLifetime): boolean =>
+  lostAt !== undefined && (lostAt > start || !isRepeat);
+
 /** More missing messages would push the last steps off the screen. */
 const MAX_MISSING = 4;
 

@@ -1,8 +1,14 @@
 /** The phrases about a trace that the text report and the diagrams share: its length, its cycle, its fairness and its messages. */
 
+import { truncate } from '../../language/values/abbreviate.ts';
 import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson, joinNames } from '../../language/values/format.ts';
-import { isHiddenField, isObject } from '../../language/values/json.ts';
+import {
+  type DecodedJson,
+  decodeJson,
+  isHiddenField,
+  type Json,
+} from '../../language/values/json.ts';
 import type { MessageJson, Transition } from '../semantics/transition.ts';
 import { formatMessage } from '../semantics/transition-text.ts';
 import { decodeProcess } from './process-json.ts';
@@ -84,19 +90,47 @@ export function describeOverride(
 
 const MAX_RESULT_LENGTH = 30;
 
-/** The fields of a message besides its kind, without the contents of long ones. */
+/** The fields of a message besides its kind, with only the beginning of long ones. */
 export const briefFields = ({ kind: _, ...fields }: MessageJson): string =>
   Object.entries(fields)
     .filter(([name]) => !isHiddenField(name))
     .map(([name, value]) => {
       const text = formatJson(value);
-      if (text.length <= MAX_FIELD_LENGTH) return `${name} ${text}`;
-      return `${name} ${isObject(value) ? '{…}' : '[…]'}`;
+      return `${name} ${text.length <= MAX_FIELD_LENGTH ? text : beginningOf(value, BEGINNING_LENGTH)}`;
     })
     .join(', ');
 
 const MAX_FIELD_LENGTH = 50;
+const BEGINNING_LENGTH = 24;
 
-/** A message in a line, without the contents of long fields. */
+/** A value with as many of its first parts as fit into about `width` characters, and at least one: `{version 7, …}`. */
+function beginningOf(json: Json, width: number): string {
+  const [whole, shape] = [formatJson(json), decodeJson(json)];
+  if (whole.length <= width) return whole;
+  if (shape.kind === 'scalar') return truncate(whole, Math.max(width, MIN_SCALAR_LENGTH));
+  const parts = labelledParts(shape);
+  const shown: string[] = [];
+  for (const [label, part] of parts) {
+    const room = width - [...shown, label, '…'].join(', ').length;
+    if (shown.length > 0 && formatJson(part).length > room) break;
+    shown.push(label + beginningOf(part, room));
+  }
+  const text = [...shown, ...(shown.length < parts.length ? ['…'] : [])].join(', ');
+  return shape.kind === 'list' ? `[${text}]` : `{${text}}`;
+}
+
+const MIN_SCALAR_LENGTH = 12;
+
+function labelledParts(
+  shape: Exclude<DecodedJson, { kind: 'scalar' }>,
+): readonly (readonly [label: string, part: Json])[] {
+  if (shape.kind === 'record')
+    return Object.entries(shape.fields).map(([name, part]) => [`${name} `, part]);
+  if (shape.kind === 'map')
+    return shape.entries.map(([key, part]) => [`${formatJson(key)}: `, part]);
+  return shape.items.map((part) => ['', part]);
+}
+
+/** A message in a line, with only the beginning of long fields. */
 export const briefMessage = (message: MessageJson): string =>
   formatMessage(message, briefFields(message));

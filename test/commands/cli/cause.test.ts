@@ -90,7 +90,9 @@ test('the storyboard of a long trace fits on a screen, with what the property re
   ]);
   expect(texts.get('frame_3_2')).toBe('add isEarly(2) returns true instead of false');
   expect(texts.get('frame_45_4')).toBe('45');
-  expect(texts.get('title')).toContain('This variant breaks the rule isEarly in step 3.');
+  expect(texts.get('title')).toContain(
+    'This variant breaks the rule isEarly in 43 steps, from 3 to 45.',
+  );
   expect(texts.get('lane_1')).toMatch(/^node a = 0, b = 0,.* count = 0,? timer alarm: 3 ticks$/);
 });
 

@@ -80,7 +80,7 @@ const commitSpec: Spec = spec(commit, {
 test('an action for each member of the state names the member in the trace', async () => {
   const { code, out } = await run(['check', 'commit', '--show', 'all commit'], [commitSpec]);
   expect(code).toBe(0);
-  expect(out).toMatch(/ 3 +receive \{from manager-1, kind prepared\}: ready \+ manager-1\n/);
+  expect(out).toMatch(/ 3 +receive \{from manager-1, kind prepared\}: ready \+ \{manager-1\}\n/);
   expect(out).toMatch(/ 6 +receive \{kind commit\}/);
 });
 

@@ -21,14 +21,16 @@ test('names the fields of a record that changed', () => {
 
 test('lists the items that sets gained and lost', () => {
   expect(changes({ votes: Set([one]) }, { votes: Set([two, three]) })).toBe(
-    'votes − server-1\nvotes + server-2, server-3',
+    'votes − {server-1}\nvotes + {server-2, server-3}',
   );
 });
 
 test('lists the entries that maps gained, lost and changed', () => {
   const before = { next: Map([[one, 1] as const, [two, 2] as const]) };
   const after = { next: Map([[two, 1] as const, [three, 3] as const]) };
-  expect(changes(before, after)).toBe('next − server-1\nnext + server-3: 3\nnext server-2: 2 → 1');
+  expect(changes(before, after)).toBe(
+    'next − {server-1}\nnext + {server-3: 3}\nnext server-2: 2 → 1',
+  );
 });
 
 test('writes short lists in full', () => {
@@ -49,7 +51,7 @@ test('gives only the replaced part of long lists', () => {
 test('finds changes in nested values', () => {
   const before = { peers: Map([[one, { lag: 1, tags: Set(['a']) }]]) };
   const after = { peers: Map([[one, { lag: 2, tags: Set(['a', 'b']) }]]) };
-  expect(changes(before, after)).toBe('peers server-1: lag 1 → 2\npeers server-1: tags + b');
+  expect(changes(before, after)).toBe('peers server-1: lag 1 → 2\npeers server-1: tags + {b}');
 });
 
 test('a field may appear or disappear', () => {

@@ -16,8 +16,6 @@ test('the diagram, its storyboard and the graph give a thick border to the same 
   expect(thick.map(({ name }) => name)).toEqual([`frame_${frame}`, `step_${inGraph}`]);
 });
 
-test('no arrow leads to a message that has not arrived', () => {
-  const dot = traceToDot(trace);
-  expect(dot).toMatch(/missing1 .*class="pending"/);
-  expect(dot).not.toMatch(/-> missing\d+ .*arrowhead=normal/);
+test('the sender names a message that has not arrived, also if others have received it', () => {
+  expect(traceToDot(trace)).toContain('prepare -> acceptor-3: has not arrived');
 });

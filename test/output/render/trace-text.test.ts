@@ -61,7 +61,7 @@ test('a trace of a state-machine model', () => {
     "counters: 4 steps
 
        0            begins with marks {"odd start"}
-       1            tick: turn 0 → 2, marks + hop
+       1            tick: turn 0 → 2, marks + {hop}
        2  worker-1  prepare: worker working → prepared
        3  worker-2  prepare: worker working → prepared
        4  worker-3  prepare: worker working → prepared

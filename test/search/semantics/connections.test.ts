@@ -82,8 +82,8 @@ test('a trace says in which step a message was lost with its connection', () => 
   expect(traceToText(trace)).toMatchInlineSnapshot(`
     "asking: 2 steps
 
-       1  server  receives ask from client: askedIn 0 → 1; answer → client: lost in step 2
-       2  server  crashes
+       1  server  receives ask from client: askedIn 0 → 1
+       2  server  crashes: loses answer to client
 
     Reached: the server was asked, and its answer is lost
       the condition is true with client waiting, server {askedIn 1}, in flight []

@@ -99,8 +99,8 @@ describe('a broken connection', () => {
     if (typeof replayed === 'string') throw new Error(replayed);
     expect(replayed.nodes[0]!.enabled.slice(-3).map(({ effects }) => effects)).toEqual([
       ['loses row {n 1} to server', 'loses row {n 2} to server'],
-      ['loses row {n 2} to server'],
-      [],
+      ['leaves row {n 1} to server in flight', 'loses row {n 2} to server'],
+      ['leaves row {n 1} to server in flight', 'leaves row {n 2} to server in flight'],
     ]);
   });
 

@@ -44,8 +44,8 @@ test('threads have lanes, and an update that is lost is named', () => {
   const trace = findTrace(configure(countingSpec), 'no count is lost');
   expect(lanesOf(trace)).toEqual(['thread-1', 'thread-2']);
   expect(stepsOf(trace)).toEqual([
-    '1  thread-1  read: at start → read, seen 0 → 5',
-    '2  thread-2  read: at start → read, seen 0 → 5',
+    '1  thread-1  read: counter is 5; at start → read, seen 0 → 5',
+    '2  thread-2  read: counter is 5 (stale after step 3); at start → read, seen 0 → 5',
     '3  thread-1  write: at read → done, counter 5 → 6',
     '4  thread-2  write: at read → done, counter stays 6',
   ]);
@@ -72,9 +72,9 @@ test('a number or a string is an acting member if the state has a part for it', 
   );
   expect(lanesOf(trace)).toEqual(['0', '1', 'a', 'b']);
   expect(stepsOf(trace)).toEqual([
-    '1  0  raise: flags false → true',
-    '2  1  raise: flags false → true',
-    '3  b  enter: places out → in',
+    '1  0  raise: flags[1] is false; flags false → true',
+    '2  1  raise: flags[0] is true; flags false → true',
+    '3  b  enter: flags is [true, true]; places out → in',
     '4     pass 8: turn 0 → 8',
   ]);
 });

@@ -72,7 +72,7 @@ test('the last step, its cause, the first dropped message and the faults are the
   expect(ranked(everyFault).slice(0, 6)).toEqual([last, discard, cause, ...earlier]);
 });
 
-test('a milestone of the spec comes next after the last step', () => {
+test('a milestone of the spec comes next after the last step and a stale read', () => {
   const storyboard = {
     milestones: { 'bob has rowed': ({ trips }: { trips: { bob: number } }) => trips.bob > 0 },
     shows: {},
@@ -81,5 +81,6 @@ test('a milestone of the spec comes next after the last step', () => {
     configure(spec(ferry, { about, properties, storyboard })),
     'bob has made five trips',
   );
-  expect(ranked(trace).slice(0, 2)).toEqual([10, 2]);
+  // Bob reads Ann's trips in step 8, she rows in step 9, and he rows again.
+  expect(ranked(trace).slice(0, 4)).toEqual([10, 8, 9, 2]);
 });

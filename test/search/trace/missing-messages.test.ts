@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { deadlockFree, invariant, reachable, spec, vocabulary } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
+import type { Box } from '../../../checker/output/render/diagram.ts';
 import { drawSequenceDiagram } from '../../../checker/output/render/sequence-diagram.ts';
 import { drawStoryboardTable } from '../../../checker/output/render/storyboard-table.ts';
 import { executionToText } from '../../../checker/output/render/trace-text.ts';
@@ -49,6 +50,12 @@ const traceOf = (property: string, set = {}) => findTrace(configure(refusal, { s
 
 const missingIn = (trace: Trace) =>
   missingMessages(trace).map(({ to, message }) => `${message.kind} → ${to}`);
+
+const textOf = (box: Box | undefined) =>
+  box?.text
+    .flatMap(({ lines }) => lines)
+    .join(' ')
+    .replaceAll(/\s+/g, ' ');
 
 describe('a step that only sends a message', () => {
   test('is shown if the property reads the network', () => {
@@ -118,8 +125,8 @@ test('the receiver of a missing message has a lane, even if it takes no step', (
   const { boxes, lines } = drawSequenceDiagram(traceOf('not done while refusing'), 0);
   const boxNamed = (name: string) => boxes.find((box) => box.name === name);
   expect(boxNamed('lane_1')?.text[0]?.lines).toEqual(['client']);
-  expect(boxNamed('missing_3')?.centre.x).toBe(boxNamed('lane_1')?.centre.x);
-  expect(lines.find(({ name }) => name === 'message_1_3')?.style).toBe('dashed');
+  expect(textOf(boxNamed('step_1'))).toContain('no → client: has not arrived');
+  expect(lines.filter(({ name }) => name.startsWith('message_1_'))).toEqual([]);
 });
 
 test('the arrows of two messages that arrive in order do not cross', () => {
@@ -152,23 +159,11 @@ describe('a gate that opens before it is locked', () => {
     expect(headers.flatMap(({ text }) => text[0]?.lines)).toEqual(['isOpen', 'isLocked']);
   });
 
-  test.each([
-    { count: 2, points: 4, label: 'no has not arrived' },
-    {
-      count: 3,
-      points: 2,
-      label: 'no from client (sent at the start) has not arrived',
-    },
-  ])(
-    '$count missing messages share a row, with arrows of $points points',
-    ({ count, points, label }) => {
-      const { boxes, lines } = drawSequenceDiagram(traceWith(count), 0);
-      const missing = boxes.filter(({ name }) => name.startsWith('missing_'));
-      const labels = missing.map(({ text }) => text.flatMap((one) => one.lines).join(' '));
-      expect(labels.map((text) => text.replace(/ +/g, ' '))).toEqual(Array(count).fill(label));
-      expect(new Set(missing.map(({ centre }) => centre.y)).size).toBe(1);
-      const arrows = lines.filter(({ name }) => name.startsWith('message_'));
-      expect(arrows.map((arrow) => arrow.points.length)).toEqual(Array(count).fill(points));
-    },
-  );
+  test('names the initial messages that never arrive in the header of their sender', () => {
+    const { boxes, lines } = drawSequenceDiagram(traceWith(2), 0);
+    expect(textOf(boxes.find(({ name }) => name === 'lane_1'))).toContain(
+      'no → server-1, server-2: has not arrived',
+    );
+    expect(lines.filter(({ name }) => name.startsWith('message_'))).toEqual([]);
+  });
 });

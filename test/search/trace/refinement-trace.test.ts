@@ -23,11 +23,11 @@ test('each step has the step of the abstract system', () => {
           = possession: owners {member-1}
 
        1  node-1  pass: with → without
-                  = possession: give member-1 (owners − member-1, owners + member-2)
+                  = possession: give member-1 (owners − {member-1}, owners + {member-2})
        2  node-2  the network duplicates token from node-1
        3  node-2  receives token from node-1 (step 1): without → with
        4  node-2  pass: with → without; token → node-1: has not arrived
-                  ≠ possession: no action allows this (owners + member-1)
+                  ≠ possession: no action allows this (owners + {member-1})
 
     Violated: one node owns the token
       no action of possession leads from {owners {member-2}} to {owners {member-1, member-2}}; there it can only give member-2
@@ -63,10 +63,10 @@ test('diagrams have a lane for the abstract system', () => {
       "possession",
       "owners = {member-1}",
       "give member-1",
-      "owners − member-1",
-      "owners + member-2",
+      "owners − {member-1}",
+      "owners + {member-2}",
       "no action allows this",
-      "owners + member-1",
+      "owners + {member-1}",
     ]
   `);
   expect(lastLane(lateTrace)).toMatchInlineSnapshot(`

@@ -48,7 +48,7 @@ test('a divergence shows the steps that lead to it', async () => {
        3  client-1  receives granted from server: waiting → inside
        4  client-1  leave: inside → done; release → server: has not arrived
        5  client-2  ask: idle → waiting
-       6  server    receives acquire from client-2: + client-2
+       6  server    receives acquire from client-2: + [client-2]
 
     expected [ client-2 ] to deeply equal []"
   `);

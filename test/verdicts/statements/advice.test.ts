@@ -34,7 +34,7 @@ test('a model with an adversary is not told to change its network', async () => 
 
 test('the key steps include the deletion that lets the last write succeed', async () => {
   const { out } = await check(lateFence);
-  expect(keyStepsIn(out)).toMatch(/gc: wal − 3\n.*wal \+ 3: e2w1/s);
+  expect(keyStepsIn(out)).toMatch(/gc: .*wal − \{3\}\n.*wal \+ \{3: e2w1\}/s);
 });
 
 test('the summaries keep each step of a cycle that changes what the property reads', async () => {

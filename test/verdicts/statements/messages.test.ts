@@ -45,23 +45,29 @@ function factsOf(execution: ModelExecution): readonly string[] {
     [
       ...(steps[start - 1]?.sent ?? []),
       ...network.filter((one) => !networks[start - 1]?.includes(one)),
-    ].map((one) => fact(start, one.message.kind, one.to, fateOf(one, start))),
+    ].map((one) => {
+      const fate = fateOf(one, start);
+      // The step that loses a message does not say when it was sent.
+      return fact(fate.startsWith('lost') ? '' : start, one.message.kind, one.to, fate);
+    }),
   );
 }
 
 /** The statements of a printed trace, in the form of `factsOf`. */
 function statementsIn(text: string): readonly string[] {
-  return text.split(/^(?= +(?:\d+|…) {2})/m).flatMap((block) => {
-    const [number, lane] = block.trim().split(/ +/);
+  return text.split(/^(?= {0,3}(?:[\d–]+|…) )/m).flatMap((block) => {
+    const [number, lane] = block.trim().replace(/^\d+–/, '').split(/ +/);
     const [kind] = /p[io]ng/.exec(block) ?? [];
     const origin = block.includes('the start)')
       ? 0
       : (/step (\d+)\)/.exec(block)?.[1] ?? Number(number) - 1);
-    if (number === '…') return fact(origin, kind, lane, /\) (?:was )?(.*)/.exec(block)?.[1]);
+    if (number === '…') return fact(origin, kind, lane, /\) (.*)/.exec(block)?.[1]);
     const sends = [...block.matchAll(/(p[io]ng) → ([^:]+): ([^;\n]+)/g)].flatMap(
       ([, sent, receivers, fate]) =>
         receivers!.split(', ').map((to) => fact(number, sent, to, fate)),
     );
+    for (const [, lost, to] of block.matchAll(/loses (p[io]ng).*? to ([\w-]+)/g))
+      sends.push(fact('', lost, to, `lost in step ${number}`));
     return block.includes('  receives ')
       ? [...sends, fact(origin, kind, lane, `deliver in step ${number}`)]
       : sends;

@@ -59,7 +59,12 @@ export function Chart(props: PaneProps): JSX.Element {
   const from = last?.bottom ?? header;
   const [width, height] = [drawing.right + 2 * MARGIN, drawing.bottom + 16];
   // The style sheet scales the chart, and places the other panes, by these measures.
-  const measures = { '--width': `${width}px`, '--ratio': width / height, '--zoom': zoom };
+  const measures = {
+    '--width': `${width}px`,
+    '--ratio': width / height,
+    '--zoom': zoom,
+    '--processes': trace.processes.length,
+  };
   const zoomBy = (factor: number) => () =>
     setZoom((factor * document.querySelector('.chart .steps')!.clientWidth) / width);
   const viewBox = (top: number, bottom: number) => `${-MARGIN} ${top} ${width} ${bottom - top}`;

@@ -165,10 +165,14 @@ function faultsOf({ faults, partition }: StateJson): Fields {
 function endsOf({ connectionEnds = [] }: StateJson): Fields {
   const ends = isList(connectionEnds) ? connectionEnds.filter(isObject) : [];
   return new Map(
-    ends.map(({ from, to, isOpen, isStale, superseded }) => {
-      const notices = Number(isStale) + Number(superseded);
-      const status = isOpen && !isStale ? 'open' : 'ended';
-      return [`${from} → ${to}`, notices === 0 ? status : `${status}, pending notices: ${notices}`];
+    ends.map(({ from, to, isOpen, isStale, isClosed, superseded }) => {
+      const status = isOpen && !isStale ? 'open' : isClosed ? 'closed' : 'ended';
+      const old = Number(superseded) === 1 ? 'the old one' : `${superseded} old ones`;
+      const unknown = [isStale ? 'this one' : [], superseded ? old : []].flat().join(' and ');
+      return [
+        `${from} → ${to}`,
+        unknown ? `${status}; has yet to learn that ${unknown} ended` : status,
+      ];
     }),
   );
 }

@@ -8,14 +8,13 @@ import { withThrowingStep } from '../../../search/trace/causes/throwing-step.ts'
 import { tornWriteAdvice } from '../../../search/trace/causes/torn-writes.ts';
 import {
   type DisplayStep,
-  describeMissing,
   describeUndelivered,
   displayStepsOf,
   effectsOf,
   isIgnored,
 } from '../../../search/trace/display-steps.ts';
-import { missingMessages } from '../../../search/trace/message-lifetimes.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
+import { describeReads } from '../../../search/trace/shared-reads.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { storyOf } from '../adversary-story.ts';
 import { laneHeaders, lanesToDraw } from '../chart-lanes.ts';
@@ -36,10 +35,10 @@ const STYLES = {
   loop: 'color=purple4, peripheries=2',
   repeat: 'color=purple4, penwidth=3',
   fault: 'fillcolor=peachpuff',
-  cause: 'fontcolor=orangered4, color=orangered3, penwidth=3',
+  restart: 'fillcolor=honeydew2',
+  cause: 'fontcolor=orangered4, color=red3, penwidth=3',
   message: 'color=dodgerblue4',
   lost: 'color=orangered3, style=dashed',
-  pending: 'color=gray60, fontcolor=gray40, style=dashed',
   violation: 'fillcolor=orangered3, fontcolor=white',
   witness: 'fillcolor=darkgreen, fontcolor=white',
   pruned: 'fillcolor=cornsilk',
@@ -60,7 +59,7 @@ export function traceToDot(original: Trace): string {
   const trace = withThrowingStep(storyOf(original));
   const steps = allSteps(trace);
   const lanes = lanesToDraw(trace, steps, false);
-  const rows = [...steps.map((step) => stepRow(trace, step)), ...missingRows(trace)];
+  const rows = steps.map((step) => stepRow(trace, step));
   const title = [headline(trace), ...describeVariant(trace), describeSettings(trace).join(', ')];
   const statements = [
     ...dotComment(`${verdictLine(trace)}\n${trace.property.reason}`),
@@ -95,30 +94,18 @@ function stepRow(trace: Trace, step: DisplayStep): Row {
   const classes: Class[] = [];
   if (number > (trace.loop ?? Infinity)) classes.push('loop');
   if (isFault(transition)) classes.push('fault');
+  if (transition.kind === 'restart') classes.push('restart');
   if (wrongResults.length > 0) classes.push('cause');
   const lines = [
     ...(number - 1 === trace.loop ? ['From here, the steps repeat forever:'] : []),
     `${number}. ${lane === undefined ? '' : `${lane}: `}${transitionText(step)}`,
     ...(isIgnored(step) ? ['no effect'] : []),
+    ...describeReads(step.sharedReads),
     ...effectsOf({ ...step, wrongResults: wrongResults.map((line) => `!! ${line}`) }),
-    ...describeUndelivered(step),
+    ...describeUndelivered(step.sends),
     ...abstractStep(trace, step),
   ];
   return { id: `step${number}`, lane, lines, classes, received };
-}
-
-/** A message that never arrives names the step that sent it, because an edge from there would cross most of the graph. */
-const missingRows = (trace: Trace): readonly Row[] =>
-  missingMessages(trace).map((message, index) => ({
-    id: `missing${index + 1}`,
-    lane: message.to,
-    lines: [`${message.to}: ${describeMissing(message)}`],
-    classes: [messageClass(message)],
-  }));
-
-function messageClass({ end, lostAt }: NonNullable<Row['received']>): Class {
-  if (end === undefined) return lostAt === undefined ? 'pending' : 'lost';
-  return end.how === 'deliver' ? 'message' : 'lost';
 }
 
 /** A node for each lane, with its initial state. */
@@ -147,8 +134,8 @@ function rowStatements(rows: readonly Row[], lanes: readonly string[]): readonly
     ];
     if (received === undefined) return statements;
     const sender = idOf(received.start, lanes.lastIndexOf(received.from));
-    const kind = received.duplicatedAt.includes(number) ? 'message' : messageClass(received);
-    return [...statements, arrow(sender, id, kind)];
+    const isLost = received.end?.step === number && received.end.how !== 'deliver';
+    return [...statements, arrow(sender, id, isLost ? 'lost' : 'message')];
   });
 }
 

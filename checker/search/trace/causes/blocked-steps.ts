@@ -32,7 +32,7 @@ const actorOf = ({ transition }: ModelCall) =>
 
 /**
  * One sentence for each action or handler that could make progress and does not. Those that a variant affects come first, then those
- * without any effect that pass the most conditions.
+ * that pass the most conditions.
  * @param loop the number of steps before the cycle; all steps, if the execution stops at its end
  */
 export function describeBlockedSteps(
@@ -51,7 +51,7 @@ export function describeBlockedSteps(
   const probes = probesOfModules(relevant.flatMap(({ reached }) => reached));
   const functions = [...groupBy(relevant.toReversed(), functionOf).values()];
   const ranked = functions
-    .flatMap((all) => explain(all, relevant, probes))
+    .flatMap((calls) => explain(calls, probes))
     .sort((a, b) => a.rank - b.rank);
   return [...groupBy(ranked, (call) => nameOf(call) + call.text).values()].map(merge);
 }
@@ -77,26 +77,21 @@ function attemptsIn(execution: ModelExecution, loop: number) {
   });
 }
 
-/**
- * Explains the last of a function's calls that is taken, or else the disabled call that passes the most conditions. Of a call with an
- * effect, it explains only the last branch that its process never reaches in `all` calls.
- */
-function explain(calls: readonly Attempt[], all: readonly Attempt[], probes: readonly Probe[]) {
+/** Explains the last of a function's calls that is taken, unless it has an effect, or else the disabled call that passes the most conditions. */
+function explain(calls: readonly Attempt[], probes: readonly Probe[]) {
   const candidates = calls.filter(({ isDeclined }) => !isDeclined);
   const call = minBy(candidates, ({ step, reached }) => -(step || reached.length));
-  if (call === undefined) return [];
-  const { transition, reached, hasEffect, step } = call;
+  if (call === undefined || call.hasEffect) return [];
+  const { transition, reached, step } = call;
   const run = () => collectOverriddenCalls(() => call.run(call.input));
   const [result, overridden] = run();
   const decisive = decisiveCalls(overridden, () => outcomeKey(run()[0]) === outcomeKey(result));
   const overrides = overrideJsons(decisive).map((json) => describeOverride(json, transition));
-  const own = all.filter((other) => actorOf(other) === actorOf(call));
-  const excused = hasEffect ? own.flatMap((other) => other.reached) : reached;
-  const causes = [...overrides, ...obstaclesOf(probes, reached, excused).slice(hasEffect ? -1 : 0)];
+  const causes = [...overrides, ...obstaclesOf(probes, reached)];
   if (step && causes.length === 0) return [];
   const disabled = candidates.length < calls.length ? 'is repeatedly disabled' : 'is not enabled';
-  const verdict = hasEffect ? 'skips a branch' : step ? 'makes no progress' : disabled;
-  const rank = overrides[0] ? -Number.MAX_VALUE : hasEffect || !causes[0] ? 1 : -reached.length;
+  const verdict = step ? 'makes no progress' : disabled;
+  const rank = overrides[0] ? -Number.MAX_VALUE : causes[0] ? -reached.length : 1;
   return [{ ...call, rank, text: causes[0] ? `${verdict}: ${causes.join('; ')}` : verdict }];
 }
 

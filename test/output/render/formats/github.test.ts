@@ -63,7 +63,7 @@ test('the summary of a job', () => {
       Note over p1: at waiting → inside<br/>token 0 → 1
       Note over p2: 4. ask<br/>at idle → waiting
       p2->>p0: 5. acquire
-      Note over p0: queue + client-2<br/>token 1 → 2
+      Note over p0: queue + [client-2]<br/>token 1 → 2
       p0->>p2: 6. granted {token 2}
       Note over p2: at waiting → inside<br/>token 0 → 2
       Note over p0,p2: Violated: two clients are never inside at once<br/>client-1 {at inside} and client-2 {at inside}
@@ -79,7 +79,7 @@ test('the summary of a job', () => {
        2  server    receives acquire from client-1: queue [] → [client-1], token 0 → 1
        3  client-1  receives granted {token 1} from server: at waiting → inside, token 0 → 1
        4  client-2  ask: at idle → waiting
-       5  server    receives acquire from client-2: queue + client-2, token 1 → 2
+       5  server    receives acquire from client-2: queue + [client-2], token 1 → 2
        6  client-2  receives granted {token 2} from server: at waiting → inside, token 0 → 2
 
     Violated: two clients are never inside at once

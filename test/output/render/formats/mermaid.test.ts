@@ -39,7 +39,7 @@ test('a state-machine model', () => {
       participant p2 as worker-3
       Note over p0,p2: counters: 4 steps
       Note over p0,p2: begins with marks {"odd start"}
-      Note over p0,p2: 1. tick<br/>turn 0 → 2<br/>marks + hop
+      Note over p0,p2: 1. tick<br/>turn 0 → 2<br/>marks + {hop}
       Note over p0: 2. prepare<br/>worker working → prepared
       Note over p1: 3. prepare<br/>worker working → prepared
       Note over p2: 4. prepare<br/>worker working → prepared

@@ -35,7 +35,7 @@ test('a counterexample has the lines of its property and its handlers, and quote
   const project = projectWith({ 'tickets.ts': code });
   const args = 'tickets --variant sells --workers 1 --output sarif=a.sarif'.split(' ');
   const { out } = await started(args, 'check', {}, project);
-  expect(out).toContain('Correct rule: isFree: The office has no ticket.\n');
+  expect(out).toContain('The rule says “The office has no ticket.”\n');
   const sarif = readFileSync(join(project, 'a.sarif'), 'utf8');
   const [{ locations, codeFlows }] = JSON.parse(sarif).runs[0].results;
   const at = (startLine: number) => ({

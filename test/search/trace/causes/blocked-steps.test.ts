@@ -21,6 +21,6 @@ test('an action that the cycle takes is not blocked', async () => {
 
 test('a change to a map shows the key', async () => {
   const { counterexample } = await check(keys);
-  expect(counterexample?.text).toContain('1  remove old: cloud − old, tombstones + old: 0\n');
+  expect(counterexample?.text).toContain('1  remove old: cloud − {old}, tombstones + {old: 0}\n');
   expect(counterexample?.trace.blocked).toBeUndefined();
 });

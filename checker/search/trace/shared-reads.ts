@@ -1,0 +1,91 @@
+/** Relates the reads of a state-machine model's steps to the writes of other actors, so that a trace can show a stale read. */
+
+import { addTo, groupBy } from '../../language/collections.ts';
+import { formatAbbreviated } from '../../language/values/abbreviate.ts';
+import { areEqualJson, type Json } from '../../language/values/canonical.ts';
+import { joinNames } from '../../language/values/format.ts';
+import { decodeJson } from '../../language/values/json.ts';
+import type { StateJson } from '../semantics/transition.ts';
+import { type Actors, actorIn, entriesByName } from './actors.ts';
+import type { StatePath, Trace } from './trace.ts';
+
+/** A part of the state that a step reads, and that another actor changes at some point of the trace. */
+export interface SharedRead {
+  readonly part: StatePath;
+  /** The value of the whole field before the step. */
+  readonly json: Json;
+  /** Whether the step changes the part too. */
+  readonly isWritten: boolean;
+  /** The step that has last changed the part. */
+  readonly since: number | undefined;
+  /** The step that next changes it, if that is another actor's and the reader goes on afterwards: the read is then stale. */
+  readonly until: number | undefined;
+}
+
+/** The shared reads of each step. A step without an actor counts as an actor of its own. */
+export function sharedReadsOf(trace: Trace, actors: Actors): readonly (readonly SharedRead[])[] {
+  const { initial, steps } = trace;
+  if (!steps.some(({ inputs }) => inputs)) return steps.map(() => []);
+  const lanes = steps.map(({ transition }, index) => actorIn(transition, actors) ?? index);
+  const lastSteps = new Map(lanes.map((lane, index) => [lane, index + 1]));
+  const states: StateJson[] = [initial];
+  const writes = new Map<string, number[]>();
+  for (const [index, { changed, rewritten = [] }] of steps.entries()) {
+    for (const part of [
+      ...changedParts(states[index]!, changed),
+      ...rewritten.map((field) => [field]),
+    ])
+      addTo(writes, JSON.stringify(part), index + 1);
+    states.push({ ...states[index], ...changed });
+  }
+  return steps.map(({ inputs = [] }, index) => {
+    const isOthers = (step: number) => lanes[step - 1] !== lanes[index];
+    return inputs.flatMap((part) => {
+      const all = writes.get(JSON.stringify(part)) ?? [];
+      if (!all.some(isOthers)) return [];
+      const [isWritten, since] = [all.includes(index + 1), all.findLast((step) => step <= index)];
+      const next = all.find((step) => step > index + 1) ?? Infinity;
+      const until = isOthers(next) && next < lastSteps.get(lanes[index]!)! ? next : undefined;
+      return {
+        part,
+        json: states[index]![part[0]] ?? null,
+        isWritten,
+        since,
+        until,
+      };
+    });
+  });
+}
+
+/** The fields that a step changes, and their entries that it changes. */
+const changedParts = (before: StateJson, changed: StateJson): readonly StatePath[] =>
+  Object.entries(changed).flatMap(([field, after]) => {
+    const [old, now] = [entriesByName(before[field] ?? null), entriesByName(after)];
+    const keys = [...new Set([...old.keys(), ...now.keys()])];
+    const changedKeys = keys.filter((key) => !areEqualJson(old.get(key), now.get(key)));
+    return [[field], ...changedKeys.map((key): StatePath => [field, key])];
+  });
+
+/** A read of a part that the step also changes needs no words, because the change shows the old value. */
+export const isShown = ({ isWritten }: SharedRead): boolean => !isWritten;
+
+/** The width of a value that was read, in characters. Several entries that need more than twice as much are only named. */
+const VALUE_WIDTH = 40;
+
+/** Describes the reads of a step: `total is 0 (stale after step 15)`, `log[1] is absent`. */
+export const describeReads = (reads: readonly SharedRead[]): readonly string[] =>
+  [...groupBy(reads.filter(isShown), ({ part }) => part[0])].flatMap(([field, all]) => {
+    const whole = all.find(({ part }) => part.length === 1);
+    const lines = (whole ? [whole] : all).map(describeRead);
+    const isBrief = lines.length === 1 || lines.join().length <= 2 * VALUE_WIDTH;
+    if (isBrief || all.some(({ until }) => until !== undefined)) return lines;
+    return `reads ${joinNames(all.map(({ part }) => part[1] ?? ''))} in ${field}`;
+  });
+
+function describeRead({ part: [field, key], json, until }: SharedRead): string {
+  const value = key === undefined ? json : entriesByName(json).get(key);
+  const entry = decodeJson(json).kind === 'record' ? `${field}.${key}` : `${field}[${key}]`;
+  const name = key === undefined ? field : entry;
+  const text = value === undefined ? 'absent' : formatAbbreviated(value, VALUE_WIDTH);
+  return `${name} is ${text}${until === undefined ? '' : ` (stale after step ${until})`}`;
+}

@@ -1,0 +1,97 @@
+import { expect, test } from 'vitest';
+import { check } from '../../../checker/commands/library/check.ts';
+import type { Spec } from '../../../checker/index.ts';
+import { configure } from '../../../checker/language/spec/configuration.ts';
+import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
+import { causeToText, traceToText } from '../../../checker/output/render/trace-text.ts';
+import { briefMessage } from '../../../checker/search/trace/phrases.ts';
+import { replayTrace } from '../../../checker/search/trace/replay.ts';
+import type { Trace } from '../../../checker/search/trace/trace.ts';
+import { endlessPing } from './cases/blocked-steps-noise.ts';
+import { expiringLease } from './cases/clock-not-shown.ts';
+import { nested } from './cases/diagram-hides-nested-message.ts';
+import { staleRead } from './cases/key-steps-omit-the-stale-read.ts';
+import { lostGreeting } from './cases/lost-message-in-loop.ts';
+import { staleClose } from './cases/needless-fault.ts';
+
+const traceOf = async (subject: Spec, variant?: string): Promise<Trace> =>
+  (await check(subject, variant === undefined ? {} : { variant })).counterexample!.trace;
+
+const textIn = (trace: Trace, name: string) =>
+  traceToDiagram(trace)
+    .boxes.find((box) => box.name === name)
+    ?.text.flatMap(({ lines }) => lines)
+    .join(' ')
+    .replaceAll(/\s+/g, ' ');
+
+test('a step with an effect is not blocked, and the condition is stated once', async () => {
+  const { blocked, property } = await traceOf(endlessPing);
+  expect(blocked).toEqual([]);
+  expect(property.reason).toMatchInlineSnapshot(
+    `"the condition is never true (at the start: node-1 {done false}, node-2 {done false})"`,
+  );
+});
+
+test('the clock that a property reads is shown, and consecutive ticks share a line', async () => {
+  const trace = await traceOf(expiringLease);
+  expect(traceToText(trace)).toMatchInlineSnapshot(`
+    "clock-not-shown: 3 steps
+
+       1  holder  take: until none → 1
+     2–3  holder  its clock ticks 2 times: clock 0 → 2
+
+    Violated: valid
+      the condition is false with holder {until 1, clock 2}
+    "
+  `);
+  expect(textIn(trace, 'step_2')).toBeUndefined();
+  expect(textIn(trace, 'step_3')).toMatch(/^2–3\. /);
+});
+
+test('a long field of a message keeps its beginning', async () => {
+  const trace = await traceOf(nested);
+  expect(traceToText(trace)).toContain('set {metadata {version 7, …}}');
+  expect(textIn(trace, 'below_2')).toBe('metadata {version 7, …}');
+  const entries = [{ term: 1, command: 'x'.repeat(60) }, { term: 2 }];
+  expect(briefMessage({ kind: 'append', entries })).toBe(
+    'append {entries [{term 1, …}, {term 2}]}',
+  );
+});
+
+test('a stale read is a key step, has a row in the storyboard, and a dashed arrow', async () => {
+  const trace = await traceOf(staleRead);
+  expect(causeToText(trace, Infinity)).toMatchInlineSnapshot(`
+    "  the condition is false with files {24 members, such as writer-2-9}, total 1, commits 2
+
+    Key steps:
+       2  writer-2  read: total is 0 (stale after step 27); at 0 → 1
+      25  writer-2  put: files + {writer-2-11}
+      26  writer-2  put: files + {writer-2-12}
+      27  writer-1  commit: total 0 → 1; commits 0 → 1
+      28  writer-2  commit: commits 1 → 2"
+  `);
+  expect(textIn(trace, 'frame_2_2')).toContain('total is 0 (stale after step');
+  expect(textIn(trace, 'shared_2')).toContain('total is 0');
+  expect(traceToDiagram(trace).lines.find(({ name }) => name === 'access_2')?.style).toBe('dashed');
+});
+
+test('a lost message is mentioned once, and ends in a cross on the line of the break', async () => {
+  const trace = await traceOf(lostGreeting);
+  expect(traceToText(trace).match(/.*hello.*/g)).toEqual([expect.stringContaining('loses hello')]);
+  const { lines, boxes } = traceToDiagram(trace);
+  const breakY = lines.find(({ name }) => name === 'all_2')?.points[0]?.y;
+  const hello = lines.find(({ name }) => name === 'message_1_2_lost_1');
+  expect(hello).toMatchObject({ arrow: false });
+  expect(hello?.points.at(-1)?.y).toBe(breakY);
+  expect(boxes.find(({ name }) => name === `cross_${hello?.name}`)?.centre).toEqual(
+    hello?.points.at(-1),
+  );
+});
+
+test('of equally short counterexamples, one without a fault is reported', async () => {
+  const trace = await traceOf(staleClose, 'bug');
+  const kinds = trace.steps.map(({ transition }) => transition.kind);
+  expect(kinds).toHaveLength(6);
+  expect(kinds).not.toContain('disconnect');
+  expect(replayTrace(trace, configure(staleClose, { variant: 'bug' })).verdict).toBe('confirmed');
+});
