@@ -13,13 +13,18 @@ export interface StoryboardDefinition<S extends Subject> {
    * frame shows the state in which the predicate becomes true, or the step for `eachStep`.
    */
   readonly milestones: { readonly [name: string]: StatePredicate<S> | EachStep<S> };
-  /** The displayed parts of each process of a role, by name. A missing role is not shown. */
-  readonly shows: {
-    readonly [Role in keyof S['locals']]?: (
-      local: S['locals'][Role],
-      about: About<S['world']>,
-    ) => DisplayedParts;
-  };
+  /**
+   * The displayed parts of each process of a role, by name. A missing role is not shown. A state-machine model has no roles, so each of
+   * its functions receives the whole state and fills one row.
+   */
+  readonly shows: S['world'] extends undefined
+    ? { readonly [row: string]: (state: S['view']) => DisplayedParts }
+    : {
+        readonly [Role in keyof S['locals']]?: (
+          local: S['locals'][Role],
+          about: About<S['world']>,
+        ) => DisplayedParts;
+      };
 }
 
 /** Parts of a process by name: `true` shows the name itself as a badge; `false`, `null` and `undefined` show nothing. */
@@ -31,7 +36,7 @@ interface DisplayedParts {
 export interface Storyboard {
   readonly milestones: readonly (readonly [name: string, predicate: Predicate])[];
   readonly shows: Readonly<
-    Record<string, ((local: unknown, about: About<unknown>) => DisplayedParts) | undefined>
+    Record<string, ((local: unknown, about?: About<unknown>) => DisplayedParts) | undefined>
   >;
 }
 

@@ -1,5 +1,6 @@
 /** Builds the frames of a spec's own storyboard, which summarises a long trace by the state of each process after the spec's milestones. */
 
+import { mapValues } from '../../language/collections.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import type { World } from '../../language/model/subject.ts';
 import type { Predicate } from '../../language/property/property.ts';
@@ -77,14 +78,16 @@ function findMilestones(
   });
 }
 
-/** The displayed parts of each process after a step. */
+/** The displayed parts of each process after a step, or of each declared row in a state-machine model. */
 function displayedPartsAfter(
   { shows }: Storyboard,
-  { processes }: ModelInstance,
+  { kind, processes }: ModelInstance,
   execution: ModelExecution,
   step: number,
 ): StoryboardFrame['shows'] {
   const view = execution.system.view(statesOf(execution)[step]!);
+  if (kind === 'system')
+    return mapValues(shows, (show) => toStoryboardParts(show?.(view.view) ?? {}));
   // Only a protocol has processes, and its world has this type.
   const world = view.world as World<unknown>;
   return Object.fromEntries(

@@ -1,5 +1,15 @@
 import { expect, test } from 'vitest';
-import { bar, cells, each, eachStep, invariant, spec, vocabulary } from '../../../checker/index.ts';
+import {
+  bar,
+  behaviour,
+  cells,
+  each,
+  eachStep,
+  invariant,
+  spec,
+  system,
+  vocabulary,
+} from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { traceToDiagram } from '../../../checker/output/render/trace-diagram.ts';
 import { traceFromJson, traceToJson } from '../../../checker/output/render/trace-json.ts';
@@ -88,4 +98,25 @@ test('a short one has none', () => {
   const { trace, isConfirmed } = runOf(8);
   expect(trace.frames).toEqual([]);
   expect(isConfirmed).toBe(true);
+});
+
+test('each row of a state-machine model shows a function of the whole state', () => {
+  const counter = system({
+    name: 'counter',
+    define: () => behaviour({ count: 0 }, { add: ({ count }) => ({ count: count + 1 }) }),
+  });
+  const configuration = configure(
+    spec(counter, {
+      about: 'a counter',
+      properties: [invariant('small', ({ count }) => count < 10)],
+      storyboard: {
+        milestones: { 'half way': ({ count }) => count === 5 },
+        shows: { total: ({ count }) => ({ twice: 2 * count }) },
+      },
+    }),
+  );
+  expect(findTrace(configuration, 'small').frames).toEqual([
+    { step: 5, text: 'half way', shows: { total: [{ name: 'twice', value: '10' }] } },
+    { step: 10, shows: { total: [{ name: 'twice', value: '20' }] } },
+  ]);
 });
