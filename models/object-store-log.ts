@@ -7,7 +7,9 @@
  * free slot, where the previous writer would append. A garbage collector deletes the slots that the snapshot covers.
  *
  * The store is linearizable, so each call is one step. A write that times out stays pending: it may take effect at any
- * later time, or never, while its writer retries it. See `docs/how-to/designs-around-a-shared-store.md`.
+ * later time, or never, while its writer retries it. So may a write whose writer crashes. A conditional write fails with
+ * 412 if its condition is false, and may fail with 409 if it overlaps a pending write of the same object.
+ * See `docs/how-to/designs-around-a-shared-store.md`.
  *
  * Left out: failed reads, which change nothing, and readers, who see what a new writer replays. Simplified: the snapshot
  * is part of the manifest, and the collector reads and deletes in one step. `start` never falls, so a stale read would
@@ -67,7 +69,10 @@ const rules = rulebook({
   /** The store replaces the manifest only if the writer has seen its current version. */
   mayReplace: (seen: string, current: string) => seen === current,
 
-  /** A retry can conflict with its own first attempt. The epoch in the slot shows whether it did. */
+  /** A 409 says nothing about the condition, so the writer sends the same write again. */
+  retries409: (): boolean => true,
+
+  /** A retry can get a 412 because of its own first attempt. The epoch in the slot shows whether it did. */
   isOwn: (found: number, epoch: number) => found === epoch,
 
   /** A writer passes only the entries of earlier writers. */
@@ -113,6 +118,20 @@ const writeOf = ({ at, etag, epoch, slot, record, records }: Writer): Write =>
       : { ifMatch: etag, epoch, start: slot, snapshot: records },
   );
 
+/** The object that a write is for. */
+const keyOf = (write: Write) => ('slot' in write ? write.slot : 'manifest');
+
+/** The places from which a writer sends a write. */
+const WRITING = ['claiming', 'putting', 'open'] as const;
+
+/** What a writer does after a 412: it finds out who has written. */
+const after412 = (writer: Writer): Outcome => ({
+  writer:
+    writer.at === 'claiming'
+      ? CLOSED
+      : { ...writer, at: writer.at === 'putting' ? 'reading' : 'confirming' },
+});
+
 const pass = (writer: Writer, { record }: Entry): Writer => ({
   ...writer,
   slot: writer.slot + 1,
@@ -145,7 +164,7 @@ const calls = {
   },
   claimEpoch(state: State, writer: Writer): Outcome {
     const written = apply(state, writeOf(writer));
-    if (!written) return { writer: CLOSED };
+    if (!written) return after412(writer);
     return {
       ...written,
       writer: { ...writer, at: 'putting', etag: etagOf(writer.epoch, writer.slot) },
@@ -153,9 +172,7 @@ const calls = {
   },
   putEntry(state: State, writer: Writer): Outcome {
     const written = apply(state, writeOf(writer));
-    return written
-      ? { ...written, ...stored(state, writer) }
-      : { writer: { ...writer, at: 'reading' } };
+    return written ? { ...written, ...stored(state, writer) } : after412(writer);
   },
   readSlot(state: State, writer: Writer): Outcome {
     const entry = state.log.get(writer.slot);
@@ -172,10 +189,33 @@ const calls = {
   },
   checkpoint(state: State, writer: Writer): Outcome {
     const written = apply(state, writeOf(writer));
-    if (!written) return { writer: { ...writer, at: 'confirming' } };
+    if (!written) return after412(writer);
     return { ...written, writer: { ...writer, etag: etagOf(writer.epoch, writer.slot) } };
   },
 };
+
+/** Defines actions that each of these writers can take from certain places. */
+const actionsOf =
+  (ids: readonly ProcessId[]) =>
+  (places: readonly Writer['at'][], act: (state: State, writer: Writer) => Outcome | false) =>
+    forEach<State, ProcessId>(ids, (state, id) => {
+      const before = state.writers.get(id, CLOSED);
+      const outcome = places.includes(before.at) && act(state, before);
+      if (!outcome) return false;
+      const { writer, ...changes } = outcome;
+      return { ...changes, writers: state.writers.set(id, writer) };
+    });
+
+const initialState = (ids: readonly ProcessId[]): State => ({
+  manifest: { epoch: 0, start: 0, snapshot: List() },
+  log: Map(),
+  pending: Set(),
+  writers: Map(ids.map((id) => [id, CLOSED])),
+  submitted: 0,
+  acknowledged: Set(),
+  timeouts: 0,
+  crashes: 0,
+});
 
 export const objectStoreLog = system({
   name: 'object-store-log',
@@ -188,28 +228,9 @@ export const objectStoreLog = system({
   rules,
   define: (limits) => {
     const ids = processes('writer', limits.writers);
-    const when = (
-      places: readonly Writer['at'][],
-      act: (state: State, writer: Writer) => Outcome | false,
-    ) =>
-      forEach<State, ProcessId>(ids, (state, id) => {
-        const before = state.writers.get(id, CLOSED);
-        const outcome = places.includes(before.at) && act(state, before);
-        if (!outcome) return false;
-        const { writer, ...changes } = outcome;
-        return { ...changes, writers: state.writers.set(id, writer) };
-      });
+    const when = actionsOf(ids);
     return behaviour<State>(
-      {
-        manifest: { epoch: 0, start: 0, snapshot: List() },
-        log: Map(),
-        pending: Set(),
-        writers: Map(ids.map((id) => [id, CLOSED])),
-        submitted: 0,
-        acknowledged: Set(),
-        timeouts: 0,
-        crashes: 0,
-      },
+      initialState(ids),
       {
         readManifest: when(['closed'], calls.readManifest),
         claimEpoch: when(['claiming'], calls.claimEpoch),
@@ -234,13 +255,19 @@ export const objectStoreLog = system({
         ),
 
         timeOut: when(
-          ['claiming', 'putting', 'open'],
+          WRITING,
           ({ pending, timeouts }, writer) =>
             timeouts < limits.timeouts && {
               writer,
               pending: pending.add(writeOf(writer)),
               timeouts: timeouts + 1,
             },
+        ),
+        get409: when(
+          WRITING,
+          ({ pending }, writer) =>
+            pending.some((write) => keyOf(write) === keyOf(writeOf(writer))) &&
+            (rules.retries409() ? { writer } : after412(writer)),
         ),
         arriveLate: forEach(
           ({ pending }) => pending,
@@ -249,6 +276,15 @@ export const objectStoreLog = system({
         crash: when(
           ['putting', 'reading', 'confirming', 'open', 'fenced'],
           ({ crashes }) => crashes < limits.crashes && { writer: CLOSED, crashes: crashes + 1 },
+        ),
+        crashWhileWriting: when(
+          WRITING,
+          ({ pending, crashes }, writer) =>
+            crashes < limits.crashes && {
+              writer: CLOSED,
+              pending: pending.add(writeOf(writer)),
+              crashes: crashes + 1,
+            },
         ),
       },
       { symmetric: [ids] },

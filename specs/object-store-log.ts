@@ -1,5 +1,13 @@
-import type { List } from 'immutable';
-import { because, invariant, reachable, type Spec, spec, stepInvariant } from '../checker/index.ts';
+import { type List, Range } from 'immutable';
+import {
+  because,
+  cells,
+  invariant,
+  reachable,
+  type Spec,
+  spec,
+  stepInvariant,
+} from '../checker/index.ts';
 import { objectStoreLog, type State } from '../models/object-store-log.ts';
 
 /** What a new writer would replay: the snapshot, and the slots from `start` to the first free one. */
@@ -13,6 +21,23 @@ function recoverable({ manifest, log }: State): List<number> {
 }
 
 const isPrefix = (part: List<number>, whole: List<number>) => whole.take(part.size).equals(part);
+
+/** Every slot that has been used, including those that the collector has freed. */
+const slotsOf = ({ manifest, log }: State) =>
+  Range(0, Math.max(manifest.start, (log.keySeq().max() ?? -1) + 1)).map((slot) => {
+    const entry = log.get(slot);
+    if (entry === undefined) return 'free';
+    return entry.record === null ? `fence ${entry.epoch}` : `record ${entry.record}`;
+  });
+
+const writerRow =
+  (name: string) =>
+  ({ writers }: State) => {
+    const writer = writers.find((_, id) => String(id) === name);
+    if (writer === undefined || writer.at === 'closed') return {};
+    const { at, epoch, slot } = writer;
+    return { [at]: true, epoch, slot: at !== 'fenced' && slot };
+  };
 
 export const objectStoreLogSpec: Spec = spec(objectStoreLog, {
   about: 'a log on an object store, with conditional writes, fencing and garbage collection',
@@ -67,6 +92,15 @@ export const objectStoreLogSpec: Spec = spec(objectStoreLog, {
       writers.some(({ at, slot, epoch }) => at === 'reading' && log.get(slot)?.epoch === epoch),
     ),
     reachable(
+      "a dead writer's record is still in flight when its successor has opened the log",
+      ({ pending, writers, timeouts }) =>
+        timeouts === 0 &&
+        pending.some((write) => 'record' in write && write.record !== null) &&
+        writers.some(
+          ({ at, epoch }) => at === 'open' && pending.every((write) => write.epoch < epoch),
+        ),
+    ),
+    reachable(
       'a record survives although its writer crashed before the acknowledgement',
       ({ log, writers, acknowledged }) =>
         log.some(
@@ -77,6 +111,23 @@ export const objectStoreLogSpec: Spec = spec(objectStoreLog, {
         ),
     ),
   ],
+  storyboard: {
+    milestones: {
+      'epoch 2 is claimed': ({ manifest }) => manifest.epoch === 2,
+      'epoch 3 is claimed': ({ manifest }) => manifest.epoch === 3,
+      'a record is acknowledged': ({ acknowledged }) => !acknowledged.isEmpty(),
+      'the snapshot covers a record': ({ manifest }) => !manifest.snapshot.isEmpty(),
+      'the collector frees a slot': (state) => slotsOf(state).includes('free'),
+    },
+    shows: {
+      manifest: ({ manifest: { epoch, start, snapshot } }) => ({ epoch, start, snapshot }),
+      log: (state) => ({ slots: cells(slotsOf(state), state.manifest.start) }),
+      records: ({ acknowledged }) => ({ acknowledged: cells(acknowledged.sort()) }),
+      'writer-1': writerRow('writer-1'),
+      'writer-2': writerRow('writer-2'),
+      'writer-3': writerRow('writer-3'),
+    },
+  },
   scopes: {
     'a timeout': { timeouts: 1 },
     'a crash and a timeout': { writers: 1, crashes: 1, timeouts: 1 },
@@ -94,6 +145,10 @@ export const objectStoreLogSpec: Spec = spec(objectStoreLog, {
     },
     'takes-its-own-write-for-a-fence': {
       set: { isOwn: false },
+      violates: 'only a later epoch fences a writer',
+    },
+    'takes-a-409-for-a-412': {
+      set: { retries409: false },
       violates: 'only a later epoch fences a writer',
     },
     'collects-fences': {
