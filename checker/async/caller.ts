@@ -11,7 +11,7 @@ export const caller = (): string => currentRuntime()?.caller() ?? '';
 /**
  * Names the method of a fake that Holds calls when a task crashes, or dies of an unhandled rejection or an exception in a callback. It is
  * not called when the task's own function throws. The method receives the task's name. Use it to release what the task held, as a database
- * does when a connection closes.
+ * does when a connection closes. No call that the task had in flight reaches this fake afterwards.
  *
  * ```ts
  * async lock() { if (this.owner) return new Promise(() => {}); this.owner = caller(); }

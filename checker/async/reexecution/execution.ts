@@ -167,6 +167,8 @@ export class Execution implements StepContext {
   async crash(task: Task): Promise<void> {
     if (this.#disconnected.has(task)) return;
     this.#disconnected.add(task);
+    // A task that has died of an error is down already.
+    if (!task.isDown) this.#fakeSteps.noteCrash(task);
     task.isDown = true;
     this.blocked.noteCrash(task);
     await this.servers.crash(task);

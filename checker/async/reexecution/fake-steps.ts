@@ -3,6 +3,8 @@
  * strikes in between.
  */
 
+import { onCrash } from '../caller.ts';
+import { orphanText } from '../tasks/step-text.ts';
 import {
   type EnabledStep,
   RESPONSE_FAULT_TEXTS,
@@ -13,11 +15,14 @@ import {
 import type { FakeCall, LiveCallOutcome } from './live-fakes.ts';
 import { valueText } from './serialise.ts';
 import type { StepContext } from './step-context.ts';
+import type { Task } from './task.ts';
 
 export class FakeSteps {
   readonly #context: StepContext;
   /** Calls that have timed out for their task, but may still take effect. */
   readonly #timedOut = new Set<FakeCall>();
+  /** Calls that were in flight when their task crashed. */
+  readonly #orphans = new Set<FakeCall>();
   /** The call whose response the last step has deferred. */
   #justDelayed: FakeCall | undefined;
 
@@ -29,6 +34,14 @@ export class FakeSteps {
     this.#justDelayed = undefined;
   }
 
+  /** Leaves the pending calls of a task in flight, except those to a fake that observes crashes, which closes the task's session. */
+  noteCrash(task: Task): void {
+    for (const call of this.#context.fakes.calls) {
+      const survives = call.receiver !== undefined && !(onCrash in call.receiver);
+      if (call.task === task && !call.isInvoked && survives) this.#orphans.add(call);
+    }
+  }
+
   enabled(): readonly EnabledStep[] {
     const calls = [...this.#context.fakes.calls].filter(({ task }) => !task.isDown);
     return [
@@ -36,6 +49,7 @@ export class FakeSteps {
         call.isInvoked ? this.#responseSteps(call) : this.#sendSteps(call, calls),
       ),
       ...[...this.#timedOut].flatMap((call) => this.#lateEffects(call)),
+      ...Array.from(this.#orphans, (call) => this.#orphanStep(call)),
     ];
   }
 
@@ -107,6 +121,15 @@ export class FakeSteps {
     this.#context.log(call, () => `${call.text()} ${text}`);
     if (isTimeout) this.#timedOut.add(call);
     this.#context.fakes.respond(call, { error: call.lossError() }, true);
+  }
+
+  #orphanStep(call: FakeCall): EnabledStep {
+    const take = () => {
+      this.#orphans.delete(call);
+      this.#context.log(call, () => orphanText(call.text()));
+      this.#context.fakes.invoke(call);
+    };
+    return { actor: call, kind: 'fault', tag: 'orphan', label: call.label, take };
   }
 
   /** A fake that observes crashes takes no more requests from a crashed task. */

@@ -17,6 +17,7 @@ import {
   classifyFailure,
   describeFailure,
   violationText,
+  withResetCode,
 } from '../tasks/failures.ts';
 import { truncateLine } from '../tasks/step-text.ts';
 import { memberAt } from '../tasks/values/members.ts';
@@ -34,6 +35,8 @@ export type LiveCallOutcome = { readonly value: unknown } | { readonly error: un
 export interface FakeCall extends TaskActor {
   readonly label: string;
   readonly text: () => string;
+  /** The member of the world that receives it; undefined if the call has a callback, and so cannot do without its task. */
+  readonly receiver: object | undefined;
   /** The error for a lost request. */
   readonly lossError: () => Error;
   readonly invoke: () => unknown;
@@ -76,7 +79,9 @@ export class LiveFakes {
       (label, args, invoke) => {
         const text = () =>
           `${label}(${args.map((arg) => truncateLine(valueText(arg), 70)).join(', ')})`;
-        return this.#submit(task, { label, text, invoke, lossError: lostRequestError });
+        const hasCallback = args.some((arg) => typeof arg === 'function');
+        const receiver = hasCallback ? undefined : this.#receiverOf(label);
+        return this.#submit(task, { label, text, invoke, receiver, lossError: lostRequestError });
       },
       (callback) => (task.isDown ? undefined : runAs(task, callback)),
       (member) => this.findings.push(missingMember(member)),
@@ -163,6 +168,7 @@ export class LiveFakes {
     const response = await Promise.race([
       this.#submit(task, {
         label: `${method} ${origin}`,
+        receiver: fake,
         lossError: () => new TypeError('fetch failed', { cause: new ConnectionReset() }),
         text: () => `${method} ${origin}${pathname}`,
         invoke: () => Reflect.apply(Reflect.get(fake, 'fetch'), fake, [request]),
@@ -171,6 +177,13 @@ export class LiveFakes {
     ]);
     if (response instanceof Response) return response;
     return abortSearch(`${fakeName}.fetch returned ${valueText(response)}. Return a Response.`);
+  }
+
+  /** A label begins with the name of a fake, as in `db.order.create` and `connect(…).query`. */
+  #receiverOf(label: string): object | undefined {
+    const isReceiver = ([name]: readonly [string, object]) =>
+      ['.', '('].some((sign) => `${label}.`.startsWith(name + sign));
+    return Object.entries(this.byName).find(isReceiver)?.[1];
   }
 
   #replacementIn(fakes: object, imported: object): object | undefined {
@@ -200,4 +213,4 @@ export class LiveFakes {
   };
 }
 
-const lostRequestError = (): Error => new Error('no answer');
+const lostRequestError = (): Error => withResetCode(new Error('no answer'));

@@ -44,10 +44,12 @@ function startSteps(context: StepContext, task: Task): readonly EnabledStep[] {
 function crashSteps(context: StepContext, task: Task): readonly EnabledStep[] {
   if (!context.hasBudget('crash') || task.isDown) return [];
   const { environment, servers, fakes, current } = context;
-  if (!task.isActive && ![...fakes.calls].some((call) => call.task === task)) return [];
+  const hasCalls = [...fakes.calls].some((call) => call.task === task);
+  if (!task.isActive && !hasCalls) return [];
   // Otherwise a crash now equals one right after the task's last request, which is a step of that request.
   const isDistinct =
     !environment.hasServers ||
+    hasCalls ||
     fakes.observesCrashes ||
     (task.isServer && current?.task === task) ||
     servers.connections.some(({ lastTask, holdsLocks }) => lastTask === task && holdsLocks);

@@ -26,8 +26,19 @@ export interface FakeDriver {
   takesCallback?(method: string): boolean;
   /** Whether each process has one connection, on which requests and responses stay in order. */
   readonly keepsOrder?: boolean;
+  /** Whether the client reconnects by itself, and sends the requests again that have had no response. */
+  readonly resends?: boolean;
+  /** For a fake that observes crashes: how a request that is in flight at a crash can still take effect; undefined if it cannot. */
+  afterCrash?(method: string, args: readonly unknown[]): LateRequest | undefined;
   /** Other arguments, each of which selects another behaviour that the server may show for this request. Objects among them are snapshots. */
   alternatives?(method: string, args: readonly unknown[]): readonly (readonly unknown[])[];
+}
+
+/** The arguments with which a request outlives its task. */
+export interface LateRequest {
+  readonly args: readonly unknown[];
+  /** The arguments of a call that runs before `onCrash`, and keeps the request's transaction open. If that call blocks, the request is lost. */
+  readonly detach?: readonly unknown[];
 }
 
 const DRIVER = Symbol.for('holds.driver');

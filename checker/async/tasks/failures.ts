@@ -32,6 +32,10 @@ export interface Failure {
   readonly source: ErrorSource | undefined;
 }
 
+/** Gives the error of a lost request the code of a reset connection, by which real code decides to retry. */
+export const withResetCode = (error: unknown): Error =>
+  Object.assign(Object(error), { code: 'ECONNRESET' });
+
 /** The error of an HTTP request that a fault has lost. Clients such as `fetch` and axios make it the cause of their own. */
 export class ConnectionReset extends Error {
   override readonly message = 'socket hang up';

@@ -10,6 +10,10 @@ export const truncateLine = (text: string, maxLength: number): string =>
 export const inCall = (call: string, text: string): string =>
   call === '' ? text : `${call}: ${text}`;
 
+/** Describes the late effect of a request whose task has crashed. */
+export const orphanText = (request: string): string =>
+  `${request}, sent before the crash, takes effect`;
+
 const MAX_STATEMENT_LENGTH = 130;
 
 /** Shortens a statement. Its outermost `WHERE` clause says which rows it is about, so the text before that is truncated first. */

@@ -17,6 +17,8 @@ const REVISIONS: Readonly<Record<string, AppliesTo>> = {
     choices.connections.length > 0 &&
     search.kind !== 'covering' &&
     (allows(search, 'crash') || allows(search, 'disconnect')),
+  'async calls outlive faults': (search) =>
+    search.isAsync === true && (allows(search, 'crash') || allows(search, 'loss')),
 };
 
 /** Rises when new reductions change the counts of covering searches. Results without a revision have the first. */

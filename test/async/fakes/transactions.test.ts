@@ -163,10 +163,10 @@ test('a lost request leaves no lock behind, and a lost commit may have taken eff
   const both = inTransaction((accounts) => add(accounts, 2).then(() => add(accounts, 2)));
   expect(await outcomes([both, single], { loss: 1 })).toEqual([
     '- - [11,13]',
-    '- no answer [1,3]',
-    '- no answer [11,13]',
-    'no answer - [11,11]',
-    'no answer - [11,13]',
+    '- ECONNRESET [1,3]',
+    '- ECONNRESET [11,13]',
+    'ECONNRESET - [11,11]',
+    'ECONNRESET - [11,13]',
   ]);
 });
 

@@ -13,7 +13,12 @@ import {
 } from '../../runtime/runtime.ts';
 import { VirtualHost } from '../../runtime/virtual-host.ts';
 import { originalCall } from '../../tasks/driver.ts';
-import { classifyFailure, type ErrorSource, type Failure } from '../../tasks/failures.ts';
+import {
+  classifyFailure,
+  type ErrorSource,
+  type Failure,
+  withResetCode,
+} from '../../tasks/failures.ts';
 import { isServerTask, rejectServerInstance, type ServerTask } from '../../tasks/server-task.ts';
 import type { ClassTable } from '../../tasks/values/class-table.ts';
 import { dataOf, restore, snapshotOf } from '../../tasks/values/snapshot.ts';
@@ -240,7 +245,8 @@ class ProcessReplay implements Runtime {
         if (!outcome || 'returned' in outcome) return resolve(restore(outcome?.returned, classes));
         const error = restore(outcome.threw, classes);
         this.#sources.set(error, { isFault: outcome.isFault === true, callSite });
-        reject(error);
+        // The code is not part of the outcome, which saved traces contain.
+        reject(outcome.isFault ? withResetCode(error) : error);
       });
     });
     if (isIgnored)

@@ -6,7 +6,7 @@
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import type { FakeRequest } from '../replay/event-log.ts';
 import { type ActiveProcess, type Caller, effectOf } from './ready-events.ts';
-import type { State } from './state.ts';
+import { orphansIn, type State } from './state.ts';
 
 /** The part of a process that the clock reads. */
 interface ClockClient extends Pick<Caller, 'fakes'> {
@@ -22,7 +22,7 @@ export const nextWakeOf = (active: ActiveProcess): number =>
 
 /**
  * The time to which the clock moves if every process is waiting, or Infinity if they wait forever. It is undefined if a process can
- * continue now, because requests take no time.
+ * continue now or may be waiting for the commit of a crashed one, because requests take no time.
  */
 export function nextEventTime(processes: readonly ClockClient[], state: State): number | undefined {
   const blockedProcesses: ActiveProcess[] = [];
@@ -32,6 +32,8 @@ export function nextEventTime(processes: readonly ClockClient[], state: State): 
     if (active !== undefined && active.ready.length > 0) return undefined;
     if (active !== undefined) blockedProcesses.push(active);
   }
+  const isAnyBlocked = blockedProcesses.some(({ snapshot }) => snapshot.requests.size > 0);
+  if (isAnyBlocked && orphansIn(state).some(({ holdsLocks }) => holdsLocks)) return undefined;
   const deadlines = [...(processes[0]?.fakes.values() ?? [])].flatMap((fake) => {
     const { timer } = fake.stateIn(state);
     return timer && (blockedProcesses.length > 0 || timer.outlivesTasks) ? timer.due : [];

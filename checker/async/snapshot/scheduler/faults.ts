@@ -2,14 +2,23 @@
 
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import type { TaskFault } from '../../tasks/settings.ts';
+import { inCall } from '../../tasks/step-text.ts';
 import { snapshotOf } from '../../tasks/values/snapshot.ts';
-import type { CallOutcome } from '../replay/event-log.ts';
+import type { CallOutcome, FakeRequest } from '../replay/event-log.ts';
 import { nextEventTime } from './clock.ts';
+import { crashWithOrphans, orphanSteps } from './orphans.ts';
 import { pauseSteps } from './pauses.ts';
 import type { Process } from './process-steps.ts';
-import { type ActiveProcess, effectOf, type ReadyEvent } from './ready-events.ts';
+import {
+  type ActiveProcess,
+  connectionIn,
+  driverFor,
+  effectOf,
+  type ReadyEvent,
+  unprocessedRequests,
+} from './ready-events.ts';
 import { type State, type TaskStep, timedOutIn, withShared, withTimedOut } from './state.ts';
-import { requestText } from './step-text.ts';
+import { requestText, responseText } from './step-text.ts';
 import { crashedTask, type TaskState } from './task-state.ts';
 
 type Steps = (process: Process, state: State, processes: readonly Process[]) => readonly TaskStep[];
@@ -40,10 +49,11 @@ export function faultSteps(
   return [
     ...steps.map((step) => withShared(state, step, { [fault]: count + 1 })),
     ...(fault === 'loss' ? lateEffectSteps(process, state) : []),
+    ...(fault === 'crash' ? orphanSteps(process, state, false) : []),
   ];
 }
 
-/** A process can crash at any time, even between the effect of a request and its response. */
+/** A process can crash at any time, even while a request or its response is in flight. */
 function crashSteps(process: Process, state: State): readonly TaskStep[] {
   const active = process.activeIn(state);
   if (active === undefined) return [];
@@ -53,9 +63,11 @@ function crashSteps(process: Process, state: State): readonly TaskStep[] {
       ? []
       : [{ describe: () => `${describe()}, then crashes`, reads, changes: { ...effect, ...down } }],
   );
-  return [{ describe: () => 'crashes', changes: down }, ...afterEffects].map((step) =>
-    process.dropConnections(active, step),
-  );
+  const crash = { describe: () => 'crashes', changes: down };
+  return [
+    ...[crash, ...afterEffects].map((step) => process.dropConnections(active, step)),
+    ...crashWithOrphans(process, active, crash),
+  ];
 }
 
 /**
@@ -116,7 +128,31 @@ function lossSteps(
     deliverError(' is lost', noEffect),
     lostResponse,
     ...(hasDied ? [] : [withTimedOut(state, timedOut, [...timedOutIn(state), entry])]),
+    ...resendSteps(active, request),
   ];
+}
+
+/**
+ * A connection breaks after its oldest requests have taken effect, and the client sends them again without telling the task. They simply
+ * stay pending.
+ */
+function resendSteps(active: ActiveProcess, oldest: FakeRequest): readonly TaskStep[] {
+  if (!driverFor(active, oldest)?.resends) return [];
+  const connection = connectionIn(active, oldest);
+  const steps: TaskStep[] = [];
+  const texts: string[] = [];
+  let changes = {};
+  for (const [id, request] of unprocessedRequests(active.log, active.snapshot)) {
+    if (connectionIn(active, request) !== connection) continue;
+    const effect = effectOf({ ...active, state: { ...active.state, ...changes } }, id, request);
+    if (effect === undefined) continue;
+    const { outcome, isRead } = effect;
+    changes = { ...changes, ...effect.changes };
+    texts.push(inCall(request.call, requestText(request) + responseText(outcome, isRead)));
+    const text = `${texts.join(' and ')}, but the connection breaks and the client resends ${texts.length > 1 ? 'them' : 'it'}`;
+    if (!isRead) steps.push({ describe: () => text, changes });
+  }
+  return steps;
 }
 
 /** A request that has timed out takes effect after all. Nobody receives its response. */

@@ -59,18 +59,26 @@ export function effectOf(caller: Caller, id: number, request: FakeRequest) {
   return fakes.get(request.fake)?.apply(state, request, context);
 }
 
+/** The requests that have not taken effect, oldest first. */
+export const unprocessedRequests = (
+  { delayed = [] }: TaskLog,
+  { requests }: ProcessSnapshot,
+): readonly PendingRequest[] =>
+  [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
+
 export function readyEvents(
   caller: Caller,
-  { events, delayed = [] }: TaskLog,
+  log: TaskLog,
   snapshot: ProcessSnapshot,
 ): readonly ReadyEvent[] {
+  const { events, delayed = [] } = log;
   const { requests, timers, calls, ended, uncaught } = snapshot;
   // Code that ends before it waits for anything takes one step, so that traces show its result.
   if (events.length === 0 && (ended.size > 0 || uncaught !== undefined)) {
     const describe = () => ['starts', ...progressText(snapshot)].join(', ');
     return [{ call: '', age: 0, event: [''], describe }];
   }
-  const unprocessed = [...requests].filter(([id]) => !delayed.some(({ event }) => event[0] === id));
+  const unprocessed = unprocessedRequests(log, snapshot);
   const deferred = deferredCalls(caller, unprocessed);
   const pending = unprocessed.filter((entry) => !deferred.includes(entry));
   const connections = delayed.map(({ event }) =>
@@ -100,13 +108,15 @@ export function readyEvents(
   return [...others, ...responses];
 }
 
-/** The connection of a request to a fake, which may be nested; undefined if the request may overtake all others. */
-function connectionIn({ fakes }: Caller, { fake, method }: FakeRequest) {
-  const path = method.split('.').slice(0, -1);
-  return driverOf(memberAt(fakes.get(fake)?.instance, path))?.keepsOrder
-    ? [fake, ...path].join('.')
-    : undefined;
-}
+const pathOf = ({ method }: FakeRequest): readonly string[] => method.split('.').slice(0, -1);
+
+/** The driver of the fake that receives a request, which may be nested in another. */
+export const driverFor = ({ fakes }: Caller, request: FakeRequest) =>
+  driverOf(memberAt(fakes.get(request.fake)?.instance, pathOf(request)));
+
+/** The connection of a request; undefined if the request may overtake all others. */
+export const connectionIn = (caller: Caller, request: FakeRequest) =>
+  driverFor(caller, request)?.keepsOrder ? [request.fake, ...pathOf(request)].join('.') : undefined;
 
 /** How many requests can overtake each other. Those on one connection count as one. */
 export function parallelismOf(active: ActiveProcess): number {
@@ -150,14 +160,13 @@ function requestEvents(caller: Caller, id: number, request: FakeRequest): readon
   });
 }
 
-/**
- * The synchronous calls that must wait for an earlier one to the same fake. A call is assumed to be synchronous, as to a logger or a cache,
- * if the method returns no promise and the code waits for none.
- */
+/** A call is assumed to be synchronous, as to a logger or a cache, if the method returns no promise and the code waits for none. */
+export const isSynchronous = (caller: Caller, id: number, request: FakeRequest): boolean =>
+  request.isIgnored === true && effectOf(caller, id, request)?.returnsPromise === false;
+
+/** The synchronous calls that must wait for an earlier one to the same fake. */
 export function deferredCalls(caller: Caller, requests: readonly PendingRequest[]) {
-  const calls = requests.filter(
-    ([id, request]) => request.isIgnored && effectOf(caller, id, request)?.returnsPromise === false,
-  );
+  const calls = requests.filter(([id, request]) => isSynchronous(caller, id, request));
   return calls.filter(
     ([, { fake }], index) => calls.findIndex(([, first]) => first.fake === fake) < index,
   );

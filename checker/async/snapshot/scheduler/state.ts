@@ -25,12 +25,19 @@ interface SavedRequest extends Pick<TimedOutRequest, 'task' | 'id'> {
   };
 }
 
+/** A request that was in flight when its task crashed, and may still take effect. */
+export interface Orphan extends TimedOutRequest {
+  /** Whether it ends a transaction. It is then certain to arrive, because the loss of such a request is a step of its own. */
+  readonly holdsLocks: boolean;
+}
+
 /** The hidden state that belongs to no task or fake, including how often each fault has happened. */
 interface SharedState extends Partial<Readonly<Record<TaskFault, number>>> {
   /** The virtual time in milliseconds. */
   readonly time: number;
   /** The requests that have timed out, but are still in flight. */
   readonly strays?: readonly SavedRequest[];
+  readonly orphans?: readonly Orphan[];
   /** Whether a task has failed in a way that may be a violation. */
   readonly hasFailure?: true;
   /** The bound that this state exceeds, so that the search prunes it. */
@@ -53,13 +60,23 @@ export interface TaskStep {
 export function withShared(state: State, step: TaskStep, change: Partial<SharedState>): TaskStep {
   const { changes } = step;
   // A step that changes the shared state has all of it.
-  const { strays = [], ...shared } = {
+  const {
+    strays = [],
+    orphans = [],
+    ...shared
+  } = {
     ...((changes[HIDDEN_FIELD] ?? state[HIDDEN_FIELD]) as SharedState),
     ...change,
   };
-  const next = strays.length === 0 ? shared : { ...shared, strays };
+  const next = {
+    ...shared,
+    ...(strays.length > 0 && { strays }),
+    ...(orphans.length > 0 && { orphans }),
+  };
   return { ...step, changes: { ...changes, [HIDDEN_FIELD]: next } };
 }
+
+export const orphansIn = (state: State): readonly Orphan[] => state[HIDDEN_FIELD].orphans ?? [];
 
 export const timedOutIn = (state: State): readonly TimedOutRequest[] =>
   (state[HIDDEN_FIELD].strays ?? []).map(({ task, life, id, request }) => {

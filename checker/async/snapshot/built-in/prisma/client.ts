@@ -11,7 +11,7 @@ import {
   type FakeDriver,
   type SendRequest,
 } from '../../../tasks/driver.ts';
-import { isRead, type StatementMode, WAITS_FOR } from './database.ts';
+import { isRead, LATE_STATEMENT, type StatementMode, WAITS_FOR } from './database.ts';
 import { transactionError } from './errors.ts';
 import type { Isolation } from './transaction.ts';
 import { definedEntries } from './values.ts';
@@ -48,6 +48,19 @@ export const PRISMA_DRIVER: FakeDriver = {
     method === EXECUTE && isolation === 'Serializable' && call !== 'rollback' && call !== 'abandon'
       ? [[id, 'fail', isolation, call, ...args]]
       : [],
+  // PostgreSQL notices a dead client only after the statement. Anything but a commit or a statement on its own is then rolled back.
+  afterCrash(method, [id, , isolation, call, ...args]) {
+    if (method !== EXECUTE) return undefined;
+    if (isolation === null)
+      return isRead(String(call).split('.')[1] ?? '')
+        ? undefined
+        : { args: [LATE_STATEMENT, 'start', null, call, ...args] };
+    if (call !== 'commit') return undefined;
+    return {
+      detach: [id, 'start', isolation, 'detach'],
+      args: [-Number(id), 'start', isolation, call],
+    };
+  },
 };
 
 /** Sends statements in one session. Each one is resumed for as long as it has to wait for locks. */

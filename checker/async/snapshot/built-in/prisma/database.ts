@@ -20,6 +20,9 @@ export type StatementMode = 'start' | 'resume' | 'fail';
 /** The response to a statement that has started to wait. Its sender then requests to resume it, and that request blocks. */
 export const WAITS_FOR = 'waitsForLockOf';
 
+/** The id of the session in which a statement of a crashed client runs. Those of living clients are positive. */
+export const LATE_STATEMENT = 0;
+
 export const isRead = (method: string): boolean =>
   ['findMany', 'findFirst', 'findUnique', 'count'].includes(method);
 
@@ -78,6 +81,8 @@ export class FakeDatabase {
       return await run();
     } catch (error) {
       if (error instanceof LockWait) {
+        // Nobody would resume it, so it arrives when the lock is free.
+        if (tx.id === LATE_STATEMENT) return blockForever();
         tx.waitsFor = transactionName(error.holder);
         return { [WAITS_FOR]: error.holder.owner };
       }
@@ -115,8 +120,19 @@ export class FakeDatabase {
     this.#abort(this.#transactionOf(session));
   }
 
+  /** Negates the id of a transaction whose commit is in flight, so that it survives its client's crash. Blocks if that is impossible. */
+  async detach(session: TransactionSession): Promise<void> {
+    const name = transactionName(session);
+    const tx = this.#find(name);
+    const detached = tx && { ...tx, id: -tx.id };
+    if (!detached || this.#find(transactionName(detached))) return blockForever();
+    for (const waiter of this.#open)
+      if (waiter.waitsFor === name) waiter.waitsFor = transactionName(detached);
+    this.#open = this.#open.map((other) => (other === tx ? detached : other));
+  }
+
   rollBackAllOf(owner: string): void {
-    for (const other of this.#open) if (other.owner === owner) this.#end(other);
+    for (const other of this.#open) if (other.owner === owner && other.id > 0) this.#end(other);
   }
 
   /** A transaction begins with its first statement, when PostgreSQL takes the snapshot. */

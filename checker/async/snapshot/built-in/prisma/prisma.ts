@@ -62,6 +62,7 @@ export class FakePrisma<Tables> {
     const session = { owner: caller(), id, isolation };
     if (call === 'commit') return database.commit(session, mode);
     if (call === 'rollback') return database.rollBack(session);
+    if (call === 'detach') return database.detach(session);
     if (call === 'abandon') return database.abandon(session);
     return database.execute(session, mode, call, args);
   }

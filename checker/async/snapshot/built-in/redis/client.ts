@@ -79,7 +79,7 @@ function withCallback<Reply extends PromiseLike<unknown>>(reply: Reply, callback
   return reply;
 }
 
-/** Like an ioredis client, each process has one connection, and a command may end with a callback. */
+/** Like an ioredis client, each process has one connection and repeats commands after it breaks, and a command may end with a callback. */
 export const REDIS_DRIVER: FakeDriver = {
   connect:
     ({ send }) =>
@@ -90,4 +90,5 @@ export const REDIS_DRIVER: FakeDriver = {
     },
   takesCallback: isCommand,
   keepsOrder: true,
+  resends: true,
 };
