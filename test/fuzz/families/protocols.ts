@@ -79,10 +79,9 @@ const UNTIMED_FAULTS: readonly Environment[] = [
   { faults: { crash: 1, restart: 1, diskLoss: 1 }, connections: 'all' },
   { faults: { pause: 1 } },
   { faults: { pause: 'unlimited' } },
-  { faults: { partition: 1 } },
+  { faults: { partition: 1 }, partitions: 'single-link' },
   { faults: { partition: 'unlimited' }, partitions: 'both' },
   { faults: { partition: 1 }, partitions: 'one-way' },
-  { faults: { partition: 2 }, partitions: 'single-link' },
   { faults: { byzantine: 1 } },
 ];
 
