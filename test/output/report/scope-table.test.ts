@@ -50,7 +50,7 @@ test('faults and the settings that get no column end the row', () => {
   ).toMatchInlineSnapshot(`
     "
       scopes   servers  quorum    maxBallot  inFlight  faults; other settings
-        any    3        majority  ≤ 4        any       any network, any crashes
+        any    3        majority  ≤ 4        any       any network and crashes
         stale  3        all       ≤ 4        ≤ 5       ≤ 1 lost message, 2 crashes, 2 restarts; stale
         a name that is too long for the table
                1        majority  ≤ 2        ≤ 1       ≤ 1 lost message, 2 crashes, 2 restarts

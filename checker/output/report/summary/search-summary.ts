@@ -141,8 +141,8 @@ function faultsCell(search: CheckResult): string {
   const isUnlimited = crash === UNLIMITED && restart === UNLIMITED;
   const parameters = isUnlimited ? onlyDisk : { ...onlyDisk, crash, restart };
   const budgets = faultBudgets({ ...search, parameters }, false, '≤');
-  const crashes = [...(isUnlimited ? ['any crashes'] : []), ...budgets].join(', ');
-  return `any network, ${crashes || 'no crashes'}`;
+  if (isUnlimited) return ['any network and crashes', ...budgets].join(', ');
+  return `any network, ${budgets.join(', ') || 'no crashes'}`;
 }
 
 /** The faults that all scopes have. */
