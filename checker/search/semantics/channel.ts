@@ -26,12 +26,18 @@ export interface ChannelSetup<Item> {
   keyOf(item: Item): unknown;
 }
 
-/** A send or a close, which a step addresses to the peer. */
-export type Output = 'close' | 'connection message' | 'other message';
+/** The kinds of output that a step can address to the peer. */
+export type OutputKind = 'close' | 'connection message' | 'other message';
 
-export function outputOf(environment: Environment, message: Message): Output {
+export function outputOf(environment: Environment, message: Message): OutputKind {
   if (isClose({ message })) return 'close';
   return isOverConnection(environment, { message }) ? 'connection message' : 'other message';
+}
+
+/** The sender of the message that a step handles, and its connection as `PeerChannel.read` gives it. */
+export interface ReplyRoute<Peer> {
+  readonly peer: Peer;
+  readonly connection: EndedConnection | undefined;
 }
 
 type Test = (queued: Queued<unknown>) => boolean;
@@ -43,7 +49,7 @@ const isOnCurrent: Test = ({ ended }) => ended?.use === 'current';
  * One process's side of its connections to one peer: its end of them, and the messages in flight from the peer. No rule reads both sides
  * of a pair, which lets the fast engine memoise each by itself. A channel is immutable.
  */
-export class Channel<Item> {
+export class PeerChannel<Item> {
   readonly #setup: ChannelSetup<Item>;
   readonly end: ConnectionEnd;
   /** In a FIFO network, the oldest message comes first. */
@@ -55,7 +61,7 @@ export class Channel<Item> {
     this.queue = queue;
   }
 
-  without(position: number): Channel<Item> {
+  without(position: number): PeerChannel<Item> {
     return this.#with({}, this.queue.toSpliced(position, 1));
   }
 
@@ -63,7 +69,7 @@ export class Channel<Item> {
    * The process reads a message, which moves it to that message's connection unless it is on a newer one.
    * @returns also the connection to which replies go, if it has ended. Its number is 0 if it has no messages left
    */
-  read(position: number): readonly [Channel<Item>, EndedConnection | undefined] {
+  read(position: number): readonly [PeerChannel<Item>, EndedConnection | undefined] {
     const { needsConnection, ended: before } = this.queue[position]!;
     const moved = needsConnection && this.#setup.hasHandler ? this.#reading(before) : this;
     const { ended } = moved.queue[position]!;
@@ -71,7 +77,7 @@ export class Channel<Item> {
     return [moved.without(position), ended && isLast ? { ...ended, number: 0 } : ended];
   }
 
-  #reading(source: EndedConnection | undefined): Channel<Item> {
+  #reading(source: EndedConnection | undefined): PeerChannel<Item> {
     const { isStale, superseded } = this.end;
     if (source?.use === 'passed')
       return this.#with(
@@ -97,10 +103,10 @@ export class Channel<Item> {
    * @returns also whether the output reaches the peer
    */
   perform(
-    output: Output,
+    output: OutputKind,
     isPeerDown: boolean,
     source?: EndedConnection,
-  ): readonly [Channel<Item>, boolean] {
+  ): readonly [PeerChannel<Item>, boolean] {
     if (output === 'other message') return [this, true];
     if (output === 'close') return [this.#closed(source), !source && this.#isWorking];
     if (source) return [this, false];
@@ -109,7 +115,7 @@ export class Channel<Item> {
   }
 
   /** The effect of an output of the peer on the connections. The caller then adds the message, if it is one. */
-  arrived(output: Output): Channel<Item> {
+  arrived(output: OutputKind): PeerChannel<Item> {
     if (output === 'other message') return this;
     return output === 'close' ? this.#ended(true) : this.#opened();
   }
@@ -120,13 +126,13 @@ export class Channel<Item> {
   }
 
   /** A connection to a process that is down ends as soon as it is opened. */
-  #sending(isPeerDown: boolean): Channel<Item> {
+  #sending(isPeerDown: boolean): PeerChannel<Item> {
     const channel = this.end.isClosed ? this.#movedOn(1) : this;
     if (channel.end.isStale || !this.#setup.isTracked) return channel;
     return isPeerDown ? channel.#opened().#ended(false) : channel.#opened();
   }
 
-  #closed(source: EndedConnection | undefined): Channel<Item> {
+  #closed(source: EndedConnection | undefined): PeerChannel<Item> {
     const dropping = (test: Test) => this.queue.filter((queued) => !test(queued));
     if (source && source.use !== 'current') return this.#with({}, dropping(isOn(source.number)));
     if (this.end.isStale) return this.#with({ isClosed: true }, dropping(isOnCurrent));
@@ -135,7 +141,7 @@ export class Channel<Item> {
   }
 
   /** The process leaves the ended connection that it is on, for the oldest newer one. @param owed the notices that this leaves pending */
-  #movedOn(owed: 0 | 1): Channel<Item> {
+  #movedOn(owed: 0 | 1): PeerChannel<Item> {
     const next = this.queue.find(({ ended }) => ended?.use === 'ahead')?.ended;
     return this.#with(
       { isStale: next !== undefined, isClosed: false, superseded: this.end.superseded + owed },
@@ -143,12 +149,12 @@ export class Channel<Item> {
     );
   }
 
-  #opened(): Channel<Item> {
+  #opened(): PeerChannel<Item> {
     return this.end.isOpen || !this.#setup.isTracked ? this : this.#with({ isOpen: true });
   }
 
   /** The open connection, if there is one, ends with all its messages. */
-  #ended(isClosed: boolean): Channel<Item> {
+  #ended(isClosed: boolean): PeerChannel<Item> {
     const { hasHandler, environment } = this.#setup;
     const { isOpen, isStale } = this.end;
     // An unordered network has no use for the order of connections. `#with` numbers the others.
@@ -162,7 +168,7 @@ export class Channel<Item> {
   }
 
   /** The possible results of a crash of the peer, or of a break of the open connection. The first keeps no message. */
-  cuts(fault: 'crash' | 'disconnect'): readonly Channel<Item>[] {
+  cuts(fault: 'crash' | 'disconnect'): readonly PeerChannel<Item>[] {
     // With unlimited faults, ended connections would pile up forever.
     const isFull =
       hasEndlessBreaks(this.#setup.environment) && this.queue.some(({ ended }) => ended);
@@ -176,14 +182,14 @@ export class Channel<Item> {
   }
 
   /** The possible results of a break of a connection that the peer has closed, and that has unread messages. */
-  cutsOfClosed(): readonly Channel<Item>[] {
+  cutsOfClosed(): readonly PeerChannel<Item>[] {
     return numbersIn(this.queue, ({ isClosed }) => isClosed).flatMap((number) =>
       this.#prefixes(isOn(number)),
     );
   }
 
   /** Keeps any prefix of each connection's messages among those that are hit. In an unordered network, any subset is a prefix. */
-  #prefixes(isHit: Test): readonly Channel<Item>[] {
+  #prefixes(isHit: Test): readonly PeerChannel<Item>[] {
     const { environment, keyOf } = this.#setup;
     const groups = groupBy(this.queue.filter(isHit), ({ item, ended }) =>
       environment.network === 'fifo' ? ended?.number : keyOf(item),
@@ -201,7 +207,7 @@ export class Channel<Item> {
   }
 
   /** The result of the fault `overtake`; undefined unless an ended connection holds up a message of a newer one. */
-  overtaken(): Channel<Item> | undefined {
+  overtaken(): PeerChannel<Item> | undefined {
     const [number] = numbersIn(this.queue, ({ isOvertaken }) => !isOvertaken);
     const newest = this.queue.findLast(({ needsConnection }) => needsConnection);
     return number === undefined || newest?.ended?.number === number
@@ -210,9 +216,9 @@ export class Channel<Item> {
   }
 
   /** The notices that the process can get next, each with the channel after it. A notice follows the messages of its connection. */
-  notices(): readonly (readonly [NoticeDetails, Channel<Item>])[] {
+  notices(): readonly (readonly [NoticeDetails, PeerChannel<Item>])[] {
     const { isOpen, isStale, superseded } = this.end;
-    const notices: [NoticeDetails, Channel<Item>][] = [];
+    const notices: [NoticeDetails, PeerChannel<Item>][] = [];
     if (isStale && !this.queue.some(isOnCurrent))
       notices.push([{ reconnected: false, superseded: false }, this.#movedOn(0)]);
     if (superseded > numbersIn(this.queue, ({ use }) => use === 'left').length)
@@ -228,7 +234,7 @@ export class Channel<Item> {
   }
 
   /** A changed channel, in the normal form that makes equal states equal values. */
-  #with(changes: Partial<ConnectionEnd>, queue = this.queue): Channel<Item> {
+  #with(changes: Partial<ConnectionEnd>, queue = this.queue): PeerChannel<Item> {
     const end = { ...this.end, ...changes };
     if (this.#setup.environment.equalMessages === 'merged')
       end.superseded = Math.min(1, end.superseded);
@@ -237,7 +243,7 @@ export class Channel<Item> {
       ...tag,
       number: numbers.indexOf(tag.number) + 1,
     });
-    return new Channel(this.#setup, end, mapTags(queue, renumbered));
+    return new PeerChannel(this.#setup, end, mapTags(queue, renumbered));
   }
 }
 

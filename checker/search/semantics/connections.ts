@@ -1,4 +1,4 @@
-/** Connections in the reference semantics: reads each `Channel` from a state, and writes it back. */
+/** Connections in the reference semantics: reads each `PeerChannel` from a state, and writes it back. */
 
 import { isClose } from '../../language/model/effects.ts';
 import type { ProtocolInstance } from '../../language/model/instance.ts';
@@ -6,8 +6,8 @@ import type { Envelope } from '../../language/model/subject.ts';
 import type { Environment } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
-import { Channel, outputOf } from './channel.ts';
-import { type EndedConnection, isUnconnected, UNCONNECTED } from './connection-end.ts';
+import { outputOf, PeerChannel, type ReplyRoute } from './channel.ts';
+import { isUnconnected, UNCONNECTED } from './connection-end.ts';
 import { envelopeOf, isOverConnection, sortInbox, withSent, withTag } from './inbox.ts';
 import { indexOfProcess, type ProcessState, type ProtocolState } from './protocol-state.ts';
 
@@ -17,7 +17,7 @@ interface Network {
 }
 
 /** A process, and the peer whose messages its channel holds. */
-export type Side = readonly [self: ProcessId, peer: ProcessId];
+export type ChannelSide = readonly [self: ProcessId, peer: ProcessId];
 
 const stateOf = ({ protocol }: Network, state: ProtocolState, id: ProcessId): ProcessState =>
   state.processes[indexOfProcess(protocol.processes, id)]!;
@@ -25,8 +25,8 @@ const stateOf = ({ protocol }: Network, state: ProtocolState, id: ProcessId): Pr
 export function channelOf(
   { protocol, environment }: Network,
   state: ProtocolState,
-  [self, peer]: Side,
-): Channel<Envelope> {
+  [self, peer]: ChannelSide,
+): PeerChannel<Envelope> {
   const index = indexOfProcess(protocol.processes, self);
   const { ends, inbox } = state.processes[index]!;
   const setup = {
@@ -42,14 +42,14 @@ export function channelOf(
       needsConnection: isOverConnection(environment, entry),
       ended: entry.ended,
     }));
-  return new Channel<Envelope>(setup, ends?.[String(peer)] ?? UNCONNECTED, queue);
+  return new PeerChannel<Envelope>(setup, ends?.[String(peer)] ?? UNCONNECTED, queue);
 }
 
 export const withChannel = (
   network: Network,
   state: ProtocolState,
-  [self, peer]: Side,
-  { end, queue }: Channel<Envelope>,
+  [self, peer]: ChannelSide,
+  { end, queue }: PeerChannel<Envelope>,
 ): ProtocolState =>
   updateProcess(network, state, self, ({ ends, inbox }) => {
     const { [String(peer)]: _, ...others } = ends ?? {};
@@ -73,18 +73,12 @@ function updateProcess(
   return { ...state, processes: state.processes.with(index, { ...process, ...change(process) }) };
 }
 
-/** The ended connection from which a step has read its message, as `Channel.read` gives it. */
-export interface Source {
-  readonly peer: ProcessId;
-  readonly connection: EndedConnection | undefined;
-}
-
 /** The state after sends and closes, in order, and the messages that are lost because their connection has ended. */
 export function transmit(
   network: Network,
   before: ProtocolState,
   outputs: readonly Envelope[],
-  source?: Source,
+  source?: ReplyRoute<ProcessId>,
 ): readonly [state: ProtocolState, undeliverable: readonly Envelope[]] {
   let [state, repliesTo] = [before, source];
   const undeliverable: Envelope[] = [];
@@ -107,7 +101,7 @@ function connect(
   network: Network,
   before: ProtocolState,
   { from, to, message }: Envelope,
-  source: Source | undefined,
+  source: ReplyRoute<ProcessId> | undefined,
 ): readonly [ProtocolState, boolean] {
   const output = outputOf(network.environment, message);
   if (from === to || output === 'other message') return [before, true];
@@ -138,7 +132,7 @@ export const withoutConnectionsOf = (
 export const cutChannels = (
   network: Network,
   before: ProtocolState,
-  sides: readonly Side[],
+  sides: readonly ChannelSide[],
   fault: 'crash' | 'disconnect',
 ): readonly ProtocolState[] =>
   sides.reduce<readonly ProtocolState[]>(
@@ -154,7 +148,7 @@ export const cutChannels = (
 export const keptIn = (
   network: Network,
   state: ProtocolState,
-  sides: readonly Side[],
+  sides: readonly ChannelSide[],
 ): readonly Envelope[] =>
   sides.flatMap((side) =>
     channelOf(network, state, side).queue.flatMap(({ item, ended }) => (ended ? [item] : [])),

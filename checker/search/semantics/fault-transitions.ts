@@ -10,10 +10,10 @@ import { isAmong } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import {
+  type ChannelSide,
   channelOf,
   cutChannels,
   keptIn,
-  type Side,
   withChannel,
   withoutConnectionsOf,
 } from './connections.ts';
@@ -90,7 +90,7 @@ export function crash(
   const sides =
     context.environment.connections.length === 0
       ? []
-      : peersOf(context).map((peer): Side => [peer, process.id]);
+      : peersOf(context).map((peer): ChannelSide => [peer, process.id]);
   const states = cutChannels(
     context,
     withoutConnectionsOf(context, down, process.id),
@@ -119,8 +119,8 @@ const peersOf = ({ protocol, process }: TransitionContext) =>
 export function disconnects(context: TransitionContext): Successors {
   const { process, state } = context;
   return peersOf(context).flatMap((peer) => {
-    const own: Side = [process.id, peer];
-    const sides: readonly Side[] = [own, [peer, process.id]];
+    const own: ChannelSide = [process.id, peer];
+    const sides: readonly ChannelSide[] = [own, [peer, process.id]];
     const channel = channelOf(context, state, own);
     const breaksOpen = channel.end.isOpen && String(process.id) < String(peer);
     return [
@@ -137,7 +137,7 @@ export function disconnects(context: TransitionContext): Successors {
 /** The messages of newer connections from a peer may from now on pass those of an ended one. */
 export const overtakes = (context: TransitionContext): Successors =>
   peersOf(context).flatMap((peer) => {
-    const side: Side = [context.process.id, peer];
+    const side: ChannelSide = [context.process.id, peer];
     const channel = channelOf(context, context.state, side).overtaken();
     if (channel === undefined) return [];
     return {

@@ -67,7 +67,7 @@ function delivery(context: TransitionContext, consumed: InboxEntry): Successors 
     .map((successor) => ({ ...successor, envelope }));
 }
 
-/** The state after a message has left the inbox, and the second result of `Channel.read`. */
+/** The state after a message has left the inbox, and the second result of `PeerChannel.read`. */
 export function afterRemoval(context: TransitionContext, entry: InboxEntry, how: 'read' | 'lost') {
   const { environment, state, processState } = context;
   const inbox = processState.inbox.filter((other) => other !== entry);

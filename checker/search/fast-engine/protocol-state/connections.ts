@@ -1,16 +1,20 @@
 /**
  * Connections in the fast engine. A process's end towards a peer is stored in its inbox, as a marker whose sender is that peer, and a
- * message of an ended connection has a tag in its envelope. An inbox thus holds whole `Channel`s, and symmetry reduction permutes the ends
+ * message of an ended connection has a tag in its envelope. An inbox thus holds whole `PeerChannel`s, and symmetry reduction permutes the ends
  * like messages.
  */
 
 import { range } from '../../../language/collections.ts';
 import { type Environment, isAmong } from '../../../language/spec/faults.ts';
 import { combinationsOf } from '../../../language/values/combinations.ts';
-import { Channel, type ChannelSetup, outputOf } from '../../semantics/channel.ts';
+import {
+  type ChannelSetup,
+  outputOf,
+  PeerChannel,
+  type ReplyRoute,
+} from '../../semantics/channel.ts';
 import {
   type ConnectionEnd,
-  type EndedConnection,
   isUnconnected,
   mayPass,
   UNCONNECTED,
@@ -29,7 +33,7 @@ const ABSENT: Marker = { kind: MARKER, end: UNCONNECTED, isPeerDown: false };
 
 /**
  * The news that a step has for a peer. With connections, a batch is the tuple of its sender, a signal, and either the envelopes of its sends
- * and closes or the index of one of the receiver's `Channel.cuts`.
+ * and closes or the index of one of the receiver's `PeerChannel.cuts`.
  */
 const SIGNALS = { up: 0, disconnect: 1, crash: 2 } as const;
 
@@ -38,12 +42,6 @@ export interface Routing {
   readonly inbox: number;
   readonly others: readonly MessageBatch[];
   readonly lost: number;
-}
-
-/** The ended connection from which a step has read its message, as `Channel.read` gives it. */
-export interface Source {
-  readonly peer: number;
-  readonly connection: EndedConnection | undefined;
 }
 
 /**
@@ -108,7 +106,7 @@ export class Connections {
     process: number,
     before: number,
     batches: readonly MessageBatch[],
-    source?: Source,
+    source?: ReplyRoute<number>,
     isRestart = false,
   ): Routing {
     let [inbox, lost] = [before, 0];
@@ -151,7 +149,7 @@ export class Connections {
     return this.#peersOf(process).flatMap((peer) => {
       const channel = this.#channel(process, before, peer);
       const batches = channel.end.isOpen ? this.#cutsFor('disconnect', process, peer, cuts) : [];
-      const result = (cut: Channel<number>, ...others: MessageBatch[]) => ({
+      const result = (cut: PeerChannel<number>, ...others: MessageBatch[]) => ({
         peer,
         inbox: this.#withChannel(before, peer, cut),
         others,
@@ -207,7 +205,11 @@ export class Connections {
     return this.#withChannel(inbox, peer, this.#channel(process, inbox, peer).without(index));
   }
 
-  read(process: number, inbox: number, position: number): readonly [inbox: number, source: Source] {
+  read(
+    process: number,
+    inbox: number,
+    position: number,
+  ): readonly [inbox: number, source: ReplyRoute<number>] {
     const [peer, index] = this.#locate(inbox, position);
     const [channel, connection] = this.#channel(process, inbox, peer).read(index);
     return [this.#withChannel(inbox, peer, channel), { peer, connection }];
@@ -250,7 +252,7 @@ export class Connections {
   }
 
   /** Interns nothing, so `--disk` need not log the calls of `CutSlot.countIn`. */
-  #channel(process: number, inbox: number, peer: number): Channel<number> {
+  #channel(process: number, inbox: number, peer: number): PeerChannel<number> {
     const values = this.#values;
     const queue = values.inboxes
       .envelopesOf(inbox)
@@ -260,14 +262,14 @@ export class Connections {
         needsConnection: this.#outputOf(envelope) === 'connection message',
         ended: values.tagOf(envelope),
       }));
-    return new Channel(this.#setups[process]!, this.#marker(inbox, peer).end, queue);
+    return new PeerChannel(this.#setups[process]!, this.#marker(inbox, peer).end, queue);
   }
 
   /** @param isPeerDown the new status of the peer, if the step reveals it */
   #withChannel(
     inbox: number,
     peer: number,
-    { end, queue }: Pick<Channel<number>, 'end' | 'queue'>,
+    { end, queue }: Pick<PeerChannel<number>, 'end' | 'queue'>,
     isPeerDown = this.#marker(inbox, peer).isPeerDown,
   ): number {
     const values = this.#values;
