@@ -8,7 +8,10 @@
  *
  * Left out: other clients, whose sessions are independent; the leg from broker to subscriber, which is the same exchange; the
  * DUP flag, on which no decision depends; keep-alive, which only makes a side learn that its connection has ended; and clean
- * starts and session expiry, which give up the guarantee. Simplified: each side stores its session before it sends.
+ * starts and session expiry, which give up the guarantee, with Session Present and the reason codes that report them.
+ *
+ * Simplified: each side stores its session before it sends, and the broker reads a client's connections in order. The fault
+ * `overtake` does not fit this model, because a real broker closes the old connection when a CONNECT takes over its session.
  */
 import { List, Range, Set } from 'immutable';
 import { integer, rulebook, vocabulary } from '../checker/index.ts';
@@ -33,6 +36,8 @@ export interface Client {
 export interface Broker {
   /** Whether the session has a connection. Packets without a session are dropped. */
   readonly isAttached: boolean;
+  /** The number of connections that have carried a CONNECT, and whose end the broker has yet to see. */
+  readonly identified: number;
   /** The packet ids that were received and not yet released. */
   readonly received: Set<number>;
   /** The payloads that were passed on to subscribers. */
@@ -40,7 +45,7 @@ export interface Broker {
 }
 
 const rules = rulebook({
-  /** The client publishes only after CONNACK, so that a new message cannot overtake the resent ones. */
+  /** MQTT lets a client publish before CONNACK. This one waits, so that a new message cannot overtake the resent ones. */
   mayPublish: (at: Client['at']): boolean => at === 'online',
 
   /** A packet id is in use until its PUBCOMP arrives. */
@@ -104,19 +109,24 @@ const client = (messages: number, packetIds: number) =>
   });
 
 const broker = role<Broker>({
-  initial: () => ({ isAttached: false, received: Set(), delivered: List() }),
+  initial: () => ({ isAttached: false, identified: 0, received: Set(), delivered: List() }),
   durable: ['received', 'delivered'],
   on: {
     connect: (broker, { from }) =>
       step(
-        { ...broker, isAttached: true, received: rules.idsToResume(broker.received) },
+        {
+          ...broker,
+          isAttached: true,
+          identified: broker.identified + 1,
+          received: rules.idsToResume(broker.received),
+        },
         send(from, { kind: 'connack' }),
       ),
-    publish: ({ isAttached, received, delivered }, { from, id, payload }) =>
-      isAttached &&
+    publish: ({ received, delivered, ...broker }, { from, id, payload }) =>
+      broker.isAttached &&
       step(
         {
-          isAttached,
+          ...broker,
           received: received.add(id),
           delivered: rules.isDuplicate(id, received) ? delivered : delivered.push(payload),
         },
@@ -130,8 +140,13 @@ const broker = role<Broker>({
         send(from, { kind: 'pubcomp', id }),
       ),
   },
-  onDisconnect: (broker, { reconnected }) =>
-    rules.mayDetach(reconnected) && step({ ...broker, isAttached: false }),
+  onDisconnect(broker, { reconnected }) {
+    // Only CONNECT names the client [MQTT-3.1.3-3], so the end of a connection without one concerns no session.
+    const newer = reconnected && broker.isAttached ? 1 : 0;
+    if (broker.identified === newer) return false;
+    const isAttached = broker.isAttached && !rules.mayDetach(reconnected);
+    return step({ ...broker, isAttached, identified: broker.identified - 1 });
+  },
 });
 
 export const mqttSession = protocol({
