@@ -57,7 +57,7 @@ const racy: Task = async (shop) => (await shop.get()) ?? shop.set(crypto.randomU
 
 test.each<[string, Task, string[], string[]]>([
   ['a race', racy, [], ['generated-ids-differ']],
-  ['an ignored result', racy, ['bob.result'], []],
+  ['ignored results', racy, ['ann.result', 'bob.result'], []],
   ['an atomic call', (shop) => shop.setIfAbsent(crypto.randomUUID()), [], []],
   ['an id for each task', (shop) => shop.set(crypto.randomUUID()), [], []],
 ])('serializable on get-or-create with %s', async (about, task, ignore, codes) => {

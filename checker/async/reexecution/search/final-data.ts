@@ -36,8 +36,10 @@ function decode(json: Json): Json {
   return ignoringErrors(() => ({ '#json': parse() })) ?? json;
 }
 
+const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
+
 /** A UUID, or a time in milliseconds or in ISO format. It is a word of its own, even after a hyphen. */
-const STAMP = String.raw`(?<![a-z\d.])(?:[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}|\d{13}|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[.\d]*(?:Z|\+\d\d:\d\d)?)(?![a-z\d])`;
+const STAMP = String.raw`(?<![a-z\d.])(?:${UUID.source}|\d{13}|\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d[.\d]*(?:Z|\+\d\d:\d\d)?)(?![a-z\d])`;
 
 /**
  * A word must contain the whole of a generated value, because one repetition does not change all of it: the minute of a time stays, and
@@ -167,18 +169,31 @@ export class Mask {
       .join('');
   }
 
-  /** The generated values of an outcome by path, without the ignored ones and without times, which are often equal by chance. */
+  /**
+   * The generated values and keys of an outcome by path, without the ignored ones and without times, which are often equal by chance. A UUID
+   * counts by itself, whatever text surrounds it.
+   */
   idsIn(outcome: FinalData): ReadonlyMap<string, readonly string[]> {
     const isIgnored = (path: string) =>
       [...this.#ignored].some((ignored) => `${path}.`.startsWith(`${ignored}.`));
-    const isId = (path: string, value: string) =>
-      value !== 'null' && !TIME.test(value) && !this.#stableValues.has(`${path} ${value}`);
+    const idsOf = (text: string) => text.match(UUID) ?? (TIME.test(text) ? [] : [text]);
+    const { values, keys } = contentsOf(outcome);
+    const generatedValues = [...values]
+      .filter(([path]) => this.#generated.has(path) && path === withoutPart(path))
+      .map(([path, all]) => ({
+        path,
+        texts: all.filter((text) => text !== 'null' && !this.#stableValues.has(`${path} ${text}`)),
+      }));
+    const generatedKeys = [...keys]
+      .filter(([path]) => this.#withGeneratedKeys.has(path))
+      .map(([path, all]) => ({
+        path: childPath(path, ANY),
+        texts: all.filter((key) => !this.#stableKeys.has(`${path} ${key}`)).map(stringifyJson),
+      }));
     return new Map(
-      [...contentsOf(outcome).values]
-        .filter(
-          ([path]) => this.#generated.has(path) && path === withoutPart(path) && !isIgnored(path),
-        )
-        .map(([path, values]) => [path, values.filter((value) => isId(path, value))]),
+      [...generatedValues, ...generatedKeys]
+        .filter(({ path }) => !isIgnored(path))
+        .map(({ path, texts }) => [path, texts.flatMap(idsOf)]),
     );
   }
 

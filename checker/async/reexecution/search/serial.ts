@@ -18,20 +18,22 @@ import { diff, type FinalData, formatDiff, Mask } from './final-data.ts';
 import { Divergence, type Policy, PrefixPolicy, ReplayPolicy } from './policies.ts';
 import { ATTEMPTS, notRepeatable, takeStep } from './runner.ts';
 import { type Choice, Schedules } from './schedules.ts';
-import { idsDiffer, sharedIds } from './shared-ids.ts';
+import { commonIds, findDifferingIds, idsDiffer, type SharedIds, sharedIds } from './shared-ids.ts';
 import { UntouchedTables } from './untouched-tables.ts';
 
 /** The outcome after some of the tasks have run one after another. */
 interface SerialPrefix {
   readonly order: readonly string[];
   readonly outcome: FinalData;
+  /** The outcome with other generated values. */
+  repeated?: FinalData;
 }
 
 interface MaskedOutcome {
   readonly order: readonly string[];
   readonly json: Json;
-  /** The pairs of results that have the same id in every serial order with this outcome. */
-  readonly shared: readonly string[];
+  /** The equal ids in each serial execution with this outcome. */
+  readonly shared: readonly SharedIds[];
 }
 
 interface SerialExecution {
@@ -59,7 +61,7 @@ export class SerialOutcomes {
   #prefixes: readonly SerialPrefix[] = [];
   /** Their masked outcomes, by their JSON string. */
   readonly #outcomes = new Map<string, MaskedOutcome>();
-  /** The first pair of results that had different ids, unlike in the serial executions. */
+  /** The first places that had different ids, unlike in the serial executions. */
   #differingIds: string | undefined;
   #fakes: readonly string[] = [];
 
@@ -126,8 +128,10 @@ export class SerialOutcomes {
     for (const { schedule, prefixes } of executions) {
       if (mustStop()) return;
       const repeated = await this.#run(new ReplayPolicy(schedule), true);
-      for (const [index, { outcome }] of prefixes.entries())
-        this.#mask.learn(omit(outcome), omit(repeated.prefixes[index]?.outcome ?? outcome));
+      for (const [index, prefix] of prefixes.entries()) {
+        prefix.repeated = repeated.prefixes[index]?.outcome ?? prefix.outcome;
+        this.#mask.learn(omit(prefix.outcome), omit(prefix.repeated));
+      }
     }
     this.#prefixes = all;
     this.#maskOutcomes();
@@ -135,24 +139,18 @@ export class SerialOutcomes {
 
   #maskOutcomes(): void {
     this.#outcomes.clear();
-    for (const { order, outcome } of this.#prefixes) {
+    for (const { order, outcome, repeated = outcome } of this.#prefixes) {
       const json = this.#mask.apply(this.#untouched.omit(outcome));
       const text = stringifyJson(json);
-      const shared = this.#sharedIds(outcome);
-      const first = this.#outcomes.get(text) ?? { order, json, shared };
-      this.#outcomes.set(text, {
-        ...first,
-        shared: shared.filter((pair) => first.shared.includes(pair)),
-      });
+      const shared = commonIds(this.#sharedIds(outcome), this.#sharedIds(repeated));
+      const first = this.#outcomes.get(text) ?? { order, json, shared: [] };
+      this.#outcomes.set(text, { ...first, shared: [...first.shared, shared] });
     }
   }
 
-  #sharedIds(outcome: FinalData): readonly string[] {
-    const world = this.#prefixes[0]?.outcome ?? {};
-    return sharedIds(
-      filterEntries(outcome, ([name]) => !(name in world)),
-      this.#mask,
-    );
+  #sharedIds(outcome: FinalData): SharedIds {
+    const world = Object.keys(this.#prefixes[0]?.outcome ?? {});
+    return sharedIds(this.#untouched.omit(outcome), world, this.#mask);
   }
 
   /** Returns why the end of an execution is not serializable. */
@@ -164,7 +162,7 @@ export class SerialOutcomes {
     const actual = this.#mask.apply(this.#untouched.omit(outcome));
     const match = this.#outcomes.get(stringifyJson(actual));
     if (match !== undefined) {
-      this.#differingIds ??= match.shared.find((pair) => !this.#sharedIds(outcome).includes(pair));
+      this.#differingIds ??= findDifferingIds(this.#sharedIds(outcome), match.shared);
       return undefined;
     }
     const names = (json: Json) => Object.keys(Object(json)).sort().join();
