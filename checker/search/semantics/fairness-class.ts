@@ -215,7 +215,9 @@ export function validateFairnessTerms(
     if (typeof term === 'string')
       return checkName('action, message, fault or timer', term, [...names, ...environmentNames]);
     if ('oneOf' in term)
-      return term.oneOf.map(findProblem).find((problem) => problem !== undefined);
+      return term.oneOf
+        .map((inner) => whyNotInOneOf(inner) ?? findProblem(inner))
+        .find((problem) => problem !== undefined);
     if ('eachChoice' in term)
       return findProblem(term.eachChoice) ?? whyNoChoices(model, term.eachChoice);
     if ('role' in term) return checkName('role', term.role, roles);
@@ -232,6 +234,11 @@ export function validateFairnessTerms(
       throw new ModelError(`${model.name}: in the fairness of property "${name}": ${problem}`);
   }
 }
+
+const whyNotInOneOf = (term: FairTerm): string | undefined =>
+  typeof term !== 'string' && 'eachChoice' in term
+    ? `eachChoice has no effect on "${termName(term.eachChoice)}" inside oneOf, which any one of its steps satisfies. Remove eachChoice, or pass it to weak or strong as a term of its own.`
+    : undefined;
 
 /** Explains why `eachChoice` does not apply to a term, or returns undefined if it does. */
 function whyNoChoices(model: ModelInstance, term: FairTerm): string | undefined {

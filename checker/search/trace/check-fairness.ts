@@ -88,7 +88,8 @@ export function checkFairness(
         isTemporary: temporaryKeys.has(key),
         enabledCount: enabledKeys.filter((keys) => keys.has(key)).length,
       }));
-      return checkTerm(strength, fairTerms.resolve(term), classes, cycle.length);
+      const taken = takenSteps.filter(({ transition }) => fairTerms.classOf(term, transition));
+      return checkTerm(strength, fairTerms.resolve(term), classes, taken, cycle.length);
     }),
   );
 }
@@ -117,12 +118,14 @@ function checkTerm(
   strength: Fairness['strength'],
   term: Term,
   classes: readonly ClassInCycle[],
+  taken: readonly Successor[],
   states: number,
 ): FairnessCheck {
   const isUnfair = ({ isTaken, isTemporary, enabledCount }: ClassInCycle) =>
     !isTaken && !isTemporary && (strength === 'strong' || enabledCount === states);
   const unfair = classes.filter(isUnfair);
-  if (unfair.length === 0) return { text: describeRepeated(term, classes), isSatisfied: true };
+  if (unfair.length === 0)
+    return { text: describeRepeated(term, classes, taken), isSatisfied: true };
   const label = namesOf(unfair);
   return {
     text: `${strength} fairness of ${termName(term)}: enabled and NEVER TAKEN${label === '' ? '' : ` (${label})`}`,
@@ -133,12 +136,17 @@ function checkTerm(
 const namesOf = (classes: readonly ClassInCycle[]): string =>
   joinNames(classes.map(({ label }) => label).filter((label) => label !== ''));
 
-/** Describes the repeated transitions: `every message is delivered`, `proposer-1 and proposer-2 repeat prepare`. */
-function describeRepeated(term: Term, classes: readonly ClassInCycle[]): string {
+/** Describes the repeated transitions: `deliveries of ping and pong repeat`, `proposer-1 and proposer-2 repeat prepare`. */
+function describeRepeated(
+  term: Term,
+  classes: readonly ClassInCycle[],
+  taken: readonly Successor[],
+): string {
   const repeated = classes.filter(({ isTaken }) => isTaken);
   if (repeated.length === 0) return '';
   if ('anyStep' in term) return 'the system keeps taking steps';
-  const phrase = 'environment' in term ? describeRepeatedEnvironment(term.environment) : undefined;
+  const phrase =
+    'environment' in term ? describeRepeatedEnvironment(term.environment, taken) : undefined;
   if (phrase !== undefined) return phrase;
   const label = namesOf(repeated);
   if ('eachChoice' in term) return `${termName(term.eachChoice)} repeats with ${label}`;
@@ -148,9 +156,15 @@ function describeRepeated(term: Term, classes: readonly ClassInCycle[]): string 
   return `${label} ${verb}${repeated.length === 1 ? 's' : ''}${'role' in term ? '' : ` ${name}`}`;
 }
 
-function describeRepeatedEnvironment(name: string): string | undefined {
-  if (name === 'deliver') return 'every message is delivered';
+/** A fair cycle may still lose messages, so this names only the kinds that it delivers. */
+function describeRepeatedEnvironment(
+  name: string,
+  taken: readonly Successor[],
+): string | undefined {
   if (name === 'tick') return 'time passes';
-  const [, kind] = /^receive (.*)$/s.exec(name) ?? [];
-  return kind && `every ${kind} is received`;
+  if (name !== 'deliver' && !name.startsWith('receive ')) return undefined;
+  const kinds = taken.map(({ transition }) =>
+    'message' in transition ? transition.message.kind : 'connection notices',
+  );
+  return `deliveries of ${joinNames([...new Set(kinds)].sort())} repeat`;
 }

@@ -89,16 +89,22 @@ test.each([
   ['the action', AS_A_WHOLE, 'violated'],
   ['each choice', FOR_EACH, 'holds'],
   ['each choice of one role', weak(eachChoice(action('replicate', 'leader')), 'deliver'), 'holds'],
-  ['any choice', weak(oneOf(eachChoice('replicate')), 'deliver'), 'violated'],
 ])('fairness to %s', async (_, fairness, status) => {
   expect(await statusOf(replication(labelled, fairness))).toBe(status);
+});
+
+test('eachChoice is rejected inside oneOf, where it would have no effect', async () => {
+  const fairness = weak(oneOf('deliver', oneOf(eachChoice('replicate'))));
+  await expect(statusOf(replication(labelled, fairness))).rejects.toThrow(
+    'eachChoice has no effect on "replicate" inside oneOf',
+  );
 });
 
 test('a counterexample names the starved alternative, with or without labels', async () => {
   expect((await resultOf(replication(labelled, AS_A_WHOLE))).fairness).toMatchInlineSnapshot(`
     [
       "leader repeats replicate",
-      "every message is delivered",
+      "deliveries of copy repeat",
       "in replicate, leader could always choose follower-1, but never does (to rule that out, assume strong(eachChoice('replicate')))",
     ]
   `);
@@ -129,7 +135,7 @@ test('a lasso that takes every choice names none as starved', async () => {
   expect((await resultOf(replication(labelled, FOR_EACH, never))).fairness).toMatchInlineSnapshot(`
     [
       "replicate repeats with leader choosing follower-1 and leader choosing follower-2",
-      "every message is delivered",
+      "deliveries of copy repeat",
     ]
   `);
 });

@@ -129,7 +129,7 @@ describe('a saved lasso', () => {
 
       Violated: everyone is answered
         the condition is never true for caller-1 (at the start: caller-1 idle)
-        The execution is fair: caller-1 and caller-2 repeat call; every message is delivered.
+        The execution is fair: caller-1 and caller-2 repeat call; deliveries of busy and call repeat.
       "
     `);
     expect(
@@ -167,7 +167,7 @@ describe('a saved lasso', () => {
     expect(cycle).toContain('repeats forever: steps 1 to 6');
     const backArrow = /<path [^>]*fill="#5B3A8C"/;
     expect(cycle).toMatch(backArrow);
-    expect(cycle).toContain('every message is delivered');
+    expect(cycle).toContain('deliveries of busy and call repeat');
     const stop = traceToSvg(await lassoOf(impatient, 'who waits is told something'));
     expect(stop).toContain('may stay in this state forever');
     expect(stop).not.toMatch(backArrow);

@@ -56,7 +56,7 @@ test('a poll loop without a timer keeps time from passing, and the counterexampl
   expect(code).toBe(1);
   const text = out.replace(/\s+/g, ' ');
   expect(text).toContain(
-    'The execution is fair: every message is delivered; time never advances here, because messages are always in flight',
+    'The execution is fair: deliveries of ask and not yet repeat; time never advances here, because messages are always in flight',
   );
   expect(text).toContain('start a timer of one tick, and send the next message when it is due');
 });
