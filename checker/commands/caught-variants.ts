@@ -6,8 +6,8 @@
 import { LimitReached, ModelError, UsageError } from '../language/errors.ts';
 import { NO_EXCEPTION } from '../language/model/built-in-properties.ts';
 import { type Configuration, configureScopes } from '../language/spec/configuration.ts';
-import type { Selection } from '../language/spec/selection.ts';
 import type { Spec } from '../language/spec/spec.ts';
+import type { CheckReport } from '../output/report/outcome.ts';
 import { combineProperties } from '../search/combined-result.ts';
 import { hasUnreachedBranch, withHitsElsewhere } from '../search/diagnostics/coverage/elsewhere.ts';
 import { premisesOf } from '../search/diagnostics/properties/premises.ts';
@@ -15,32 +15,38 @@ import type { CheckResult, PropertyResult } from '../search/engine/result.ts';
 import { runInMacrotask } from '../search/limits/macrotask.ts';
 import { runAttributed } from '../search/limits/running-call.ts';
 import { probesReachedBy } from '../search/probes/instrumentation.ts';
-import { replayPath } from '../search/trace/build-trace.ts';
 import { findThrowingStep } from '../search/trace/causes/throwing-step.ts';
+import { budgetFieldsOf, executionsOfTrace } from '../search/trace/replay.ts';
+import type { Trace } from '../search/trace/trace.ts';
+import { runVariant, type VariantOptions, type VariantRun } from './run-variant.ts';
 
-type Search = (scopes: readonly Configuration[], maxStates?: number) => Promise<CheckResult>;
+/** How to find the violations of a spec's variants. */
+export interface VariantSource extends Pick<VariantOptions, 'limits' | 'signal'> {
+  readonly spec: Spec;
+  readonly savedTraceOf?: ((variant: string) => Trace | undefined) | undefined;
+  search(scopes: readonly Configuration[], maxStates?: number): Promise<CheckReport>;
+}
 
 /** Any variant might need a branch, so a dead one costs a search of each. */
 const MAX_STATES_FOR_BRANCHES = 250_000;
 
 /**
- * Searches the variants of each property that seems vacuous, and clears its `untested` in the results if one of them violates it.
+ * Runs the variants of each property that seems vacuous, and clears its `untested` in the results if one of them violates it.
  * A property whose premise never occurs stays vacuous, because these scopes have not evaluated it.
  */
 export async function refuteVacuity(
-  spec: Spec,
   { set, properties }: Configuration,
   results: readonly CheckResult[],
-  search: Search,
+  source: VariantSource,
 ): Promise<readonly CheckResult[]> {
   const premises = properties.flatMap(premisesOf).map(({ vacuityReason }) => vacuityReason);
   const suspects = combineProperties(results)
     .filter(({ untested }) => untested !== undefined && !premises.includes(untested))
     .map(({ name }) => name);
   const tested = new Set<string>();
-  for (const [variant, { violates: property }] of Object.entries(spec.variants)) {
+  for (const [variant, { violates: property }] of Object.entries(source.spec.variants)) {
     if (!suspects.includes(property) || tested.has(property)) continue;
-    if (await findViolation(spec, { variant, set }, search)) tested.add(property);
+    if ((await tryVariant(source, variant, set))?.trace) tested.add(property);
   }
   const clear = (property: PropertyResult): PropertyResult => {
     const { untested: _, ...cleared } = property;
@@ -49,51 +55,49 @@ export async function refuteVacuity(
   return results.map((result) => ({ ...result, properties: result.properties.map(clear) }));
 }
 
-/** Searches the variants while a branch is unreached, and records in the results the branches that their counterexamples run. */
+/** Runs the variants while a branch is unreached, and records in the results the branches that their counterexamples run. */
 export async function excuseBranches(
-  spec: Spec,
   original: Configuration,
   results: readonly CheckResult[],
-  search: Search,
+  source: VariantSource,
 ): Promise<readonly CheckResult[]> {
   // In one of several scopes, an unreached branch is not a warning.
   if (original.isOneOfSeveral) return results;
-  const searchBriefly: Search = (scopes) => search(scopes, MAX_STATES_FOR_BRANCHES);
   let excused = results;
-  for (const variant of Object.keys(spec.variants)) {
+  for (const variant of Object.keys(source.spec.variants)) {
     if (!hasUnreachedBranch(original, excused)) break;
-    const { scope, path } =
-      (await findViolation(spec, { variant, set: original.set }, searchBriefly)) ?? {};
-    if (scope === undefined || path === undefined) continue;
+    const { scope, trace } =
+      (await tryVariant(source, variant, original.set, MAX_STATES_FOR_BRANCHES)) ?? {};
+    if (scope === undefined || trace === undefined || trace.outline) continue;
     const replay = () => {
-      const [execution] = replayPath(scope, path);
-      if (scope.violates === NO_EXCEPTION) findThrowingStep(execution!);
+      const executions = executionsOfTrace(trace, scope, budgetFieldsOf(scope));
+      if (scope.violates === NO_EXCEPTION && !('verdict' in executions))
+        findThrowingStep(executions[0]!);
     };
     excused = withHitsElsewhere(excused, await runInMacrotask(() => probesReachedBy(replay)));
   }
   return excused;
 }
 
-/** The scope and the path in which a variant violates its property; undefined if the search finds none. */
-async function findViolation(
-  spec: Spec,
-  selection: Pick<Selection, 'variant' | 'set'>,
-  search: Search,
-) {
+/** Returns undefined if the variant cannot be checked. It then proves nothing, and its own check reports the error. */
+async function tryVariant(
+  { spec, savedTraceOf, search, ...options }: VariantSource,
+  variant: string,
+  set: Configuration['set'],
+  maxStates?: number,
+): Promise<VariantRun | undefined> {
   try {
     const scopes = runAttributed(
-      `${spec.name}, variant ${selection.variant}: the definition of the model`,
-      () => configureScopes(spec, selection),
+      `${spec.name}, variant ${variant}: the definition of the model`,
+      () => configureScopes(spec, { variant, set }),
     );
-    const result = await search(scopes);
-    const property = result.properties.find(({ name }) => name === scopes[0]!.violates);
-    if (property?.status !== 'violated') return undefined;
-    return {
-      scope: scopes.find(({ scope }) => scope === result.scope),
-      path: property.unconfirmed ? undefined : property.path,
-    };
+    const savedTrace = savedTraceOf?.(variant);
+    return await runVariant(spec, scopes, {
+      ...options,
+      savedTrace,
+      search: () => search(scopes, maxStates),
+    });
   } catch (error) {
-    // A variant that cannot be checked proves nothing. Its own check reports the error.
     if ([ModelError, UsageError, LimitReached].some((type) => error instanceof type))
       return undefined;
     throw error;

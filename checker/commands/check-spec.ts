@@ -2,7 +2,6 @@
 
 import { sumOf } from '../language/collections.ts';
 import type { Configuration } from '../language/spec/configuration.ts';
-import type { Spec } from '../language/spec/spec.ts';
 import type { CheckReport } from '../output/report/outcome.ts';
 import { checkConfiguration } from '../search/check.ts';
 import { violates } from '../search/combined-result.ts';
@@ -17,7 +16,7 @@ import { limitsAfter } from '../search/limits/stopwatch.ts';
 import { combineScopeResults } from '../search/scope-results.ts';
 import type { SearchRunner } from '../search/search-runner.ts';
 import { startAll } from './batch.ts';
-import { excuseBranches, refuteVacuity } from './caught-variants.ts';
+import { excuseBranches, refuteVacuity, type VariantSource } from './caught-variants.ts';
 
 /** `strategy`, `seed` and `limits.states` default to the search that the variant declares. The limits apply to all scopes together. */
 interface SpecCheckOptions extends Omit<SearchOptions, 'strategy' | 'seed'> {
@@ -28,7 +27,9 @@ interface SpecCheckOptions extends Omit<SearchOptions, 'strategy' | 'seed'> {
   /** Whether the runner accepts a search before the previous one has ended. */
   readonly isParallel?: boolean;
   /** The spec whose variants may show that a property is not vacuous, and the runner for their searches. */
-  readonly variants?: { readonly spec: Spec; readonly runSearch?: SearchRunner } | undefined;
+  readonly variants?:
+    | (Pick<VariantSource, 'spec' | 'savedTraceOf'> & { readonly runSearch?: SearchRunner })
+    | undefined;
 }
 
 /** The state limit of such a search, unless the variant declares one. */
@@ -103,12 +104,12 @@ async function withVariantEvidence(
     const budget = scopes[0]!.search?.maxStates ?? MAX_VARIANT_STATES;
     const states = Math.min(budget, maxStates, remaining.states ?? Infinity);
     const options = { symmetry, limits: { ...remaining, states }, ...(signal && { signal }) };
-    const { result } = await checkSpec(scopes, options, variants.runSearch);
-    searched.push(result);
-    return result;
+    const report = await checkSpec(scopes, options, variants.runSearch);
+    searched.push(report.result);
+    return report;
   };
-  const tested = await refuteVacuity(variants.spec, configuration, results, search);
-  return excuseBranches(variants.spec, configuration, tested, search);
+  const source = { ...variants, search, limits: remainingLimits(limits, results), signal };
+  return excuseBranches(configuration, await refuteVacuity(configuration, results, source), source);
 }
 
 function remainingLimits(limits: SearchLimits, results: readonly CheckResult[]): SearchLimits {

@@ -10,6 +10,7 @@ import {
   spec,
   vocabulary,
 } from '../../checker/index.ts';
+import { checkConfiguration } from '../../checker/search/check.ts';
 import { run } from './cli/fake-io.ts';
 
 const { role, protocol, step } = vocabulary<never, 'node'>();
@@ -56,6 +57,17 @@ test.each(['boot --details', '--all --update'])(
     expect(code).toBe(0);
   },
 );
+
+test('a committed trace spares the search of the variant', async () => {
+  const { files } = await run(['check', 'boot', '--variant', 'bug'], [bootWith(true)]);
+  const searched: (string | undefined)[] = [];
+  const check: typeof checkConfiguration = (configuration, options) => {
+    searched.push(configuration.variant);
+    return checkConfiguration(configuration, options);
+  };
+  const { code } = await run(['check', 'boot', '--strict'], [bootWith(true)], { files, check });
+  expect([code, searched]).toEqual([0, [undefined]]);
+});
 
 test('the library finds none either', async () => {
   expect(await vacuousIn(bootWith(true))).toEqual([]);

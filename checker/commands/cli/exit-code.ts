@@ -35,6 +35,12 @@ export function exitCodeOf(report: CheckReport): ExitCode {
   return expectation === 'passed' ? EXIT.ok : EXIT.violated;
 }
 
+/** The exit code of several checks. A violation comes first, because a job that hunts for bugs accepts the codes of an unfinished search. */
+export const combinedExitCode = (codes: readonly ExitCode[]): ExitCode =>
+  [EXIT.violated, EXIT.interrupted, EXIT.usage, EXIT.inconclusive].find((code) =>
+    codes.includes(code),
+  ) ?? EXIT.ok;
+
 /**
  * Classifies an error from the check of a spec or variant: a `limit` was reached, the user's input is invalid (`faulty`), or Holds has a
  * `bug`.

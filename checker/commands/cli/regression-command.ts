@@ -8,7 +8,6 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import { deepScopesOf } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { changesModel } from '../../language/spec/variant.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
 import { createLocator } from '../../output/render/formats/source-locator.ts';
 import {
@@ -62,13 +61,13 @@ import {
   reportDamage,
   resultsFiles,
 } from '../result-files/results-json.ts';
-import { originalAlsoFails } from './control-search.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
 import { type Format, inShard } from './option-values.ts';
 import { writeOutputs } from './outputs.ts';
 import type { RegressionRequest } from './request.ts';
 import { buildScopes, type CommandContext, interruptible, searchScopes } from './search-scopes.ts';
+import { searchWithControl } from './search-variant.ts';
 import { type SearchSpec, sharingCoverage } from './shared-coverage.ts';
 
 /** Checks every spec and variant with its declared settings, and compares or rewrites the result files. */
@@ -256,19 +255,16 @@ async function checkAndCompare(
   const { variant } = selection;
   // `check NAME` must find the violation of a variant, and it skips the deep scopes.
   const configurations = buildScopes(spec, selection, variant === undefined);
-  // An update must not depend on the files that it replaces.
-  const first = request.update ? undefined : scopeOfTrace(configurations, context.io.files);
-  const firstReport = first && (await search(spec, [first]));
-  const isFound = firstReport !== undefined && violates(firstReport.result, firstReport.violates);
-  const searchReport = isFound ? firstReport : await search(spec, configurations);
-  const change = variant === undefined ? undefined : spec.variants[variant];
-  // Otherwise the original model is the spec itself, which is checked before its variants.
-  const changesModelAndSettings =
-    change && changesModel(change) && Object.keys(change.set).length > 0;
-  const originalFails =
-    changesModelAndSettings &&
-    (await originalAlsoFails(spec, searchReport, request, context, signal));
-  const report = originalFails ? { ...searchReport, originalFails } : searchReport;
+  const searchInOrder = async () => {
+    // An update must not depend on the files that it replaces.
+    const first = request.update ? undefined : scopeOfTrace(configurations, context.io.files);
+    const found = first && (await search(spec, [first]));
+    return found && violates(found.result, found.violates) ? found : search(spec, configurations);
+  };
+  // The spec itself is checked before its variants, and reports its own errors.
+  const checked = variant === undefined ? [] : ignoringErrors(() => buildScopes(spec, {}, true));
+  const session = { request, context, signal };
+  const report = await searchWithControl(spec, configurations, searchInOrder, session, checked);
   const normalRun = report.result.properties.find(({ name }) => name === spec.normalRun);
   const failure = expectationOf(report) === 'as expected' ? failureToShow(report) : undefined;
   const property = variant === undefined ? normalRun : failure;

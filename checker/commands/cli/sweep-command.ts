@@ -9,7 +9,14 @@ import { checkName } from '../../output/report/regression.ts';
 import { jsonSweep, type SweepRow, sweepTable } from '../../output/report/sweep.ts';
 import { runBatch } from '../batch.ts';
 import { formatJsonOutput } from '../io/version.ts';
-import { EXIT, type ExitCode, exitCodeOf, exitCodeWithErrors, toCheckError } from './exit-code.ts';
+import {
+  combinedExitCode,
+  EXIT,
+  type ExitCode,
+  exitCodeOf,
+  exitCodeWithErrors,
+  toCheckError,
+} from './exit-code.ts';
 import { type LoadedSpecs, selectSpecs } from './load-specs.ts';
 import type { SweepRequest } from './request.ts';
 import { buildScopes, type CommandContext, interruptible, searchScopes } from './search-scopes.ts';
@@ -71,7 +78,7 @@ export async function runSweep(
   const reports = rows.map(({ report }) => report);
   const codes = reports.flatMap((report) => (isCheckError(report) ? [] : exitCodeOf(report)));
   const errors = reports.filter(isCheckError);
-  return exitCodeWithErrors(errors, codes.find((code) => code !== EXIT.ok) ?? EXIT.ok);
+  return exitCodeWithErrors(errors, combinedExitCode(codes));
 }
 
 /** Leaves out scopes that differ from an earlier one only in what the sweep sets. */

@@ -12,6 +12,10 @@ export const CODES = {
     'An action, handler, timer or fault never occurs',
   ),
   'handler-without-effect': warning('no scope refutes it', 'A handler never has an effect'),
+  'handler-never-ran': note(
+    'no scope refutes it',
+    'Only other roles receive the message of a handler',
+  ),
   'unhandled-message': warning(
     'no scope refutes it',
     'A message reaches only roles without a handler for it',

@@ -62,6 +62,8 @@ export interface VariantCheck {
   readonly scope?: string | undefined;
   /** Whether the original model, with the variant's settings, violates the property too. */
   readonly failsAnyway?: true;
+  /** Whether a limit cut the search for that violation short. */
+  readonly isOriginalUnverified?: true;
   /** The settings that took its violation beyond every scope that ran. */
   readonly largerSettings?: ParameterValues;
 }
@@ -78,7 +80,7 @@ export function variantLines(variants: readonly VariantCheck[], ansi: Colours): 
   const decided = variants.length - namesOf('undecided').length;
   const { length } = variants.filter((one) => one.status === 'caught' && !one.failsAnyway);
   const caught = `${length} of ${pluralise(decided, undecided ? 'decided variant' : 'variant')} caught`;
-  const text = `${decided === 0 ? 'No variants decided' : caught} (planted bugs that must violate a property)${largerBoundsText(variants)}${undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`}`;
+  const text = `${decided === 0 ? 'No variants decided' : caught} (planted bugs that must violate a property)${largerBoundsText(variants)}${unverifiedText(variants)}${undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`}`;
   const symbol: StatusSymbol = undecided === '' ? ['✓', ansi.green] : ['?', ansi.yellow];
   return checklistItem(length < decided ? ['!', ansi.yellow] : symbol, text);
 }
@@ -87,6 +89,13 @@ export function variantLines(variants: readonly VariantCheck[], ansi: Colours): 
 function largerBoundsText(variants: readonly VariantCheck[]): string {
   const { length } = variants.filter(({ largerSettings }) => largerSettings);
   return length === 0 ? '' : `, ${length} only with larger bounds`;
+}
+
+function unverifiedText(variants: readonly VariantCheck[]): string {
+  const { length } = variants.filter(({ isOriginalUnverified }) => isOriginalUnverified);
+  return length === 0
+    ? ''
+    : `. With the settings of ${length}, the original model was only partly searched`;
 }
 
 /**

@@ -7,7 +7,12 @@ import type { EnvironmentChoices } from '../../language/spec/environment.ts';
 import { faultSettingsOf } from '../../language/spec/faults.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { isSymbolic, KIND_TRAITS } from '../../search/engine/kind-traits.ts';
-import type { CheckResult, PropertyResult, SearchLimits } from '../../search/engine/result.ts';
+import type {
+  CheckResult,
+  PropertyResult,
+  SearchLimits,
+  Stop,
+} from '../../search/engine/result.ts';
 import type { PrunedExecution } from '../../search/trace/causes/pruned-execution.ts';
 import type { SearchPath, Trace } from '../../search/trace/trace.ts';
 import { pluralise } from './numbers.ts';
@@ -48,8 +53,8 @@ export interface CheckReport {
   readonly isScopeChanged?: boolean;
   /** Whether the original model violates the variant's property too. */
   readonly originalFails?: boolean;
-  /** Whether the search of the original model with the variant's settings was cut short. */
-  readonly isOriginalUnverified?: boolean;
+  /** The limit that cut the search of the original model short. */
+  readonly controlStop?: Stop | undefined;
   /** Whether the variant replaces rules, yet they return the original values in every step of the counterexample. */
   readonly isChangeUnused?: boolean;
   /** An execution that shows why the bounds leave a liveness property undecided. */

@@ -22,7 +22,7 @@ import {
   sizeText,
   stepsText,
 } from './outcome.ts';
-import { explainVerdict, VERDICT_LABELS, verdictOf } from './verdict.ts';
+import { explainVerdict, ORIGINAL_UNVERIFIED, VERDICT_LABELS, verdictOf } from './verdict.ts';
 
 /** A generated file, compared with the new result. */
 export interface ComparedFile {
@@ -73,7 +73,11 @@ export function rowStatus(row: RegressionRow): 'passed' | 'failed' | 'undecided'
   const { report, files } = row;
   if (expectationOf(report) === 'undecided' && !exceedsDeclaredLimit(report)) return 'undecided';
   const isPassed = isAsDeclared(report) && !failsStrictly(report) && files.every(isCurrent);
-  return isPassed ? 'passed' : 'failed';
+  if (!isPassed) return 'failed';
+  // A control search has a state limit of its own. Any other limit may have hidden a violation that it would have found.
+  return report.controlStop === undefined || report.controlStop === 'states'
+    ? 'passed'
+    : 'undecided';
 }
 
 /** Whether a file has the new content, or an equivalent one. */
@@ -110,6 +114,7 @@ export function regressionLines(row: RegressionRow, width: number, ansi: Colours
   ];
   const problems = [
     ...problemsOf(row),
+    ...(rowStatus(row) === 'passed' && row.report.controlStop ? [ORIGINAL_UNVERIFIED] : []),
     ...warningsOf(result).map((warning) => `Warning: ${diagnosticText(warning)}`),
   ].flatMap((problem) => wrapAfter('    ', problem.replaceAll('\n', ' ')));
   // Not wrapped, so that it can be copied.
@@ -132,6 +137,7 @@ export function problemsOf(regression: Regression): readonly string[] {
   const { report, files } = regression;
   if (rowStatus(regression) === 'passed') return [];
   if (!isAsDeclared(report)) return explainVerdict(report);
+  if (rowStatus(regression) === 'undecided') return [ORIGINAL_UNVERIFIED];
   return [...fileProblems(files), ...(failsStrictly(report) ? [STRICT] : [])];
 }
 

@@ -3,6 +3,7 @@
  */
 
 import { addTo } from '../../language/collections.ts';
+import type { FindingCode } from '../../language/findings/codes.ts';
 import { formatFrame } from '../../language/findings/source-location.ts';
 import { NO_EXCEPTION } from '../../language/model/built-in-properties.ts';
 import { FAULTS } from '../../language/spec/faults.ts';
@@ -85,7 +86,6 @@ function explainOutcome(report: CheckReport, isTraceShown: boolean): readonly st
       return [
         ...explainFailures(report, isTraceShown),
         ...(report.isChangeUnused ? [UNUSED_CHANGE] : []),
-        ...(report.isOriginalUnverified ? [ORIGINAL_UNVERIFIED] : []),
         ...unexpectedResult(report),
         ...unfinishedRemark(report),
         ...remedyRemarks(report),
@@ -164,6 +164,7 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
     exceedsDeclaredLimit(report);
   return [
     ...witnessRemarks(report),
+    ...weakPassRemarks(report.result),
     ...(report.result.prefix !== undefined && expectation === 'undecided'
       ? ['searched only from the end of the trace']
       : []),
@@ -173,6 +174,27 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
     ...(failureToShow(report)?.unconfirmed ? ['not confirmed'] : []),
     ...(expectation === 'as expected' ? ['as expected'] : isUnexpected ? ['NOT as expected'] : []),
     ...(expectation === 'original fails' ? ['the original model violates it too'] : []),
+  ];
+}
+
+/** The warnings that leave a pass with no meaning, which a reader of the verdict alone must not miss. */
+function weakPassRemarks(result: CheckResult): readonly string[] {
+  if (result.outcome !== 'holds') return [];
+  const subjectsOf = (code: FindingCode) =>
+    warningsOf(result).flatMap((warning) => (warning.code === code ? warning.subject : []));
+  const { length: missed } = subjectsOf('variant-not-caught');
+  const untaken = subjectsOf('action-never-taken');
+  const areIdle = (steps: CheckResult['actions']) =>
+    steps.length > 0 && steps.every(({ name }) => untaken.includes(name));
+  const handlers = result.actions.filter(({ name }) => name.startsWith('receive '));
+  // With `ignored: 'kept'`, a handler can run without a step.
+  const isUnhandled = areIdle(handlers) && subjectsOf('handler-without-effect').length === 0;
+  return [
+    ...(isUnhandled ? ['no handler ever ran'] : []),
+    ...(!isUnhandled && areIdle(result.actions) ? ['no step was ever taken'] : []),
+    ...(missed > 0
+      ? [`${pluralise(missed, 'planted bug was', 'planted bugs were')} not caught`]
+      : []),
   ];
 }
 
@@ -212,6 +234,7 @@ function warningAdvice({ result, isStrict }: CheckReport): readonly string[] {
   const effect = isStrict
     ? 'With --strict, a warning fails the check.'
     : 'Read the warnings above before you trust this.';
+  if (weakPassRemarks(result).length > 0) return [effect];
   return [
     `${effect} If one is harmless, add its key to the spec: accept: { 'CODE: SUBJECT': 'the reason' }.`,
   ];
@@ -390,8 +413,8 @@ export const livelockAdvice = (condition: string): string =>
 const UNUSED_CHANGE =
   'In every step of this trace, the replaced rules returned the same values as the original ones.';
 
-const ORIGINAL_UNVERIFIED =
-  "The original model does not allow this trace, but was only partly searched with the variant's settings. To verify it there, give them to --set.";
+export const ORIGINAL_UNVERIFIED =
+  'The original model was only partly searched, so it may fail in the same way. To verify it, check the spec without --variant, and give any settings of the variant to --set.';
 
 function unexpectedResult(report: CheckReport): readonly string[] {
   const expected = `The variant ${report.result.variant} must violate "${report.violates}"`;
@@ -407,7 +430,7 @@ function unexpectedResult(report: CheckReport): readonly string[] {
         `The original model also violates "${report.violates}", so the variant does not show that its change matters.`,
       ];
     default:
-      return [];
+      return report.controlStop ? [ORIGINAL_UNVERIFIED] : [];
   }
 }
 

@@ -67,7 +67,7 @@ export class SearchMonitor {
       : [];
     return mergeEvidence([
       ...Array.from(this.#effects.values(), (effects) => effects.evidence(hasAllCalls)),
-      hasAllCalls ? this.#handlers.evidence() : {},
+      hasAllCalls ? this.#handlers.evidence(configuration.model) : {},
       (hasAllCalls && this.#adversary?.evidence()) || {},
       { findings: (complete && this.#misuse?.findings()) || [] },
       (hasAllCalls && this.#writes?.evidence()) || {},

@@ -102,10 +102,9 @@ describe('the report', () => {
           bounds, the faults and the network, then run: npm run check store -- --variant bug
         Branch coverage was not measured, because Holds did not load the model itself.
 
-        HOLDS  store, with 1 warning
+        HOLDS  store, with 1 warning  1 planted bug was not caught
         No execution within these bounds violates a property (4 distinct states, … s).
-        Read the warnings above before you trust this. If one is harmless, add its key to the spec:
-        accept: { 'CODE: SUBJECT': 'the reason' }."
+        Read the warnings above before you trust this."
     `);
   });
 

@@ -3,8 +3,10 @@
 import type { Finding } from '../../../language/findings/finding.ts';
 import { formatLocation } from '../../../language/findings/source-location.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { isFaultName } from '../../../language/spec/faults.ts';
 import { joinNames } from '../../../language/values/format.ts';
 import type { BranchCondition } from '../../../loading/user-code.mjs';
+import type { Diagnostic } from '../../engine/diagnostic.ts';
 import type { CheckResult } from '../../engine/result.ts';
 import { causeOf, truncateGuard } from '../../probes/conditions.ts';
 import { probesOfModules } from '../../probes/instrumentation.ts';
@@ -87,6 +89,12 @@ function notMeasured(results: readonly CheckResult[]): Finding {
 const subjectOf = ({ kind, text, name }: BranchCondition): string =>
   `${kind === 'case' ? 'case ' : ''}${truncateGuard(text)}${name === undefined ? '' : ` in ${name}`}`;
 
+/** A fault has no code of its own, except for `recover`. */
+const isIdleFunction = ({ code, subject }: Diagnostic): boolean =>
+  code === 'action-never-taken'
+    ? subject === 'restart' || !isFaultName(subject)
+    : ['handler-never-ran', 'message-never-received', 'rule-never-called'].includes(code);
+
 /** Summarises coverage for the report of a pass, as in `every branch of models/raft.ts ran`; undefined if there is nothing to report. */
 export function coverageSummary(
   result: CheckResult,
@@ -101,6 +109,8 @@ export function coverageSummary(
   const { length } = codes.filter(
     (code) => code === 'unreached-branch' || code === 'unreached-conclusion',
   );
+  // The branches of a function that never ran are not reported, since the function is.
+  if (length === 0 && result.diagnostics?.some(isIdleFunction)) return undefined;
   const text =
     length === 0
       ? `every branch of ${where} ran`

@@ -54,3 +54,14 @@ test('the library says that it has not measured coverage', async () => {
   const { diagnostics } = await check(scopesSpec);
   expect(diagnostics).toMatchObject([{ code: 'coverage-not-measured', severity: 'note' }]);
 });
+
+test('a report does not say that every branch ran if a handler never did', async () => {
+  const { code, out } = await started([
+    'test/search/diagnostics/coverage/idle-handlers.ts',
+    '--details',
+  ]);
+  expect(code).toBe(0);
+  expect(out).toMatch(/HOLDS {2}silent.* no handler ever ran\n/);
+  expect(out).toContain('The handler of "add" in role idle never ran.');
+  expect(out).not.toContain('every branch');
+});
