@@ -79,7 +79,7 @@ const wideSpec = spec(wide, {
 async function expectSame(one: Spec, symmetry: boolean): Promise<void> {
   const configuration = configure(one);
   const expected = symmetry ? exploreOrbits(configuration) : explore(configuration);
-  if (expected === undefined) throw new Error('it is not too large');
+  if (expected === undefined) throw new Error('the model is too large for the reference search');
   const { states, transitions, depth } = expected;
   const found = await checkConfiguration(configuration, {
     strategy: 'bfs',

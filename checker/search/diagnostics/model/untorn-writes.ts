@@ -65,7 +65,6 @@ export function watchWrites({
       const isRecovery = !!recover && unwrapFunction(recover) === unwrapFunction(fn);
       if ((isRecovery ? recoveries : separatedRoles).has(role)) return;
       // The engine rejects an invalid state with a better message.
-      // The engine rejects an invalid state with a better message.
       ignoringErrors(() => recordSteps(role, fn, isRecovery, local, outcome));
     },
     /** Meaningful only after a complete search. */

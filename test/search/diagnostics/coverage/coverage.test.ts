@@ -62,6 +62,6 @@ test('a report does not say that every branch ran if a handler never did', async
   ]);
   expect(code).toBe(0);
   expect(out).toMatch(/HOLDS {2}silent.* no handler ever ran\n/);
-  expect(out).toContain('The handler of "add" in role idle never ran.');
+  expect(out).toContain('[handler-never-ran: idle add]');
   expect(out).not.toContain('every branch');
 });

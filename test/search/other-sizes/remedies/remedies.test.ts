@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
+import { checkSpec } from '../../../../checker/commands/check-spec.ts';
 import type { Spec } from '../../../../checker/index.ts';
-import { configure } from '../../../../checker/language/spec/configuration.ts';
+import { configure, configureScopes } from '../../../../checker/language/spec/configuration.ts';
+import { explainVerdict } from '../../../../checker/output/report/verdict.ts';
 import { checkConfiguration } from '../../../../checker/search/check.ts';
 import { CoveringSearch } from '../../../../checker/search/covering/search.ts';
 import { compile } from '../../../../checker/search/fast-engine/compile.ts';
@@ -185,6 +187,12 @@ test('a limit that ends the liveness check is not blamed on the search', async (
   const { out } = await run(['check', leaderAfterCrash.name], [leaderAfterCrash], { check });
   expect(unwrap(out)).toContain('the time limit (--max-seconds) ended the liveness check');
   expect(out).not.toContain('unexplored');
+});
+
+test('an undecided property says why its pruned execution is missing', async () => {
+  const undecided = await checkSpec(configureScopes(leaderAfterCrash), { limits: {} });
+  const text = unwrap(explainVerdict({ ...undecided, isPrunedMissing: true }).join(' '));
+  expect(text).toMatch(/No such execution is shown.*Liveness when terms grow/);
 });
 
 test('of two numbers that grow together, only one is bounded', async () => {
