@@ -9,9 +9,9 @@ import { headline, verdictLine } from '../heading.ts';
 import { prettyJson } from '../pretty-json.ts';
 
 /**
- * Exports a trace in the Informal Trace Format (ITF), so that the tools of Apalache and Quint can read it. Each top-level field of the
- * state is a variable, and `network` has the messages in flight. As in Quint's traces, `mbt::actionTaken` is the action that led to a
- * state, and `mbt::nondetPicks` has its parameters.
+ * Exports a trace in the Informal Trace Format (ITF), for tools that read the traces of Apalache and Quint. Apalache itself cannot read
+ * it, because it declares no types. Each top-level field of the state is a variable, and `network` has the messages in flight. As in
+ * Quint's traces, `mbt::actionTaken` is the action that led to a state, and `mbt::nondetPicks` has its parameters.
  */
 export function traceToItf(trace: Trace): string {
   const states = statesOf(trace);
