@@ -68,17 +68,26 @@ export const colourOf = (verdict: keyof typeof VERDICT_LABELS, ansi: Colours): C
 /**
  * The paragraphs that explain the verdict. They say that properties hold only after a complete search.
  * @param isTraceShown whether the report also prints the counterexamples with their reasons
+ * @param hasEffort whether a pass states its size and duration, which text that must be the same in every run cannot
  */
-export const explainVerdict = (report: CheckReport, isTraceShown = false): readonly string[] => [
-  ...explainOutcome(report, isTraceShown),
+export const explainVerdict = (
+  report: CheckReport,
+  isTraceShown = false,
+  hasEffort = false,
+): readonly string[] => [
+  ...explainOutcome(report, isTraceShown, hasEffort),
   ...selectionNotes(report),
 ];
 
-function explainOutcome(report: CheckReport, isTraceShown: boolean): readonly string[] {
+function explainOutcome(
+  report: CheckReport,
+  isTraceShown: boolean,
+  hasEffort: boolean,
+): readonly string[] {
   switch (report.result.outcome) {
     case 'holds':
       return [
-        ...explainPass(report),
+        ...explainPass(report, hasEffort),
         ...explainFailures(report, isTraceShown),
         ...unexpectedResult(report),
       ];
@@ -207,7 +216,7 @@ function witnessRemarks(report: CheckReport): readonly string[] {
   return missing.length === 0 ? [] : [text];
 }
 
-function explainPass(report: CheckReport): readonly string[] {
+function explainPass(report: CheckReport, hasEffort: boolean): readonly string[] {
   const unit = isSymbolic(report.result) ? 'state' : unitOf(report.result);
   const subject = report.uncheckedProperties?.length ? 'selected property' : 'property';
   if (
@@ -219,8 +228,9 @@ function explainPass(report: CheckReport): readonly string[] {
       'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
       ...warningAdvice(report),
     ];
+  const effort = hasEffort ? ` (${effortText(report.result)})` : '';
   return [
-    `No execution within these bounds violates a ${subject} (${effortText(report.result)}).${modelBoundsText(report.result)}`,
+    `No execution within these bounds violates a ${subject}${effort}.${modelBoundsText(report.result)}`,
     ...caveatsOf(report.result),
     ...anyNetworkRemarks(report),
     ...traitorAssumptions(report),

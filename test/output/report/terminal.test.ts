@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { createColours } from '../../../checker/output/report/colours.ts';
 import { stateFieldLines } from '../../../checker/output/report/state-parts-section.ts';
 import { savedTraceLines, terminalReport } from '../../../checker/output/report/terminal.ts';
+import { explainVerdict } from '../../../checker/output/report/verdict.ts';
 import { combineResults } from '../../../checker/search/combined-result.ts';
 import { reductionFindings } from '../../../checker/search/diagnostics/reductions.ts';
 import type { Stop } from '../../../checker/search/engine/result.ts';
@@ -32,6 +33,12 @@ test('a spec that holds', () => {
 
     "
   `);
+});
+
+test('the explanation that --all saves in JSON has no duration', () => {
+  expect(explainVerdict(holding)).toEqual([
+    'No execution within these bounds violates a property.',
+  ]);
 });
 
 test('a report has the description of the spec, and the labels of its properties', () => {
