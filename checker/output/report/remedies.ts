@@ -66,7 +66,7 @@ function describeAnyNetwork(spec: Spec, search: CheckResult, trial: Trial | unde
       ? 'It was not tried.'
       : `A short trial with it ${isFinished(trial) ? 'finished' : 'was stopped'} after ${sizeText(trial.result)}.`;
   const command = checkCommand(spec, { ...search, set: { ...search.set, network: 'any' } });
-  return `Messages in flight are the largest parts of the state, so network=any may take far fewer states. It lets the network lose, duplicate and reorder them without limit. ${tried}\n${command}`;
+  return `Messages in flight are the largest parts of the state. If the protocol is meant to tolerate unlimited loss, duplication and reordering, network=any may take far fewer states. ${tried}\n${command}`;
 }
 
 type SettingsFormat = (spec: Spec, selection: Selection) => string;

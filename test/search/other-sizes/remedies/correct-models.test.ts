@@ -27,7 +27,7 @@ test('a violation that needs merged messages is not offered', async () => {
 });
 
 test('no remedy cuts the tasks off', async () => {
-  const text = await report(writers, 200);
+  const text = await report(writers, 400);
   expect(text).toContain('found no remedy');
   expect(text).not.toContain('maxSteps=');
 });
