@@ -61,7 +61,7 @@ async function searchWithin(
   configuration: Configuration,
   { name, path }: PropertyResult,
   budget: FaultBudget,
-  { symmetry = false, limits, signal }: SearchOptions,
+  { engine: mode = 'fast', symmetry = false, limits, signal }: SearchOptions,
 ): Promise<PropertyResult | undefined> {
   const property = configuration.properties.find((candidate) => candidate.name === name);
   if (property === undefined || path === undefined) return undefined;
@@ -70,6 +70,7 @@ async function searchWithin(
   const { decisions } = await engine.explore(
     { ...configuration, properties: [property], environment },
     {
+      engine: mode,
       strategy: 'bfs',
       seed: 1,
       symmetry,

@@ -6,6 +6,7 @@
 import { filterEntries, sumOf } from '../../language/collections.ts';
 import type { StoryboardPart } from '../../language/spec/storyboard.ts';
 import { type DisplayStep, displayStepsOf } from '../../search/trace/display-steps.ts';
+import { describeReads } from '../../search/trace/shared-reads.ts';
 import type { StoryboardFrame, Trace } from '../../search/trace/trace.ts';
 import {
   BADGE,
@@ -118,7 +119,7 @@ export function frameHeading({ step, text }: StoryboardFrame, displayStep: Displ
   return `${step}. ${text ?? event}`;
 }
 
-/** The heading of a frame, then the rule results in which the variant differs from the original model. */
+/** The heading of a frame, then what its step read, and the rule results in which the variant differs from the original model. */
 function frameTitle(
   frame: StoryboardFrame,
   displayStep: DisplayStep,
@@ -127,7 +128,9 @@ function frameTitle(
 ): readonly Paragraph[] {
   return [
     paragraph(frameHeading(frame, displayStep), scaleFont(FRAME_TITLE, scale), width),
-    ...displayStep.written.map((line) => paragraph(line, scaleFont(SUBHEADING, scale), width)),
+    ...[...describeReads(displayStep.sharedReads), ...displayStep.written].map((line) =>
+      paragraph(line, scaleFont(SUBHEADING, scale), width),
+    ),
     ...displayStep.wrongResults.map((line) =>
       paragraph(line, scaleFont(FRAME_WRONG, scale), width),
     ),
