@@ -61,7 +61,7 @@ async function searchWithin(
   configuration: Configuration,
   { name, path }: PropertyResult,
   budget: FaultBudget,
-  { engine: mode = 'fast', symmetry = false, limits, signal }: SearchOptions,
+  { engine: mode = 'auto', symmetry = false, limits, signal }: SearchOptions,
 ): Promise<PropertyResult | undefined> {
   const property = configuration.properties.find((candidate) => candidate.name === name);
   if (property === undefined || path === undefined) return undefined;

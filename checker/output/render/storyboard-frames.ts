@@ -45,14 +45,16 @@ const MAX_HEADING_WIDTH = 300;
 
 const MAX_COLUMNS = 4;
 
+const MAX_GRID_WIDTH = 1050;
+
 /**
- * Draws the frames in a grid of the specified width. Empty for a trace without frames.
+ * Draws the frames in a grid as wide as the chart, or as two frames need if they fit on a screen. Empty for a trace without frames.
  * @param maxScale the maximum magnification of the text
  */
 export function drawStoryboard(
   trace: Trace,
   top: number,
-  width: number,
+  chartWidth: number,
   maxScale: number,
 ): Drawing {
   const frames = dropEmptyRows(trace.frames ?? []);
@@ -66,6 +68,8 @@ export function drawStoryboard(
   );
   const heading = Math.min(MAX_HEADING_WIDTH, Math.max(MIN_FRAME_WIDTH, ...headings));
   const minWidth = Math.max(heading, names + badges + items) + 2 * PADDING;
+  const twoFrames = Math.ceil(2 * minWidth + GAP);
+  const width = twoFrames > MAX_GRID_WIDTH ? chartWidth : Math.max(chartWidth, twoFrames);
   const columnsAt = (size: number) => Math.floor((width + GAP) / (size * minWidth + GAP));
   // Two columns of smaller frames are better than one.
   const minColumns = Math.max(1, Math.min(2, columnsAt(1)));

@@ -148,6 +148,7 @@ async function readLedger(page: Page): Promise<void> {
   await isAt(page, 'step 12 of 12');
   const lanes = ['writer', 'bookie-1', 'bookie-2', 'bookie-3', 'recoverer'];
   expect(await page.locator('.names text').allTextContents()).toEqual(lanes);
+  expect((await page.locator('.chart').textContent())?.replaceAll(/\s/g, '')).toContain('fence→bookie-3:hasnotarrived');
   await expectLegible(page);
   expect((await edgesOf(page, '.choices')).top).toBeGreaterThan(
     (await edgesOf(page, '.chart')).bottom,
@@ -166,10 +167,9 @@ async function readLedger(page: Page): Promise<void> {
   expect((await edgesOf(page, '.choices')).left).toBe(0);
 }
 
-/** The chart shows the last step and the undelivered message, at no less than its natural size, and with no lane cut off. */
+/** The chart shows the last step, at no less than its natural size, and with no lane cut off. */
 async function expectLegible(page: Page): Promise<void> {
   await expect.poll(() => isVisible(page, '.chart .current', '.chart')).toBe(true);
-  expect(await isVisible(page, '.steps text:has-text("has not arrived")', '.chart')).toBe(true);
   const [names, chart] = [await edgesOf(page, '.names'), await edgesOf(page, '.chart')];
   expect(names.left).toBeGreaterThanOrEqual(0);
   expect(names.right).toBeLessThanOrEqual(chart.right);
