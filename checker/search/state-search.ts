@@ -29,7 +29,8 @@ export const stateSearch: SearchKind<EngineResult> = {
     const seconds = startStopwatch();
     const result = await searchWithEngine(withPrefixSupport(engine), configuration, options);
     // The other strategies shorten their traces, which removes needless faults too. Nobody reads the trace of a mutant.
-    if (options.strategy !== 'bfs' || options.prefix || options.isPartial || configuration.mutation) return result;
+    if (options.strategy !== 'bfs' || options.prefix || options.isPartial || configuration.mutation)
+      return result;
     const properties = [];
     for (const property of result.properties) {
       const limits = limitsAfter(options.limits, seconds());

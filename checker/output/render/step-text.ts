@@ -12,7 +12,7 @@ import { briefFields } from '../../search/trace/phrases.ts';
 import { describeReads } from '../../search/trace/shared-reads.ts';
 import { CHANGE, messageName, NOTE, SMALL, TITLE, WRONG_RESULT } from './chart-style.ts';
 import type { Arrow } from './message-arrows.ts';
-import { type Paragraph, paragraph, type TextStyle } from './text.ts';
+import { type Paragraph, paragraph, type TextStyle, widthOf } from './text.ts';
 
 /** The label of a step's box: its number and transition, the changes, a variant's wrong results, and the messages that never arrive. */
 export function stepText(step: DisplayStep, width: number): readonly Paragraph[] {
@@ -83,7 +83,7 @@ export function arrowText(
       paragraph(name, messageName(colour), nameWidth),
     ],
     below: [
-      ...paragraphs(fields, SMALL, width),
+      ...paragraphs(fields, SMALL, widthOf(fields, SMALL) > FEW_LINES * width ? nameWidth : width),
       ...paragraphs(
         endsAt === 'duplication' && isInFlight(sends) ? COPY_IN_FLIGHT : '',
         NOTE,
@@ -95,6 +95,9 @@ export function arrowText(
 
 /** The kind of a message is one word, which a narrow label should not split. */
 const MIN_NAME_WIDTH = 95;
+
+/** Fields that would fill more lines get that width too, so that they are not truncated. */
+const FEW_LINES = 4;
 
 const COPY_IN_FLIGHT = 'the copy has not arrived';
 

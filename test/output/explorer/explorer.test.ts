@@ -121,7 +121,7 @@ async function readPass(page: Page): Promise<void> {
   await goTo(page, 'a vote is split');
   await page.getByText('Reached: a vote is split').waitFor();
   await page.getByRole('button', { name: 'Report: HOLDS' }).click();
-  await page.getByText('Every state within these bounds was explored').waitFor();
+  await page.getByText('No execution within these bounds violates a property').waitFor();
 }
 
 /** Reads a report as CI may show it. */
@@ -148,7 +148,9 @@ async function readLedger(page: Page): Promise<void> {
   await isAt(page, 'step 12 of 12');
   const lanes = ['writer', 'bookie-1', 'bookie-2', 'bookie-3', 'recoverer'];
   expect(await page.locator('.names text').allTextContents()).toEqual(lanes);
-  expect((await page.locator('.chart').textContent())?.replaceAll(/\s/g, '')).toContain('fence→bookie-3:hasnotarrived');
+  expect((await page.locator('.chart').textContent())?.replaceAll(/\s/g, '')).toContain(
+    'fence→bookie-3:hasnotarrived',
+  );
   await expectLegible(page);
   expect((await edgesOf(page, '.choices')).top).toBeGreaterThan(
     (await edgesOf(page, '.chart')).bottom,
