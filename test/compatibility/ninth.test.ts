@@ -40,9 +40,10 @@ test('--set replaces a rule, and --property selects a property', async () => {
   expect(report).toMatchObject({ code: 1, outcome: 'violated' });
 });
 
+// That release counted 281 and 91,398 states, because its crashes kept no messages on connections.
 test.each([
-  ['store-finished', 'keys=2', 281],
-  ['store-unfinished', 'keys=7,disconnect=2', 91_398],
+  ['store-finished', 'keys=2', 364],
+  ['store-unfinished', 'keys=7,disconnect=2', 156_486],
 ])('the search in %s resumes or restarts, and says so', async (folder, settings, states) => {
   const report = await checkFile(project, `store.ts --set ${settings} --disk searches/${folder}`);
   expect(report).toMatchObject({ code: 0, outcome: 'holds', complete: true, states });

@@ -22,7 +22,8 @@ test('every spec and variant has the result of then, and the files of then are a
     'bench too-small violated 6 states',
     'crowd holds 3 states',
     'depot holds 121 states',
-    'depot depot-crashes violated 765 states',
+    // That release counted 765, because its crashes kept no messages on connections.
+    'depot depot-crashes violated 1,405 states',
     'depot resent violated 321 states',
     'diary holds 16 states',
     'diary clocks-drift violated 28 states',
