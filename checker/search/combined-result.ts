@@ -57,6 +57,7 @@ export function combineResults(
     bytesPerState: sum(({ bytesPerState, states }) => bytesPerState * states) / totals.states,
     sampledCalls: [...new Set(results.flatMap(({ sampledCalls = [] }) => sampledCalls))],
     ...(first.rounds !== undefined && { rounds: sum(({ rounds = 0 }) => rounds) }),
+    cells: results.every(({ cells }) => cells) ? sum(({ cells = 0 }) => cells) : undefined,
     limits: [],
     whyUnreduced: results.find(({ symmetry, whyUnreduced }) => !symmetry && whyUnreduced)
       ?.whyUnreduced,
@@ -149,14 +150,28 @@ export const violates = ({ properties }: Pick<CheckResult, 'properties'>, name?:
 /** A built-in property has a result only in the scopes that violate it. */
 export function combineProperties(results: readonly CheckResult[]): readonly PropertyResult[] {
   const ordinary = ordinarySearches(results);
-  // A witness that needs unlimited faults says nothing about a stricter network.
+  const isReached = (name: string) =>
+    ordinary.some(({ properties }) =>
+      properties.some((property) => property.name === name && property.status === 'reached'),
+    );
+  const counts = (result: CheckResult, { kind, name, status }: PropertyResult) =>
+    !isWitness(kind) ||
+    ordinary.includes(result) ||
+    (status === 'reached' && standsAlone(result) && !isReached(name));
   const all = results.flatMap((result) =>
     result.properties
-      .filter(({ kind }) => !isWitness(kind) || ordinary.includes(result))
+      .filter((property) => counts(result, property))
       .map((property) => ({ ...property, scope: result.scope })),
   );
   return Array.from(groupBy(all, ({ name }) => name).values(), combineProperty);
 }
+
+/**
+ * Whether the witnesses of a symbolic search count. One that needs unlimited faults says nothing about a stricter network, so no property may
+ * rely on the other scopes. A variant that must make a witness unreachable is checked in those alone.
+ */
+const standsAlone = ({ properties, variant }: CheckResult): boolean =>
+  variant === undefined && properties.every(({ kind, isSkipped }) => isWitness(kind) || !isSkipped);
 
 /** Combines the results of one property, preferring the shortest trace to a violation or witness. */
 function combineProperty(all: readonly PropertyResult[]): PropertyResult {

@@ -137,7 +137,7 @@ describe('a property that the search cannot decide', () => {
   });
 });
 
-test('a witness that needs a duplicate does not count for a stricter network', async () => {
+test('a witness that needs a duplicate does not count for a property that only a stricter network decides', async () => {
   const twice: Property<Subject> = reachable(
     'twice',
     some('bank', (booked) => booked === 2),
@@ -147,7 +147,7 @@ test('a witness that needs a duplicate does not count for a stricter network', a
     (await check(spec(model, { about, properties: [twice], network: 'any' }))).unreached,
   ).toEqual([]);
   expect(
-    (await check(spec(model, { about, properties: [twice], scopes: BOTH }))).unreached,
+    (await check(spec(model, { about, properties: [twice, quiet], scopes: BOTH }))).unreached,
   ).toEqual(['twice']);
 });
 

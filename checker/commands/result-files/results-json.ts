@@ -103,8 +103,8 @@ function withEarlierRevisions(results: SpecResults, saved: readonly SpecResults[
   const scopes = results.scopes.map((scope, index) => {
     const old = earlier?.scopes[index] ?? scope;
     if (isSameRevision(old, scope)) return scope;
-    const { states, transitions, depth, revisions, coveringRevision } = old;
-    return { ...scope, states, transitions, depth, revisions, coveringRevision };
+    const { states, transitions, depth, cells, revisions, coveringRevision } = old;
+    return { ...scope, states, transitions, depth, cells, revisions, coveringRevision };
   });
   const variants = results.variants.map((variant, index) => {
     const old = earlier?.variants[index] ?? variant;

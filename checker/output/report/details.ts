@@ -228,7 +228,8 @@ export function alignColumns(
 
 /** The speed and memory use of the search. */
 export function performanceLines(result: CheckResult): readonly string[] {
-  const { states, transitions, seconds, modelRuns, hashBits } = result;
+  const { states, transitions, seconds, modelRuns, hashBits, cells } = result;
+  if (cells) return [`  ${count(perSecond(cells, seconds))} cells/s`];
   if (unitOf(result) !== 'state')
     return [`  ${count(perSecond(states, seconds))} ${unitOf(result)}s/s`];
   return [

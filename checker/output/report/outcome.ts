@@ -181,13 +181,14 @@ export const exceedsDeclaredLimit = ({
 export const declaredLimitText = (limit: number, unit: string): string =>
   `The variant declares that its violation is found within ${pluralise(limit, unit)}, but it was not. Check that the variant still has its bug, then raise search.maxStates or try another search.seed.`;
 
-type Size = Pick<CheckResult, 'states' | 'reexecution' | 'kind'>;
+type Size = Pick<CheckResult, 'states' | 'cells' | 'reexecution' | 'kind'>;
 
 /** The unit in which a search is measured, such as states or executions. */
 export const unitOf = ({ kind }: Pick<Size, 'kind'>): string => KIND_TRAITS[kind].unit;
 
-/** The size of a search: `12 states`, or `12 executions`. */
-export const sizeText = (result: Size): string => pluralise(result.states, unitOf(result));
+/** The size of a search: `12 states`, `12 executions`, or the `12 cells` of a pair proof. */
+export const sizeText = (result: Size): string =>
+  result.cells ? pluralise(result.cells, 'cell') : pluralise(result.states, unitOf(result));
 
 /** The length of a path, which includes the steps of an adversary that a printed trace leaves out. */
 export const stepsText = ({ steps }: SearchPath, { traitors }: CheckResult): string =>

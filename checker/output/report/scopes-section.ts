@@ -30,7 +30,7 @@ export function scopeLines(result: CheckResult, isDetailed: boolean): readonly s
     search.scope ?? '',
     sizeText(search),
     duration(search.seconds),
-    search.complete ? '' : 'incomplete',
+    [search.cells && 'pair proof', !search.complete && 'incomplete'].filter(Boolean).join(', '),
   ];
   const lines = table(all.map(rowOf), [1, 2]).map((line) => `  ${line}`.trimEnd());
   if (!isDetailed) return lines;

@@ -61,6 +61,8 @@ export interface SpecResults extends Partial<Conditions> {
       readonly depth: number;
       /** Present if `states` counts covering states. */
       readonly isCovering?: true | undefined;
+      /** Present if the pair proof has decided the scope, after a short covering search. */
+      readonly cells?: number | undefined;
     })[];
   readonly properties: readonly (Pick<PropertyResult, 'name' | 'kind' | 'status'> & {
     /** The digest of its meaning; several, separated by spaces, if that differs between scopes. A built-in property has none. */
@@ -111,7 +113,7 @@ export function collectSpecResults(
     section,
     picture: diagram,
     scopes: (result.scopes ?? [result]).map((search) => {
-      const { scope = null, parameters, states, transitions, depth, kind } = search;
+      const { scope = null, parameters, states, transitions, depth, kind, cells } = search;
       return {
         ...scopes.find(({ name }) => name === scope),
         name: scope,
@@ -121,6 +123,7 @@ export function collectSpecResults(
         transitions,
         depth,
         isCovering: kind === 'covering' || undefined,
+        cells,
         ...revisionOf(search, declaration),
       };
     }),

@@ -12,17 +12,22 @@ import { statesOf } from '../trace/execution.ts';
 
 const BUDGET_PER_TRANSITION = 18;
 
+/** What a complete search claims of every reachable state, and the size of that search. */
+export interface Claim extends Pick<SearchStatistics, 'transitions' | 'depth'> {
+  readonly includes: (state: ProtocolState) => boolean;
+  /** Describes a state that it does not include. */
+  readonly omission: string;
+}
+
 /**
  * Audits a covering search, which over-approximates all contents of an unbounded network. The reference semantics has infinitely many
- * states there, so this takes seeded random walks, and checks that some covering state subsumes each combination of local states and
- * history.
+ * states there, so this takes seeded random walks, and checks the search's claim in each of their states.
  * @returns the number of distinct states that were checked
  */
 export function auditCoveringSearch(
   configuration: Configuration,
   graph: AuditedGraph,
-  isSubsumed: (state: ProtocolState) => boolean,
-  { transitions, depth }: Pick<SearchStatistics, 'transitions' | 'depth'>,
+  { includes, omission, transitions, depth }: Claim,
 ): number {
   const budget = BASE_BUDGET + BUDGET_PER_TRANSITION * transitions;
   // A covering state also stands for the steps that follow it without changing a local state.
@@ -76,10 +81,10 @@ export function auditCoveringSearch(
       cost += system.key(state).length;
       checkedKeys.add(system.key(state));
       // Only a protocol has a network.
-      if (!isSubsumed(state as ProtocolState))
+      if (!includes(state as ProtocolState))
         graph.disagreement ??= {
           execution: { ...execution, steps: execution.steps.slice(0, index) },
-          description: 'local states that no covering state stands for',
+          description: omission,
         };
     }
   }

@@ -8,12 +8,19 @@ import type { Histories } from './histories.ts';
 import type { GraphStep, LocalGraph } from './local-graph.ts';
 import { IRRELEVANT, type MessageEquivalence } from './message-equivalence.ts';
 import type { CoveringContents } from './state-builder.ts';
-import type { CoveringState } from './store.ts';
 import type { SymmetryGroup } from './symmetry-group.ts';
+
+/** A state of the search, as far as the path to it is concerned. */
+export interface PathState {
+  readonly origin: { readonly parent: PathState; readonly step: GraphStep } | number;
+  readonly certificates: readonly GraphStep[];
+  readonly permutation: number;
+  readonly messages: readonly number[];
+}
 
 /** Where an execution must end within a state of the search: after a step, where a step is enabled, or in some local states. */
 export interface ExecutionGoal {
-  readonly state: CoveringState;
+  readonly state: PathState;
   readonly take?: GraphStep;
   readonly enable?: GraphStep;
   readonly nodes?: readonly number[];

@@ -41,6 +41,12 @@ export class Histories {
     return state;
   }
 
+  /** The length of a history's JSON, which grows with a set of facts. */
+  sizeOf(history: number): number {
+    const slots = this.#slots.tupleOf(history);
+    return JSON.stringify(this.#protocol.history.jsonOf((slot) => slots[slot]!) ?? null).length;
+  }
+
   /** @throws FunctionFailed if the spec's `record` throws */
   after(history: number, event: number): number {
     if (event < 0) return history;

@@ -15,7 +15,7 @@ import { runWithin } from '../engine/run-within.ts';
 import { statePartsOf } from '../engine/state-parts.ts';
 import { stopConditionFor } from '../engine/stop-condition.ts';
 import { searchWithEngine } from '../engine-pipeline.ts';
-import type { CompiledModel } from '../fast-engine/compiled-model.ts';
+import type { CompiledModel, ProtocolParts } from '../fast-engine/compiled-model.ts';
 import { traceToPath } from '../fast-engine/core/path.ts';
 import { symmetryObstacle } from '../fast-engine/reduction/applicability.ts';
 import { exploreWithRestarts, type SearchAttempt } from '../fast-engine/restarts.ts';
@@ -24,8 +24,9 @@ import { downsample } from '../fast-engine/unfinished-search.ts';
 import { runInMacrotask } from '../limits/macrotask.ts';
 import type { SearchKind } from '../search-kind.ts';
 import { actionNames } from '../semantics/action-names.ts';
-import { auditCoveringSearch } from './audit-walks.ts';
+import { auditCoveringSearch, type Claim } from './audit-walks.ts';
 import { coverageTest } from './coverage-test.ts';
+import { pairTest } from './pairs/admits.ts';
 import { CoveringSearch } from './search.ts';
 import { withoutTimerReads } from './timers.ts';
 import { TraceBuilder } from './trace-builder.ts';
@@ -112,7 +113,7 @@ export function buildExploration(
   shouldShorten = true,
 ): AuditedExploration {
   const protocol = compiled.protocol!;
-  const { isComplete, stopped, states, depth } = search;
+  const { isComplete, stopped, states, depth, proof } = search;
   const { runs: modelRuns, sampled: sampledCalls } = compiled.calls;
   const group = search.group.elements.length;
   return {
@@ -121,6 +122,7 @@ export function buildExploration(
     states,
     transitions: search.reported.transitions,
     depth,
+    ...(proof && { cells: proof.cellCount }),
     bytesPerState: 0,
     modelRuns,
     sampledCalls,
@@ -135,12 +137,38 @@ export function buildExploration(
     ...(isComplete && {
       unsentFields: compiled.unsentFields(),
       spotCheck: (audited, graph) =>
-        auditCoveringSearch(audited, graph, coverageTest(search, protocol), search),
+        auditCoveringSearch(audited, graph, claimOf(search, protocol, configuration)),
     }),
     ...(stopped !== undefined && { parts: measureParts(search, compiled) }),
     hasKeyContaining: compiled.hasKeyContaining,
     sent: compiled.sent,
     ...collectResults(search, compiled, configuration, options, elapsed, shouldShorten),
+  };
+}
+
+/** A covering search of Raft takes a transition for about this much work of its pair proof, whose audit gets the same budget. */
+const WORK_PER_TRANSITION = 100;
+
+/** What the audit tests: that the covering states or the cells of a complete search stand for every reachable state. */
+export function claimOf(
+  search: CoveringSearch,
+  protocol: ProtocolParts,
+  { environment }: Configuration,
+): Claim {
+  const { proof, transitions, depth } = search;
+  if (proof === undefined)
+    return {
+      includes: coverageTest(search, protocol),
+      omission: 'local states that no covering state stands for',
+      transitions,
+      depth,
+    };
+  const { cellGraph } = proof;
+  return {
+    includes: pairTest(cellGraph, search, protocol.values, environment.budget),
+    omission: 'a pair of local states or messages that the pair proof has ruled out',
+    transitions: transitions + proof.work.done / WORK_PER_TRANSITION,
+    depth: depth + cellGraph.depth,
   };
 }
 
@@ -169,13 +197,13 @@ function measureParts(search: CoveringSearch, compiled: CompiledModel) {
 
 /** A step counts once, in however many states it is possible. Loss, duplication and ticks are no steps of this search. */
 function countSteps(
-  { closures, prunedCounts: stateBoundCounts }: CoveringSearch,
+  { closures, proof, prunedCounts: stateBoundCounts }: CoveringSearch,
   { labels }: CompiledModel,
   configuration: Configuration,
 ): Pick<Exploration, 'actions' | 'prunedCounts'> {
   const prunedCounts = [...stateBoundCounts];
   const usedLabels = new Set<number>();
-  for (const step of closures.usedSteps) {
+  for (const step of new Set([...closures.usedSteps, ...(proof?.usedSteps ?? [])])) {
     if (step.prunedBy >= 0 && !step.failure) prunedCounts[step.prunedBy]!++;
     for (const label of step.labels) usedLabels.add(label);
   }

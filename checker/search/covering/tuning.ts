@@ -13,4 +13,9 @@ export const tuning = {
   /** The limits on the length of a silent path, and on the number of nodes in a closure. */
   silentDepth: 16,
   closureSize: 10_000,
+  /** The pair proof gives up at a cell with more nodes and messages. With 0, it is not tried. */
+  cellSize: 2000,
+  /** The work that a cell and the backward searches may take, besides their shares of the work so far. */
+  cellWork: 1_000_000,
+  backwardWork: 200_000,
 };

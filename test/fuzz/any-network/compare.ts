@@ -2,13 +2,15 @@ import { adversaryDefinitionOf } from '../../../checker/language/model/adversary
 import type { Configuration } from '../../../checker/language/spec/configuration.ts';
 import { combinationsOf } from '../../../checker/language/values/combinations.ts';
 import { confirmDecisions } from '../../../checker/search/confirm.ts';
-import { buildExploration } from '../../../checker/search/covering/index.ts';
+import { buildExploration, claimOf } from '../../../checker/search/covering/index.ts';
+import { possibleRounds } from '../../../checker/search/covering/pairs/rounds.ts';
 import { CoveringSearch } from '../../../checker/search/covering/search.ts';
 import { tuning } from '../../../checker/search/covering/tuning.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
 import { compile } from '../../../checker/search/fast-engine/compile.ts';
 import { Deadline } from '../../../checker/search/limits/deadline.ts';
 import type { RandomSource } from '../random-source.ts';
+import { confirmedCombinations } from './proof-views.ts';
 import { type Unreduced, unreducedSearch, viewOf } from './unreduced.ts';
 
 const MIN_VIEWS = 8;
@@ -35,7 +37,13 @@ export function compareAnyNetwork(
     closureSize: random.oneIn(8) ? 3 : tuning.closureSize,
     uncheckedWalks: random.pick(0, tuning.uncheckedWalks),
   };
-  return withTuning(settings, () => differencesFrom(expected, configuration, !random.oneIn(4)));
+  const symmetry = !random.oneIn(4);
+  // If the pair proof applies, the search runs without and with it. Small cells make it give up midway.
+  const proofSizes =
+    possibleRounds(configuration).length > 0 ? [random.oneIn(12) ? 8 : tuning.cellSize] : [];
+  return [0, ...proofSizes].flatMap((cellSize) =>
+    withTuning({ ...settings, cellSize }, () => differencesFrom(expected, configuration, symmetry)),
+  );
 }
 
 export function withTuning<Result>(settings: Partial<typeof tuning>, work: () => Result): Result {
@@ -69,7 +77,9 @@ export function differencesFrom(
   const expectedViews = search.graph.keepsDownNodes ? expected.viewsWithStatus : expected.views;
   const exploration = buildExploration(search, compiled, configuration, options, 0, false);
   const results = confirmDecisions(configuration, exploration, new Deadline());
+  const { includes, omission } = claimOf(search, compiled.protocol!, configuration);
   return [
+    ...(search.proof && !expected.fullStates().every(includes) ? [`It has ${omission}`] : []),
     ...[...expectedViews].flatMap((view) => (views.has(view) ? [] : `It misses ${view}`)),
     ...[...views].flatMap((view) => (expectedViews.has(view) ? [] : `It invents ${view}`)),
     ...results.flatMap(({ name, status, path }) =>
@@ -80,20 +90,27 @@ export function differencesFrom(
   ].slice(0, 3);
 }
 
+function productsOf(search: CoveringSearch) {
+  const { store, sets, proof } = search;
+  if (proof) return confirmedCombinations(search, proof.cellGraph);
+  return store.states.flatMap(({ sets: product, history }) =>
+    product ? { history, product: product.map((set) => sets.nodesOf(set)) } : [],
+  );
+}
+
 /** Every combination that the expanded states stand for, with all its images. An adversary counts only while it is idle. */
 function viewsOf(
-  { store, sets, graph, group, histories }: CoveringSearch,
+  search: CoveringSearch,
   { protocol }: ReturnType<typeof compile>,
 ): ReadonlySet<string> {
+  const { graph, group, histories } = search;
   const { values, history: slots } = protocol!;
   const views = new Set<string>();
-  for (const { sets: product, history } of store.states)
-    for (const [permutation, { from }] of product ? group.elements.entries() : []) {
+  for (const { product, history } of productsOf(search))
+    for (const [permutation, { from }] of group.elements.entries()) {
       const image = histories.vectorOf(group.histories.imageOf(history, permutation));
       const localsOf = (process: number) =>
-        sets
-          .nodesOf(product![process]!)
-          .map((node) => graph.localOf(group.nodes.imageOf(node, permutation)))
+        product[process]!.map((node) => graph.localOf(group.nodes.imageOf(node, permutation)))
           .map((local) => ({ local: values.local(local), ...values.runtimeOf(local) }))
           .filter(
             ({ local }) => local === null || !adversaryDefinitionOf(values.process(process).role),

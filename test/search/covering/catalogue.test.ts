@@ -1,25 +1,64 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
+import { tuning } from '../../../checker/search/covering/tuning.ts';
 import { asyncCommitSpec } from '../../../specs/field-bugs/async-commit.ts';
 import { gossipDetectorSpec } from '../../../specs/gossip-detector.ts';
 import { lockServerSpec } from '../../../specs/lock-server.ts';
 import { paxosSpec } from '../../../specs/paxos.ts';
 import { pbftSpec } from '../../../specs/pbft.ts';
 import { raftSpec } from '../../../specs/raft.ts';
+import { raftSnapshotsSpec } from '../../../specs/raft-snapshots.ts';
 import { searching } from '../../reference/agreement.ts';
+import { emptyAppend } from './raft-without-history.ts';
 
 const set = { network: 'any', crash: 'unlimited', restart: 'unlimited' };
 const options = searching('bfs', { symmetry: true, limits: { states: 10_000 } });
+
+const usual = { ...tuning };
+
+/** A size of 0 turns the pair proof off, until the test ends. */
+function setCellSize(cellSize: number): void {
+  onTestFinished(() => void Object.assign(tuning, usual));
+  tuning.cellSize = cellSize;
+}
 
 // These counts rise if any of the reductions stops reducing.
 test.each([
   { spec: raftSpec, states: 596 },
   { spec: paxosSpec, states: 129 },
 ])('$spec.name has $states covering states', async ({ spec, states }) => {
+  setCellSize(0);
   const result = await checkConfiguration(configure(spec, { set }), options);
   expect(result).toMatchObject({ complete: true, states });
   expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
+});
+
+test.each([
+  { spec: raftSpec, set, cells: 18 },
+  // Its cells admit a leader that counts an entry which the follower lacks, so the backward search must refute that.
+  { spec: raftSnapshotsSpec, scope: 'any network', cells: 15 },
+])('the pair proof decides $spec.name in $cells cells', async ({ spec, cells, ...selection }) => {
+  const unlimited = searching('bfs', { symmetry: true });
+  const result = await checkConfiguration(configure(spec, selection), unlimited);
+  expect(result).toMatchObject({ complete: true, cells });
+  expect(result.properties.filter(({ status }) => status === 'violated')).toEqual([]);
+});
+
+test('without a history, the proof gives up on Raft, having added less than a fifth to the calls of the model', async () => {
+  const callsWith = async (cellSize: number) => {
+    setCellSize(cellSize);
+    const result = await checkConfiguration(
+      configure(emptyAppend),
+      searching('bfs', { symmetry: true }),
+    );
+    expect(result.outcome).toBe('holds');
+    expect(result.cells).toBeUndefined();
+    return result.modelRuns!;
+  };
+  const [withProof, without] = [await callsWith(tuning.cellSize), await callsWith(0)];
+  expect(withProof).toBeGreaterThan(without);
+  expect(withProof).toBeLessThan(1.2 * without);
 });
 
 test('the counterexample of a vote that is not durable is as short as in the ordinary scope', async () => {

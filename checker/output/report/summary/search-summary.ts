@@ -165,6 +165,7 @@ function coverageLines(result: CheckResult): readonly string[] {
 /** How the search differs from a plain breadth-first one; empty if it does not. */
 function describeSearch({ result, seed }: CheckReport): readonly string[] {
   const { method } = KIND_TRAITS[result.kind];
+  if (result.cells !== undefined) return ['pair proof', ...describeSymmetry(result)];
   if (method) return [...method, ...describeSymmetry(result)];
   const items = [
     STRATEGIES[result.strategy].title,
@@ -212,17 +213,30 @@ function describeUnusedSymmetry(searches: readonly CheckResult[]): readonly stri
   );
 }
 
+/** The size of the searches with `network: 'any'`, for each of their two methods. */
+function symbolicSizes(result: CheckResult): readonly string[] {
+  const searches = searchesOf(result).filter(isSymbolic);
+  const covering = searches.filter(({ cells }) => cells === undefined);
+  const [states, cells] = [
+    sumOf(covering, (one) => one.states),
+    sumOf(searches, (one) => one.cells ?? 0),
+  ];
+  return [
+    ...(covering.length > 0 ? [pluralise(states, 'covering state')] : []),
+    ...(cells > 0 ? [pluralise(cells, 'cell')] : []),
+  ];
+}
+
 /** The numbers of states and transitions; with symmetry also the number of states that the orbits contain. */
 function describeSize(result: CheckResult): readonly string[] {
   const { states, transitions, depth, symmetry, seconds } = result;
   if (unitOf(result) === 'execution')
     return [sizeText(result), pluralise(transitions, 'step'), duration(seconds)];
-  if (isSymbolic(result))
-    return [`${sizeText(result)} (each stands for many states)`, duration(seconds)];
+  const symbolic = symbolicSizes(result).join(' and ');
+  if (isSymbolic(result)) return [`${symbolic} (each stands for many states)`, duration(seconds)];
   // The rounds of a guided search do not share their visited states, so the total may count a state twice.
   const isSum =
     result.rounds !== undefined && !result.complete && !continuationOf(result)?.exhausted;
-  const covering = sumOf(searchesOf(result).filter(isSymbolic), (search) => search.states);
   return [
     ...(symmetry === false
       ? [
@@ -236,7 +250,7 @@ function describeSize(result: CheckResult): readonly string[] {
         ]),
     pluralise(transitions, 'transition'),
     `depth ${count(depth)}`,
-    ...(covering > 0 ? [`plus ${pluralise(covering, 'covering state')}`] : []),
+    ...(symbolic === '' ? [] : [`plus ${symbolic}`]),
     duration(seconds),
   ];
 }

@@ -104,6 +104,11 @@ export class StepLabels {
     return this.#allProperties.get(label)?.includes(property) === true;
   }
 
+  /** The name under which the transitions with this label are counted. */
+  actionOf(label: number): string {
+    return this.#actions[label]!;
+  }
+
   isTimer(label: number): boolean {
     return this.#actions[label]?.startsWith('timer ') === true;
   }

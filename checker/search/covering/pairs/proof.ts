@@ -1,0 +1,113 @@
+/**
+ * Decides the properties of a protocol from the pairs of nodes and messages that may occur together. A property that no such pairs violate
+ * or witness is decided, and every other match is confirmed by a real execution or refuted. `README.md` explains why that is exact.
+ */
+
+import { FunctionFailed } from '../../../language/errors.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import type { StepLabels } from '../../fast-engine/steps/step-labels.ts';
+import type { ExecutionGoal } from '../execution.ts';
+import type { Histories } from '../histories.ts';
+import type { GraphStep, LocalGraph } from '../local-graph.ts';
+import type { NodeSets } from '../node-sets.ts';
+import type { ProductProperties } from '../product-properties.ts';
+import type { CoveringContents } from '../state-builder.ts';
+import type { SymmetryGroup } from '../symmetry-group.ts';
+import { atomsBefore, nodeAtom } from './atoms.ts';
+import { BackwardSearch } from './backward-search.ts';
+import type { Cell } from './cell.ts';
+import { CellGraph } from './cell-graph.ts';
+import { CellProperties } from './cell-properties.ts';
+import type { Rounds } from './rounds.ts';
+import { GaveUp, type Work } from './work.ts';
+
+/** What the proof shares with the covering search. */
+export interface ProofContext {
+  readonly graph: LocalGraph;
+  readonly group: SymmetryGroup;
+  readonly histories: Histories;
+  readonly sets: NodeSets;
+  readonly properties: ProductProperties;
+  readonly labels: StepLabels;
+  readonly configuration: Configuration;
+  readonly initial: readonly CoveringContents[];
+  readonly rounds: Rounds;
+  readonly work: Work;
+  /** The properties that real executions have violated or witnessed. */
+  readonly found: ReadonlyMap<number, unknown>;
+  /** The steps that real executions have enabled before the proof. */
+  readonly realSteps: ReadonlySet<GraphStep>;
+  /** Adds a property to `found`, with the execution that leads to a goal. */
+  readonly record: (property: number, goal: ExecutionGoal) => void;
+}
+
+/** One attempt, with one measure of rounds. */
+export class PairProof {
+  readonly cellGraph: CellGraph;
+  /** The steps that the cells admit, of those actions and bounds that some execution uses. */
+  readonly usedSteps = new Set<GraphStep>();
+  readonly #context: ProofContext;
+  readonly #backward: BackwardSearch;
+  readonly #properties: CellProperties;
+  /** The uses of actions and bounds that are known to be real, so that a warning about an unused one is as exact as a verdict. */
+  readonly #realUses: Set<string>;
+
+  constructor(context: ProofContext) {
+    this.#context = context;
+    this.cellGraph = new CellGraph(context, context.initial);
+    this.#backward = new BackwardSearch(context, this.cellGraph.starts);
+    this.#properties = new CellProperties(context);
+    this.#realUses = new Set(Array.from(context.realSteps, (step) => this.#useOf(step)));
+  }
+
+  get work(): Work {
+    return this.#context.work;
+  }
+
+  get cellCount(): number {
+    return this.cellGraph.cells.size;
+  }
+
+  /**
+   * Yields regularly and after each cell, and ends once every property is decided.
+   * @throws GaveUp otherwise, also if a function throws, since only the covering search can tell whether that is reachable
+   */
+  *run(): Generator<void, void, void> {
+    try {
+      for (const cell of this.cellGraph.inOrder()) {
+        this.work.enterCell();
+        for (const step of yield* this.cellGraph.saturate(cell)) this.#checkStep(cell, step);
+        this.#properties.check(cell, (property, nodes) =>
+          this.#resolve(property, cell, nodes.map(nodeAtom)),
+        );
+        yield;
+      }
+    } catch (error) {
+      throw error instanceof FunctionFailed ? new GaveUp('match') : error;
+    }
+  }
+
+  #checkStep(cell: Cell, step: GraphStep): void {
+    if (step.failure) throw new GaveUp('match');
+    for (const property of step.properties) this.#resolve(property, cell, atomsBefore(step), step);
+    if (this.usedSteps.has(step)) return;
+    const use = this.#useOf(step);
+    if (!this.#realUses.has(use) && !this.#backward.pathTo(cell, atomsBefore(step))) return;
+    this.#realUses.add(use);
+    this.usedSteps.add(step);
+  }
+
+  /** Records a real execution to some atoms that violate or witness a property, unless there is none. */
+  #resolve(property: number, cell: Cell, atoms: readonly number[], take?: GraphStep): void {
+    const { found, record } = this.#context;
+    const state = !found.has(property) && this.#backward.pathTo(cell, atoms);
+    if (!state) return;
+    record(property, { state, ...(take && { take }) });
+    if (!found.has(property)) throw new GaveUp('match');
+  }
+
+  /** Names the actions that a step takes, or the bound that prunes it. */
+  #useOf({ labels, prunedBy }: GraphStep): string {
+    return `${prunedBy} ${labels.map((label) => this.#context.labels.actionOf(label))}`;
+  }
+}
