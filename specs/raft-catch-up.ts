@@ -1,4 +1,4 @@
-/** Runs Raft's handlers between a leader and one follower, so that an invariant can require progress, which bounds leave undecided otherwise. */
+/** Runs Raft's handlers between a leader and one follower, for the invariants on what would happen next: progress, which bounds leave undecided, and replies. */
 import type { Outcome, ProcessId } from '../checker/index.ts';
 import { type Message, nextFor, type Server, server } from '../models/raft.ts';
 
@@ -14,6 +14,22 @@ const contextOf = (self: ProcessId, peer: ProcessId) => ({
 
 const firstStep = (outcome: Outcome<Server, Message>) => [outcome || []].flat()[0];
 
+/** The step of a peer that receives a leader's next request. */
+const onNextRequest = ([leaderId, leader]: Member, [peerId, peer]: Member) =>
+  firstStep(
+    on.appendEntries?.(
+      peer,
+      { ...nextFor(peerId, leader), from: leaderId },
+      contextOf(peerId, leaderId),
+    ),
+  );
+
+/** Whether a peer acknowledges a leader's next request. */
+export const acknowledges = (leader: Member, peer: Member): boolean =>
+  onNextRequest(leader, peer)?.sends.some(
+    ({ message }) => message.kind === 'appendReply' && message.success,
+  ) === true;
+
 /** Whether a leader learns that its only follower has its whole log within some round trips, if all earlier messages are lost. */
 export function catchesUp(
   [leaderId, leader]: Member,
@@ -22,8 +38,7 @@ export function catchesUp(
 ): boolean {
   if (leader.matchIndex.get(peerId) === leader.log.size) return true;
   if (trips === 0) return false;
-  const request = { ...nextFor(peerId, leader), from: leaderId };
-  const received = firstStep(on.appendEntries?.(peer, request, contextOf(peerId, leaderId)));
+  const received = onNextRequest([leaderId, leader], [peerId, peer]);
   const reply = received?.sends[0]?.message;
   if (received === undefined || reply?.kind !== 'appendReply') return false;
   const noted = firstStep(

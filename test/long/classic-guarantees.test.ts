@@ -23,6 +23,23 @@ async function violations(spec: Spec, label: string, selection: Partial<Selectio
     .map(({ name }) => spec.labels[name]);
 }
 
+/** The results of a spec's properties in a scope, after a text in its model has been replaced. */
+async function propertiesWith(name: string, right: string, wrong: string, scope: string) {
+  const project = mkdtempSync(join(folder, 'project-'));
+  for (const shared of ['checker', 'node_modules'])
+    symlinkSync(resolve(shared), join(project, shared));
+  const model = `models/${name}.ts`;
+  for (const file of [
+    model,
+    `specs/${name}.ts`,
+    ...(name === 'raft' ? ['specs/raft-catch-up.ts'] : []),
+  ])
+    cpSync(file, join(project, file));
+  writeFileSync(join(project, model), readFileSync(model, 'utf8').replace(right, wrong));
+  const { out } = await started([name, '--scope', scope, '--format', 'json'], 'check', {}, project);
+  return JSON.parse(out).properties;
+}
+
 describe.each<{ spec: Spec; scope: string; bugs: Record<string, string> }>([
   {
     spec: raftSpec,
@@ -96,15 +113,31 @@ test.each([
     name: 'followers have the entries that their leader counts as replicated',
   },
 ])('raft-snapshots fails if its model has $wrong', async ({ right, wrong, name }) => {
-  const project = mkdtempSync(join(folder, 'project-'));
-  for (const shared of ['checker', 'node_modules'])
-    symlinkSync(resolve(shared), join(project, shared));
-  const model = 'models/raft-snapshots.ts';
-  for (const file of [model, 'specs/raft-snapshots.ts']) cpSync(file, join(project, file));
-  writeFileSync(join(project, model), readFileSync(model, 'utf8').replace(right, wrong));
-  const args = ['raft-snapshots', '--scope', 'any network', '--format', 'json'];
-  const { out } = await started(args, 'check', {}, project);
-  expect(JSON.parse(out).properties).toContainEqual(
+  expect(await propertiesWith('raft-snapshots', right, wrong, 'any network')).toContainEqual(
     expect.objectContaining({ name, status: 'violated' }),
   );
+});
+
+// The bug loses a committed entry only after seven terms.
+test('a lemma of raft fails if a server acknowledges a stale request whose entries it has', async () => {
+  const right = 'return step(server, reply(false, 0));';
+  const wrong = `return step(
+    server,
+    !entries.isEmpty() && entries.every((entry, at) => rules.isKnown(server.log, prevIndex + at + 1, entry))
+      ? reply(true, prevIndex + entries.size)
+      : reply(false, 0),
+  );`;
+  expect(await propertiesWith('raft', right, wrong, 'a long log')).toContainEqual(
+    expect.objectContaining({
+      name: 'a server acknowledges no request of an earlier term',
+      status: 'violated',
+    }),
+  );
+});
+
+test('the bug of figure 8 loses a committed entry under any network', async () => {
+  const selection = { scope: 'deep any network', variant: 'commits-earlier-terms' };
+  expect(await violations(raftSpec, 'Leader Completeness', selection)).toEqual([
+    'Leader Completeness',
+  ]);
 });

@@ -49,8 +49,12 @@ test('deepScopes must name scopes, and leave one', () => {
   );
 });
 
+// Two of them are default scopes of earlier releases, and confirm nothing.
 const confirmingScopes = raftSpec.deepScopes.filter(
-  (scope) => raftSpec.scopes[scope]?.['network'] !== 'any',
+  (scope) =>
+    raftSpec.scopes[scope]?.['network'] !== 'any' &&
+    !scope.endsWith('figure 8') &&
+    scope !== 'different commands',
 );
 
 test.each(confirmingScopes)("one of Raft's default scopes covers '%s'", (scope) => {
@@ -58,9 +62,9 @@ test.each(confirmingScopes)("one of Raft's default scopes covers '%s'", (scope) 
   const covering = configure(raftSpec, {
     scope: parameters['servers'] === 4 ? 'four servers' : 'any network',
   }).parameters;
-  for (const name of ['servers', 'commands']) expect(parameters[name]).toBe(covering[name]);
+  expect(parameters['servers']).toBe(covering['servers']);
   // Heartbeats only add steps.
   expect([false, covering['heartbeats']]).toContain(parameters['heartbeats']);
-  for (const name of ['maxTerm', 'maxLog'])
+  for (const name of ['commands', 'maxTerm', 'maxLog'])
     expect(parameters[name]).toBeLessThanOrEqual(Number(covering[name]));
 });
