@@ -208,7 +208,7 @@ describe('the handler', () => {
     const broker = coreOf(mqttSession, mqttSessionSpec, 'broker', {
       never: ['loss', 'duplication'],
     });
-    const attached = { ...broker.first.next, isAttached: true };
+    const attached = { ...broker.first.next, isAttached: true, identified: 1 };
     const attachedAfter = (reconnected: boolean) =>
       broker
         .steps(attached, { disconnected: 'client', reconnected })
