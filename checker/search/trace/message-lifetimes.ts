@@ -150,8 +150,8 @@ export const messagesIn = (network: Json = []): readonly Omit<LostMessage, 'sent
   });
 
 /** Whether a message is lost as a side effect of a step, without an equal one taking its place. */
-export const isLost = ({ start, lostAt, isRepeat }: MessageLifetime): boolean =>
-  lostAt !== undefined && (lostAt > start || !isRepeat);
+export const isLost = ({ start, lostAt, isRepeat, isUndeliverable }: MessageLifetime): boolean =>
+  lostAt !== undefined && (lostAt > start || isUndeliverable || !isRepeat);
 
 /** More missing messages would push the last steps off the screen. */
 const MAX_MISSING = 4;
