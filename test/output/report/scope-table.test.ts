@@ -63,12 +63,20 @@ test('the scopes with any network come first, then those with more faults, then 
   const calm = { loss: 0, crash: 0, restart: 0 };
   const table = settingsOf(
     scope('small', calm),
+    scope('switched', { ...calm, stale: true }),
     scope('large', { ...calm, servers: 5 }),
     scope('faulty', {}),
     scope('endless', { ...calm, loss: 'unlimited' }),
     scope('any', { ...calm, network: 'any' }),
   );
-  expect(table.match(/(?<=^ {4})\w+/gm)).toEqual(['any', 'endless', 'faulty', 'large', 'small']);
+  expect(table.match(/(?<=^ {4})\w+/gm)).toEqual([
+    'any',
+    'endless',
+    'faulty',
+    'large',
+    'switched',
+    'small',
+  ]);
 });
 
 test('the network has a column if the scopes have different ordinary networks', () => {

@@ -5,12 +5,12 @@ import { UNLIMITED } from '../../../language/model/parameters.ts';
 import type { CheckResult } from '../../../search/engine/result.ts';
 import { faultSettings } from '../outcome.ts';
 
-/** The measures of a scope, the most important first: any network, its unlimited faults, its other faults, and its size. */
+/** The measures of a scope, the most important first: any network, its unlimited faults, its other faults, and its size, in which a switch counts as 1. */
 function strengthOf(search: CheckResult): readonly number[] {
   const { parameters } = search;
   const budgets = faultSettings(search).map((fault) => parameters[fault]);
   const total = (values: readonly unknown[]) =>
-    sumOf(values, (value) => (typeof value === 'number' ? value : 0));
+    sumOf(values, (value) => (typeof value === 'number' ? value : Number(value === true)));
   return [
     Number(parameters['network'] === 'any'),
     budgets.filter((budget) => budget === UNLIMITED).length,
