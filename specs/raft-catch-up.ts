@@ -1,4 +1,5 @@
 /** Runs Raft's handlers between a leader and one follower, for the invariants on what would happen next: progress, which bounds leave undecided, and replies. */
+import { Range } from 'immutable';
 import type { Outcome, ProcessId } from '../checker/index.ts';
 import { type Message, nextFor, type Server, server } from '../models/raft.ts';
 
@@ -24,11 +25,13 @@ const onNextRequest = ([leaderId, leader]: Member, [peerId, peer]: Member) =>
     ),
   );
 
-/** Whether a peer acknowledges a leader's next request. */
-export const acknowledges = (leader: Member, peer: Member): boolean =>
-  onNextRequest(leader, peer)?.sends.some(
-    ({ message }) => message.kind === 'appendReply' && message.success,
-  ) === true;
+/** Whether a peer acknowledges a leader's request for any index, as one that is late or repeated may be. */
+export const acknowledges = ([leaderId, leader]: Member, peer: Member): boolean =>
+  Range(1, leader.log.size + 2).some((index) => {
+    const sender = leader.set('nextIndex', leader.nextIndex.set(peer[0], index));
+    const reply = onNextRequest([leaderId, sender], peer)?.sends[0]?.message;
+    return reply?.kind === 'appendReply' && reply.success;
+  });
 
 /** Whether a leader learns that its only follower has its whole log within some round trips, if all earlier messages are lost. */
 export function catchesUp(

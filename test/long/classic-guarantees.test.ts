@@ -135,7 +135,9 @@ test('a lemma of raft fails if a server acknowledges a stale request whose entri
   );
 });
 
-test('the bug of figure 8 loses a committed entry under any network', async () => {
+test('the bug of figure 8 loses a committed entry under any network', {
+  tags: ['nightly'],
+}, async () => {
   const selection = { scope: 'deep any network', variant: 'commits-earlier-terms' };
   expect(await violations(raftSpec, 'Leader Completeness', selection)).toEqual([
     'Leader Completeness',
