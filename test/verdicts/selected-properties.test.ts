@@ -73,7 +73,7 @@ test('selecting only exceptions is not a spec without properties', async () => {
   });
   const { out } = await run(['check', 'counter', '--property', NO_EXCEPTION], [subject]);
   expect(out).toContain('HOLDS  counter  selected properties only');
-  expect(out).toContain('no selected property is violated');
+  expect(out).toContain('No execution within these bounds violates a selected property');
 });
 
 test.each([
