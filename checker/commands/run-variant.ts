@@ -82,7 +82,10 @@ export async function runVariant(
   const deadline = new Deadline(limits.seconds, signal);
   if (run.trace && (await findViolatedScope(run.trace, originals, deadline)))
     return { ...run, originalFails: true };
-  return { ...run, ...(await searchOriginal(originals, run.report, control, limits)) };
+  const effort = control.effortIn(originals[0]!);
+  if (effort === 'none') return { ...run, controlStop: 'states' };
+  const attempts = controlLimits(originals[0]!, effort === 'thorough' ? run.report : undefined);
+  return { ...run, ...(await searchOriginal(originals, attempts, control, limits)) };
 }
 
 async function findViolation(
@@ -137,21 +140,16 @@ function originalScopes(spec: Spec, scopes: readonly Configuration[]): readonly 
 
 async function searchOriginal(
   originals: readonly Configuration[],
-  variant: CheckReport | undefined,
+  attempts: readonly SearchLimits[],
   control: Control,
   allowed: SearchLimits,
 ): Promise<ControlResult> {
-  const effort = control.effortIn(originals[0]!);
-  if (effort === 'none') return { controlStop: 'states' };
   let limits = allowed;
   let controlStop: Stop | undefined;
-  for (const own of controlLimits(originals[0]!, effort === 'thorough' ? variant : undefined)) {
-    const states = Math.min(own.states ?? Infinity, limits.states ?? Infinity);
-    const report = await control.search(originals, {
-      ...limits,
-      ...own,
-      ...(states < Infinity && { states }),
-    });
+  for (const own of attempts) {
+    const search = control.search(originals, combinedLimits(limits, own));
+    const report = await (own === attempts.at(-1) ? search : search.catch(ignoreModelError));
+    if (report === undefined) continue;
     const status = statusOf(report, originals.length);
     if (status !== 'undecided') return status === 'caught' ? { originalFails: true } : {};
     controlStop = report.result.stopped;
@@ -159,6 +157,16 @@ async function searchOriginal(
     limits = limitsAfter(limits, report.result.seconds);
   }
   return controlStop === 'depth' ? {} : { controlStop };
+}
+
+function combinedLimits(allowed: SearchLimits, own: SearchLimits): SearchLimits {
+  const states = Math.min(own.states ?? Infinity, allowed.states ?? Infinity);
+  return { ...allowed, ...own, ...(states < Infinity && { states }) };
+}
+
+/** A brief search may go deeper than the variant's counterexample, and an error at that depth must not hide it. */
+function ignoreModelError(error: unknown): undefined {
+  if (!(error instanceof ModelError)) throw error;
 }
 
 /** The limits of the searches of the original model. @param variant the result to match with a thorough search */
