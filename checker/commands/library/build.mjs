@@ -141,6 +141,9 @@ async function buildCommonJs(folder) {
     platform: 'node',
     packages: 'external',
     keepNames: true,
+    // This bundle repeats the whole package, so its size matters. Short lines keep stack traces readable.
+    minifyWhitespace: true,
+    lineLimit: 160,
     logLevel: 'error',
     // Node.js 20.15 lacks this function.
     banner: {
