@@ -10,6 +10,7 @@ import type { Trace } from '../../../checker/search/trace/trace.ts';
 import { endlessPing } from './cases/blocked-steps-noise.ts';
 import { expiringLease } from './cases/clock-not-shown.ts';
 import { nested } from './cases/diagram-hides-nested-message.ts';
+import { hello } from './cases/every-message-is-delivered.ts';
 import { staleRead } from './cases/key-steps-omit-the-stale-read.ts';
 import { lostGreeting } from './cases/lost-message-in-loop.ts';
 import { staleClose } from './cases/needless-fault.ts';
@@ -94,4 +95,11 @@ test('of equally short counterexamples, one without a fault is reported', async 
   expect(kinds).toHaveLength(6);
   expect(kinds).not.toContain('disconnect');
   expect(replayTrace(trace, configure(staleClose, { variant: 'bug' })).verdict).toBe('confirmed');
+});
+
+test('a fair cycle that loses every message claims no delivery', async () => {
+  const text = traceToText(await traceOf(hello));
+  expect(text).toContain('loses hello');
+  expect(text).toContain('The execution is fair');
+  expect(text).not.toMatch(/deliver/);
 });
