@@ -14,6 +14,7 @@ const toAscii = (text: string): string =>
     .replaceAll('…', '...')
     .replaceAll('≠', '!=')
     .replaceAll(/[−–]/g, '-')
+    .replaceAll(/[“”]/g, '"')
     .replaceAll('\u00a0', ' ');
 
 /** A left-aligned label, with a source line for each of its lines. It is a plain string, because the bundled Graphviz cannot parse HTML. */
