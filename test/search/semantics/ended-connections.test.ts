@@ -461,17 +461,18 @@ test('a driver needs no function for overtake', async () => {
     on: { open: (log) => step(`${log}o`), bye: (log) => step(`${log}b`) },
   });
   const model = pairOf(client, logging);
-  const properties = [
-    reachable(
-      'reversed',
-      some('server', (log) => log === 'bo'),
-    ),
-  ];
+  const subject = spec(model, {
+    ...SOCKETS,
+    faults: { overtake: 1 },
+    properties: [
+      reachable(
+        'reversed',
+        some('server', (log) => log === 'bo'),
+      ),
+    ],
+  });
   const logs: string[] = [];
-  for (const run of await runsToDrive(
-    model,
-    spec(model, { ...SOCKETS, faults: { overtake: 1 }, properties }),
-  )) {
+  for (const run of await runsToDrive(model, subject)) {
     let log = '';
     const on = { open: () => (log += 'o'), bye: () => (log += 'b') };
     await run.drive({ roles: { server: { on } }, compare: () => {} });
