@@ -97,9 +97,8 @@ test('of equally short counterexamples, one without a fault is reported', async 
   expect(replayTrace(trace, configure(staleClose, { variant: 'bug' })).verdict).toBe('confirmed');
 });
 
-test('a fair cycle that loses every message claims no delivery', async () => {
+test('a fair cycle that loses every message claims only the delivery of notices', async () => {
   const text = traceToText(await traceOf(hello));
   expect(text).toContain('loses hello');
-  expect(text).toContain('The execution is fair');
-  expect(text).not.toMatch(/deliver/);
+  expect(text).toContain('The execution is fair: deliveries of connection notices repeat.');
 });
