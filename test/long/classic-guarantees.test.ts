@@ -23,7 +23,7 @@ async function violations(spec: Spec, label: string, selection: Partial<Selectio
     .map(({ name }) => spec.labels[name]);
 }
 
-/** The results of a spec's properties in a scope, after a text in its model has been replaced. */
+/** The results of a spec's properties in a scope, after a string in its model has been replaced. */
 async function propertiesWith(name: string, right: string, wrong: string, scope: string) {
   const project = mkdtempSync(join(folder, 'project-'));
   for (const shared of ['checker', 'node_modules'])

@@ -236,7 +236,7 @@ export function stepsByImportance(
     .sort((a, b) => ranks[a.number - 1]! - ranks[b.number - 1]! || b.number - a.number);
 }
 
-/** The last step whose actor goes on after another has overwritten what it read. The actor of the last step is preferred. */
+/** The last step whose actor continues after another has overwritten what it read. The actor of the last step is preferred. */
 function findStaleRead(steps: readonly DisplayStep[]): DisplayStep | undefined {
   const stale = steps.filter(({ sharedReads }) =>
     sharedReads.some((read) => isShown(read) && read.until !== undefined),

@@ -18,7 +18,7 @@ export interface SharedRead {
   readonly isWritten: boolean;
   /** The step that has last changed the part. */
   readonly since: number | undefined;
-  /** The step that next changes it, if that is another actor's and the reader goes on afterwards: the read is then stale. */
+  /** The step that next changes it, if that is another actor's and the reader continues afterwards: the read is then stale. */
   readonly until: number | undefined;
 }
 

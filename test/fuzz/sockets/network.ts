@@ -1,5 +1,5 @@
 /**
- * A network that keeps every socket, with both of its ends, for ever. It follows "Connections" in docs/reference/semantics.md, and imports
+ * A network that keeps every socket, with both of its ends, forever. It follows "Connections" in docs/reference/semantics.md, and imports
  * nothing from the checker. The methods change the wire that they are given.
  */
 import type { Kind, Plan } from './plan.ts';
