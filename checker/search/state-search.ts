@@ -1,5 +1,6 @@
 import { withPrefixSupport } from './continuation/search-after-prefix.ts';
 import type { EngineResult } from './engine/result.ts';
+import { isPartial } from './engine/strategies.ts';
 import { searchWithEngine } from './engine-pipeline.ts';
 import { fastEngine } from './fast-engine/index.ts';
 import { withFewerFaults } from './fewer-faults.ts';
@@ -29,7 +30,12 @@ export const stateSearch: SearchKind<EngineResult> = {
     const seconds = startStopwatch();
     const result = await searchWithEngine(withPrefixSupport(engine), configuration, options);
     // The other strategies shorten their traces, which removes needless faults too. Nobody reads the trace of a mutant.
-    if (options.strategy !== 'bfs' || options.prefix || options.isPartial || configuration.mutation)
+    if (
+      options.strategy !== 'bfs' ||
+      options.prefix ||
+      isPartial(options.round) ||
+      configuration.mutation
+    )
       return result;
     const properties = [];
     for (const property of result.properties) {

@@ -62,7 +62,13 @@ export function drawWalks(random: RandomSource, whole: Configuration, oracle: Or
   const limits = oneIn(2) ? { depth: 1, states: 2000 } : { depth: 2 + below(20), states: 200 };
   return {
     configuration: { ...whole, properties },
-    options: { ...options, strategy: 'random', seed: 1 + below(100), isPartial: true, limits },
+    options: {
+      ...options,
+      strategy: 'random',
+      seed: 1 + below(100),
+      round: { kind: 'walks' },
+      limits,
+    },
     sizeLimits,
   };
 }

@@ -44,6 +44,22 @@ export interface ChainPlan {
   readonly trialEffort?: number;
 }
 
+/** A round that only looks for counterexamples, which are replayed anyway. It tests purity on a small sample of calls. */
+export type PartialRound = (
+  | { readonly kind: 'walks' }
+  | ({ readonly kind: 'chains' } & ChainPlan)
+  | { readonly kind: 'episodes'; readonly episodes: readonly Episode[] }
+) & {
+  /** The effort at which the round ends. Effort is counted, in units of about one call of a model function. */
+  readonly maxEffort?: number;
+};
+
+/** A round of a guided search. Callers give its index in the portfolio, which turns it into a partial round or a breadth-first search. */
+export type Round = { readonly kind: 'portfolio'; readonly index: number } | PartialRound;
+
+export const isPartial = (round: Round | undefined): round is PartialRound =>
+  round !== undefined && round.kind !== 'portfolio';
+
 /**
  * The strategies, keyed by their command-line names. Breadth-first search gives shortest counterexamples. Depth-first search finds deep
  * violations early, but with long traces. A guided search (`search/guided/`) prefers rare states. Random walks never finish.

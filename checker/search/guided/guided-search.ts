@@ -3,6 +3,7 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../combined-result.ts';
 import type { GuidedResult, SearchOptions } from '../engine/result.ts';
+import { isPartial } from '../engine/strategies.ts';
 import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
 import { checkWith, type SearchKind } from '../search-kind.ts';
 import { stateSearch } from '../state-search.ts';
@@ -15,9 +16,9 @@ export const guidedSearch: SearchKind<GuidedResult> = {
   ...stateSearch,
   name: 'guided',
   search: (configuration, options) =>
-    options.round === undefined
-      ? searchInRounds(configuration, options, (...round) => checkWith(guidedSearch, ...round))
-      : runRound(configuration, options, options.round),
+    options.round?.kind === 'portfolio'
+      ? runRound(configuration, options, options.round.index)
+      : searchInRounds(configuration, options, (...round) => checkWith(guidedSearch, ...round)),
   distribute: searchInRounds,
 };
 
@@ -33,9 +34,9 @@ async function runRound(
   const seconds = startStopwatch();
   const roundOptions = optionsOfRound(options, round, configuration.model);
   const first = await checkWith(stateSearch, configuration, roundOptions);
-  if (roundOptions.chains) return { ...first, states: 0 };
+  if (roundOptions.round?.kind === 'chains') return { ...first, states: 0 };
   const isExhausted = first.stopped === 'partial search exhausted' || first.stopped === 'depth';
-  if (!roundOptions.isPartial || !isExhausted) {
+  if (!isPartial(roundOptions.round) || !isExhausted) {
     // Liveness is decided after the round has reached its size, which is no limit that the user set.
     const isViolated = !options.keepGoing && violates(first, configuration.violates);
     return isViolated && first.stopped === 'states' ? { ...first, ...ENDED_BY_VIOLATION } : first;

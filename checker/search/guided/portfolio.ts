@@ -8,11 +8,13 @@ import type { ModelInstance } from '../../language/model/instance.ts';
 import { hasEventLoop } from '../../language/model/mutable/pure-role.ts';
 import { randomNumbers } from '../../language/values/random-numbers.ts';
 import type { SearchEffort, SearchOptions } from '../engine/result.ts';
-import type { Episode, Heuristic, StrategyName } from '../engine/strategies.ts';
+import type { Episode, Heuristic, PartialRound, StrategyName } from '../engine/strategies.ts';
 
 /** One of the independent searches that make up a guided search. */
-interface RoundPlan extends Pick<SearchOptions, 'episodes' | 'chains' | 'maxEffort'> {
+interface RoundPlan {
   readonly strategy: StrategyName;
+  /** Absent for a breadth-first search. */
+  readonly round?: PartialRound;
   /** The number of states after which it ends. Random walks end after this many steps. */
   readonly states: number;
   /** The length at which it cuts executions, unless the user has set one. */
@@ -66,7 +68,7 @@ const RANDOM_STEPS = 3_000;
  * Users' variants declare a seed and a state limit with which the other rounds find their bug. So these rounds neither count towards that
  * limit nor change the seeds of the others.
  */
-const CHAINS = { strategy: 'random', chains: {}, states: 4_000_000 } as const;
+const CHAINS = { strategy: 'random', states: 4_000_000 } as const;
 
 /** In the first cycle, a model whose chains are short soon moves on to the episodes. */
 const FIRST_CHAINS = { effort: 800_000, trialEffort: 16_000 };
@@ -95,10 +97,11 @@ function* roundPlans(model: ModelInstance | undefined): Generator<RoundPlan, nev
   yield FIRST_ROUND;
   for (let cycle = 1; ; cycle++) {
     const growth = GROWTH_FACTORS[(cycle - 1) % GROWTH_FACTORS.length]!;
-    yield { strategy: 'random', states: Math.ceil(RANDOM_STEPS * growth * scale), ...limit };
-    const chains = cycle === 1 ? { trialEffort: FIRST_CHAINS.trialEffort * scale } : {};
+    const steps = Math.ceil(RANDOM_STEPS * growth * scale);
+    yield { strategy: 'random', round: { kind: 'walks' }, states: steps, ...limit };
+    const trial = cycle === 1 ? { trialEffort: FIRST_CHAINS.trialEffort * scale } : {};
     const effort = cycle === 1 ? FIRST_CHAINS.effort : CHAIN_EFFORT * growth;
-    yield { ...CHAINS, chains, maxEffort: effort * scale, ...limit };
+    yield { ...CHAINS, round: { kind: 'chains', ...trial, maxEffort: effort * scale }, ...limit };
     for (const round of rarestFirst(growth, scale)) yield { ...round, ...limit };
     if (cycle > 1 && Number.isInteger(Math.log2(cycle)))
       yield { strategy: 'bfs', states: EXHAUSTIVE_STATES * cycle * scale };
@@ -110,7 +113,7 @@ function* rarestFirst(
   growth: number,
   scale: number,
   all = EPISODES,
-): Generator<RoundPlan, void, void> {
+): Generator<RoundPlan & { readonly round: PartialRound }, void, void> {
   const remaining = all.map(({ heuristic, states }) => ({
     heuristic,
     states: Math.ceil(states * growth * scale),
@@ -118,7 +121,7 @@ function* rarestFirst(
   while (remaining.length > 0) {
     const episodes = remaining.splice(0, Math.ceil(all.length / growth));
     const states = sumOf(episodes, (episode) => episode.states);
-    yield { strategy: 'guided', episodes, states };
+    yield { strategy: 'guided', round: { kind: 'episodes', episodes }, states };
   }
 }
 
@@ -136,7 +139,7 @@ export function optionsOfRound(
 ): SearchOptions {
   const rounds = roundPlans(model);
   const earlier = Array.from({ length: round }, () => rounds.next().value);
-  const seed = seedOf(options.seed, earlier.filter(({ chains }) => !chains).length);
+  const seed = seedOf(options.seed, earlier.filter((plan) => plan.round?.kind !== 'chains').length);
   return optionsOfPlan({ ...options, seed }, rounds.next().value);
 }
 
@@ -166,11 +169,11 @@ export function roundsOfHunt(
   const efforts = HUNT_EFFORTS[Math.min(hunt, HUNT_EFFORTS.length - 1)]!;
   const rotated = EPISODES.map((_, index) => EPISODES[(hunt + index) % EPISODES.length]!);
   const seed = seedOf(options.seed, hunt);
-  const plans = [
-    { ...CHAINS, maxEffort: efforts.chains },
+  const plans: readonly RoundPlan[] = [
+    { ...CHAINS, round: { kind: 'chains', maxEffort: efforts.chains } },
     ...Array.from(rarestFirst(1, scale, rotated), (plan) => ({
       ...plan,
-      maxEffort: efforts.episodes,
+      round: { ...plan.round, maxEffort: efforts.episodes },
     })),
   ];
   return plans.map((plan) => optionsOfPlan({ ...options, seed }, { ...plan, ...limit }));
@@ -178,13 +181,13 @@ export function roundsOfHunt(
 
 function optionsOfPlan(
   options: SearchOptions,
-  { states, depth, ...search }: RoundPlan,
+  { states, depth, strategy, round }: RoundPlan,
 ): SearchOptions {
   const { limits } = options;
   return {
     ...options,
-    ...search,
-    isPartial: search.strategy !== 'bfs',
+    strategy,
+    round,
     limits: {
       ...(depth && { depth }),
       ...limits,

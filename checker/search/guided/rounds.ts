@@ -53,10 +53,10 @@ export async function searchInRounds(
     // A round is charged its planned size, so that its share of the state limit is known before the earlier rounds end.
     const plan = roundAt(round, configuration.model);
     const states = Math.min(statesLeft, plan.states);
-    if (!plan.chains) statesLeft -= states;
+    if (plan.round?.kind !== 'chains') statesLeft -= states;
     return runSearch(configuration, {
       ...options,
-      round,
+      round: { kind: 'portfolio', index: round },
       signal,
       limits: { ...limitsAfter(limits, seconds()), states },
       onProgress(progress) {

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { isLiveness } from '../../../checker/language/property/property.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
@@ -18,7 +18,9 @@ const specs = fc.oneof(protocolTables.map(protocolSpecOf), systemTables.map(syst
 
 /** The first round that expands the rarest states first. It uses every heuristic. */
 const ROUND = 3;
-const heuristics = fc.constantFrom(...roundAt(ROUND).episodes!.map(({ heuristic }) => heuristic));
+const { round } = roundAt(ROUND);
+assert(round?.kind === 'episodes');
+const heuristics = fc.constantFrom(...round.episodes.map(({ heuristic }) => heuristic));
 
 // `check` replays every path, and throws if one does not decide its property.
 test('every heuristic visits the states of the reference explorer, and a round has its verdict', () =>
@@ -27,16 +29,22 @@ test('every heuristic visits the states of the reference explorer, and a round h
       const configuration = configure(spec);
       const findings = explore(configuration, MOST_STATES);
       fc.pre(findings !== undefined);
-      // An episode replaces the stack of a depth-first search, whose result no breadth-first search then replaces.
-      const episodes = [{ heuristic, states: Infinity }];
-      const whole = await checkConfiguration(
-        configuration,
-        searching('dfs', { seed, keepGoing: true, episodes }),
-      );
+      const options = { seed, keepGoing: true };
+      const whole = await checkConfiguration(configuration, searching('dfs', options));
       expectCompleteResult(whole, configuration, findings);
+      // An episode replaces the stack of a depth-first search, whose result no breadth-first search then replaces.
+      const round = { kind: 'episodes', episodes: [{ heuristic, states: Infinity }] } as const;
+      const episode = await checkConfiguration(
+        configuration,
+        searching('dfs', { ...options, round }),
+      );
+      const { states, transitions, actions, limits } = whole;
+      expect(episode).toMatchObject({ states, transitions, actions, limits });
+      expect(foundIn(episode)).toEqual(foundIn(whole));
+      expectPaths(episode);
       const first = await checkConfiguration(
         configuration,
-        searching('guided', { seed, round: ROUND }),
+        searching('guided', { seed, round: { kind: 'portfolio', index: ROUND } }),
       );
       expect(first.outcome).toBe(whole.outcome);
       expectPaths(first);
@@ -64,7 +72,7 @@ test('earlier episodes hide no violation or witness from a later one', () =>
         const whole = await checkConfiguration(configuration, searching('bfs', options));
         const partial = await checkConfiguration(
           configuration,
-          searching('dfs', { ...options, episodes, isPartial: true }),
+          searching('dfs', { ...options, round: { kind: 'episodes', episodes } }),
         );
         expect(foundIn(partial)).toEqual(foundIn(whole));
         expectPaths(partial);
@@ -83,7 +91,7 @@ test('walks along causal chains find only what breadth-first search finds, and p
       const whole = await checkConfiguration(configuration, searching('bfs', options));
       const walked = await checkConfiguration(
         configuration,
-        searching('guided', { ...options, round: ROUND - 1 }),
+        searching('guided', { ...options, round: { kind: 'portfolio', index: ROUND - 1 } }),
       );
       expect(walked).toMatchObject({ complete: false, states: 0 });
       expect(foundIn(whole)).toEqual(expect.arrayContaining(foundIn(walked)));

@@ -52,7 +52,10 @@ test('a round that skips liveness does not prove it', async () => {
       properties: [eventually('leaves the grid', ({ x }) => x > 60)],
     }),
   );
-  const { outcome } = await checkConfiguration(configuration, searching('guided', { round: 4 }));
+  const { outcome } = await checkConfiguration(
+    configuration,
+    searching('guided', { round: { kind: 'portfolio', index: 4 } }),
+  );
   expect(outcome).toBe('violated');
   // The first round finds the violation only after it has reached its size.
   const result = await checkConfiguration(configuration, searching('guided'));

@@ -21,10 +21,13 @@ const configuration = configure(
 
 type Ending = Stop | 'violated' | 'complete';
 
-function resultOf({ round = 0, limits }: SearchOptions, ending: Ending): CheckResult {
+const indexOf = ({ round }: SearchOptions) => (round?.kind === 'portfolio' ? round.index : 0);
+
+function resultOf(options: SearchOptions, ending: Ending): CheckResult {
+  const round = indexOf(options);
   const isDecided = ending === 'violated' || ending === 'complete';
   const status = ending === 'complete' ? 'holds' : isDecided ? 'violated' : 'undecided';
-  const states = roundAt(round).chains ? 0 : (limits.states ?? 0);
+  const states = roundAt(round).round?.kind === 'chains' ? 0 : (options.limits.states ?? 0);
   return {
     ...{ spec: 'idle', parameters: {}, kind: 'guided', strategy: 'guided', symmetry: false },
     ...{ states, transitions: 10, depth: round, bytesPerState: 0, seconds: 0 },
@@ -46,9 +49,9 @@ async function scripted(
   const check = async (_: unknown, own: SearchOptions) => {
     begun.push(own);
     mostRunning = Math.max(mostRunning, ++running);
-    for (let turn = 0; turn < (own.round === 3 ? 10 : 1); turn++) await setImmediate();
+    for (let turn = 0; turn < (indexOf(own) === 3 ? 10 : 1); turn++) await setImmediate();
     running--;
-    return resultOf(own, endings[own.round ?? 0] ?? 'states');
+    return resultOf(own, endings[indexOf(own)] ?? 'states');
   };
   const result = await searchInRounds(
     configuration,
@@ -61,7 +64,7 @@ async function scripted(
 
 const sizeOfFirst = (rounds: number) =>
   Array.from({ length: rounds }, (_, round) => roundAt(round))
-    .filter(({ chains }) => !chains)
+    .filter(({ round }) => round?.kind !== 'chains')
     .reduce((sum, { states }) => sum + states, 0);
 
 test.each([1, 2, 16])(

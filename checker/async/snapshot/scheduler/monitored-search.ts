@@ -41,7 +41,7 @@ export const monitoredSearch =
     };
     if (all.length === 0) return explore('invariant');
     // A folder on disk belongs to one search, and walks along chains count no states from which to look ahead.
-    if (options.disk !== undefined || options.keepGoing || options.chains)
+    if (options.disk !== undefined || options.keepGoing || options.round?.kind === 'chains')
       return explore('reachable');
     const first = await explore('invariant');
     if (!first.hasFailure) return first;

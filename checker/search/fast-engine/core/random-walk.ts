@@ -5,6 +5,7 @@
 
 import { randomNumbers } from '../../../language/values/random-numbers.ts';
 import type { SearchOptions } from '../../engine/result.ts';
+import { isPartial } from '../../engine/strategies.ts';
 import type { IndexedStep } from './expander.ts';
 import type { Search } from './search.ts';
 
@@ -27,8 +28,8 @@ interface WalkLimits {
 }
 
 /** A round of a guided search takes no more steps than it may find states. */
-export const walkLimitsOf = ({ limits, isPartial }: SearchOptions): WalkLimits => ({
-  steps: (isPartial && limits.states) || Infinity,
+export const walkLimitsOf = ({ limits, round }: SearchOptions): WalkLimits => ({
+  steps: (isPartial(round) && limits.states) || Infinity,
   stepsSinceNewState:
     limits.states !== undefined && limits.seconds === undefined
       ? MAX_STEPS_WITHOUT_NEW_STATE

@@ -10,6 +10,7 @@ import type { Configuration } from '../../../language/spec/configuration.ts';
 import { FAULT_TABLE } from '../../../language/spec/fault-table.ts';
 import { FAULTS } from '../../../language/spec/faults.ts';
 import type { SearchOptions } from '../../engine/result.ts';
+import { isPartial } from '../../engine/strategies.ts';
 
 /**
  * Explains why the declared symmetry is not used, or returns undefined if it is. Permutations are not applied to timer names, infinite
@@ -17,12 +18,12 @@ import type { SearchOptions } from '../../engine/result.ts';
  */
 export function symmetryObstacle(
   { model, properties }: Configuration,
-  { symmetry = false, strategy, prefix, isPartial }: SearchOptions,
+  { symmetry = false, strategy, prefix, round }: SearchOptions,
 ): string | undefined {
   const obstacles: readonly (readonly [applies: boolean, reason: string])[] = [
     [!symmetry, 'it is turned off'],
     [prefix !== undefined, 'a trace distinguishes the processes'],
-    [strategy === 'guided' || isPartial === true, 'a guided search does not use it'],
+    [strategy === 'guided' || isPartial(round), 'a guided search does not use it'],
     [strategy === 'random', 'random walks do not use it'],
     [hasNamedTimers(model), 'timers are named after processes'],
     [properties.some(({ kind }) => isLiveness(kind)), 'the spec has a liveness property'],

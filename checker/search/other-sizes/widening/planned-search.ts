@@ -28,7 +28,13 @@ export async function runPlannedSearch(
   const { parameters, seconds, guided } = search;
   const options: SearchOptions = {
     ...context.options,
-    ...(guided === undefined ? { strategy: 'bfs' } : { strategy: 'guided', ...guided }),
+    ...(guided === undefined
+      ? { strategy: 'bfs' }
+      : {
+          strategy: 'guided',
+          seed: guided.seed,
+          round: { kind: 'portfolio', index: guided.round },
+        }),
     limits: { ...context.options.limits, seconds },
   };
   const trial = await runTrial({ ...context, options }, search);

@@ -15,7 +15,8 @@ import { searching } from '../../../reference/agreement.ts';
 const { protocol, role, sendAll, step } = vocabulary<{ readonly kind: 'write' }, 'node'>();
 
 async function outcomeOfWalks(checked: Spec) {
-  const options = { chains: {}, isPartial: true, maxEffort: 40_000, limits: { states: 1_000_000 } };
+  const round = { kind: 'chains', maxEffort: 40_000 } as const;
+  const options = { round, limits: { states: 1_000_000 } };
   return (await checkConfiguration(configure(checked), searching('random', options))).outcome;
 }
 

@@ -23,7 +23,7 @@ const HEURISTIC: Heuristic = {
 const runSearch = (one: Spec, episodes: readonly Episode[], states = 1_000_000) =>
   checkConfiguration(
     configure(one),
-    searching('dfs', { episodes, isPartial: true, limits: { states } }),
+    searching('dfs', { round: { kind: 'episodes', episodes }, limits: { states } }),
   );
 
 const chains = spec(

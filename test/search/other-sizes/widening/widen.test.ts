@@ -59,7 +59,8 @@ const violating = (name: string): Partial<CheckResult> => ({
   properties: [{ name, kind: 'invariant', status: 'violated' }],
 });
 
-interface Call extends SearchOptions {
+interface Call extends Omit<SearchOptions, 'round'> {
+  readonly round: number | undefined;
   readonly parameters: ParameterValues;
   readonly seconds: number;
 }
@@ -88,7 +89,8 @@ async function spend(budget: number, setup: Setup = {}) {
       limits.seconds ?? Infinity,
       strategy === 'guided' ? secondsOfRound : Infinity,
     );
-    const call = { ...options, parameters: configuration.parameters, seconds };
+    const round = options.round?.kind === 'portfolio' ? options.round.index : undefined;
+    const call = { ...options, round, parameters: configuration.parameters, seconds };
     calls.push(call);
     return resultOf(configuration, {
       strategy,
