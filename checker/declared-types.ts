@@ -6,6 +6,9 @@
 export type { AsyncBounds, LiveView, ParametersAndBounds, View } from './async/definition.ts';
 export type { FakePrisma } from './async/snapshot/built-in/prisma/prisma.ts';
 export type { Declaration } from './language/findings/declaration.ts';
+export type { CallHistory } from './language/linearizability/call-history.ts';
+export type { ProtocolWithCalls } from './language/linearizability/calls.ts';
+export type { PossibleLinearizations } from './language/linearizability/possible-linearizations.ts';
 export type { Send, Step, TimerChange } from './language/model/effects.ts';
 export type * from './language/model/mutable/definition.ts';
 export type { EventLoop } from './language/model/mutable/event-loop.ts';
@@ -32,7 +35,4 @@ export type {
   SomeProcess,
 } from './language/property/property.ts';
 export type { RisingFamily } from './language/values/rising.ts';
-export type { CallHistory } from './search/linearizability/call-history.ts';
-export type { ProtocolWithCalls } from './search/linearizability/calls.ts';
-export type { PossibleLinearizations } from './search/linearizability/possible-linearizations.ts';
 export type { LogMapping } from './systems/log/mapping.ts';

@@ -8,7 +8,7 @@ import { Deadline } from './limits/deadline.ts';
 import { runInMacrotask } from './limits/macrotask.ts';
 import { traceOf } from './trace/build-trace.ts';
 import type { Trace } from './trace/trace.ts';
-import { buildTraceOutline } from './trace-outline.ts';
+import { buildTraceOutline } from './trace/trace-outline.ts';
 import { outcomeOf } from './verdict.ts';
 
 /** The combined result of the scopes of a spec or variant. */

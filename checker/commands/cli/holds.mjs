@@ -36,7 +36,7 @@ const SOURCE = new URL('../../../checker/commands/cli/holds.mjs', import.meta.ur
 // `npm run` needs a `--` before options, so people also write it for `npx`.
 const [command = 'check', ...args] = process.argv.slice(2).filter((argument) => argument !== '--');
 if (command === '--version') process.stdout.write(`${manifest.version}\n`);
-else if (command === 'init') (await import('../library/init.mjs')).init(args);
+else if (command === 'init') (await import('../init/init.mjs')).init(args);
 else if (command === 'worker') await start(holdsModule('../queue/worker'), args);
 else {
   const names = args.map(resolveModuleArgument);

@@ -2,6 +2,7 @@
 
 import { inspect } from 'node:util';
 import { UsageError } from '../../language/errors.ts';
+import type { Call, SequentialObject } from '../../language/linearizability/sequential-object.ts';
 import { NO_EXCEPTION, NO_TASK_FAILURE } from '../../language/model/built-in-properties.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { unknownName } from '../../language/suggestions.ts';
@@ -19,7 +20,6 @@ import {
 } from '../../output/report/outcome.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { unitOfChecked } from '../../search/engine/kind-traits.ts';
-import type { Call, SequentialObject } from '../../search/linearizability/sequential-object.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import {
   type CheckedHistory,

@@ -1,5 +1,5 @@
+import { keyOf } from '../../language/linearizability/equality.ts';
 import { pluralise } from '../../output/report/numbers.ts';
-import { keyOf } from '../../search/linearizability/equality.ts';
 import { type CheckedHistory, checkHistory, type HistoryOptions } from './check-history.ts';
 import { type FileHistory, type HistoryModule, readHistory } from './read-history.ts';
 import type { RecordedCall } from './recorded-call.ts';

@@ -4,6 +4,13 @@
  */
 
 import { callNamed } from '../../language/errors.ts';
+import { formatResult } from '../../language/linearizability/format-call.ts';
+import { OK } from '../../language/linearizability/objects.ts';
+import type {
+  AnyObject,
+  Call,
+  SequentialObject,
+} from '../../language/linearizability/sequential-object.ts';
 import {
   a,
   aNumber,
@@ -17,13 +24,6 @@ import { patchBuiltIns } from '../../language/values/forbidden-calls.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { clip, table } from '../../output/report/layout.ts';
 import { count, pluralise } from '../../output/report/numbers.ts';
-import { formatResult } from '../../search/linearizability/format-call.ts';
-import { OK } from '../../search/linearizability/objects.ts';
-import type {
-  AnyObject,
-  Call,
-  SequentialObject,
-} from '../../search/linearizability/sequential-object.ts';
 import { drawContradiction } from './contradiction-diagram.ts';
 import { findContradiction } from './find-contradiction.ts';
 import { normalizeCall, normalizeObject } from './normalize-responses.ts';

@@ -1,3 +1,4 @@
+import { formatCall, formatResult } from '../../language/linearizability/format-call.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import {
   CHANGE,
@@ -12,7 +13,6 @@ import { type Box, boxAt, PADDING, type Polyline } from '../../output/render/dia
 import { diagramToSvg } from '../../output/render/diagram-svg.ts';
 import { paragraph, type TextStyle, widthOf } from '../../output/render/text.ts';
 import { clip } from '../../output/report/layout.ts';
-import { formatCall, formatResult } from '../../search/linearizability/format-call.ts';
 import { overlappingCalls } from './contradiction-finder.ts';
 import type { RecordedCall } from './recorded-call.ts';
 import { completionTime } from './timeline.ts';

@@ -4,10 +4,10 @@
  */
 
 import { groupBy } from '../../language/collections.ts';
-import { keyOf } from '../../search/linearizability/equality.ts';
-import { LinearizationSearch } from '../../search/linearizability/linearization-search.ts';
-import { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import type { AnyObject, TimedCall } from '../../search/linearizability/sequential-object.ts';
+import { keyOf } from '../../language/linearizability/equality.ts';
+import { LinearizationSearch } from '../../language/linearizability/linearization-search.ts';
+import { MemoisedObject } from '../../language/linearizability/memoised-object.ts';
+import type { AnyObject, TimedCall } from '../../language/linearizability/sequential-object.ts';
 import { ContradictionFinder } from './contradiction-finder.ts';
 import { CONFIGURATIONS_PER_CALL, findFirstNonLinearizable } from './just-in-time.ts';
 import { clientId, type RecordedCall, validateKeyFunction } from './recorded-call.ts';

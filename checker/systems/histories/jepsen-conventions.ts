@@ -1,7 +1,7 @@
 /** The default interpretation of history lines, which follows the conventions of Jepsen's register and key-value workloads. */
 
-import { isSame } from '../../search/linearizability/equality.ts';
-import type { Call } from '../../search/linearizability/sequential-object.ts';
+import { isSame } from '../../language/linearizability/equality.ts';
+import type { Call } from '../../language/linearizability/sequential-object.ts';
 import type { HistoryEntry, HistoryLine } from './parse-entries.ts';
 
 export const isInvocation = ({ isClient, type }: HistoryEntry): boolean =>

@@ -4,8 +4,8 @@
  */
 
 import { getOrCreate } from '../../language/collections.ts';
-import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
+import type { MemoisedObject } from '../../language/linearizability/memoised-object.ts';
+import type { TimedCall } from '../../language/linearizability/sequential-object.ts';
 import { completedCalls, completionTime } from './timeline.ts';
 
 /** The limit on concurrent calls with a response. One bit for each, together with the state of the object, must fit in an exact number. */

@@ -6,13 +6,13 @@
 import { types } from 'node:util';
 import { isImmutable } from 'immutable';
 import { describeValue, ModelError } from '../../language/errors.ts';
+import { formatCall } from '../../language/linearizability/format-call.ts';
+import { OK } from '../../language/linearizability/objects.ts';
+import type { AnyObject, Call } from '../../language/linearizability/sequential-object.ts';
 import { formatModelValue } from '../../language/values/format.ts';
 import { isLiteral } from '../../language/values/malformed-values.ts';
 import { mapChildren } from '../../language/values/map-children.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { formatCall } from '../../search/linearizability/format-call.ts';
-import { OK } from '../../search/linearizability/objects.ts';
-import type { AnyObject, Call } from '../../search/linearizability/sequential-object.ts';
 import { clientId, type RecordedCall } from './recorded-call.ts';
 
 /** Whether the object responds to a call with 'ok', which means that the call returns no value. */

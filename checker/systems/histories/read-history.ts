@@ -1,10 +1,10 @@
 /** Turns a history file into recorded calls for `holds history`, using the user's module to interpret its lines. */
 
 import { ModelError, UsageError } from '../../language/errors.ts';
+import { isSame } from '../../language/linearizability/equality.ts';
+import type { AnyObject, Call } from '../../language/linearizability/sequential-object.ts';
 import { aFunction, optional, validateArguments } from '../../language/validators.ts';
 import { manualPage } from '../../output/report/command-line.ts';
-import { isSame } from '../../search/linearizability/equality.ts';
-import type { AnyObject, Call } from '../../search/linearizability/sequential-object.ts';
 import { parseCustomEntries, type ReadLine } from './custom-format.ts';
 import { isInvocation, parseCall, parseResponse, withKeys } from './jepsen-conventions.ts';
 import { returnsOk } from './normalize-responses.ts';

@@ -1,11 +1,15 @@
 /** The calls in a recorded history, and the validation of the sequential specification that they are checked against. */
 
 import { ModelError } from '../../language/errors.ts';
+import { isSame, keyOf } from '../../language/linearizability/equality.ts';
+import { formatResult } from '../../language/linearizability/format-call.ts';
+import type {
+  AnyObject,
+  Call,
+  TimedCall,
+} from '../../language/linearizability/sequential-object.ts';
 import { createdWith } from '../../language/validators.ts';
 import { ProcessId } from '../../language/values/process-id.ts';
-import { isSame, keyOf } from '../../search/linearizability/equality.ts';
-import { formatResult } from '../../search/linearizability/format-call.ts';
-import type { AnyObject, Call, TimedCall } from '../../search/linearizability/sequential-object.ts';
 
 /** A call that a client made to a real system, with its response. */
 export interface RecordedCall<C extends Call = Call, Response = unknown>

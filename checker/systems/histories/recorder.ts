@@ -1,10 +1,10 @@
 import { UsageError } from '../../language/errors.ts';
-import { validateArguments } from '../../language/validators.ts';
 import type {
   AnyObject,
   Call,
   SequentialObject,
-} from '../../search/linearizability/sequential-object.ts';
+} from '../../language/linearizability/sequential-object.ts';
+import { validateArguments } from '../../language/validators.ts';
 import { normalizeResponse, toPlainData } from './normalize-responses.ts';
 import { anObject, type RecordedCall } from './recorded-call.ts';
 

@@ -1,9 +1,9 @@
 /** Converts recorded calls and responses to the threads of a `LinearizationSearch`, constrained by their real-time order. */
 
 import { addTo } from '../../language/collections.ts';
-import type { ThreadOperation } from '../../search/linearizability/linearization-search.ts';
-import type { MemoisedObject } from '../../search/linearizability/memoised-object.ts';
-import type { TimedCall } from '../../search/linearizability/sequential-object.ts';
+import type { ThreadOperation } from '../../language/linearizability/linearization-search.ts';
+import type { MemoisedObject } from '../../language/linearizability/memoised-object.ts';
+import type { TimedCall } from '../../language/linearizability/sequential-object.ts';
 
 /** The completion time of a call; infinite if it never completed, or if there is no call. */
 export const completionTime = (call: Pick<TimedCall, 'to'> | undefined): number =>

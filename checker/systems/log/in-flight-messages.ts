@@ -1,8 +1,8 @@
 /** The network of trace validation: the messages in flight to one process, indexed by the fields that the log has of them. */
 
 import { sumOf } from '../../language/collections.ts';
+import { isSame } from '../../language/linearizability/equality.ts';
 import type { Envelope } from '../../language/model/subject.ts';
-import { isSame } from '../../search/linearizability/equality.ts';
 import type { LocalStep } from './process-steps.ts';
 import type { Projection } from './projection.ts';
 

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Call } from '../../../checker/index.ts';
-import { MemoisedObject } from '../../../checker/search/linearizability/memoised-object.ts';
+import { MemoisedObject } from '../../../checker/language/linearizability/memoised-object.ts';
 import { ContradictionFinder } from '../../../checker/systems/histories/contradiction-finder.ts';
 import { findContradiction } from '../../../checker/systems/histories/find-contradiction.ts';
 import { findFirstNonLinearizable } from '../../../checker/systems/histories/just-in-time.ts';
 import { clientId, type RecordedCall } from '../../../checker/systems/histories/recorded-call.ts';
 import { completionTime } from '../../../checker/systems/histories/timeline.ts';
-import { canBeExplained } from '../../search/linearizability/brute-force.ts';
-import { type Run, runs } from '../../search/linearizability/random-runs.ts';
+import { canBeExplained } from '../../language/linearizability/brute-force.ts';
+import { type Run, runs } from '../../language/linearizability/random-runs.ts';
 
 /** Set to 20000 to compare more. */
 const RUNS = Number(process.env['HISTORIES'] ?? 500);

@@ -1,7 +1,7 @@
 /** The built-in sequential specifications against which linearizability is checked: registers, a counter, a queue, a map and a lock. */
 
 import { List, Map } from 'immutable';
-import type { ProcessId } from '../../language/values/process-id.ts';
+import type { ProcessId } from '../values/process-id.ts';
 import { isSame } from './equality.ts';
 import type { Call, SequentialObject } from './sequential-object.ts';
 

@@ -1,6 +1,6 @@
 /** Formats the calls of a shared object for linearizability reports and diagrams. */
 
-import { formatModelValue } from '../../language/values/format.ts';
+import { formatModelValue } from '../values/format.ts';
 import { OK } from './objects.ts';
 
 /** Formats a call: `write A`, `put x 3`, `read`. */

@@ -56,10 +56,10 @@ async function setUpProject([name = '', ...others]) {
     npm('ci --include=dev', CLONE);
   }
   await rejectOtherManager(project);
-  await import('./update-package.mjs');
+  await import('../package/update-package.mjs');
   // Only the built package has the examples.
   const { DEFAULT_EXAMPLE, findExample, planExample, writeExample } = await import(
-    '../../../dist/commands/library/project/example.mjs'
+    '../../../dist/commands/init/project/example.mjs'
   );
   const plan = findExample(project, DEFAULT_EXAMPLE)
     ? { files: new Map() }

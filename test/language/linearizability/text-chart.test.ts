@@ -3,8 +3,8 @@ import { processes } from '../../../checker/index.ts';
 import {
   type CallEvent,
   collectCalls,
-} from '../../../checker/search/linearizability/call-history.ts';
-import { drawCallChart } from '../../../checker/search/linearizability/text-chart.ts';
+} from '../../../checker/language/linearizability/call-history.ts';
+import { drawCallChart } from '../../../checker/language/linearizability/text-chart.ts';
 
 test('a chart has a line for each client, with its calls from left to right', () => {
   const clients = processes('client', 3);

@@ -6,10 +6,10 @@ import { sourcesIn } from '../../source-files.ts';
 
 const textOf = (path: string) => readFileSync(path, 'utf8');
 
-const BUILD = 'checker/commands/library/build.mjs';
+const BUILD = 'checker/commands/package/build.mjs';
 
 /** These scripts run only in a clone, and the second one imports the built package. */
-const NOT_SHIPPED = [BUILD, 'checker/commands/library/set-up-project.mjs'];
+const NOT_SHIPPED = [BUILD, 'checker/commands/init/set-up-project.mjs'];
 
 /** The packages that the modules of Holds import, without those of which they only need types. */
 function importedPackages(): readonly string[] {

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../language/values/process-id.ts';
+import type { ProcessId } from '../values/process-id.ts';
 import { formatCall, formatResult } from './format-call.ts';
 import { callStatus, type TimedCall } from './sequential-object.ts';
 

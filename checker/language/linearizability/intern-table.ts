@@ -1,5 +1,5 @@
-import { getOrCreate } from '../../language/collections.ts';
-import { toStateValue } from '../../language/values/state-value.ts';
+import { getOrCreate } from '../collections.ts';
+import { toStateValue } from '../values/state-value.ts';
 import { keyOf } from './equality.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { getOrCreate } from '../../language/collections.ts';
-import type { ProcessId } from '../../language/values/process-id.ts';
+import { getOrCreate } from '../collections.ts';
+import type { ProcessId } from '../values/process-id.ts';
 import type { CallHistory, ClientHistory, HistoryOperation } from './call-history.ts';
 import { LinearizationSearch, type ThreadOperation } from './linearization-search.ts';
 import { type MemoisedObject, memoisedObject } from './memoised-object.ts';

@@ -4,7 +4,7 @@
  */
 
 import { isCollection, Map, Record } from 'immutable';
-import { isComparedByIdentity } from '../../language/values/canonical.ts';
+import { isComparedByIdentity } from '../values/canonical.ts';
 
 interface PlainFields {
   readonly isArray: boolean;

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { namesIn, readText } from './project/project-files.mjs';
+import { namesIn, readText } from '../init/project/project-files.mjs';
 
 const SOURCES = ['checker', 'models', 'specs'];
 const SETTINGS = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];

@@ -4,7 +4,7 @@
  */
 
 import { Map, Record, type RecordOf, Set } from 'immutable';
-import type { ProcessId } from '../../language/values/process-id.ts';
+import type { ProcessId } from '../values/process-id.ts';
 import { type CallEvent, resolveEvent } from './call-history.ts';
 import { fromComparable, toComparable } from './comparable.ts';
 import { isSame, keyOf } from './equality.ts';

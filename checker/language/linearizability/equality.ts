@@ -1,7 +1,7 @@
 /** Structural equality of the calls, responses and states of a sequential specification. */
 
-import { isObject } from '../../language/validators.ts';
-import { canonicalKey } from '../../language/values/canonical-key.ts';
+import { isObject } from '../validators.ts';
+import { canonicalKey } from '../values/canonical-key.ts';
 
 /** A string that is equal exactly for equal values. For strings it is faster than `canonicalKey`, the general serialization. */
 export const keyOf = (value: unknown): string =>

@@ -4,14 +4,14 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { folder, offlineEnv } from '../cli/started.ts';
 
-const LIBRARY = 'checker/commands/library';
+const SCRIPTS = 'checker/commands/package';
 
 /** A clone whose build only copies models/. */
 const clone = mkdtempSync(join(folder, 'clone-'));
-for (const path of [LIBRARY, 'checker/loading'])
+for (const path of [SCRIPTS, 'checker/commands/init', 'checker/loading'])
   cpSync(path, join(clone, path), { recursive: true });
 write(
-  `${LIBRARY}/build.mjs`,
+  `${SCRIPTS}/build.mjs`,
   "(await import('node:fs')).cpSync('models', 'dist', { recursive: true });",
 );
 write('models/a.ts', '1');
@@ -23,7 +23,7 @@ function write(path: string, text: string): void {
 }
 
 const update = () =>
-  spawnSync(process.execPath, [`${LIBRARY}/update-package.mjs`], {
+  spawnSync(process.execPath, [`${SCRIPTS}/update-package.mjs`], {
     cwd: clone,
     env: offlineEnv(),
     encoding: 'utf8',

@@ -4,8 +4,8 @@
  */
 
 import { List, Map, Record, type RecordOf } from 'immutable';
-import { ModelError } from '../../language/errors.ts';
-import type { ProcessId } from '../../language/values/process-id.ts';
+import { ModelError } from '../errors.ts';
+import type { ProcessId } from '../values/process-id.ts';
 import { isSame } from './equality.ts';
 import type { Call, TimedCall } from './sequential-object.ts';
 

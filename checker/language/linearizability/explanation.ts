@@ -1,7 +1,7 @@
 /** Explains a non-linearizable counterexample: which response is impossible, and how far the calls can be ordered. */
 
-import type { CallJson, CallsJson } from '../../language/property/calls-json.ts';
-import type { ProcessId } from '../../language/values/process-id.ts';
+import type { CallJson, CallsJson } from '../property/calls-json.ts';
+import type { ProcessId } from '../values/process-id.ts';
 import { isSame } from './equality.ts';
 import { formatResult } from './format-call.ts';
 import type { Order } from './linearizer.ts';

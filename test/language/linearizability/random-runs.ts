@@ -11,7 +11,7 @@ import {
   register,
   type SequentialObject,
 } from '../../../checker/index.ts';
-import type { CallEvent } from '../../../checker/search/linearizability/call-history.ts';
+import type { CallEvent } from '../../../checker/language/linearizability/call-history.ts';
 
 export type SomeObject = SequentialObject<Call, unknown>;
 

@@ -1,21 +1,21 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Call } from '../../../checker/index.ts';
+import {
+  collectCalls,
+  emptyHistory,
+  withEvent,
+} from '../../../checker/language/linearizability/call-history.ts';
+import { isSame } from '../../../checker/language/linearizability/equality.ts';
+import { serializeCalls } from '../../../checker/language/linearizability/explanation.ts';
+import { formatResult } from '../../../checker/language/linearizability/format-call.ts';
+import { Linearizer } from '../../../checker/language/linearizability/linearizer.ts';
 import type { CallJson, CallsJson } from '../../../checker/language/property/calls-json.ts';
 import {
   drawCalls,
   isUnlinearizable,
   type Timeline,
 } from '../../../checker/output/render/call-history.ts';
-import {
-  collectCalls,
-  emptyHistory,
-  withEvent,
-} from '../../../checker/search/linearizability/call-history.ts';
-import { isSame } from '../../../checker/search/linearizability/equality.ts';
-import { serializeCalls } from '../../../checker/search/linearizability/explanation.ts';
-import { formatResult } from '../../../checker/search/linearizability/format-call.ts';
-import { Linearizer } from '../../../checker/search/linearizability/linearizer.ts';
 import { exclusion } from '../../output/render/traces.ts';
 import { canBeExplained } from './brute-force.ts';
 import { type Run, runs } from './random-runs.ts';

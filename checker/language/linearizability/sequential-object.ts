@@ -1,7 +1,7 @@
 /** The types that all linearizability checks share: calls, their responses, and sequential specifications. */
 
-import type { CallJson } from '../../language/property/calls-json.ts';
-import type { ProcessId } from '../../language/values/process-id.ts';
+import type { CallJson } from '../property/calls-json.ts';
+import type { ProcessId } from '../values/process-id.ts';
 
 /** A call of a shared object: plain data with a kind, such as `{ kind: 'write', value: 'A' }`. */
 export interface Call<Kind extends string = string> {

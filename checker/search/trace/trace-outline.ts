@@ -1,7 +1,7 @@
-import type { Configuration } from '../language/spec/configuration.ts';
-import { changedSlots } from './semantics/abstract-step.ts';
-import { type TraceConclusion, traceHeader } from './trace/build-trace.ts';
-import type { SearchPath, Trace } from './trace/trace.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { changedSlots } from '../semantics/abstract-step.ts';
+import { type TraceConclusion, traceHeader } from './build-trace.ts';
+import type { SearchPath, Trace } from './trace.ts';
 
 /**
  * Builds a reduced trace without running the model, so that a counterexample is not lost when the time limit has passed. It has the

@@ -1,11 +1,11 @@
 /** The properties `linearizable` and `sequentiallyConsistent`: invariants over the history that `calls()` records. */
 
-import { ModelError } from '../../language/errors.ts';
-import { Declaration } from '../../language/findings/declaration.ts';
-import type { ProtocolSubject } from '../../language/model/subject.ts';
-import type { Property } from '../../language/property/property.ts';
-import { aString, createdWith, validateArguments } from '../../language/validators.ts';
-import { definedBy } from '../../language/values/wrappers.ts';
+import { ModelError } from '../errors.ts';
+import { Declaration } from '../findings/declaration.ts';
+import type { ProtocolSubject } from '../model/subject.ts';
+import type { Property } from '../property/property.ts';
+import { aString, createdWith, validateArguments } from '../validators.ts';
+import { definedBy } from '../values/wrappers.ts';
 import type { CallHistory } from './call-history.ts';
 import { type CallsConfig, extractCalls, initialClients, type ProtocolWithCalls } from './calls.ts';
 import { explainNonLinearizable, serializeCalls } from './explanation.ts';

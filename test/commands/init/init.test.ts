@@ -15,7 +15,7 @@ import { folder, offlineEnv } from '../cli/started.ts';
 /** The parts of an installed package that the command needs, with an example. */
 const installed = mkdtempSync(join(folder, 'holds-'));
 cpSync('package.json', join(installed, 'package.json'));
-for (const part of ['commands/library', 'loading'])
+for (const part of ['commands/init', 'loading'])
   cpSync(`checker/${part}`, join(installed, 'dist', part), { recursive: true });
 symlinkSync(resolve('node_modules'), join(installed, 'node_modules'));
 const EXAMPLES = {
@@ -32,7 +32,7 @@ function write(place: string, files: Readonly<Record<string, string | Buffer>>):
   }
 }
 
-const INIT = `import(${JSON.stringify(join(installed, 'dist/commands/library/init.mjs'))})`;
+const INIT = `import(${JSON.stringify(join(installed, 'dist/commands/init/init.mjs'))})`;
 
 /** Runs `holds init` in a project with some files. */
 function init(files: Readonly<Record<string, string | Buffer>>, ...args: readonly string[]) {
@@ -113,7 +113,7 @@ test('--agents adds a section to AGENTS.md, once, and renews it', () => {
   expect(first).toMatch(/^# Ours\n\n<!-- begin.*\n# Checking protocols with Holds\n/);
   expect(again()).toMatchObject({ code: 0, out: 'unchanged  AGENTS.md\n' });
   expect(read('AGENTS.md')).toBe(first);
-  write(join(installed, 'dist/commands/library'), { 'agents-section.md': '# Another text\n' });
+  write(join(installed, 'dist/commands/init'), { 'agents-section.md': '# Another text\n' });
   again();
   expect(read('AGENTS.md')).toMatch(/^# Ours\n\n<!-- begin.*\n# Another text\n<!-- end.*\n$/);
 });

@@ -3,13 +3,13 @@
  * `sequentiallyConsistent` then check.
  */
 
-import { fromKeys } from '../../language/collections.ts';
-import { withHistoryVariable } from '../../language/model/history.ts';
-import type { HistoryVariable, ProtocolInstance } from '../../language/model/instance.ts';
-import { aModel } from '../../language/model/model.ts';
-import type { Protocol } from '../../language/model/protocol.ts';
-import type { Rules } from '../../language/model/rules.ts';
-import type { ProcessStep, ProcessTrace } from '../../language/property/property.ts';
+import { fromKeys } from '../collections.ts';
+import { withHistoryVariable } from '../model/history.ts';
+import type { HistoryVariable, ProtocolInstance } from '../model/instance.ts';
+import { aModel } from '../model/model.ts';
+import type { Protocol } from '../model/protocol.ts';
+import type { Rules } from '../model/rules.ts';
+import type { ProcessStep, ProcessTrace } from '../property/property.ts';
 import {
   a,
   aBoolean,
@@ -19,8 +19,8 @@ import {
   optional,
   recordOf,
   validateArguments,
-} from '../../language/validators.ts';
-import type { ProcessId } from '../../language/values/process-id.ts';
+} from '../validators.ts';
+import type { ProcessId } from '../values/process-id.ts';
 import {
   type CallEvent,
   type CallHistory,

@@ -1,8 +1,8 @@
-import { getOrCreate } from '../../language/collections.ts';
-import { ImpurityError, ModelError } from '../../language/errors.ts';
-import { CloneCache, type Cloner, findImpurity } from '../../language/values/clones.ts';
-import { formatModelValue } from '../../language/values/format.ts';
-import type { ProcessId } from '../../language/values/process-id.ts';
+import { getOrCreate } from '../collections.ts';
+import { ImpurityError, ModelError } from '../errors.ts';
+import { CloneCache, type Cloner, findImpurity } from '../values/clones.ts';
+import { formatModelValue } from '../values/format.ts';
+import type { ProcessId } from '../values/process-id.ts';
 import { keyOf } from './equality.ts';
 import { formatCall } from './format-call.ts';
 import { InternTable } from './intern-table.ts';

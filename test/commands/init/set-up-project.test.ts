@@ -12,7 +12,7 @@ function rejection(args: readonly string[], files: Readonly<Record<string, strin
   for (const [name, text] of Object.entries(files)) writeFileSync(join(place, name), text);
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    ['checker/commands/library/set-up-project.mjs', ...args],
+    ['checker/commands/init/set-up-project.mjs', ...args],
     { env: { ...offlineEnv(), INIT_CWD: place }, encoding: 'utf8' },
   );
   expect({ status, stdout }).toEqual({ status: 2, stdout: '' });

@@ -1,20 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { processes, queue, register } from '../../../checker/index.ts';
-import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
 import {
   type CallEvent,
   type CallHistory,
   collectCalls,
   emptyHistory,
   withEvent,
-} from '../../../checker/search/linearizability/call-history.ts';
-import { Linearizer, type Order } from '../../../checker/search/linearizability/linearizer.ts';
-import { linearize } from '../../../checker/search/linearizability/longest-linearization.ts';
+} from '../../../checker/language/linearizability/call-history.ts';
+import { Linearizer, type Order } from '../../../checker/language/linearizability/linearizer.ts';
+import { linearize } from '../../../checker/language/linearizability/longest-linearization.ts';
 import {
   initialLinearizations,
   linearizationsAfter,
-} from '../../../checker/search/linearizability/possible-linearizations.ts';
+} from '../../../checker/language/linearizability/possible-linearizations.ts';
+import { canonicalKey } from '../../../checker/language/values/canonical-key.ts';
 import { runs as sampleOf } from '../../reference/runs.ts';
 import { canBeExplained } from './brute-force.ts';
 import { type Run, runs, type SomeObject } from './random-runs.ts';
