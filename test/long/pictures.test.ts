@@ -1,4 +1,4 @@
-/** Generates the pictures of the page on debugging from its own example, and tries its breakpoint. Vitest's `-u` rewrites the SVG files. */
+/** Generates the pictures of the README and of the page on debugging, and tries that page's breakpoint. Vitest's `-u` rewrites the SVG files. */
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -24,6 +24,15 @@ test.each([
 ])('the manual shows %s as Holds draws it', async (file, image) => {
   await expect(readFileSync(join(project, file), 'utf8')).toMatchFileSnapshot(
     resolve('docs/images', image),
+  );
+});
+
+test('the README shows the graph that its command draws', async () => {
+  const [, trace = ''] = /replay -- (\S+) --output dot=/.exec(pages.get('README.md') ?? '') ?? [];
+  const file = join(project, 'readme.svg');
+  expect(await started([trace, '--output', `dot=${file}`], 'replay')).toMatchObject({ code: 0 });
+  await expect(readFileSync(file, 'utf8')).toMatchFileSnapshot(
+    resolve('docs/images/decides-alone-graph.svg'),
   );
 });
 
