@@ -47,6 +47,8 @@ export const peersOf = ({ tlc, spin }: PeerCase, paths: PeerPaths): readonly Pee
   ...(spin ? [spinPeer(spin)] : []),
 ];
 
+export const tlcName = (workers: number): string => `TLC, ${pluralise(workers, 'worker')}`;
+
 function tlcPeers(
   { module, checkout, folder = '' }: PeerCase['tlc'],
   { tlc, ...checkouts }: PeerPaths,
@@ -65,7 +67,7 @@ function tlcPeers(
   if (missing) return skip(missing);
   const java = ['java', '-XX:+UseParallelGC', '-Duser.home=.', '-cp', jar, 'tlc2.TLC'];
   return [...new Set([1, availableParallelism()])].map((workers) => ({
-    name: `TLC, ${pluralise(workers, 'worker')}`,
+    name: tlcName(workers),
     run: () =>
       timeCommand(
         [...java, '-workers', `${workers}`, '-lncheck', 'final', module],

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { PeerCase } from './cases.ts';
 import { type Peer, parseSpin, parseTlc, peersOf } from './checkers.ts';
-import { compareCase, compareWithPeers } from './compare.ts';
+import { compareCase, compareWithPeers, summariseTlc } from './compare.ts';
 
 const TLC = `TLC2 Version 2026.04.29.135030 (rev: cc6b616)
 Running breadth-first search Model-Checking with 1 worker (Linux 7.3.0 amd64, Debian 17.0.15 64bit, MSBDiskFPSet, DiskStateQueue).
@@ -45,7 +45,9 @@ describe('a case', () => {
   test('has a row for Holds and for each peer that ran', () => {
     const rows: string[] = [];
     const peers = [{ name: 'TLC', skipped: 'no Java' }, spinCounting(1200)];
-    expect(compareCase('ring', holds, peers, (row) => rows.push(row))).toEqual(['Spin 6']);
+    expect(compareCase('ring', holds, peers, (row) => rows.push(row))).toEqual([
+      { peer: 'Spin', version: 'Spin 6', cpuRatio: 0.25 },
+    ]);
     expect(rows).toEqual([
       '| ring | Holds | 1,200 | 2.0 | 4.0 | 200 | 1.00 | 1.00 |',
       '|  | Spin | 1,200 | 1.0 | 1.0 | 50 | 0.50 | 0.25 |',
@@ -56,6 +58,22 @@ describe('a case', () => {
     expect(() => compareCase('ring', holds, [spinCounting(1201)], vi.fn())).toThrow(
       "The state counts of 'ring' differ: 1200 (Holds) and 1201 (Spin).",
     );
+  });
+});
+
+describe('the summary', () => {
+  const resultsOf = (peer: string, ...ratios: number[]) =>
+    ratios.map((cpuRatio) => ({ peer, version: '', cpuRatio }));
+  const others = [...resultsOf('Spin', 0.1), ...resultsOf('TLC, 2 workers', 20)];
+
+  test('counts only TLC with one worker', () => {
+    expect(summariseTlc([...others, ...resultsOf('TLC, 1 worker', 14, 0.8, 3, 2)])).toBe(
+      "With one worker, TLC's median CPU ratio over 4 cases is 2.50, and the range is 0.80 to 14.00.",
+    );
+  });
+
+  test('is left out without such a row', () => {
+    expect(summariseTlc(others)).toBeUndefined();
   });
 });
 

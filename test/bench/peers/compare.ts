@@ -1,8 +1,10 @@
 import { UsageError } from '../../../checker/language/errors.ts';
+import { pluralise } from '../../../checker/output/report/numbers.ts';
+import { medianOf } from '../against.ts';
 import { headerOf, lineOf, machine, USAGE_COLUMNS, usageCells, writeBlock } from '../figures.ts';
 import { run, type Usage, warmUp } from '../run.ts';
 import type { PeerCase } from './cases.ts';
-import { type Peer, PeerError, type PeerPaths, peersOf } from './checkers.ts';
+import { type Peer, PeerError, type PeerPaths, peersOf, tlcName } from './checkers.ts';
 
 const HEADER = headerOf(
   ['case', 'checker'],
@@ -11,9 +13,16 @@ const HEADER = headerOf(
 
 type Search = Usage & { readonly states: number };
 
+interface PeerResult {
+  readonly peer: string;
+  readonly version: string;
+  /** The peer's CPU time, divided by that of Holds. */
+  readonly cpuRatio: number;
+}
+
 /**
  * Runs the peers of a case, and emits a row for Holds and for each of them as soon as it is measured.
- * @returns the versions of the peers that ran
+ * @returns the results of the peers that ran
  * @throws PeerError if one fails, or counts other states than Holds
  */
 export function compareCase(
@@ -21,12 +30,13 @@ export function compareCase(
   holds: Search,
   peers: readonly Peer[],
   emit: (row: string) => void,
-): readonly string[] {
+): readonly PeerResult[] {
+  const cpuRatioOf = (search: Search) => search.cpuSeconds / holds.cpuSeconds;
   const cellsOf = (search: Search) => [
     search.states.toLocaleString('en'),
     ...usageCells(search),
     (search.seconds / holds.seconds).toFixed(2),
-    (search.cpuSeconds / holds.cpuSeconds).toFixed(2),
+    cpuRatioOf(search).toFixed(2),
   ];
   emit(lineOf([name, 'Holds', ...cellsOf(holds)]));
   return peers
@@ -38,8 +48,16 @@ export function compareCase(
           `The state counts of '${name}' differ: ${holds.states} (Holds) and ${search.states} (${peer.name}). Compare the two models.`,
         );
       emit(lineOf(['', peer.name, ...cellsOf(search)]));
-      return search.version;
+      return { peer: peer.name, version: search.version, cpuRatio: cpuRatioOf(search) };
     });
+}
+
+/** The median and range of TLC's CPU ratio with one worker, unless TLC was skipped. */
+export function summariseTlc(results: readonly PeerResult[]): string | undefined {
+  const ratios = results.filter(({ peer }) => peer === tlcName(1)).map(({ cpuRatio }) => cpuRatio);
+  if (ratios.length === 0) return undefined;
+  const range = `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`;
+  return `With one worker, TLC's median CPU ratio over ${pluralise(ratios.length, 'case')} is ${medianOf(ratios).toFixed(2)}, and the range is ${range}.`;
 }
 
 /** Prints what is skipped, and then a Markdown table of Holds and its peers. */
@@ -68,13 +86,16 @@ export async function compareWithPeers(
     lines.push(line);
     console.log(line);
   };
-  const versions: string[] = [];
+  const results: PeerResult[] = [];
   emit(HEADER);
   for (const { name, args, peers } of comparable) {
     await warmUp(args);
     const { report, ...usage } = await run(args);
-    versions.push(...compareCase(name, { ...usage, states: report.states }, peers, emit));
+    results.push(...compareCase(name, { ...usage, states: report.states }, peers, emit));
   }
+  const summary = summariseTlc(results);
+  if (summary) emit(`\n${summary}`);
+  const versions = results.map(({ version }) => version);
   emit(`\nEach row is one run on ${[machine(), ...new Set(versions)].join(', ')}.`);
   if (options.write) writeBlock('comparison', lines);
 }
