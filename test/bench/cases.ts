@@ -35,4 +35,9 @@ export const CASES: Readonly<Record<string, string>> = {
   'token ring, every state initial': `${MODELS}/token-ring.ts`,
   'MongoDB reconfiguration, 3 servers': `${MODELS}/mongo-reconfig.ts`,
   'MongoDB reconfiguration, 4 servers': `${MODELS}/mongo-reconfig.ts --set servers=4 --set oplog=false`,
+  'checkpoint coordination, symmetry': `${MODELS}/checkpoint.ts`,
+  'Yo-Yo, every graph of 5 nodes': `${MODELS}/yoyo.ts`,
+  'TCP, FIFO queues': `${MODELS}/tcp.ts`,
+  'EWD687a, liveness with a bound': `${MODELS}/ewd687a.ts`,
+  'bakery, PlusCal style': `${MODELS}/bakery.ts`,
 };

@@ -48,6 +48,26 @@ export const PEER_CASES: Readonly<Record<string, PeerCase>> = {
     holds: `${MODELS}/sailfish.ts`,
     tlc: { module: 'TLCSailfish1', checkout: 'examples', folder: 'specifications/dag-consensus' },
   },
+  'many variables: checkpoint coordination': {
+    holds: `${MODELS}/checkpoint.ts`,
+    tlc: {
+      module: 'MCCheckpointCoordination',
+      checkout: 'examples',
+      folder: 'specifications/CheckpointCoordination',
+    },
+  },
+  'mailboxes: Yo-Yo': {
+    holds: `${MODELS}/yoyo.ts`,
+    tlc: { module: 'YoYoAllGraphs', checkout: 'examples', folder: 'specifications/YoYo' },
+  },
+  'FIFO queues: TCP': {
+    holds: `${MODELS}/tcp.ts`,
+    tlc: { module: 'BoundedTcp', checkout: 'examples', folder: 'specifications/tcp' },
+  },
+  'liveness with a bound: EWD687a': {
+    holds: `${MODELS}/ewd687a.ts`,
+    tlc: { module: 'BoundedEWD687a', checkout: 'examples', folder: 'specifications/ewd687a' },
+  },
   'one value: eight puzzle': {
     holds: `${MODELS}/eight-puzzle.ts`,
     tlc: { module: 'EightPuzzle' },
