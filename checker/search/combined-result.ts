@@ -2,7 +2,7 @@
  * A spec is searched once for each of its scopes. This file combines those results into the single verdict and totals that are reported.
  */
 
-import { addCount, groupBy, minBy, sumOf } from '../language/collections.ts';
+import { addCount, groupBy, mapValues, minBy, sumOf } from '../language/collections.ts';
 import { mergeRuleCoverage } from '../language/model/rules.ts';
 import { isSymbolic } from './engine/kind-traits.ts';
 import type { Audit, CheckResult, PropertyResult, Restored } from './engine/result.ts';
@@ -11,8 +11,7 @@ import { outcomeOf } from './verdict.ts';
 
 /**
  * Combines the results of several scopes of one spec or variant. The first search with a violation decides, preferring a violation of the
- * expected property. Otherwise, a property holds if it holds in every scope, and a witness is reached if any scope reaches it. Optional
- * details come from the first scope that has them.
+ * expected property. Otherwise, a property holds if it holds in every scope, and a witness is reached if any scope reaches it.
  * @param results one for each scope that was searched, and at least one
  * @param expected the property that a variant must violate
  * @param keepGoing whether the searches continued after a violation
@@ -22,59 +21,117 @@ export function combineResults(
   expected?: string,
   keepGoing = false,
 ): CheckResult {
-  const ordinary = ordinarySearches(results);
-  const [first] = ordinary;
+  const [first] = results;
   if (first === undefined) throw new Error('no scope was searched');
   if (results.length === 1) return first;
   const violations = results.filter(({ outcome }) => outcome === 'violated');
   const decisive = violations.find((result) => violates(result, expected)) ?? violations[0];
   if (decisive !== undefined && !keepGoing) return { ...decisive, scopes: results };
-  const totals = totalsOf(results);
-  const complete = results.every((result) => result.complete);
-  const sum = (count: (result: CheckResult) => number) => sumOf(ordinary, count);
-  const { scope: _, coverage: __, ...common } = first;
-  const firstOf = <Field extends keyof CheckResult>(field: Field) =>
-    results.find((result) => result[field] !== undefined)?.[field];
-  const reduction = ordinary.find(({ symmetry }) => symmetry)?.symmetry ?? false;
-  const allSampled = results.flatMap(({ symmetry }) => (symmetry ? (symmetry.sampled ?? []) : []));
-  // Only the last scope can be incomplete.
+  const combine = <Field extends RuledField>(field: Field) => RULES[field](results, field);
+  // `RULES` has exactly these keys, and each rule returns the type of its field.
+  const fields = mapValues(RULES, (_, field) => combine(field as RuledField)) as Pick<
+    CheckResult,
+    RuledField
+  >;
+  const combined = { ...fields, ...totalsOf(results) };
+  return { ...combined, outcome: outcomeOf(combined) };
+}
+
+type Results = readonly CheckResult[];
+type RuledField = Exclude<keyof CheckResult, 'outcome' | keyof ReturnType<typeof totalsOf>>;
+
+/** For a field that all scopes share, or that reports read from `scopes`. An ordinary search is preferred to a symbolic one. */
+const ofFirstScope = <Field extends RuledField>(results: Results, field: Field) =>
+  ordinarySearches(results)[0]![field];
+
+/** For a detail that any scope may have. */
+const firstDefined = <Field extends RuledField>(results: Results, field: Field) =>
+  results.find((result) => result[field] !== undefined)?.[field];
+
+/** How each field is combined across scopes, apart from the totals. A new field of `CheckResult` does not compile without a rule. */
+const RULES: {
+  readonly [Field in RuledField]: (results: Results, field: Field) => CheckResult[Field];
+} = {
+  spec: ofFirstScope,
+  variant: ofFirstScope,
+  set: ofFirstScope,
+  selectedProperties: ofFirstScope,
+  mutation: ofFirstScope,
+  parameters: ofFirstScope,
+  shadowedFaults: ofFirstScope,
+  spendable: ofFirstScope,
+  kind: ofFirstScope,
+  strategy: ofFirstScope,
+  isAsync: ofFirstScope,
+  hasServers: ofFirstScope,
+  rising: ofFirstScope,
+  traitors: ofFirstScope,
+  prefix: ofFirstScope,
+  coveragePaths: ofFirstScope,
+  samples: ofFirstScope,
+  rulesInProperties: ofFirstScope,
+  findings: ofFirstScope,
+  refuted: ofFirstScope,
+  diagnostics: ofFirstScope,
+
+  stopped: firstDefined,
+  asymmetry: firstDefined,
+  isUnchecked: firstDefined,
+  frontier: firstDefined,
+  levels: firstDefined,
+  parts: firstDefined,
+  hashBits: firstDefined,
+  memoryNeeded: firstDefined,
+  hotFunction: firstDefined,
+
+  scope: () => undefined,
+  coverage: () => undefined,
+  limits: () => [],
+  scopes: (results) => results,
+  complete: (results) => results.every(({ complete }) => complete),
+  seconds: (results) => sumOf(results, ({ seconds }) => seconds),
+  rounds: (results) =>
+    ofFirstScope(results, 'rounds') && sumOrdinary(results, ({ rounds = 0 }) => rounds),
+  cells: (results) =>
+    results.every(({ cells }) => cells)
+      ? sumOrdinary(results, ({ cells = 0 }) => cells)
+      : undefined,
+  bytesPerState: (results) =>
+    sumOrdinary(results, ({ bytesPerState, states }) => bytesPerState * states) /
+    sumOrdinary(results, ({ states }) => states),
+  sampledCalls: (results) => [...new Set(results.flatMap(({ sampledCalls = [] }) => sampledCalls))],
+  whyUnreduced: (results) =>
+    results.find(({ symmetry, whyUnreduced }) => !symmetry && whyUnreduced)?.whyUnreduced,
+  isOutdated: (results) => results.some(({ isOutdated }) => isOutdated) || undefined,
+  hotReason: (results) => results.find(({ hotFunction }) => hotFunction !== undefined)?.hotReason,
+  symmetry: combineSymmetry,
+  restored: sumRestored,
+  audit: combineAudits,
+  reexecution: combineReexecutions,
+};
+
+const sumOrdinary = (results: Results, count: (result: CheckResult) => number): number =>
+  sumOf(ordinarySearches(results), count);
+
+function combineSymmetry(results: Results): CheckResult['symmetry'] {
+  const reduction = ordinarySearches(results).find(({ symmetry }) => symmetry)?.symmetry;
+  if (!reduction) return false;
+  const sampled = results.flatMap(({ symmetry }) => (symmetry ? (symmetry.sampled ?? []) : []));
+  return {
+    ...reduction,
+    unreduced: sumOrdinary(results, ({ symmetry, states }) =>
+      symmetry ? symmetry.unreduced : states,
+    ),
+    isProven: results.every(({ symmetry }) => symmetry === false || symmetry.isProven),
+    ...(sampled.length > 0 && { sampled: [...new Set(sampled)] }),
+  };
+}
+
+/** Only the last scope can be incomplete, so it says how far the check came. */
+function combineReexecutions(results: Results): CheckResult['reexecution'] {
   const last = results.at(-1)?.reexecution;
   const caveats = results.flatMap(({ reexecution }) => reexecution?.caveats ?? []);
-  return {
-    ...common,
-    ...totals,
-    scopes: results,
-    outcome: outcomeOf({ ...totals, complete }),
-    complete,
-    stopped: firstOf('stopped'),
-    symmetry: reduction && {
-      ...reduction,
-      unreduced: sum(({ symmetry, states }) => (symmetry === false ? states : symmetry.unreduced)),
-      isProven: results.every(({ symmetry }) => symmetry === false || symmetry.isProven),
-      ...(allSampled.length > 0 && { sampled: [...new Set(allSampled)] }),
-    },
-    seconds: sumOf(results, ({ seconds }) => seconds),
-    bytesPerState: sum(({ bytesPerState, states }) => bytesPerState * states) / totals.states,
-    sampledCalls: [...new Set(results.flatMap(({ sampledCalls = [] }) => sampledCalls))],
-    ...(first.rounds !== undefined && { rounds: sum(({ rounds = 0 }) => rounds) }),
-    cells: results.every(({ cells }) => cells) ? sum(({ cells = 0 }) => cells) : undefined,
-    limits: [],
-    whyUnreduced: results.find(({ symmetry, whyUnreduced }) => !symmetry && whyUnreduced)
-      ?.whyUnreduced,
-    asymmetry: firstOf('asymmetry'),
-    isUnchecked: firstOf('isUnchecked'),
-    frontier: firstOf('frontier'),
-    levels: firstOf('levels'),
-    parts: firstOf('parts'),
-    hashBits: firstOf('hashBits'),
-    restored: sumRestored(results),
-    memoryNeeded: firstOf('memoryNeeded'),
-    isOutdated: results.some(({ isOutdated }) => isOutdated) || undefined,
-    hotFunction: firstOf('hotFunction'),
-    hotReason: results.find(({ hotFunction }) => hotFunction !== undefined)?.hotReason,
-    audit: combineAudits(results),
-    ...(last && { reexecution: { ...last, caveats: [...new Set(caveats)] } }),
-  };
+  return last ? { ...last, caveats: [...new Set(caveats)] } : ofFirstScope(results, 'reexecution');
 }
 
 /** The totals of several searches, whether scopes or rounds. The states of a symbolic search are not added to ordinary ones. */
