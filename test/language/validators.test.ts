@@ -3,9 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { check as checkSpec } from '../../checker/commands/library/check.ts';
 import * as api from '../../checker/index.ts';
 import { ModelError } from '../../checker/language/errors.ts';
-import { configure } from '../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../checker/search/check.ts';
-import { searching } from '../reference/agreement.ts';
+import { searchSpec } from '../search/search-spec.ts';
 
 const {
   behaviour,
@@ -164,10 +162,7 @@ const untyped = (word: keyof typeof api, ...given: readonly unknown[]) =>
 
 /** Checks a spec of the counter, with the given definition. */
 const checked = async (definition: object, model: unknown = counter) =>
-  checkConfiguration(
-    configure(untyped('spec', model, { about: '', properties: [], ...definition })),
-    searching('bfs'),
-  );
+  searchSpec(untyped('spec', model, { about: '', properties: [], ...definition }));
 
 test('properties may be in arrays of any depth', async () => {
   const both = (n: number) => [

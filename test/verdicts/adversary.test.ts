@@ -19,7 +19,7 @@ import {
 } from '../../checker/index.ts';
 import type { AdversaryDefinition } from '../../checker/language/model/adversary/definition.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
-import { run } from '../commands/cli/fake-io.ts';
+import { checkCommand } from '../commands/cli/fake-io.ts';
 
 type Message = { kind: 'propose' | 'vote' | 'prepared' | 'commit' | 'certificate'; block: unknown };
 type Definition = AdversaryDefinition<Message>;
@@ -83,11 +83,6 @@ const withDecision = (changes: object) => ({
   powers: { certificates: { decision: { ...decision, ...changes } } },
 });
 
-async function report(subject: Spec, ...args: string[]) {
-  const { out, err, code } = await run(['check', 'voting', ...args], [subject]);
-  return { code, text: (out + err).replaceAll(/\s+/g, ' ') };
-}
-
 async function warningsOf(subject: Spec): Promise<readonly string[]> {
   const { diagnostics } = await check(subject);
   return diagnostics
@@ -97,7 +92,7 @@ async function warningsOf(subject: Spec): Promise<readonly string[]> {
 
 describe('verdicts', () => {
   test('a traitor passes on the signatures that it has received, so a simple majority is too small', async () => {
-    const { text } = await report(voting({ count: 2, ...withDecision({ quorum: 2 }) }));
+    const { text } = await checkCommand(voting({ count: 2, ...withDecision({ quorum: 2 }) }));
     expect(text).toContain('VIOLATED voting "agreement" fails after 8 steps');
     expect(text).toContain('adversary invents propose {block A}');
     expect(text).toMatch(/forms decision: replica-\d and a TRAITOR signed vote \{block B\}/);
@@ -117,7 +112,10 @@ describe('verdicts', () => {
       prepared: { of: 'vote', quorum: 3, justifies: (vote) => [{ ...vote, kind: 'prepared' }] },
       decision: { ...decision, of: 'commit' },
     };
-    const { code, text } = await report(voting({ replica, powers: { certificates } }), '--strict');
+    const { code, text } = await checkCommand(
+      voting({ replica, powers: { certificates } }),
+      '--strict',
+    );
     expect(code).toBe(0);
     expect(text).toContain(
       'This assumes 1 traitor, that signatures cannot be forged, and that correct processes check signatures and count votes correctly.',
@@ -129,11 +127,11 @@ describe('verdicts', () => {
     ['crash=1,restart=1,diskLoss=1', 'VIOLATED'],
   ])('%s hits only correct replicas: %s', async (set, verdict) => {
     expect(configure(voting()).environment.crashing).toEqual(['replica']);
-    expect((await report(voting(), '--set', set)).text).toContain(`${verdict} voting`);
+    expect((await checkCommand(voting(), '--set', set)).text).toContain(`${verdict} voting`);
   });
 
   test('traitors that are a quorum certify the votes that they invent', async () => {
-    const { text } = await report(
+    const { text } = await checkCommand(
       voting({ powers: { traitors: 3, invents: () => forEachBlock('vote') } }),
     );
     expect(text).toContain("4 steps (6 with the adversary's bookkeeping)");
@@ -150,7 +148,7 @@ describe('verdicts', () => {
       settings: { variants },
       powers: { traitors: 2, invents },
     });
-    const { text } = await report(subject, '--variant', 'both');
+    const { text } = await checkCommand(subject, '--variant', 'both');
     expect(text).toMatch(/invents propose \{block B\}:? ✗ mayPropose/);
     expect(text).toMatch(/invents propose \{block A\} \d/);
   });
@@ -163,7 +161,7 @@ describe('other features', () => {
       rounds: integer(1, { from: 1, to: 2 }),
     };
     const variants = { 'two-traitors': { set: { traitors: 2 }, violates: 'agreement' } };
-    const { text } = await report(voting({ model: { parameters }, settings: { variants } }));
+    const { text } = await checkCommand(voting({ model: { parameters }, settings: { variants } }));
     expect(text).toContain('(try --set rounds=2)');
   });
 
@@ -188,7 +186,7 @@ describe('other features', () => {
         },
       },
     });
-    const { code, text } = await report(
+    const { code, text } = await checkCommand(
       voting({ roles: { replica: { count: 3, role: replica } } }),
       '--strict',
     );
@@ -238,7 +236,7 @@ describe('rejections', () => {
     ['no field of "vote" named "blok"', withDecision({ same: ['blok'] })],
     ['justifies of certificate decision: result is', withDecision({ justifies: () => undefined })],
   ])('%s', async (message, options) => {
-    expect(await report(voting(options))).toEqual({
+    expect(await checkCommand(voting(options))).toMatchObject({
       code: 2,
       text: expect.stringContaining(message),
     });
@@ -252,7 +250,7 @@ describe('rejections', () => {
   test('an impure justifies is rejected', async () => {
     let calls = 0;
     const justifies = () => [{ kind: 'certificate', block: calls++ }];
-    expect(await report(voting(withDecision({ justifies })))).toEqual({
+    expect(await checkCommand(voting(withDecision({ justifies })))).toMatchObject({
       code: 2,
       text: expect.stringContaining('different results'),
     });
@@ -312,13 +310,13 @@ describe('the fault byzantine points to adversary', () => {
   });
 
   test('after a pass', async () => {
-    expect((await report(lying)).text).toMatch(
+    expect((await checkCommand(lying)).text).toMatch(
       /HOLDS.*sends only the fixed alphabet.*use adversary/,
     );
   });
 
   test('after a search that does not finish', async () => {
-    expect((await report(lying, '--max-states', '3')).text).toMatch(
+    expect((await checkCommand(lying, '--max-states', '3')).text).toMatch(
       /INCONCLUSIVE.*these lies multiply the states.*use adversary/,
     );
   });

@@ -10,14 +10,12 @@ import {
   system,
   vocabulary,
 } from '../../checker/index.ts';
-import { configure } from '../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../checker/search/check.ts';
-import { searching } from '../reference/agreement.ts';
+import { searchSpec } from '../search/search-spec.ts';
 
 const ENGINES = ['fast', 'reference'] as const;
 
 const checked = (of: Spec, engine: (typeof ENGINES)[number] = 'fast') =>
-  checkConfiguration(configure(of), searching('bfs', { engine, keepGoing: true }));
+  searchSpec(of, { engine, keepGoing: true });
 
 /** A system whose state is any of some values. */
 const holder = (values: readonly unknown[], holds: (held: unknown) => boolean): Spec =>

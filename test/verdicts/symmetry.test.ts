@@ -19,6 +19,7 @@ import type { ProtocolSubject } from '../../checker/language/model/subject.ts';
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
+import { searchSpec } from '../search/search-spec.ts';
 
 type Message = { readonly kind: 'ask' } | { readonly kind: 'ticket'; readonly number: number };
 const { role, protocol, step, send, sendAll } = vocabulary<Message, 'client' | 'office'>();
@@ -123,9 +124,9 @@ test('an action of a state-machine model that is not symmetric is rejected', asy
     about: 'workers leave in some order',
     properties: [invariant('it is never odd', ({ odd }) => !odd)],
   });
-  await expect(
-    checkConfiguration(configure(queueSpec), searching('bfs', { symmetry: true })),
-  ).rejects.toThrow('queue: action "look" treats');
+  await expect(searchSpec(queueSpec, { symmetry: true })).rejects.toThrow(
+    'queue: action "look" treats',
+  );
 });
 
 test('a map may have one symmetric id as its first key, if every other id is possible, too', async () => {
@@ -148,9 +149,9 @@ test('a map may have one symmetric id as its first key, if every other id is pos
   const properties = [
     invariant<SubjectOf<typeof locks>>('one joins', ({ holders }) => holders.size < 3),
   ];
-  const result = await checkConfiguration(
-    configure(spec(locks, { about: 'locks', properties })),
-    searching('bfs', { symmetry: true, keepGoing: true }),
-  );
+  const result = await searchSpec(spec(locks, { about: 'locks', properties }), {
+    symmetry: true,
+    keepGoing: true,
+  });
   expect(result).toMatchObject({ states: 3, symmetry: { unreduced: 12 } });
 });

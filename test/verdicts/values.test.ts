@@ -4,24 +4,23 @@ import { behaviour, invariant, spec, system, value } from '../../checker/index.t
 import { configure } from '../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../checker/search/check.ts';
 import { searching } from '../reference/agreement.ts';
+import { searchSpec } from '../search/search-spec.ts';
 
 /** Checks a system in which one action puts a value into the state. */
 const checked = (value: unknown, engine: 'fast' | 'reference' = 'fast') =>
-  checkConfiguration(
-    configure(
-      spec(
-        system({
-          name: 'holder',
-          define: () =>
-            behaviour<{ held: unknown }>(
-              { held: 0 },
-              { take: ({ held }) => held === 0 && { held: value } },
-            ),
-        }),
-        { about: 'holds a value', properties: [invariant('it is held', () => true)] },
-      ),
+  searchSpec(
+    spec(
+      system({
+        name: 'holder',
+        define: () =>
+          behaviour<{ held: unknown }>(
+            { held: 0 },
+            { take: ({ held }) => held === 0 && { held: value } },
+          ),
+      }),
+      { about: 'holds a value', properties: [invariant('it is held', () => true)] },
     ),
-    searching('bfs', { engine }),
+    { engine },
   );
 
 const debit = { kind: 'debit' };

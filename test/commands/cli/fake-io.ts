@@ -1,6 +1,7 @@
 import type { SpecSource } from '../../../checker/commands/cli/load-specs.ts';
 import { main } from '../../../checker/commands/cli/main.ts';
 import type { Io } from '../../../checker/commands/io/io.ts';
+import type { Spec } from '../../../checker/index.ts';
 import type { Respond } from '../../../checker/output/explorer/server.ts';
 import type { checkConfiguration } from '../../../checker/search/check.ts';
 import { graphviz } from '../../output/render/graphviz.ts';
@@ -83,6 +84,12 @@ export async function run(
   };
   const code = await main(line, specs, io, outside.check);
   return { code, ...written, files, events };
+}
+
+/** Runs `check` on one spec. `text` is all of its output on one line, so that a test does not depend on wrapping. */
+export async function checkCommand(spec: Spec, ...options: readonly string[]) {
+  const result = await run(['check', spec.name, ...options], [spec]);
+  return { ...result, text: (result.out + result.err).replaceAll(/\s+/g, ' ') };
 }
 
 const childrenOf = (folder: string, paths: readonly string[]): readonly string[] => [

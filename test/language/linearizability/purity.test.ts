@@ -7,9 +7,7 @@ import {
   spec,
   vocabulary,
 } from '../../../checker/index.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
-import { searching } from '../../reference/agreement.ts';
+import { searchSpec } from '../../search/search-spec.ts';
 
 const { role, protocol, step } = vocabulary<{ readonly kind: 'none' }, 'client'>();
 
@@ -50,7 +48,7 @@ function specOf<State>(object: SomeObject<State>, keep: 'history' | 'monitor' = 
 }
 
 const checked = <State>(object: SomeObject<State>, keep?: 'history' | 'monitor') =>
-  checkConfiguration(configure(specOf(object, keep)), searching('bfs'));
+  searchSpec(specOf(object, keep));
 
 const zero: SomeObject<number> = { name: 'zero', initial: 0, apply: (state) => [state, 0] };
 

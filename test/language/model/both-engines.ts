@@ -1,17 +1,12 @@
 import { processes, type Spec } from '../../../checker/index.ts';
 import { ModelError } from '../../../checker/language/errors.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { EngineName } from '../../../checker/search/engine/result.ts';
-import { searching } from '../../reference/agreement.ts';
+import { searchSpec } from '../../search/search-spec.ts';
 
 /** The verdict of an engine, or the reason for which it rejects a model. */
 async function resultOf(faulty: Spec, engine: EngineName): Promise<string> {
   try {
-    const { outcome, properties } = await checkConfiguration(
-      configure(faulty),
-      searching('bfs', { engine }),
-    );
+    const { outcome, properties } = await searchSpec(faulty, { engine });
     return `${outcome}${properties.map(({ path }) => (path ? ` after ${path.steps.length}` : '')).join('')}`;
   } catch (error) {
     if (!(error instanceof ModelError)) throw error;

@@ -1,10 +1,8 @@
 import { List, Map, Record } from 'immutable';
 import { describe, expect, test } from 'vitest';
 import * as api from '../../../checker/index.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { EngineName } from '../../../checker/search/engine/result.ts';
-import { searching } from '../../reference/agreement.ts';
+import { searchSpec } from '../search-spec.ts';
 import { subjectsOf } from './subjects.ts';
 
 /** The API as models in JavaScript see it, or those that run without the compiler. */
@@ -53,10 +51,7 @@ const node = role<Local>({
 const nodes = protocol({ name: 'nodes', roles: () => ({ node: { count: 1, role: node } }) });
 
 const checked = (model: unknown, properties: readonly unknown[], engine: EngineName = 'fast') =>
-  checkConfiguration(
-    configure(untyped('spec', model, { about: '', properties })),
-    searching('bfs', { engine }),
-  );
+  searchSpec(untyped('spec', model, { about: '', properties }), { engine });
 
 /** A predicate that no compiler has seen. */
 const reads = (expression: string) => new Function('a', 'b', 'c', `return ${expression};`);

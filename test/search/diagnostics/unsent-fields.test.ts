@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { spec, vocabulary } from '../../../checker/index.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
-import { searching } from '../../reference/agreement.ts';
+import { searchSpec } from '../search-spec.ts';
 import { subjectsOf } from './subjects.ts';
 
 type Message =
@@ -45,10 +43,7 @@ const checked = (pay: string) => {
       },
     }),
   });
-  return checkConfiguration(
-    configure(spec(banking, { about: '', properties: [] })),
-    searching('bfs'),
-  );
+  return searchSpec(spec(banking, { about: '', properties: [] }));
 };
 
 test.each([

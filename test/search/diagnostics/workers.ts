@@ -1,8 +1,7 @@
 import { vocabulary } from '../../../checker/index.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
+import type { configure } from '../../../checker/language/spec/configuration.ts';
 import type { EngineName } from '../../../checker/search/engine/result.ts';
-import { searching } from '../../reference/agreement.ts';
+import { searchSpec } from '../search-spec.ts';
 
 export type Message = { readonly kind: 'go' | 'late' };
 export const { role, protocol, step, send, start } = vocabulary<Message, 'worker', 'nap'>();
@@ -10,7 +9,7 @@ export const { role, protocol, step, send, start } = vocabulary<Message, 'worker
 export const ENGINES = ['fast', 'reference'] as const;
 
 export const checked = (of: Parameters<typeof configure>[0], engine: EngineName) =>
-  checkConfiguration(configure(of), searching('bfs', { engine }));
+  searchSpec(of, { engine });
 
 /** A worker that runs again after a restart. */
 export const worker = role<'idle' | 'ran'>({

@@ -20,13 +20,11 @@ import { HUNTING } from '../../../checker/search/guided/hunts.ts';
 import { isHuntDue } from '../../../checker/search/guided/portfolio.ts';
 import { inSyncReplicasSpec } from '../../bench/models/in-sync-replicas.ts';
 import { slateSpec } from '../../bench/models/slate-spec.ts';
-import { run } from '../../commands/cli/fake-io.ts';
+import { checkCommand, run } from '../../commands/cli/fake-io.ts';
 import { searching, withoutCosts } from '../../reference/agreement.ts';
 
-const check = (checked: Spec, ...args: readonly string[]) =>
-  run(['check', checked.name, ...args], [checked]);
 const jsonOf = async (checked: Spec, ...args: readonly string[]) =>
-  JSON.parse((await check(checked, ...args, '--format', 'json')).out);
+  JSON.parse((await checkCommand(checked, ...args, '--format', 'json')).out);
 
 const RUNNERS = [0, 1, 2, 3];
 
@@ -57,7 +55,7 @@ const race = spec(track, {
 
 describe('deep bugs', () => {
   test('the plain command finds one, at the same point in every run, and does not call it shortest', async () => {
-    const { code, out } = await check(race, '--max-states', '100000', '--details');
+    const { code, out } = await checkCommand(race, '--max-states', '100000', '--details');
     expect(code).toBe(1);
     expect(out).toMatch(/after 60 steps \(.*may not be the shortest\)/);
     const json = await jsonOf(race, '--max-states', '100000');

@@ -18,16 +18,11 @@ import {
   weak,
 } from '../../../checker/index.ts';
 import type { Fairness } from '../../../checker/language/property/fairness.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
-import { checkConfiguration } from '../../../checker/search/check.ts';
-import { searching } from '../../reference/agreement.ts';
+import { searchSpec } from '../search-spec.ts';
 
 /** The result for the only property of a spec. */
 async function resultOf(one: Spec) {
-  const { properties, actions, findings } = await checkConfiguration(
-    configure(one),
-    searching('bfs'),
-  );
+  const { properties, actions, findings } = await searchSpec(one);
   return { ...properties[0], actions, findings };
 }
 

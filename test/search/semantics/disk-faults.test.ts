@@ -23,7 +23,7 @@ import { PathReplayer } from '../../../checker/output/explorer/replayed-path.ts'
 import { traceToMermaid } from '../../../checker/output/render/formats/mermaid.ts';
 import { traceFromJson } from '../../../checker/output/render/trace-json.ts';
 import { runsToDrive } from '../../../checker/systems/driving/runs-to-drive.ts';
-import { run } from '../../commands/cli/fake-io.ts';
+import { checkCommand, run } from '../../commands/cli/fake-io.ts';
 
 const { role, mutableRole, protocol, step, send } = vocabulary<
   { kind: 'put' | 'ack' },
@@ -62,11 +62,6 @@ const storeSpec = (order: FieldOrder<keyof Store> = [], storeRole = store): Spec
     variants: { reversed: { writeOrder: { store: ['index', 'data'] }, violates: 'sound' } },
   });
 
-async function report(subject: Spec, ...options: readonly string[]) {
-  const { out, err, ...rest } = await run(['check', 'store', ...options], [subject]);
-  return { ...rest, text: (out + err).replaceAll(/\s+/g, ' ') };
-}
-
 describe('a torn write', () => {
   test.each<CheckOptions>([
     {},
@@ -83,7 +78,7 @@ describe('a torn write', () => {
   test.each([[], ['--variant', 'reversed']])(
     'is explained, drawn and replayed',
     async (...options) => {
-      const { text, files } = await report(storeSpec(), ...options);
+      const { text, files } = await checkCommand(storeSpec(), ...options);
       const saved = (extension: string) => [...files].find(([path]) => path.endsWith(extension))!;
       expect(text).toContain('store crashes handling put from client');
       for (const output of [text, saved('.svg')[1]]) {
@@ -101,7 +96,7 @@ describe('a torn write', () => {
   );
 
   test('of every field can break liveness, and no order helps', async () => {
-    const { text } = await report(
+    const { text } = await checkCommand(
       spec(model, {
         ...TORN,
         writeOrder: { store: [['data', 'index']] },
@@ -155,8 +150,10 @@ describe('the fault tornWrite', () => {
       [],
       role<Store>({ ...store, on: { put: (me) => step({ ...me, data: 1 }) } }),
     );
-    expect((await report(oneField)).text).toContain('A single field and recover are never torn.');
-    expect((await report(storeSpec(), '--set', 'crash=0')).text).toContain(
+    expect((await checkCommand(oneField)).text).toContain(
+      'A single field and recover are never torn.',
+    );
+    expect((await checkCommand(storeSpec(), '--set', 'crash=0')).text).toContain(
       'Also set crash=1,restart=1.',
     );
   });
@@ -214,7 +211,7 @@ describe('a mutable role', () => {
   });
 
   test('is rejected if its fields cannot be separated', async () => {
-    expect(await report(journalSpec([], true))).toMatchObject({
+    expect(await checkCommand(journalSpec([], true))).toMatchObject({
       code: 2,
       text: expect.stringContaining('they share an object'),
     });
@@ -247,7 +244,7 @@ describe('settings', () => {
       expect(() => configureScopes(plain, { set: { [fault]: 1 } })).toThrow(
         `the fault ${fault} does not apply, because`,
       );
-    const { text, files } = await report(plain, '--set', 'diskLoss=1');
+    const { text, files } = await checkCommand(plain, '--set', 'diskLoss=1');
     expect(text).toContain('crashes and loses its disk: data 1 → 0, index 1 → 0');
     expect(
       (await run(['replay', 'counterexamples/store/set/kept.json'], [plain], { files })).code,
@@ -330,7 +327,7 @@ describe('code that does not know disk faults', () => {
         properties: [invariant('sound', each('store', isSound))],
       },
     );
-    const { code, text } = await report(own);
+    const { code, text } = await checkCommand(own);
     expect(code).toBe(0);
     expect(text).toContain('parameters tornWrite = 1 bounds diskLoss ≤ 2');
     expect(text).not.toMatch(/torn write|lost disk/);
@@ -376,7 +373,7 @@ test('a replaced rule is blamed if it makes recover return nothing', async () =>
     ],
     variants: { careless: { set: { needsRepair: false }, violates: 'sound' } },
   });
-  const { text } = await report(repaired, '--variant', 'careless');
+  const { text } = await checkCommand(repaired, '--variant', 'careless');
   expect(text).toContain('breaks the rule needsRepair in step 2');
   expect(text).not.toContain('the same values');
 });

@@ -16,7 +16,7 @@ import {
 import type { ProtocolSubject } from '../../../../checker/language/model/subject.ts';
 import { Cell } from '../../../../checker/search/covering/pairs/cell.ts';
 import { tuning } from '../../../../checker/search/covering/tuning.ts';
-import { run } from '../../../commands/cli/fake-io.ts';
+import { checkCommand } from '../../../commands/cli/fake-io.ts';
 
 type Message = { readonly kind: 'go' | 'done' };
 const { role, protocol, step, send, sendAll } = vocabulary<Message, 'node'>();
@@ -29,13 +29,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-async function check(one: Spec, ...options: string[]) {
-  const { code, out, err } = await run(['check', one.name, ...options], [one]);
-  return { code, out, text: (out + err).replace(/\s+/g, ' ') };
-}
-
 const json = async (one: Spec, ...options: string[]) =>
-  JSON.parse((await check(one, '--format', 'json', ...options)).out);
+  JSON.parse((await checkCommand(one, '--format', 'json', ...options)).out);
 
 type Node = { readonly hasChosen: boolean; readonly isOn: boolean; readonly heard: Set<ProcessId> };
 type Subject = ProtocolSubject<{ node: Node }, undefined>;
@@ -156,7 +151,7 @@ describe('a combination that only pairs admit', () => {
 });
 
 test('the report names the method, and counts cells', async () => {
-  const { text } = await check(twoOfThree([notAll]), '--details');
+  const { text } = await checkCommand(twoOfThree([notAll]), '--details');
   expect(text).toContain('search pair proof');
   expect(text).toContain('explored 1 cell ');
   expect(text).not.toContain('covering state');
@@ -172,7 +167,7 @@ test('the audit notices a pair with a message that the proof has lost', async ()
   ) {
     return process === 2 ? [] : newMessagesFor.call(this, process, ...rest);
   });
-  const { code, text } = await check(twoOfThree([notAll]));
+  const { code, text } = await checkCommand(twoOfThree([notAll]));
   expect(text).toContain(
     'finds a pair of local states or messages that the pair proof has ruled out',
   );
