@@ -1,5 +1,5 @@
 /**
- * Decodes the tags of canonical JSON (see `canonical.ts`) into lists, sets, maps and records, for code that displays or compares values.
+ * Decodes the tags of canonical JSON (see `canonical.ts`) into lists, sets, maps and records, and formats them.
  */
 
 /** JSON data, as which values are compared and saved. */
@@ -94,3 +94,33 @@ const withoutTag = (json: JsonObject): JsonObject =>
       name === '#record' || isHiddenField(name) ? [] : [[unescapeFieldName(name), field]],
     ),
   );
+
+/** A longer string, such as the contents of a file, is abbreviated. */
+const MAX_STRING_LENGTH = 1000;
+
+const abbreviate = (text: string): string =>
+  `${text.slice(0, 60).replace(/\p{Cs}$/u, '')}… (${text.length} characters)`;
+
+/** Formats canonical JSON in one line: `{term 1, leader server-2, log [a, b]}`. */
+export function formatJson(json: Json): string {
+  const node = decodeJson(json);
+  switch (node.kind) {
+    case 'scalar':
+      return node.text.length > MAX_STRING_LENGTH ? abbreviate(node.text) : node.text;
+    case 'list':
+      return `[${node.items.map(formatJson).join(', ')}]`;
+    case 'set':
+      return `{${node.items.map(formatJson).join(', ')}}`;
+    case 'map':
+      return `{${node.entries.map(([key, value]) => `${formatJson(key)}: ${formatJson(value)}`).join(', ')}}`;
+    case 'record':
+      return `{${formatRecordFields(node.fields)}}`;
+  }
+}
+
+/** The fields of a record, without the braces and the search's internal (hidden) fields: `term 1, leader server-2`. */
+export const formatRecordFields = (fields: JsonObject): string =>
+  Object.entries(fields)
+    .filter(([name]) => !isHiddenField(name))
+    .map(([name, value]) => `${name} ${formatJson(value)}`)
+    .join(', ');

@@ -1,4 +1,4 @@
-/** Points an error about an impure or asymmetric function to its source. The engines know functions only by name. */
+/** Points an error about an impure or asymmetric function, or an invalid result, to its source. The engines know functions only by name. */
 
 import { formatLocation } from '../../language/findings/source-location.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
@@ -18,7 +18,9 @@ export function withSource(
 ): string {
   const { spec, model, properties } = configuration;
   const isNamed = (name: string) =>
-    [spec, model.name].some((owner) => message.startsWith(`${owner}: ${name} `));
+    [spec, model.name].some((owner) =>
+      [' ', ':'].some((end) => message.startsWith(`${owner}: ${name}${end}`)),
+    );
   const [, fn] =
     (step
       ? handlersOf(configuration).find(([name]) => name === handlerName(step, configuration))
