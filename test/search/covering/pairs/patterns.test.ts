@@ -113,6 +113,24 @@ test('a message gets a new partner after it has been received', () => {
   expect(differences(node)).toEqual([]);
 });
 
+test('a delivery becomes possible only after its node and its message have become a pair', () => {
+  const node = moving([
+    // The first node sends any two of three messages, so 102 is paired with the third, although no state of the sender fits both.
+    { from: 0, to: 1, sends: 0 },
+    { from: 1, to: 2, sends: 1 },
+    { from: 1, to: 3, sends: 2 },
+    { from: 0, to: 4, sends: 1 },
+    { from: 4, to: 5, sends: 2 },
+    { from: 100, to: 101, receives: 0 },
+    { from: 101, to: 102, receives: 1, sends: 3 },
+    { from: 102, to: 103, receives: 2 },
+    // Later it does send the third.
+    { from: 2, to: 6, receives: 3 },
+    { from: 6, to: 7, sends: 2 },
+  ]);
+  expect(differences(node)).toEqual([]);
+});
+
 test('a cell with more atoms than a word has bits hands on all its pairs', () => {
   const moves = Array.from({ length: 14 }, (_, n) => [
     { from: n, to: n + 1, sends: n, ...(n > 0 && { receives: n - 1 }) },
