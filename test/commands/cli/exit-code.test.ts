@@ -28,3 +28,20 @@ test.each([
     expect(code).toBe(1);
   },
 );
+
+test.each([
+  ['a violation', 1, overdrawn],
+  ['an unfinished search', 2, endless],
+])('%s beside a spec that cannot be checked gives exit code %i', async (_, expected, other) => {
+  const invalid = {
+    ...spec(system({ name: 'dated', define: () => behaviour({ at: new Date(0) }, {}) }), {
+      about: 'a state that Holds rejects',
+      properties: [invariant('is valid', ({ at }) => at.getTime() === 0)],
+    }),
+    file: 'two.ts',
+  };
+  const line = ['check', 'two.ts', '--max-states', '20', '--format', 'json'];
+  const { out, code } = await run(line, [invalid, other], { files: new Map([['two.ts', '']]) });
+  expect(out).toContain('NOT CHECKED');
+  expect(code).toBe(expected);
+});

@@ -113,31 +113,31 @@ describe('--all reports what cannot be checked, and continues: 2', () => {
   });
 });
 
-test.each(['--all', 'specs/all.ts'])(
-  'check %s reports all in each format for CI: 2',
-  async (line) => {
-    const outputs = ['junit', 'sarif', 'github', 'summary'].map((one) => `--output ${one}=${one}`);
-    const words = `check ${line} ${outputs.join(' ')}`.split(' ');
-    const { code, files } = await run(words, modules, { files: new Map([['specs/all.ts', '']]) });
-    expect(code).toBe(2);
-    const junit = files.get('junit');
-    expect(junit).toMatch(/<testsuites name="Holds" tests="\d" failures="\d" errors="2"/);
-    expect(junit).toContain('<testsuite name="specs/broken.ts" tests="1" failures="0" errors="1"');
-    expect(junit).toContain('<error message="clock: ');
-    expect(junit).toContain('<testsuite name="room" tests=');
-    const [{ results }] = JSON.parse(files.get('sarif') ?? '').runs;
-    const rules = results.map(({ ruleId }: { readonly ruleId: string }) => ruleId.split(':')[0]);
-    expect(rules).toEqual(expect.arrayContaining(['specs/broken.ts', 'clock', 'mild']));
-    expect(files.get('github')).toContain('::error file=specs/broken.ts,title=specs/broken.ts');
-    expect(files.get('summary')).toContain('### NOT CHECKED clock');
-  },
-);
+test.each([
+  ['--all', 2],
+  ['specs/all.ts', 1],
+])('check %s reports all in each format for CI: %i', async (line, expected) => {
+  const outputs = ['junit', 'sarif', 'github', 'summary'].map((one) => `--output ${one}=${one}`);
+  const words = `check ${line} ${outputs.join(' ')}`.split(' ');
+  const { code, files } = await run(words, modules, { files: new Map([['specs/all.ts', '']]) });
+  expect(code).toBe(expected);
+  const junit = files.get('junit');
+  expect(junit).toMatch(/<testsuites name="Holds" tests="\d" failures="\d" errors="2"/);
+  expect(junit).toContain('<testsuite name="specs/broken.ts" tests="1" failures="0" errors="1"');
+  expect(junit).toContain('<error message="clock: ');
+  expect(junit).toContain('<testsuite name="room" tests=');
+  const [{ results }] = JSON.parse(files.get('sarif') ?? '').runs;
+  const rules = results.map(({ ruleId }: { readonly ruleId: string }) => ruleId.split(':')[0]);
+  expect(rules).toEqual(expect.arrayContaining(['specs/broken.ts', 'clock', 'mild']));
+  expect(files.get('github')).toContain('::error file=specs/broken.ts,title=specs/broken.ts');
+  expect(files.get('summary')).toContain('### NOT CHECKED clock');
+});
 
-test('a file with an invalid spec: the others are checked, and each is one JSON object: 2', async () => {
+test('a file with an invalid and a violated spec: all are reported, and each is one JSON object: 1', async () => {
   const files = new Map([['specs/all.ts', '']]);
   const line = 'check specs/all.ts --format json'.split(' ');
   const { code, out, err } = await run(line, modules, { files });
-  expect(code).toBe(2);
+  expect(code).toBe(1);
   const reports = JSON.parse(`[${out.replaceAll('\n}\n{', '\n},{')}]`);
   expect(reports.map(({ spec }: { readonly spec: string }) => spec)).toEqual([
     'specs/broken.ts',
