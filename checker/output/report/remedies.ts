@@ -13,7 +13,7 @@ import { sizeText } from './outcome.ts';
 import { livelockAdvice } from './verdict.ts';
 
 const NO_REMEDY =
-  'Short trials found no remedy that reveals a bug, or that lets the search finish with all its witnesses and actions. Even a finite model can have too many interleavings.';
+  'Short trials found no remedy that reveals a bug, or that lets the search decide every property with all its witnesses and actions. Even a finite model can have too many interleavings.';
 
 /** @param isOnlySpec whether the command checks no other spec, which might reject the same settings */
 export function describeRemedies(
@@ -55,8 +55,7 @@ function describeFailure(spec: Spec, trial: Trial): string {
 function describePass(spec: Spec, trial: Trial, format: SettingsFormat): string {
   const { changes, result } = trial;
   const instructions = [...new Set(changes.map(({ text }) => text))].join(' ');
-  const caveat = result.outcome === 'holds' ? '' : ', but left a property undecided';
-  const text = `Remedy: ${instructions} A trial finished with ${sizeText(result)}${caveat}.`;
+  const text = `Remedy: ${instructions} A trial finished with ${sizeText(result)}.`;
   return [text, ...linesToPaste(spec, trial, format)].join('\n');
 }
 

@@ -25,6 +25,8 @@ export interface Change {
   readonly edit?: { readonly code: string; readonly isBound?: true; apply(spec: Spec): Spec };
   /** Whether it changes which messages arrive, and so may cause a violation at any size. */
   readonly changesDelivery?: true;
+  /** Whether the value is below the `least` of its dimension. */
+  readonly isTooLow?: boolean;
   /** Whether a trial shows that the change applies to this model. */
   readonly applies?: (trial: CheckResult) => boolean;
 }
@@ -34,6 +36,8 @@ export interface Dimension {
   readonly current: number;
   /** The values to try instead, in ascending order. */
   readonly lower: readonly number[];
+  /** The lowest value for a remedy. A single writer or value has no conflicts, even if it takes every action. */
+  readonly least: number;
   readonly isFault?: boolean;
   changesFor(value: number): readonly Change[];
 }
@@ -50,7 +54,7 @@ export const half = (value: number): number =>
 /** The plans, in the order in which to try them. */
 export function plansFor(spec: Spec, scope: Configuration): readonly Plan[] {
   const isOrdinary = scope.model.kind === 'protocol' && !hasSymbolicSearch(scope);
-  const settings = lowerSettings(spec, scope);
+  const settings = lowerSettings(spec, scope, hasSymbolicSearch(scope));
   const counts = isOrdinary ? lowerCounts(spec, scope, settings) : [];
   // Everything that grows is bounded at once, because any one such part keeps the state space infinite.
   const edits: Plan = (parts) => [
@@ -63,12 +67,13 @@ export function plansFor(spec: Spec, scope: Configuration): readonly Plan[] {
   const hasLiveness = scope.properties.some(({ kind }) => isLiveness(kind));
   const symmetries = [...byRole(scope.model)]
     .filter(([, all]) => all.length > 1 && !all[0]!.symmetric && !hasLiveness)
-    .map(([role]) => only(declareSymmetry(role)));
+    .map(([role]) => () => [...settings, optional(declareSymmetry(role))]);
+  const withAnyNetwork: Plan = () => [...lowerSettings(spec, scope, true), optional(ANY_NETWORK)];
   return [
     () => settings,
     ...symmetries,
     withMerging,
-    ...(isOrdinary ? [only(ANY_NETWORK), edits, withMessages] : []),
+    ...(isOrdinary ? [withAnyNetwork, edits, withMessages] : []),
   ];
 }
 
@@ -78,6 +83,7 @@ const hasSymbolicSearch = (scope: Configuration) => isSymbolic({ kind: chooseSea
 const optional = (change: Change): Dimension => ({
   current: Infinity,
   lower: [half(Infinity)],
+  least: 2,
   changesFor: () => [change],
 });
 
@@ -86,15 +92,19 @@ export const only =
   () => [optional(change)];
 
 function newLimit(changesFor: Dimension['changesFor']): Dimension {
-  return { current: Infinity, lower: LIMITS, changesFor };
+  return { current: Infinity, lower: LIMITS, least: 2, changesFor };
 }
 
 export const settingsOf = (changes: readonly Change[]) =>
   Object.fromEntries(changes.filter(({ edit }) => !edit).map(({ name, value }) => [name, value]));
 
-function lowerSettings(spec: Spec, scope: Configuration): readonly Dimension[] {
+function lowerSettings(
+  spec: Spec,
+  scope: Configuration,
+  hasAnyNetwork: boolean,
+): readonly Dimension[] {
   // The crashes already limit the restarts, and a process that cannot restart would break liveness.
-  const fixed = hasSymbolicSearch(scope) ? ['restart', 'loss', 'duplication'] : ['restart'];
+  const fixed = hasAnyNetwork ? ['restart', 'loss', 'duplication'] : ['restart'];
   const text = 'Lower these settings. A bug that needs larger values will be missed.';
   return classifySettings(spec, [scope.parameters]).flatMap(({ name, kind }) => {
     const [parameter, setting] = [spec.parameters[name], scope.parameters[name]];
@@ -107,13 +117,23 @@ function lowerSettings(spec: Spec, scope: Configuration): readonly Dimension[] {
     const from = kind === 'bound' ? Math.max(1, parameter.from) : parameter.from;
     // A budget is part of the state, so a large one takes more states than an unlimited one.
     const values = setting === UNLIMITED ? [0, 1] : [from, 1, half(current), ...LIMITS];
+    const least = isFault || (kind === 'process count' && keepsPeers(spec, scope, name)) ? 1 : 2;
     return {
       current,
+      least,
       lower: values.filter((value) => from <= value && value < current).sort((a, b) => a - b),
       isFault,
-      changesFor: (value) => [{ name, value, text }],
+      changesFor: (value) => [{ name, value, text, isTooLow: value < least }],
     };
   });
+}
+
+/** Whether no role shrinks to a single process if a setting is 1, as with 2f + 1 replicas. */
+function keepsPeers({ model }: Spec, scope: Configuration, name: string): boolean {
+  const roles = ignoringErrors(() => byRole(model.instantiate({ ...scope.parameters, [name]: 1 })));
+  return [...byRole(scope.model)].every(
+    ([role, { length }]) => (roles?.get(role)?.length ?? 0) >= Math.min(2, length),
+  );
 }
 
 /** Reduces the roles whose counts no setting lowers. */
@@ -126,6 +146,7 @@ function lowerCounts(spec: Spec, scope: Configuration, settings: readonly Dimens
     .filter(([role, all]) => smallest && byRole(smallest).get(role)?.length === all.length)
     .map(([role, { length }]) => ({
       current: length,
+      least: 2,
       lower: LIMITS.filter((count) => count < length),
       changesFor: (count: number) => [lowerCount(role, count)],
     }));

@@ -1,12 +1,18 @@
 /** Chooses the advice for an unfinished search: changes whose trial found a violation, or finished without losing behaviour. */
 
 import { CODES } from '../../../language/findings/codes.ts';
-import { faultSettingsOf } from '../../../language/spec/faults.ts';
 import { chooseSearch } from '../../check.ts';
 import { areMessagesLargest } from '../../engine/state-parts.ts';
 import { ANY_NETWORK, type Change, only, plansFor } from './changes.ts';
-import { climb } from './climb.ts';
-import { behaviourOf, isFinished, type Trial, Trials, type UnfinishedSearch } from './trials.ts';
+import { climb, WITH_FAULTS, WITHOUT_FAULTS } from './climb.ts';
+import {
+  behaviourOf,
+  isFinished,
+  type Round,
+  type Trial,
+  Trials,
+  type UnfinishedSearch,
+} from './trials.ts';
 
 /** The first round is short, so that every plan gets its turn even if there is little time. */
 const ROUNDS = [
@@ -36,7 +42,7 @@ export async function findRemedies(
   const suitsAnyNetwork =
     areMessagesLargest(search.result.parts) && allowsAnyNetwork(search, trials);
   if (runsTrials) await tryPlans(search, trials, suitsAnyNetwork);
-  const trial = trials.all.find(({ changes }) => changes.includes(ANY_NETWORK));
+  const trial = trials.all.find(keepsSizes);
   const anyNetwork = suitsAnyNetwork && !trials.hasRejected(ANY_NETWORK) ? { trial } : undefined;
   return { wereTried: runsTrials, ...bestOf(trials.all, search), anyNetwork };
 }
@@ -48,44 +54,55 @@ function allowsAnyNetwork({ result }: UnfinishedSearch, trials: Trials): boolean
   return name !== result.kind && !scope.properties.some((property) => whyUndecidable?.(property));
 }
 
-/** Each round tries the plans until one yields a pass, and the next repeats that with larger trials. */
+/**
+ * Each round tries the plans until one yields a remedy, and then looks for bugs at the larger sizes that fewer faults allow.
+ * The next round repeats that with larger trials.
+ */
 async function tryPlans(search: UnfinishedSearch, trials: Trials, suitsAnyNetwork: boolean) {
   // A pass with any network keeps every size, so it is the best remedy.
   const first = suitsAnyNetwork ? [only(ANY_NETWORK)] : [];
   const plans = [...first, ...plansFor(search.spec, search.scope)];
+  const phases = [
+    { starts: WITH_FAULTS, isGoal: (trial: Trial) => isRemedy(trial, search) },
+    { starts: WITHOUT_FAULTS, isGoal: isFinished },
+  ];
+  // A variant gets no remedy, so the search for its bug comes first.
+  if (search.result.variant !== undefined) phases.reverse();
   for (const round of ROUNDS) {
     const runner = {
       isValid: (changes: readonly Change[]) => !trials.isOver && !!trials.configure(changes),
       run: async (changes: readonly Change[]) =>
         trials.isOver ? undefined : trials.run(changes, round),
     };
-    for (const plan of plans) {
-      // Smaller searches go deeper, and so reveal the parts that grow slowly.
-      const parts = [...trials.all, search].flatMap(({ result }) => result.parts ?? []);
-      const ended = await climb(plan(parts), runner);
-      if (ended.some((trial) => isRemedy(trial, search))) break;
-    }
-    // An edit is needless if the trial without it is as good, and that trial then ranks higher.
-    for (const kind of ['failure', 'pass'] as const) {
-      const best = () => bestOf(trials.all, search)[kind]?.changes ?? [];
-      for (const edit of editsOf(best()))
-        await trials.run(
-          best().filter((change) => change !== edit),
-          round,
-        );
-    }
+    for (const { starts, isGoal } of phases)
+      for (const plan of plans) {
+        // Smaller searches go deeper, and so reveal the parts that grow slowly.
+        const parts = [...trials.all, search].flatMap(({ result }) => result.parts ?? []);
+        if (await climb(plan(parts), starts, { ...runner, isGoal })) break;
+      }
+    await tryFewerEdits(search, trials, round);
     if (trials.isOver) return;
   }
 }
 
+/** An edit is needless if the trial without it is as good, and that trial then ranks higher. */
+async function tryFewerEdits(search: UnfinishedSearch, trials: Trials, round: Round) {
+  for (const kind of ['failure', 'pass'] as const) {
+    const best = () => bestOf(trials.all, search)[kind]?.changes ?? [];
+    for (const edit of editsOf(best()))
+      await trials.run(
+        best().filter((change) => change !== edit),
+        round,
+      );
+  }
+}
+
 function bestOf(trials: readonly Trial[], search: UnfinishedSearch) {
-  const isUndecided = ({ result }: Trial) => Number(result.outcome === 'inconclusive');
-  const keepsSizes = ({ changes }: Trial) => Number(changes.includes(ANY_NETWORK));
   const ranked = trials.toSorted(
     (a, b) =>
-      isUndecided(a) - isUndecided(b) ||
-      keepsSizes(b) - keepsSizes(a) ||
+      Number(keepsSizes(b)) - Number(keepsSizes(a)) ||
       editsOf(a.changes).length - editsOf(b.changes).length ||
+      behaviourOf(b.result).length - behaviourOf(a.result).length ||
       b.result.states - a.result.states,
   );
   const bug = ranked.find(({ violation }) => violation?.isBug);
@@ -95,20 +112,25 @@ function bestOf(trials: readonly Trial[], search: UnfinishedSearch) {
   };
 }
 
+const keepsSizes = ({ changes }: Trial) => changes.every((change) => change === ANY_NETWORK);
+
 const editsOf = (changes: readonly Change[]) => changes.filter(({ edit }) => edit);
 
-/** Whether a trial has finished, and still does everything that the unfinished search did. */
+/** Whether a trial has decided every property, and still does everything that the unfinished search did. */
 function isRemedy(trial: Trial, { result: search, scope }: UnfinishedSearch): boolean {
   const { changes, result } = trial;
   if (!isFinished(trial) || search.variant !== undefined) return false;
-  // A single writer or value has no conflicts, even if it takes every action.
-  const faults: readonly string[] = faultSettingsOf(scope);
-  if (changes.some(({ name, value }) => Number(value) < 2 && !faults.includes(name))) return false;
+  if (changes.some(({ isTooLow }) => isTooLow)) return false;
+  if (result.properties.some(({ status, isSkipped }) => status === 'undecided' && !isSkipped))
+    return false;
   if (result.findings?.some(({ code }) => CODES[code].severity === 'untested')) return false;
   // Another scope may be responsible for the witnesses that this one has not reached.
   if (!scope.isOneOfSeveral && result.properties.some(({ status }) => status === 'unreachable'))
     return false;
   const kept = behaviourOf(result);
-  // A change to network=any loses nothing, although its faults are not steps.
-  return result.kind !== search.kind || behaviourOf(search).every((name) => kept.includes(name));
+  // Under network=any, the faults of the network are not steps.
+  const exists = (name: string) =>
+    result.kind === search.kind ||
+    [...result.actions, ...result.properties].some((one) => one.name === name);
+  return behaviourOf(search).every((name) => kept.includes(name) || !exists(name));
 }

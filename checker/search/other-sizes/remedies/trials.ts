@@ -35,7 +35,7 @@ interface TrialViolation {
 }
 
 /** The limits of each trial in a round: its states, and its share of the time of all trials. */
-interface Round {
+export interface Round {
   readonly states: number;
   readonly share: number;
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { clicks, cube, leases, votes, writers } from './correct-models.ts';
+import { clicks, cube, heartbeats, leases, replicas, votes, writers } from './correct-models.ts';
 import { paste, remedyIn, report, unwrap } from './reports.ts';
 
 test('a quorum that a trial has broken is no bug, and the real cause gets the remedy', async () => {
@@ -18,6 +18,17 @@ test('timeouts are lowered to values that keep the design correct', async () => 
   const text = await report(leases, 30);
   expect(text).not.toContain('is a bug');
   expect(await report(leases, 30, remedyIn(text).options)).toContain('  HOLDS  ');
+});
+
+test('a timeout that a fault needs stays as declared, while the processes are reduced', async () => {
+  const { options } = remedyIn(await report(heartbeats, 600));
+  expect(options).toEqual(['--set', 'workers=2']);
+  expect(await report(heartbeats, 600, options)).toContain('  HOLDS  ');
+});
+
+test('a cluster and its quorum shrink in turns, down to a setting of 1 that leaves three processes', async () => {
+  const { options } = remedyIn(await report(replicas(), 30));
+  expect(options).toEqual(['--set', 'f=1', '--set', 'quorum=3']);
 });
 
 test('a violation that needs merged messages is not offered', async () => {

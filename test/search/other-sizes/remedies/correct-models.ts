@@ -3,6 +3,7 @@
 import { List } from 'immutable';
 import {
   behaviour,
+  each,
   forEach,
   inEveryOrder,
   integer,
@@ -75,6 +76,70 @@ export const leases = spec(
   }),
   { about, properties: [invariant('one holder', ({ left }) => left.includes(-1))] },
 );
+
+const beats = vocabulary<{ kind: 'beat' }, 'worker' | 'monitor', 'beat' | 'check'>();
+
+/** The monitor suspects nobody if its timeout spans two heartbeats, one of which may be lost. */
+export const heartbeats = spec(
+  beats.protocol({
+    name: 'heartbeats',
+    parameters: {
+      workers: integer(5, { from: 1, to: 9 }),
+      timeout: integer(5, { from: 1, to: 9 }),
+    },
+    roles: ({ workers, timeout }) => {
+      const { role, step, send, start } = beats;
+      const worker = role<number>({
+        initial: () => step(0, start('beat', 2)),
+        timers: { beat: (me) => step(me, send('monitor', { kind: 'beat' }), start('beat', 2)) },
+      });
+      const monitor = role<{ heard: number; suspects: boolean }>({
+        initial: () => step({ heard: 0, suspects: false }, start('check', timeout)),
+        on: { beat: (me) => step({ ...me, heard: me.heard + 1 }) },
+        timers: {
+          check: ({ heard }) =>
+            step({ heard: 0, suspects: heard < workers }, start('check', timeout)),
+        },
+      });
+      return { worker: { count: workers, role: worker }, monitor: { count: 1, role: monitor } };
+    },
+  }),
+  {
+    about,
+    synchronous: true,
+    faults: { loss: 1 },
+    properties: [
+      invariant(
+        'nobody is suspected',
+        each('monitor', ({ suspects }) => !suspects),
+      ),
+    ],
+  },
+);
+
+/** It has 3 ** (2f + 1) states. Its assumption lets f fall to 1 only after the quorum has fallen. */
+export function replicas() {
+  const { role, protocol, step } = vocabulary<{ kind: 'none' }, 'replica'>();
+  const replica = role({
+    initial: () => 0,
+    actions: { advance: (phase) => phase < 2 && step(phase + 1) },
+  });
+  const model = protocol({
+    name: 'replicas',
+    parameters: { f: integer(4, { from: 0, to: 9 }), quorum: integer(5, { from: 1, to: 9 }) },
+    roles: ({ f }) => ({ replica: { count: 2 * f + 1, role: replica } }),
+  });
+  return spec(model, {
+    about,
+    assume: ({ f, quorum }) => Math.max(2, f) < quorum && quorum <= 2 * f + 1,
+    properties: [
+      invariant(
+        'three phases',
+        each('replica', (phase) => phase <= 2),
+      ),
+    ],
+  });
+}
 
 /** Merging two equal clicks would lose one. */
 export function clicks(fields: object) {

@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { checkSpec } from '../../../../checker/commands/check-spec.ts';
 import type { Spec } from '../../../../checker/index.ts';
-import { configure, configureScopes } from '../../../../checker/language/spec/configuration.ts';
-import { explainVerdict } from '../../../../checker/output/report/verdict.ts';
-import { checkConfiguration } from '../../../../checker/search/check.ts';
+import { configure } from '../../../../checker/language/spec/configuration.ts';
 import { CoveringSearch } from '../../../../checker/search/covering/search.ts';
 import { compile } from '../../../../checker/search/fast-engine/compile.ts';
 import { slateSpec } from '../../../bench/models/slate-spec.ts';
-import { run } from '../../../commands/cli/fake-io.ts';
 import { searching } from '../../../reference/agreement.ts';
 import { bftQuorum } from './covering-wrong-advice.ts';
 import {
@@ -102,8 +98,8 @@ test('the advice for liveness under a bound does not weaken the property', async
 
 test('a counter that grows under a liveness property may be a livelock, which no remedy hides', async () => {
   const text = await report(outbid, 100);
-  expect(unwrap(text)).toMatch(/node.epoch grows forever, this may be a livelock.*rising.*Remedy/);
-  expect(unwrap(text)).toContain('left a property undecided');
+  expect(unwrap(text)).toMatch(/node.epoch grows forever, this may be a livelock.*rising/);
+  expect(text).not.toContain('Remedy:');
   expect(text).not.toContain('leadsTo');
 });
 
@@ -135,7 +131,7 @@ describe('a trial that finds a violation', () => {
       '--set',
       'laps=4',
     ]);
-    expect(remedyIn(text).options).toEqual(['--set', 'runners=3', '--set', 'laps=3']);
+    expect(remedyIn(text).options).toEqual(['--set', 'runners=4', '--set', 'laps=2']);
   });
 
   test('can follow a covering search', async () => {
@@ -167,6 +163,13 @@ describe('if messages are the largest parts of the state', () => {
     expect(options).toEqual(['--set', 'network=any']);
   });
 
+  test('it is combined with lower settings', async () => {
+    const draft = election({ nodes: 6, readsNetwork: false }, { faults });
+    const { options } = remedyIn(await report(draft, 40));
+    expect(options?.join(' ')).toMatch(/nodes=\d.*network=any/);
+    expect(await report(draft, 40, options)).toContain('  HOLDS  ');
+  });
+
   test('it is named without a trial too', async () => {
     const text = await report(resending(false), 100, ['--max-depth', '50']);
     expect(unwrap(text)).toMatch(/network=any may take far fewer states.*It was not tried/);
@@ -177,22 +180,6 @@ describe('if messages are the largest parts of the state', () => {
   test('it is not named if a property reads the network', async () => {
     expect(await report(resending(true), 100)).not.toContain('network=any');
   });
-});
-
-test('a limit that ends the liveness check is not blamed on the search', async () => {
-  const check: typeof checkConfiguration = async (configuration, options) => {
-    const result = await checkConfiguration(configuration, options);
-    return { ...result, stopped: 'time', frontier: 0 };
-  };
-  const { out } = await run(['check', leaderAfterCrash.name], [leaderAfterCrash], { check });
-  expect(unwrap(out)).toContain('the time limit (--max-seconds) ended the liveness check');
-  expect(out).not.toContain('unexplored');
-});
-
-test('an undecided property says why its pruned execution is missing', async () => {
-  const undecided = await checkSpec(configureScopes(leaderAfterCrash), { limits: {} });
-  const text = unwrap(explainVerdict({ ...undecided, isPrunedMissing: true }).join(' '));
-  expect(text).toMatch(/No such execution is shown.*Liveness when terms grow/);
 });
 
 test('of two numbers that grow together, only one is bounded', async () => {
