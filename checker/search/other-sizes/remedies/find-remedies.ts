@@ -8,8 +8,8 @@ import { climb, WITH_FAULTS, WITHOUT_FAULTS } from './climb.ts';
 import {
   behaviourOf,
   isFinished,
-  type Round,
   type Trial,
+  type TrialRound,
   Trials,
   type UnfinishedSearch,
 } from './trials.ts';
@@ -86,7 +86,7 @@ async function tryPlans(search: UnfinishedSearch, trials: Trials, suitsAnyNetwor
 }
 
 /** An edit is needless if the trial without it is as good, and that trial then ranks higher. */
-async function tryFewerEdits(search: UnfinishedSearch, trials: Trials, round: Round) {
+async function tryFewerEdits(search: UnfinishedSearch, trials: Trials, round: TrialRound) {
   for (const kind of ['failure', 'pass'] as const) {
     const best = () => bestOf(trials.all, search)[kind]?.changes ?? [];
     for (const edit of editsOf(best()))

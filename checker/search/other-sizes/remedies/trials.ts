@@ -35,7 +35,7 @@ interface TrialViolation {
 }
 
 /** The limits of each trial in a round: its states, and its share of the time of all trials. */
-export interface Round {
+export interface TrialRound {
   readonly states: number;
   readonly share: number;
 }
@@ -88,7 +88,7 @@ export class Trials {
   }
 
   /** Returns undefined if the changes cannot be tried, or do not apply. An unfinished trial is repeated only with higher limits. */
-  async run(changes: readonly Change[], round: Round): Promise<Trial | undefined> {
+  async run(changes: readonly Change[], round: TrialRound): Promise<Trial | undefined> {
     const hasTime = this.#secondsLeft > 0 && !this.#signal.aborted;
     const scope = changes.length > 0 && hasTime && this.configure(changes);
     if (!scope) return undefined;
