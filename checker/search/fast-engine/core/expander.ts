@@ -74,8 +74,8 @@ export class Expander {
   readonly #constraints: StateConstraints;
   /** Set for a symmetric model with a split collection (one with a slot per key), whose representatives are slow to find. */
   readonly #recentOrbits: RecentOrbits | undefined;
-  /** The steps that state constraints pruned in the latest expansion. */
-  #prunedSteps: { readonly parent: number; readonly label: number }[] = [];
+  /** The labels of the steps that state constraints pruned in the latest expansion, by the index of their state. */
+  #prunedLabels: number[][] = [];
 
   constructor(compiled: CompiledModel, memory: KernelMemory, steps: Steps) {
     const { kernel, rowSize } = memory;
@@ -241,7 +241,7 @@ export class Expander {
   }
 
   #applyConstraints(isCounted: boolean): void {
-    this.#prunedSteps = [];
+    this.#prunedLabels = [];
     const hasTornWrites = this.#compiled.labels.interrupted.size > 0;
     this.#filterSuccessors((successor) => {
       if (hasTornWrites && this.#tearsPrunedStep(successor)) {
@@ -251,7 +251,9 @@ export class Expander {
       const bound = this.#constraints.boundOn(this.rows + successor * this.#memory.rowSize);
       if (bound < 0) return true;
       const label = this.labelOf(successor);
-      this.#prunedSteps.push({ parent: this.#info(successor, PARENT), label });
+      const parent = this.#info(successor, PARENT);
+      this.#prunedLabels[parent] ??= [];
+      this.#prunedLabels[parent].push(label);
       if (isCounted) {
         this.#pruned[bound]!++;
         this.#countStep(label, -1);
@@ -264,10 +266,7 @@ export class Expander {
   #tearsPrunedStep(successor: number): boolean {
     const parent = this.#info(successor, PARENT);
     const label = this.#compiled.labels.interrupted.get(this.labelOf(successor));
-    return (
-      this.#prunedSteps.findLast((step) => step.parent !== parent || step.label === label)
-        ?.parent === parent
-    );
+    return this.#prunedLabels[parent]?.some((pruned) => pruned === label) === true;
   }
 
   /** In a search for coverage, due timers take priority over all other steps. */
@@ -381,9 +380,7 @@ export class Expander {
   prunedLabelsAt(index: number): readonly number[] {
     const { slots, rowSize } = this.#memory;
     const faults = slots[this.#memory.firstSlot(this.#from + index * rowSize)]!;
-    const constrained = this.#prunedSteps.flatMap(({ parent, label }) =>
-      parent === index ? label : [],
-    );
+    const constrained = this.#prunedLabels[index] ?? [];
     return [...this.#steps.results.prunedIn(this.#resultsAt(index), faults), ...constrained];
   }
 
