@@ -5,7 +5,6 @@ import type { Interner } from '../../memo/interner.ts';
 import type { Permutations } from './permutations.ts';
 import { PermutedValues } from './permuted-values.ts';
 import { permutedKey, rename } from './rename.ts';
-import { SharedImages } from './shared-images.ts';
 
 /**
  * Prepares a table of interned values for symmetry reduction. For each value it caches the images under permutations, and the signatures by
@@ -24,17 +23,12 @@ export function permutedInterner(interner: Interner, permutations: Permutations)
       return idIndex === undefined ? undefined : nameOf(idIndex);
     });
   };
-  const images = new SharedImages(
-    permutations,
-    (id) => interner.valueOf(id),
-    (id, permutation) =>
+  return new PermutedValues(permutations, {
+    hasSymmetricIds: (id) => domain.inKey(canonicalKey(interner.valueOf(id))).length > 0,
+    permuted: (id, permutation) =>
       interner.idOf(
         rename(interner.valueOf(id), (processId) => permutations.renameId(permutation, processId)),
       ),
-  );
-  return new PermutedValues(permutations, {
-    hasSymmetricIds: (id) => images.hasSymmetricIds(id),
-    permuted: (id, permutation) => images.image(id, permutation),
     signature: (id, idIndex) => {
       const key = serialiseWith(id, (other) =>
         other === idIndex ? '=' : `~${domain.scalarsetOf(other)}`,

@@ -2,7 +2,6 @@ import type { Slots } from '../../slots/slots.ts';
 import type { Permutations } from './permutations.ts';
 import type { SplitSlots } from './permuted-values.ts';
 import { rename } from './rename.ts';
-import { SharedImages } from './shared-images.ts';
 
 /**
  * Extends symmetry reduction to collections that are split into one slot of the state vector per key. A permutation of process ids moves a
@@ -17,11 +16,8 @@ export function permutedKeys(
   const owners = fields.flatMap(({ slot, split }) => {
     if (split === undefined) return [];
     split.orbitOf = (key) => permutations.samples.map((permutation) => imageOf(key, permutation));
-    const images = new SharedImages(
-      permutations,
-      (index) => split.keys[index],
-      (index, permutation) => split.indexOf(imageOf(split.keys[index], permutation)),
-    );
+    // The index of each key's image, by permutation. Every new key makes the canonicalizer ask for all of them again.
+    const images = Array.from({ length: split.capacity }, (): number[] => []);
     const owner = { slot, split, images };
     return Array.from({ length: split.capacity }, (_, index) => [slot + index, owner] as const);
   });
@@ -33,7 +29,9 @@ export function permutedKeys(
     destinationOf(slot, permutation) {
       const { slot: first, split, images } = bySlot.get(slot)!;
       if (slot - first >= split.keys.length) return slot;
-      return first + images.image(slot - first, permutation);
+      const known = images[slot - first]!;
+      known[permutation] ??= split.indexOf(imageOf(split.keys[slot - first], permutation));
+      return first + known[permutation];
     },
   };
 }
