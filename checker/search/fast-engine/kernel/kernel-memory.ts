@@ -169,16 +169,19 @@ export class KernelMemory {
    * @param isMemoised whether to memoise it for all rows that agree with this one on the table's read set
    */
   addResult(table: number, row: number, result: ArrayLike<number>, isMemoised = true): number {
-    if (!isMemoised) {
-      const address = this.allocateResult(result.length);
-      this.ints.set(result, address / WORD);
-      return address;
-    }
+    const address = this.reserveResult(table, row, result.length, isMemoised);
+    for (let index = 0; index < result.length; index++)
+      this.ints[address / WORD + index] = result[index]!;
+    return address;
+  }
+
+  /** Like `addResult`, but the caller writes the result's integers. */
+  reserveResult(table: number, row: number, length: number, isMemoised: boolean): number {
+    if (!isMemoised) return this.allocateResult(length);
     const mask = this.addressAt((this.kernel.readSets.value >>> 0) + WORD * table);
     const size = this.ints[mask / WORD + 1]!;
-    const entry = this.allocateResult(1 + size / WORD + result.length);
+    const entry = this.allocateResult(1 + size / WORD + length);
     this.ints[entry / WORD] = table;
-    this.ints.set(result, (entry + WORD + size) / WORD);
     if (4 * this.#entries++ > this.kernel.bucketMask.value)
       this.#rehash(2 * (this.kernel.bucketMask.value + 1));
     return this.kernel.storeEntry(entry, row) >>> 0;

@@ -26,7 +26,6 @@ export class StepResults {
   #all: number[] = [];
   /** The counts, by label, from results that have since been cleared. */
   #earlierCounts: readonly number[] = [];
-  #scratch = new Int32Array(0);
 
   constructor(memory: KernelMemory) {
     this.#memory = memory;
@@ -72,20 +71,24 @@ export class StepResults {
     const count = groups.reduce((sum, { payloads }) => sum + payloads.length, 0);
     const first = HEADER + GROUP * groups.length;
     const size = first + STEP * count;
-    if (size > this.#scratch.length) this.#scratch = new Int32Array(2 * size);
-    const result = this.#scratch.subarray(0, size).fill(0);
-    result.set([inboxSize, groups.length, count]);
-    let group = HEADER;
+    const address = memory.reserveResult(table, row, size, isMemoised);
+    const { ints } = memory;
+    const start = address / WORD;
+    let index = start;
+    ints[index++] = inboxSize;
+    ints[index++] = groups.length;
+    ints[index++] = count;
     let step = first;
     for (const { guard, payloads } of groups) {
-      result.set([guard, payloads.length, 0, WORD * step], group);
-      group += GROUP;
+      ints[index++] = guard;
+      ints[index++] = payloads.length;
+      ints[index++] = 0;
+      ints[index++] = WORD * step;
       for (const payload of payloads) {
-        result[step + FINGERPRINT / WORD] = payload;
+        ints[start + step + FINGERPRINT / WORD] = payload;
         step += STEP;
       }
     }
-    const address = memory.addResult(table, row, result, isMemoised);
     memory.kernel.fillStepDeltas(address, row);
     this.#all.push(address);
     return address;
