@@ -25,8 +25,11 @@ export class NotPure extends ModelError {}
 /** A function has tried to change its frozen input. */
 export class InputMutated extends ModelError {}
 
+/** A state or a message contains a value that Holds cannot compare. */
+export class InvalidValue extends ModelError {}
+
 /** A state or a message contains a class instance or a native collection. */
-export class NotImmutable extends ModelError {}
+export class NotImmutable extends InvalidValue {}
 
 /** A function of a model or a spec threw an exception. Where the search knows the state, it is a counterexample. */
 export class FunctionFailed extends ModelError {

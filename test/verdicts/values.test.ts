@@ -27,13 +27,13 @@ const debit = { kind: 'debit' };
 
 test('a set of plain objects is rejected: has never finds an equal one', async () => {
   await expect(checked(Set([debit]))).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: holder: action "take": A state or message is a Set with a member that is, or contains, a plain object or array: {kind debit}. Immutable.js compares these by identity, so \`has\` never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.]`,
+    `[ModelError: holder: action "take": The state or message at .held is a Set with a member that is, or contains, a plain object or array: {kind debit}. Immutable.js compares these by identity, so \`has\` never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.]`,
   );
 });
 
 test('a map with plain objects as keys is rejected', async () => {
   await expect(checked(Map([[debit, 1]]))).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[ModelError: holder: action "take": A state or message is a Map with a key that is, or contains, a plain object or array: {kind debit}. Immutable.js compares these by identity, so \`get\` never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.]`,
+    `[ModelError: holder: action "take": The state or message at .held is a Map with a key that is, or contains, a plain object or array: {kind debit}. Immutable.js compares these by identity, so \`get\` never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.]`,
   );
 });
 

@@ -15,7 +15,7 @@ import {
   Stack,
 } from 'immutable';
 import stringify from 'json-stable-stringify';
-import { ModelError, NotImmutable } from '../errors.ts';
+import { InvalidValue, type ModelError, NotImmutable } from '../errors.ts';
 import { escapeFieldName, formatJson, HIDDEN_FIELD, type Json } from './json.ts';
 import {
   arrayProblem,
@@ -187,7 +187,7 @@ function rejectIdentityKeys(collection: object, path: string): void {
       : [];
   for (const member of members)
     if (isComparedByIdentity(member))
-      throw new ModelError(
+      throw new InvalidValue(
         `${describePath(path)} is a ${Map.isMap(collection) ? 'Map with a key' : 'Set with a member'} that is, or contains, a plain object or array: ${formatJson(canonicalJson(member)).slice(0, MAX_QUOTED_LENGTH)}. Immutable.js compares these by identity, so ${Map.isMap(collection) ? '`get`' : '`has`'} never finds an equal one. Wrap an object in value({ … }), which compares by content, and use a List instead of an array.`,
       );
 }
@@ -213,12 +213,8 @@ export function isComparedByIdentity(value: unknown): boolean {
 const describePath = (path: string): string =>
   path === '' ? 'A state or message' : `The state or message at ${path}`;
 
-/** Whether an error rejects a value. It is recognised by the words of `describePath`, because the engines wrap errors in new ones. */
-export const isInvalidValue = (error: unknown): error is ModelError =>
-  error instanceof ModelError && /\b(A|The) state or message /.test(error.message);
-
 const notData = (path: string, description: string): ModelError =>
   invalidValue(path, `${description}. Use Immutable.js collections, plain data and process ids`);
 
 const invalidValue = (path: string, problem: string): ModelError =>
-  new ModelError(`${describePath(path)} is ${problem}.`);
+  new InvalidValue(`${describePath(path)} is ${problem}.`);

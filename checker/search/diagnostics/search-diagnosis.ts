@@ -1,8 +1,7 @@
-import { Asymmetry, NotPure, NotShiftInvariant } from '../../language/errors.ts';
+import { Asymmetry, InvalidValue, NotPure, NotShiftInvariant } from '../../language/errors.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import type { ModelInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
-import { isInvalidValue } from '../../language/values/canonical.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence } from '../engine/evidence.ts';
 import type { CheckResult, PropertyResult, SearchOptions } from '../engine/result.ts';
@@ -108,13 +107,9 @@ export class SearchDiagnosis {
   explain(error: unknown): unknown {
     if (this.#outerVariables) nameChangedVariables(error, this.#outerVariables.changes);
     const explained = this.#monitor.roles.explain(error);
-    if (
-      explained instanceof NotPure ||
-      explained instanceof Asymmetry ||
-      explained instanceof NotShiftInvariant ||
-      isInvalidValue(explained)
-    )
-      explained.message = withSource(explained.message, this.configuration);
+    for (const kind of [NotPure, Asymmetry, NotShiftInvariant, InvalidValue])
+      if (explained instanceof kind)
+        explained.message = withSource(explained.message, this.configuration);
     return explained;
   }
 

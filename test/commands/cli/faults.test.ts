@@ -46,8 +46,8 @@ describe('--all reports what cannot be checked, and continues: 2', () => {
             at test/commands/cli/faults.test.ts:27
           The type checker may find the cause: npx --yes -p typescript tsc --noEmit
       ✗ clock            not checked
-          clock: action "tick": A state or message is an instance of Date. Use Immutable.js collections,
-            plain data and process ids.
+          clock: action "tick": The state or message at .at is an instance of Date. Use Immutable.js
+            collections, plain data and process ids.
       ✗ clock undated    violated                2 states    0.00 s    1 step
           counterexamples/clock/undated.json is missing.
           counterexamples/clock/undated.dot is missing.
@@ -150,7 +150,7 @@ test('a file with an invalid and a violated spec: all are reported, and each is 
   expect(rejected).toMatchInlineSnapshot(`
     {
       "complete": false,
-      "error": "clock: action "tick": A state or message is an instance of Date. Use Immutable.js collections, plain data and process ids.",
+      "error": "clock: action "tick": The state or message at .at is an instance of Date. Use Immutable.js collections, plain data and process ids.",
       "outcome": "inconclusive",
       "properties": [],
       "seconds": 0,

@@ -7,6 +7,7 @@ import { getOrCreate } from '../../../language/collections.ts';
 import {
   DeadlinePassed,
   ImpurityError,
+  InvalidValue,
   ModelError,
   NotPure,
   wrapFailure,
@@ -183,6 +184,8 @@ function checkPurity<Result>(
 /** Wraps an exception from a model function in an error that names the function. */
 function toModelError(location: string, input: () => string, error: unknown): ModelError {
   if (error instanceof ImpurityError) return new NotPure(`${location} ${error.message}`);
+  if (error instanceof InvalidValue && !error.message.startsWith(location))
+    return new InvalidValue(`${location}: ${error.message}`);
   if (error instanceof ModelError)
     return error.message.startsWith(location)
       ? error

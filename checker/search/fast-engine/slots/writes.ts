@@ -5,6 +5,8 @@
  */
 
 import { pairsOf } from '../../../language/collections.ts';
+import { InvalidValue } from '../../../language/errors.ts';
+import { canonicalJson } from '../../../language/values/canonical.ts';
 import { formatJson, formatModelValue } from '../../../language/values/format.ts';
 import { recordWholeRead } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
@@ -24,14 +26,24 @@ export function writesOf(slots: Slots, location: string, changes: object, reader
   for (const name of Object.keys(changes)) {
     const part = slots.partNamed(location, name);
     for (const [field, value] of assignmentsTo(location, part, Reflect.get(changes, name))) {
-      const fieldWrites =
-        field.split && reader
-          ? writesOfSplit(location, field, value, reader)
-          : writesOfField(location, field, value);
-      writes = writes.length === 0 ? fieldWrites : writes.concat(fieldWrites);
+      try {
+        const fieldWrites =
+          field.split && reader
+            ? writesOfSplit(location, field, value, reader)
+            : writesOfField(location, field, value);
+        writes = writes.length === 0 ? fieldWrites : writes.concat(fieldWrites);
+      } catch (error) {
+        rethrowInField(error, name, Reflect.get(changes, name));
+      }
     }
   }
   return writes;
+}
+
+/** Converting the whole field rejects an invalid value again, this time with the field's name in its path. */
+function rethrowInField(error: unknown, name: string, value: unknown): never {
+  if (error instanceof InvalidValue) canonicalJson({ [name]: value });
+  throw error;
 }
 
 function writesOfField(location: string, field: Field, value: unknown): Writes {
@@ -48,10 +60,13 @@ function writesOfSplit(location: string, field: Field, value: unknown, reader: R
   const pairs = isDerived
     ? handler.changes.map(([key, item]) => writeOf(location, field, [key, item]))
     : pairsOf(writesOfValue(location, field, value)).slice(0, field.split!.keys.length);
-  return pairs
+  const writes: number[] = [];
+  // `flat` is several times as slow.
+  for (const [slot, id] of pairs
     .filter(([slot, id]) => reader.read(slot) !== id)
-    .sort(([a], [b]) => a - b)
-    .flat();
+    .sort(([a], [b]) => a - b))
+    writes.push(slot, id);
+  return writes;
 }
 
 /** Formats writes for error messages. Equal writes give equal strings. */
