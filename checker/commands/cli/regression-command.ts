@@ -60,6 +60,7 @@ import {
   RESULTS,
   reportDamage,
   resultsFiles,
+  withLimitForRevision,
 } from '../result-files/results-json.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
 import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
@@ -254,7 +255,9 @@ async function checkAndCompare(
 ): Promise<Regression> {
   const { variant } = selection;
   // `check NAME` must find the violation of a variant, and it skips the deep scopes.
-  const configurations = buildScopes(spec, selection, variant === undefined);
+  const configurations = buildScopes(spec, selection, variant === undefined).map((scope) =>
+    request.update ? scope : withLimitForRevision(scope, context.io.files),
+  );
   const searchInOrder = async () => {
     // An update must not depend on the files that it replaces.
     const first = request.update ? undefined : scopeOfTrace(configurations, context.io.files);

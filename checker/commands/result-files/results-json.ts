@@ -6,12 +6,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import { UsageError } from '../../language/errors.ts';
 import { isLiveness } from '../../language/property/property.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import { escapeInvisible, formatJsonFile } from '../../language/values/escape.ts';
 import { isList, isObject } from '../../language/values/json.ts';
 import { commandLine } from '../../output/report/command-line.ts';
-import { isSameRevision } from '../../output/report/revisions.ts';
+import { isSameRevision, PORTFOLIO_REVISION } from '../../output/report/revisions.ts';
 import { type SpecResults, savedSize } from '../../output/report/spec-results.ts';
 import { listsSpecs, withSpecTable } from '../../output/report/spec-table.ts';
 import type { Files } from '../io/files.ts';
@@ -115,6 +116,20 @@ function withEarlierRevisions(results: SpecResults, saved: readonly SpecResults[
     return { ...variant, ...(isExcused && { steps }), revisions, coveringRevision };
   });
   return { ...results, scopes, variants };
+}
+
+/** The factor by which a variant may exceed its state limit if its seed was chosen for another revision of guided search. */
+const OTHER_REVISION_FACTOR = 10;
+
+/** A scope of a variant, with a higher state limit if another revision of guided search has made its saved result. */
+export function withLimitForRevision(scope: Configuration, files: Files): Configuration {
+  const { search } = scope;
+  if (search?.strategy !== 'guided' || search.maxStates === undefined) return scope;
+  const saved = readResults(files)
+    ?.find(({ spec }) => spec === scope.spec)
+    ?.variants.find(({ name }) => name === scope.variant);
+  if (saved === undefined || saved.revisions?.includes(PORTFOLIO_REVISION)) return scope;
+  return { ...scope, search: { ...search, maxStates: OTHER_REVISION_FACTOR * search.maxStates } };
 }
 
 /**

@@ -11,6 +11,12 @@ type AppliesTo = (search: CheckResult, spec: Spec) => boolean;
 
 const allows = ({ parameters }: CheckResult, fault: string): boolean => Boolean(parameters[fault]);
 
+/**
+ * A variant's seed and state limit suit only the rounds and the order of steps with which they were chosen. Raise this number after changing
+ * either, so that `--all` allows more states to the variants with earlier results.
+ */
+export const PORTFOLIO_REVISION = 'guided search 2';
+
 /** The names are saved in users' files. To change the same searches again, add another name. */
 const REVISIONS: Readonly<Record<string, AppliesTo>> = {
   'ended connections are read': (search, { choices }) =>
@@ -19,6 +25,7 @@ const REVISIONS: Readonly<Record<string, AppliesTo>> = {
     (allows(search, 'crash') || allows(search, 'disconnect')),
   'async calls outlive faults': (search) =>
     search.isAsync === true && (allows(search, 'crash') || allows(search, 'loss')),
+  [PORTFOLIO_REVISION]: ({ strategy }) => strategy === 'guided',
 };
 
 /** Rises when new reductions change the counts of covering searches. Results without a revision have the first. */

@@ -1,5 +1,14 @@
 import { expect, test } from 'vitest';
-import { each, integer, invariant, type Spec, spec, vocabulary } from '../../../checker/index.ts';
+import {
+  behaviour,
+  each,
+  integer,
+  invariant,
+  type Spec,
+  spec,
+  system,
+  vocabulary,
+} from '../../../checker/index.ts';
 import { run } from '../cli/fake-io.ts';
 
 const PATH = 'counterexamples/results.json';
@@ -65,4 +74,26 @@ test('a search that no change affects has no revision', async () => {
   const { files } = await run(['check', '--all', '--update'], [puts(0)]);
   expect(files.get(PATH)).toContain('"states"');
   expect(files.get(PATH)).not.toContain('revisions');
+});
+
+test('a guided variant may exceed its state limit only if an earlier portfolio made its result', async () => {
+  const counter = system({
+    name: 'counter',
+    parameters: { end: integer(1, { from: 1, to: 20 }) },
+    define: ({ end }) => behaviour({ n: 0 }, { add: ({ n }) => n < end && { n: n + 1 } }),
+  });
+  const within = (maxStates: number) =>
+    spec(counter, {
+      about: 'an example',
+      properties: [invariant('small', ({ n }) => n < 20)],
+      variants: {
+        long: { set: { end: 20 }, violates: 'small', search: { strategy: 'guided', maxStates } },
+      },
+    });
+  const { files } = await run(['check', '--all', '--update'], [within(50)]);
+  expect((await run(['check', '--all'], [within(5)], { files })).code).not.toBe(0);
+  const [saved] = JSON.parse(files.get(PATH) ?? '');
+  delete saved.variants[0].revisions;
+  files.set(PATH, JSON.stringify([saved]));
+  expect((await run(['check', '--all'], [within(5)], { files })).code).toBe(0);
 });
