@@ -112,6 +112,8 @@ function drawSizeLimits({ below, oneIn, pick }: RandomSource, states: number): P
     ...(oneIn(40) && { shardLoad: 1 / 2500, shardBytes: pick(0, 2 ** 30) }),
     splitThresholds: [review, 2 * review],
     earlySplitThresholds: [Math.ceil(review / 4)],
+    minMisses: review % 3 === 0 ? states : 1,
+    decodedCollections: 8 ** (review % 2),
     localViews: 4 ** (review % 4),
     recentOrbits: 4 ** (review % 5),
     ...(oneIn(2) && { minCapacity: pick(1, 2), maxCapacity: pick(2, 8, 512) }),

@@ -111,5 +111,6 @@ function formatProgress(now: SearchProgress, first: SearchProgress | undefined):
     `frontier ${count(now.frontier)}`,
     `${count(now.megabytes)} MB`,
     ...(now.disk === undefined ? [] : [formatDiskProgress(now.disk)]),
+    ...(now.restart === undefined ? [] : [`restarted ${now.restart}`]),
   ].join('  ');
 }

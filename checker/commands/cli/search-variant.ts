@@ -23,6 +23,7 @@ export const searchingOriginal =
       strategy: 'bfs',
       disk: undefined,
       keepGoing: false,
+      isControl: true,
       limits,
     } as const;
     return searchScopes(

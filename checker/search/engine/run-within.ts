@@ -18,6 +18,7 @@ import type {
   SearchProgress,
   Stop,
 } from './result.ts';
+import type { SlotLayout } from './slot-layout.ts';
 
 /** The time between two checks of the limits, in seconds. The event loop runs at each check. */
 const INTERVAL = 0.1;
@@ -59,7 +60,8 @@ export interface Stoppable
   readonly restored?: Restored | undefined;
   /** Whether a disk search has no checkpoint yet. It may then use extra memory, so that every run makes progress. */
   readonly awaitsCheckpoint?: boolean;
-  /** A search that can pause has these three. */
+  /** A search that can pause has these four. */
+  readonly layout?: SlotLayout | undefined;
   readonly effort?: number;
   readonly isOver?: boolean;
   end?(): void;
@@ -100,7 +102,10 @@ export async function runWithin(
       const megabytes = process.memoryUsage.rss() / 2 ** 20;
       noteProgress();
       onProgress?.(progressOf(search, lastCheck, megabytes));
-      if (isPauseDue() && (await pause?.run(progressOf(search, lastCheck, megabytes))))
+      if (
+        isPauseDue() &&
+        (await pause?.run(progressOf(search, lastCheck, megabytes), search.layout))
+      )
         search.end?.();
       const reason = stopReason(search, megabytes, searchSeconds(), limits, signal);
       if (reason !== undefined) search.stop(reason);

@@ -1,6 +1,7 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { CoverageFunction } from '../engine/coverage-items.ts';
-import type { SlotLayout } from './slots/slots.ts';
+import type { SlotLayout } from '../engine/slot-layout.ts';
+import type { Quota } from './memo/check-budget.ts';
 
 /** The input from which the fast engine compiles a model: a spec's configuration, with the engine's choices for the search. */
 export interface EngineConfiguration extends Configuration {
@@ -9,6 +10,6 @@ export interface EngineConfiguration extends Configuration {
   readonly provesSymmetry?: boolean;
   /** Names the coverage items of each transition, for test generation. */
   readonly coverageOf?: CoverageFunction | undefined;
-  /** Whether the search only looks for counterexamples, and proves nothing. */
-  readonly isPartial?: boolean | undefined;
+  /** The extra calls that the run-time checks may make. By default, the whole quota for the kind of model. */
+  readonly quota?: Quota | undefined;
 }

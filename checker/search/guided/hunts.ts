@@ -34,7 +34,7 @@ async function search(configuration: Configuration, options: SearchOptions): Pro
     ...options,
     pause: {
       isDue: (effort) => violations.length === 0 && isHuntDue(hunts, effort),
-      async run(progress) {
+      async run(progress, layout) {
         const onProgress = ({ megabytes, transitions }: SearchProgress) =>
           options.onProgress?.({
             ...progress,
@@ -43,7 +43,12 @@ async function search(configuration: Configuration, options: SearchOptions): Pro
             activity: { name: HUNTING, count: transitions, unit: 'step' },
           });
         onProgress({ ...progress, transitions: 0 });
-        violations = await hunt(configuration, { ...options, onProgress }, hunts++, seconds);
+        violations = await hunt(
+          configuration,
+          { ...options, layout, onProgress },
+          hunts++,
+          seconds,
+        );
         return violations.length > 0;
       },
     },

@@ -1,6 +1,7 @@
 /**
  * The fixed portfolio of searches that `--strategy guided` runs in successive rounds: breadth-first searches, random walks, walks that
  * follow causal chains, and heuristic searches that expand the rarest states first. The hunts of a plain check use the last two.
+ * After changing the rounds of `--strategy guided`, raise `PORTFOLIO_REVISION` in `output/report/revisions.ts`.
  */
 
 import { sumOf } from '../../language/collections.ts';
@@ -153,10 +154,23 @@ const HUNT_EFFORTS = [
 /** A search that more than doubles with each depth stays shallow and is unlikely to finish, so its hunts come this many times as early. */
 const EXPLOSION_FACTOR = 6;
 
+/** A search whose frontier is below this share of its states will probably finish, and gets deep by itself. */
+const SLOW_GROWTH = 1 / 8;
+/** The share of such a search's effort that its hunts may add. Their effort takes about three times as long, because their tables start empty. */
+const HUNT_SHARE = 1 / 16;
+
+/** The unit of effort in which hunts are scheduled. Only tests change it, so that tiny models get a hunt. */
+export const huntSchedule = { interval: 60_000 };
+
+const effortsOf = (hunt: number) => HUNT_EFFORTS[Math.min(hunt, HUNT_EFFORTS.length - 1)]!;
+
 /** Hunts begin after some seconds, and the gaps between them grow, so that both short and very long searches pay little. */
 export function isHuntDue(hunt: number, { effort = 0, states, frontier }: SearchEffort): boolean {
   const factor = frontier > states / 2 ? EXPLOSION_FACTOR : 1;
-  return factor * effort >= 60_000 * (hunt + 2) ** 2;
+  if (factor * effort < huntSchedule.interval * (hunt + 2) ** 2) return false;
+  const hunts = Array.from({ length: hunt + 1 }, (_, index) => effortsOf(index));
+  const cost = sumOf(hunts, ({ chains, episodes }) => chains + episodes);
+  return frontier > SLOW_GROWTH * states || cost <= HUNT_SHARE * effort;
 }
 
 /** The options of the rounds for which a breadth-first search pauses. Each hunt begins its episodes with another heuristic. */
@@ -166,7 +180,7 @@ export function roundsOfHunt(
   model: ModelInstance,
 ): readonly SearchOptions[] {
   const { scale, ...limit } = sizesFor(model);
-  const efforts = HUNT_EFFORTS[Math.min(hunt, HUNT_EFFORTS.length - 1)]!;
+  const efforts = effortsOf(hunt);
   const rotated = EPISODES.map((_, index) => EPISODES[(hunt + index) % EPISODES.length]!);
   const seed = seedOf(options.seed, hunt);
   const plans: readonly RoundPlan[] = [

@@ -34,6 +34,12 @@ test('the line is no wider than the terminal, so that it can be rewritten', () =
   expect(written).toEqual(['\r\u001b[2K0.50 s  1,000 stat…']);
 });
 
+test('a restart is named', () => {
+  const { display, written } = displayed(true);
+  display.show({ ...at(1, 1_000), restart: 'without symmetry' });
+  expect(written[0]).toContain('679 MB  restarted without symmetry');
+});
+
 test('a search on disk shows the size of its files, and the time until the next depth', () => {
   const { display, written } = displayed(true, 200);
   display.show({ ...at(1, 1_000), disk: { megabytes: 1234, share: 0, secondsLeft: 0 } });

@@ -1,11 +1,13 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   behaviour,
   each,
   eventually,
   forEach,
+  inEveryOrder,
   integer,
   invariant,
+  reachable,
   type Spec,
   spec,
   strong,
@@ -13,11 +15,12 @@ import {
   vocabulary,
   weak,
 } from '../../../checker/index.ts';
-import { configure } from '../../../checker/language/spec/configuration.ts';
+import { type Configuration, configure } from '../../../checker/language/spec/configuration.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
 import type { SearchOptions } from '../../../checker/search/engine/result.ts';
 import { HUNTING } from '../../../checker/search/guided/hunts.ts';
-import { isHuntDue } from '../../../checker/search/guided/portfolio.ts';
+import { huntSchedule, isHuntDue } from '../../../checker/search/guided/portfolio.ts';
+import { stateSearch } from '../../../checker/search/state-search.ts';
 import { inSyncReplicasSpec } from '../../bench/models/in-sync-replicas.ts';
 import { slateSpec } from '../../bench/models/slate-spec.ts';
 import { checkCommand, run } from '../../commands/cli/fake-io.ts';
@@ -53,6 +56,22 @@ const race = spec(track, {
   },
 });
 
+/** Searches with one hunt, at the very start. */
+async function huntOnce(configuration: Configuration, options: Partial<SearchOptions> = {}) {
+  const usual = { ...huntSchedule };
+  onTestFinished(() => void Object.assign(huntSchedule, usual));
+  huntSchedule.interval = 0;
+  const result = await checkConfiguration(configuration, {
+    ...searching('bfs', options),
+    hunts: true,
+    onProgress({ activity }) {
+      if (activity?.name === HUNTING) huntSchedule.interval = Infinity;
+    },
+  });
+  expect(huntSchedule.interval).toBe(Infinity);
+  return result;
+}
+
 describe('deep bugs', () => {
   test('the plain command finds one, at the same point in every run, and does not call it shortest', async () => {
     const { code, out } = await checkCommand(race, '--max-states', '100000', '--details');
@@ -64,23 +83,60 @@ describe('deep bugs', () => {
   });
 
   test('a hunt changes nothing in a pass, and does not count towards the state limit', async () => {
-    const configuration = configure(race, { set: { length: 15 } });
-    const options = searching('bfs', { audit: false, limits: { states: 16 ** 4 } });
-    const plain = await checkConfiguration(configuration, options);
-    const activities = new Set<string | undefined>();
-    const hunted = await checkConfiguration(configuration, {
-      ...options,
-      hunts: true,
-      onProgress: ({ activity }) => activities.add(activity?.name),
-    });
-    expect(activities).toContain(HUNTING);
-    expect(hunted).toMatchObject({ outcome: 'holds', states: 16 ** 4 });
+    const short = configure(race, { set: { length: 5 } });
+    const limits = { states: 6 ** 4 };
+    const plain = await checkConfiguration(short, searching('bfs', { limits }));
+    const hunted = await huntOnce(short, { limits });
+    expect(hunted).toMatchObject({ outcome: 'holds', states: 6 ** 4 });
     expect(withoutCosts(hunted)).toEqual(withoutCosts(plain));
   });
 
   test('a search that more than doubles with each depth hunts earlier', () => {
     expect(isHuntDue(0, { effort: 100_000, states: 1000, frontier: 700 })).toBe(true);
     expect(isHuntDue(0, { effort: 100_000, states: 1000, frontier: 300 })).toBe(false);
+  });
+
+  test('a search that grows slowly spends only a small share on hunts', () => {
+    expect(isHuntDue(2, { effort: 1_000_000, states: 1000, frontier: 200 })).toBe(true);
+    expect(isHuntDue(2, { effort: 1_000_000, states: 1000, frontier: 100 })).toBe(false);
+    expect(isHuntDue(2, { effort: 12_000_000, states: 1000, frontier: 100 })).toBe(true);
+  });
+});
+
+describe('the limits of hunts', () => {
+  test('a hunt leaves memory for the search, and inherits its layout', async () => {
+    const search = vi.spyOn(stateSearch, 'search');
+    onTestFinished(() => search.mockRestore());
+    await huntOnce(configure(race), {
+      engine: 'plain',
+      limits: { states: 100, megabytes: 40_000 },
+    });
+    expect(search.mock.calls[1]?.[1]).toMatchObject({
+      round: { kind: 'chains' },
+      limits: { megabytes: 30_000 },
+      layout: { split: { at: 8 } },
+    });
+  });
+
+  test('a hunt does not report the failure of a task that only a witness expects', async () => {
+    class Stock {
+      left = 1;
+      take() {
+        return this.left-- > 0;
+      }
+    }
+    const buy = async ({ stock }: { stock: { take(): Promise<boolean> } }) => {
+      if (!(await stock.take())) throw new Error('sold out');
+    };
+    const tasks = { first: buy, second: buy };
+    const shop = spec(inEveryOrder({ name: 'shop', world: { stock: new Stock() }, tasks }), {
+      about: 'one of two buyers is refused',
+      properties: [
+        reachable('the first is refused', ({ first }) => first.error !== undefined),
+        reachable('the second is refused', ({ second }) => second.error !== undefined),
+      ],
+    });
+    expect(await huntOnce(configure(shop))).toMatchObject({ outcome: 'holds' });
   });
 
   test.each([

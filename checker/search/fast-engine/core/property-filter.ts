@@ -13,6 +13,7 @@ export class PropertyFilter {
   readonly #memory: KernelMemory;
   readonly #steps: Steps;
   readonly #slots: number;
+  readonly #layout: CompiledModel['slotLayout'];
   /** A buffer for the state that is being checked. */
   readonly #state: Int32Array;
   /** A memo table with an empty result for each combination of values that is known to violate and witness nothing. */
@@ -32,13 +33,14 @@ export class PropertyFilter {
     this.#steps = steps;
     this.#views = views;
     this.#slots = compiled.slots - (compiled.derivedSlots ?? 0);
+    this.#layout = compiled.slotLayout;
     this.#state = new Int32Array(compiled.width);
     this.#table = memory.newMemoTable([]);
   }
 
   /** If properties read the whole state, no two states share an entry. */
   get #readsAll(): boolean {
-    return this.#readSet.size >= this.#slots - 1;
+    return this.#readSet.size >= this.#slots - 1 - (this.#layout?.spare ?? 0);
   }
 
   /** The indices of the rows that may violate or witness a property. */

@@ -6,6 +6,7 @@
 import { FunctionFailed } from '../../../language/errors.ts';
 import type { DiskProgress, Restored, Stop } from '../../engine/result.ts';
 import type { Stoppable } from '../../engine/run-within.ts';
+import type { SlotLayout } from '../../engine/slot-layout.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { FINGERPRINT, KernelMemory, type SlotSize, WORD } from '../kernel/kernel-memory.ts';
@@ -42,6 +43,9 @@ export function withFixedPath(discovery: Discovery): Discovery {
   const indexPath = discovery.indexPath();
   return { ...discovery, indexPath: () => indexPath };
 }
+
+/** The results of a search of the same compiled model, whose slots were too narrow. */
+export type EarlierAttempt = Pick<Search, 'discoveries' | 'depth'>;
 
 /** The conditions under which a search ends early. */
 interface Limits {
@@ -88,6 +92,8 @@ export class Search implements Stoppable {
   stopped: Stop | undefined;
   isDone = false;
   size = 0;
+  /** An earlier attempt has checked all states up to this depth. */
+  readonly #checkedDepth: number;
   readonly #storage: SearchStorage;
   readonly #memory: KernelMemory;
   readonly #visited: StateStore['visited'];
@@ -107,16 +113,16 @@ export class Search implements Stoppable {
   restored: Restored | undefined;
   awaitsCheckpoint = false;
 
-  /** @param earlier the discoveries of an earlier attempt whose slots (value ids) were too narrow */
   constructor(
     compiled: CompiledModel,
     limits: Limits,
     storage: SearchStorage,
-    earlier: readonly Discovery[] = [],
+    earlier: EarlierAttempt = { discoveries: [], depth: 0 },
   ) {
     this.compiled = compiled;
     this.limits = limits;
-    this.discoveries = [...earlier];
+    this.discoveries = [...earlier.discoveries];
+    this.#checkedDepth = storage.isOrdered ? earlier.depth : 0;
     this.slotSize = storage.slotSize;
     this.#storage = storage;
     this.#memory = new KernelMemory(compiled.slots, storage.slotSize);
@@ -176,6 +182,8 @@ export class Search implements Stoppable {
 
   /** A reproducible estimate of the work so far, in units of about one call of a model function. */
   get effort(): number {
+    // No hunt is due while a restart catches up, although its first levels grow quickly.
+    if (this.depth < this.#checkedDepth) return 0;
     const { runs, budget } = this.compiled.calls;
     const { transitions } = this.expander;
     // Under symmetry each transition also needs its orbit, at a cost that grows slowly with the group.
@@ -186,6 +194,10 @@ export class Search implements Stoppable {
       ? this.size / 64 + (orbitCost * transitions) / 512
       : this.size / 8 + transitions / 32 + this.#walkSteps / 16;
     return runs + budget.runs + ofStates;
+  }
+
+  get layout(): SlotLayout | undefined {
+    return this.compiled.slotLayout?.layout;
   }
 
   /** The number of steps taken, by label (the id of a transition's description). */
@@ -367,6 +379,7 @@ export class Search implements Stoppable {
   *checkNewStates(): Generator<void, void, void> {
     const { unchecked } = this;
     this.unchecked = [];
+    if (this.depth < this.#checkedDepth) return;
     const { rows } = this.expander;
     for (const [index, number] of unchecked.entries()) {
       if (index % PREDICATE_SLICE === 0) yield;

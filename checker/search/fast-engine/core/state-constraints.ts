@@ -51,10 +51,10 @@ export class StateConstraints {
     const memo = this.#bounds[index]!;
     const address = memory.kernel.findResult(memo.table, row) >>> 0;
     if (address !== 0) return memory.ints[address / WORD]!;
-    const { stateBounds, slots, derivedSlots = 0 } = this.#compiled;
+    const { stateBounds, slots, slotLayout, derivedSlots = 0 } = this.#compiled;
     const bound = stateBounds.boundOn(index, this.#steps.read(row, this.#state));
     // Memoising is pointless if the bound reads the whole state.
-    if (memo.slots >= slots - derivedSlots - 1) return bound;
+    if (memo.slots >= slots - derivedSlots - 1 - (slotLayout?.spare ?? 0)) return bound;
     const readCount = stateBounds.readCount(index);
     if (readCount !== memo.readCount) {
       const readSet = new Set(

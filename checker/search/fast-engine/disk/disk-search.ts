@@ -6,12 +6,13 @@
 import type { Exploration } from '../../engine/engine.ts';
 import type { SearchOptions } from '../../engine/result.ts';
 import { hasMemoryLeft, megabytesToResume } from '../../engine/run-within.ts';
+import type { SlotLayout } from '../../engine/slot-layout.ts';
 import type { CompiledModel } from '../compiled-model.ts';
 import { type Search, type StateStore, withFixedPath } from '../core/search.ts';
 import { VisitedSet } from '../core/visited-set.ts';
 import type { EngineConfiguration } from '../engine-configuration.ts';
 import type { KernelMemory } from '../kernel/kernel-memory.ts';
-import { DEFAULT_LAYOUT, type SlotLayout } from '../slots/slots.ts';
+import { DEFAULT_LAYOUT } from '../slots/slots.ts';
 import { CallLog } from './call-log.ts';
 import { DiskParentPointers, PARENT_BYTES } from './disk-parent-pointers.ts';
 import { DiskRows } from './disk-rows.ts';

@@ -25,8 +25,8 @@ import {
   inputDigests,
 } from '../../diagnostics/hidden-state/external-inputs.ts';
 import type { DiskOptions } from '../../engine/result.ts';
+import type { SlotLayout } from '../../engine/slot-layout.ts';
 import type { IndexPath } from '../core/parent-pointers.ts';
-import type { SlotLayout } from '../slots/slots.ts';
 import { AppendOnlyFile, detectingDiskFull, type FileExtent } from './append-only-file.ts';
 import { Lock } from './lock.ts';
 

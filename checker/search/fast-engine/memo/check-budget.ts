@@ -15,15 +15,10 @@ export interface Quota {
 export const FOR_PROTOCOLS: Quota = { total: 1 << 19, perFunction: 1 << 13 };
 
 /** The actions of a state-machine model may run in nearly every state. */
-const FOR_SYSTEMS: Quota = { total: 1 << 15, perFunction: 1 << 10 };
+export const FOR_SYSTEMS: Quota = { total: 1 << 15, perFunction: 1 << 10 };
 
-/** For a search that only looks for counterexamples, which are replayed anyway. */
-const SAMPLES_ONLY: Quota = { total: 0, perFunction: 0 };
-
-export function quotaFor(kind: 'protocol' | 'system', isPartial = false): Quota {
-  if (isPartial) return SAMPLES_ONLY;
-  return kind === 'protocol' ? FOR_PROTOCOLS : FOR_SYSTEMS;
-}
+/** For a search that only looks for counterexamples, which are replayed anyway, or that repeats a tested one. */
+export const SAMPLES_ONLY: Quota = { total: 0, perFunction: 0 };
 
 /** Once its quota is spent, a check may make one extra call for this many calls by the search. */
 const CALLS_PER_SAMPLE = 32;
@@ -50,6 +45,11 @@ export class CheckBudget {
   /** The extra calls that all checks have made. */
   get runs(): number {
     return this.#runs;
+  }
+
+  /** The quota that is left for a restart. Each function keeps its own share, since another layout can expose another impurity. */
+  get rest(): Quota {
+    return { ...this.#quota, total: this.#quota.total - this.#runs };
   }
 
   /** Whether every call is still tested. */

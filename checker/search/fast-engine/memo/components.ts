@@ -35,6 +35,8 @@ export const slotComponents = (keyCounter: KeyCounter): Components => ({
 
 /** Reads the components of a state and records the read set. */
 export interface Reader {
+  /** The state vector, if the reads of this call need not be recorded. */
+  readonly untracked?: Int32Array | undefined;
   /** Returns the id of a component and records the read. */
   read(component: number): number;
   /** Records a read of a single field. Field 0 stands for the whole component. */

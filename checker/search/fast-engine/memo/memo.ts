@@ -62,6 +62,14 @@ export class Memo {
     return cached === MISS ? this.#miss(state, isStored) : cached;
   }
 
+  /** Calls the function without using the table. The caller must treat the result as depending on the whole state. */
+  evaluateUntracked(state: Int32Array): number {
+    const tracker = new ReadTracker(this.#components, state, state);
+    const result = this.#run(tracker);
+    tracker.end();
+    return result;
+  }
+
   /** Whether the table has an entry for a state. */
   has(state: Int32Array): boolean {
     return !this.#isStale && lookUp(this.tree, this.#components, state) !== MISS;
@@ -101,13 +109,15 @@ export class Memo {
 class ReadTracker implements Reader {
   /** The reads, in order. */
   readonly reads: number[] = [];
+  readonly untracked: Int32Array | undefined;
   usesSplit = false;
   readonly #components: Components;
   readonly #state: Int32Array;
   #hasReturned = false;
   #highestRead = -1;
 
-  constructor(components: Components, state: Int32Array) {
+  constructor(components: Components, state: Int32Array, untracked?: Int32Array) {
+    this.untracked = untracked;
     this.#components = components;
     this.#state = state;
   }

@@ -93,6 +93,11 @@ export class MemoisedPredicate {
     return this.#memo.evaluate(state, isStored);
   }
 
+  /** Calls a predicate of the whole state without its memo table. */
+  evaluateUntracked(state: Int32Array): number {
+    return this.#memo.evaluateUntracked(state);
+  }
+
   get tree(): DecisionTree {
     return this.#memo.tree;
   }

@@ -18,6 +18,8 @@ export interface StateDecoder {
   readonly components: Components;
   /** Whether a function of the state may safely be evaluated on inputs that the search has not reached: see `speculationIn`. */
   readonly speculationOf?: (run: object) => Speculation | undefined;
+  /** Whether a function that has read this many components depends on the whole state. Absent for a protocol. */
+  readonly isWholeState?: (components: number) => boolean;
   /** The two arguments of a predicate: the model's own state, and its `world`. */
   state(reader: Reader): unknown;
   world(reader: Reader): unknown;
@@ -88,6 +90,7 @@ export const predicateCheck = (
     location,
     resultOf: (state, isStored) =>
       Number(tuples.some((tuple) => predicate.evaluate(state, tuple, isStored) === 1)),
+    untrackedResultOf: (state) => predicate.evaluateUntracked(state),
     result: (image, _, onRead) => {
       const values = tuples.map((tuple) => predicate.evaluateWithReads(image, tuple, onRead) === 1);
       return states.transforms.keepsInitial

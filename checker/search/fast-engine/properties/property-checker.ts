@@ -35,7 +35,7 @@ import { RefinementChecker } from './refinement-checker.ts';
 interface Instance {
   readonly property: number;
   /** Returns 1 if the property is violated or witnessed. */
-  readonly predicate: Pick<MemoisedPredicate, 'evaluate' | 'tree'>;
+  readonly predicate: Pick<MemoisedPredicate, 'evaluate' | 'evaluateUntracked' | 'tree'>;
   /** The components that hold the local states of the processes. */
   readonly tuple: readonly number[];
   /** For a symmetry check, the instances that it evaluates. */
@@ -74,8 +74,9 @@ export class PropertyChecker {
   #steps: readonly Instance[];
   #refinements: readonly { readonly property: number; readonly checker: RefinementChecker }[];
   readonly #calls: ModelCalls;
-  /** The number of states in which `checkState` missed a memo table. */
-  #misses = 0;
+  readonly #decoder: StateDecoder;
+  /** For each property, the number of evaluations in which `checkState` had to call it. */
+  readonly #misses: number[];
   #isContinuation = false;
   /** All instances, including those of dropped properties. */
   readonly #all: Readonly<Record<'states' | 'deadlocks' | 'steps', readonly Instance[]>>;
@@ -101,6 +102,8 @@ export class PropertyChecker {
     this.#components = decoder.components;
     this.#labels = labels;
     this.#calls = calls;
+    this.#decoder = decoder;
+    this.#misses = properties.map(() => 0);
     this.#width = width;
     this.#vectorPair = new Int32Array(2 * width);
     const instancesOf = (by: CheckedOn, components = decoder.components, images = transformed) =>
@@ -208,21 +211,30 @@ export class PropertyChecker {
     number = Number.POSITIVE_INFINITY,
     selected = ~0,
   ): readonly number[] {
-    // If nearly every state misses, store only every eighth result, in case later states have more in common.
-    const isStored =
-      this.#misses < Math.max(sizeLimits.minEntries, 0.9 * number) || number % 8 === 0;
-    const { runs } = this.#calls;
     let matches = NONE;
     this.inboxReaders = 0;
-    for (const { property, predicate, tuple } of this.#states) {
+    for (const instance of this.#states) {
+      const { property } = instance;
       const bit = 1 << (property % 32);
       if ((selected & bit) === 0) continue;
       const { inboxReads } = this;
-      if (predicate.evaluate(state, tuple, isStored) === 1) matches = including(matches, property);
+      const { runs } = this.#calls;
+      if (this.#evaluate(instance, state, number) === 1) matches = including(matches, property);
+      if (this.#calls.runs > runs) this.#misses[property]!++;
       if (this.inboxReads !== inboxReads) this.inboxReaders |= bit;
     }
-    if (this.#calls.runs > runs) this.#misses++;
     return matches;
+  }
+
+  /** A property that misses its memo table in nearly every state stores few results, and none if it reads the whole state. */
+  #evaluate({ property, predicate, tuple }: Instance, state: Int32Array, number: number): number {
+    const misses = this.#misses[property]!;
+    if (misses < Math.max(sizeLimits.minMisses, 0.9 * number))
+      return predicate.evaluate(state, tuple);
+    if (this.#decoder.isWholeState?.(countComponentsReadBy(this.#trees.get(property)!)))
+      return predicate.evaluateUntracked(state);
+    // Later states may have more in common.
+    return predicate.evaluate(state, tuple, misses < sizeLimits.minEntries || number % 8 === 0);
   }
 
   /** Declares that the search starts in the middle of an execution, where a refinement need not be in an abstract initial state. */
@@ -338,6 +350,7 @@ const withSymmetryCheck = (
   property,
   predicate: {
     evaluate: (state, _, isStored) => check.evaluate(state, isStored),
+    evaluateUntracked: (state) => check.evaluateUntracked(state),
     tree: check.tree,
   },
   tuple: [],

@@ -5,13 +5,14 @@ import type { ProtocolInstance } from '../../../language/model/instance.ts';
 import type { Json } from '../../../language/values/canonical.ts';
 import { isPlain } from '../../../language/values/canonical-key.ts';
 import { formatModelValue } from '../../../language/values/format.ts';
+import type { SlotLayout } from '../../engine/slot-layout.ts';
 import { initialStepCombinations } from '../../semantics/process-step.ts';
 import { type Components, type Reader, RenumberedReader } from '../memo/components.ts';
 import { componentsReadBy } from '../memo/decision-tree.ts';
 import type { Interner } from '../memo/interner.ts';
 import { Memo } from '../memo/memo.ts';
 import type { ModelCalls, ModelFunction } from '../memo/model-calls.ts';
-import { type Field, type SlotLayout, Slots, toSingleSlot } from '../slots/slots.ts';
+import { type Field, Slots, toSingleSlot } from '../slots/slots.ts';
 import { trackedState } from '../slots/tracked-state.ts';
 import { formatWrites, type Writes, writesOf } from '../slots/writes.ts';
 

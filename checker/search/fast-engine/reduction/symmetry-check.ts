@@ -76,6 +76,8 @@ export interface StateFunction {
   readonly format?: (image: Int32Array, transform: number) => string;
   /** The number for `evaluate` to return, which saves the caller a separate lookup. Defaults to 0. */
   readonly resultOf?: (state: Int32Array, isStored: boolean) => number;
+  /** Like `resultOf`, but without a memo table. */
+  readonly untrackedResultOf?: (state: Int32Array) => number;
 }
 
 /** Checks that a function of the whole state is invariant under transformations. The check is memoised by the union of the read sets. */
@@ -84,11 +86,21 @@ export class SymmetryCheck {
   readonly #passed: Memo;
   readonly #sample: PermutationSample | undefined;
   readonly #resultOf: NonNullable<StateFunction['resultOf']>;
+  readonly #untrackedResultOf: NonNullable<StateFunction['untrackedResultOf']>;
+  readonly #checkUntracked: () => number;
   #state: Int32Array = new Int32Array(0);
 
   constructor(
     states: TransformedStates,
-    { location, counterName, label, result, format, resultOf = () => 0 }: StateFunction,
+    {
+      location,
+      counterName,
+      label,
+      result,
+      format,
+      resultOf = () => 0,
+      untrackedResultOf = () => 0,
+    }: StateFunction,
   ) {
     this.#resultOf = resultOf;
     this.#sample = states.sampleOf?.(counterName ?? location);
@@ -119,6 +131,14 @@ export class SymmetryCheck {
       formatInput: (transform) => states.describe(imageBy(transform)),
       formatResult: (formatted, transform) => format?.(imageBy(transform), transform) ?? formatted,
     };
+    const untracked: Equivariant<number, string> = {
+      ...fn,
+      evaluate: (transform) => String(untrackedResultOf(imageBy(transform))),
+      formatResult: (_, transform) => result(imageBy(transform), transform, () => {}),
+    };
+    this.#untrackedResultOf = untrackedResultOf;
+    this.#checkUntracked = () =>
+      Number(checkEquivariance(transforms, untracked, 0, this.#sample?.nextPermutations()));
     this.#passed = new Memo(states.components, (tracker) => {
       reader = tracker;
       tests++;
@@ -140,6 +160,14 @@ export class SymmetryCheck {
     }
     this.#state = state;
     return this.#passed.evaluate(state);
+  }
+
+  /** Like `evaluate`, but without any memo table. */
+  evaluateUntracked(state: Int32Array): number {
+    this.#state = state;
+    if (this.#sample?.shouldTest(false) !== false) return this.#checkUntracked();
+    this.#sample.recordSkip();
+    return this.#untrackedResultOf(state);
   }
 
   /** The decision tree of the states that passed. */

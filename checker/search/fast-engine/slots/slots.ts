@@ -11,9 +11,11 @@ import { canonicalKey, fieldInKey, isPlain } from '../../../language/values/cano
 import { escapeFieldName } from '../../../language/values/json.ts';
 import { objectProblem } from '../../../language/values/malformed-values.ts';
 import { ProcessId } from '../../../language/values/process-id.ts';
+import type { SlotLayout } from '../../engine/slot-layout.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { KeyCounter } from '../memo/components.ts';
 import { Interner } from '../memo/interner.ts';
+import { sizeLimits } from '../size-limits.ts';
 import {
   ABSENT,
   type CollectionEntry,
@@ -36,6 +38,8 @@ export interface Field {
   readonly split: KeySlots | undefined;
   /** Interns the values of the field's slots. */
   readonly values: Interner;
+  /** The cache of `plainCollection`, by a hash of the ids. */
+  readonly decoded: Map<number, { readonly ids: Int32Array; readonly collection: object }>;
 }
 
 /** A plain object that contains a split collection, at any depth. Its fields get slots of their own, like those of the state. */
@@ -53,14 +57,6 @@ export type Part = Field | NestedObject;
 export type Parts = ReadonlyMap<string, Part>;
 
 type State = Readonly<Record<string, unknown>>;
-
-/** The fields whose slots do not follow from their initial values. */
-export interface SlotLayout {
-  /** The fields that are a single slot, whatever they contain. */
-  readonly whole: readonly string[];
-  /** The split collections, with their numbers of slots. */
-  readonly split: Readonly<Record<string, number>>;
-}
 
 export const DEFAULT_LAYOUT: SlotLayout = { whole: [], split: {} };
 
@@ -91,6 +87,7 @@ export class Slots {
   /** The property names of the state and of each nested object, as they appear in canonical keys. */
   readonly #shapes: (readonly string[])[] = [];
   #count = 0;
+  #splitCount = 0;
 
   constructor(model: string, initial: readonly State[], layout = DEFAULT_LAYOUT) {
     const first = initial[0];
@@ -118,11 +115,12 @@ export class Slots {
     const keys = isWhole ? undefined : processMapKeys(value);
     const kind = !keys && Object.hasOwn(capacities, name) ? kindOf(value) : undefined;
     const split = kind && new KeySlots(kind, capacities[name]!, this.keyCounter);
-    const field = { name, slot, keys, split, values: new Interner() };
+    const field = { name, slot, keys, split, values: new Interner(), decoded: new Map() };
     // Id 0 stands for an absent key.
     if (split) field.values.reserve();
     this.#fields.push(field);
     this.#count += widthOf(field);
+    this.#splitCount += split?.capacity ?? 0;
     return field;
   }
 
@@ -133,6 +131,11 @@ export class Slots {
 
   get count(): number {
     return this.#count;
+  }
+
+  /** The number of slots that no key has taken yet. They are 0 in every state, so no function needs to read them. */
+  get spare(): number {
+    return this.#splitCount - this.keyCounter.count;
   }
 
   get hasSplitSet(): boolean {
@@ -263,7 +266,11 @@ export function writeOf(
   const { name, slot, values } = field;
   const split = field.split!;
   const index = split.assign(key);
-  if (index === FULL) throw new LayoutChange(location, { [name]: Math.max(1, 2 * split.capacity) });
+  // A small collection that has outgrown its spare slots will probably keep growing.
+  if (index === FULL)
+    throw new LayoutChange(location, {
+      [name]: 2 * Math.max(split.capacity, 2 * sizeLimits.minCapacity),
+    });
   if (index < 0) throw toSingleSlot(location, name);
   return [slot + index, item === ABSENT ? 0 : values.idOf(item)];
 }

@@ -3,10 +3,11 @@
  * of the state vector) per key. Each subaction reads only what its key needs, so its memoised result serves far more states.
  */
 
+import { is } from 'immutable';
 import { ignoringErrors } from '../../../language/errors.ts';
 import type { SystemAction } from '../../../language/model/instance.ts';
 import type { WholeReads } from '../memo/whole-reads.ts';
-import { MAP, SET } from './key-slots.ts';
+import { entriesOf, type KeySlots, MAP, SET } from './key-slots.ts';
 import type { Field, Parts, Slots } from './slots.ts';
 import { trackedCollectionOf } from './tracked-collection.ts';
 
@@ -37,7 +38,9 @@ export function splitAction(
   for (const [{ name, split }, path] of paths) {
     if (split?.kind !== SET && split?.kind !== MAP) continue;
     if (paths.size === 1 && isListing)
-      return Array.from({ length: split.capacity }, (_, index) => subaction(each, path, index));
+      return Array.from({ length: split.capacity }, (_, index) =>
+        subaction(each, path, split, index),
+      );
     wholeReads.selectors.set(name, split.kind === SET ? name : `${name}.keys()`);
   }
   return [act];
@@ -45,10 +48,16 @@ export function splitAction(
 
 /** Calls the selector on a collection that has only one key, and the action on the real state. */
 const subaction =
-  (each: Each, path: readonly string[], index: number): Act =>
+  (each: Each, path: readonly string[], { keys }: KeySlots, index: number): Act =>
   (state) => {
     const collection = path.reduce<object>((part, name) => Reflect.get(part, name), state);
-    const single = trackedCollectionOf(collection)!.onlyAt(index);
+    const tracked = trackedCollectionOf(collection);
+    // Some purity tests pass a real Map.
+    const single = tracked
+      ? tracked.onlyAt(index)
+      : MAP.make(
+          entriesOf(collection).filter(([key]) => index < keys.length && is(key, keys[index])),
+        );
     if (single === undefined) return false;
     // The cast is safe because the field keeps its type.
     const members: Iterable<unknown> = Object(

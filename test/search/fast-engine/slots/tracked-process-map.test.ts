@@ -20,7 +20,14 @@ function tracked(): Votes {
   const ids = [0, 1, 2].map((vote) => values.idOf(vote));
   const read = (slot: number) => ids[slot] ?? -1;
   return TrackedProcessMap.mapOf({
-    field: { name: 'votes', slot: 0, keys: [p, q, r], split: undefined, values },
+    field: {
+      name: 'votes',
+      slot: 0,
+      keys: [p, q, r],
+      split: undefined,
+      decoded: new globalThis.Map(),
+      values,
+    },
     keys: [p, q, r],
     reader: {
       read,
