@@ -90,3 +90,27 @@ test('a restart gets the rest of the shared budget, and a new share for each fun
   budget.charge(new QuotaUsage(), 0, 70);
   expect(budget.rest).toEqual({ total: 30, perFunction: 10 });
 });
+
+// One byte holds the counts up to 254, besides the id for an absent key.
+test.each([253, 254, 255, 256])(
+  'a restart with wider slots does not skip a violation at depth %i',
+  async (depth) => {
+    const model = system({
+      name: 'counter',
+      define: () =>
+        behaviour(
+          { counts: Map(Range(0, 9).map((key) => [key, 0])) },
+          {
+            add: ({ counts }) =>
+              counts.get(0, 0) < 300 && { counts: counts.set(0, counts.get(0, 0) + 1) },
+          },
+        ),
+    });
+    const counter = spec(model, {
+      about: 'a count that outgrows a byte',
+      properties: [invariant('avoids it', ({ counts }) => counts.get(0) !== depth)],
+    });
+    const { properties } = await searchSpec(counter, { engine: 'auto' });
+    expect(properties[0]?.path?.steps).toHaveLength(depth);
+  },
+);

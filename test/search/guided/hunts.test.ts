@@ -1,3 +1,4 @@
+import assert from 'node:assert';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   behaviour,
@@ -126,7 +127,7 @@ describe('the limits of hunts', () => {
       }
     }
     const buy = async ({ stock }: { stock: { take(): Promise<boolean> } }) => {
-      if (!(await stock.take())) throw new Error('sold out');
+      assert.ok(await stock.take(), 'sold out');
     };
     const tasks = { first: buy, second: buy };
     const shop = spec(inEveryOrder({ name: 'shop', world: { stock: new Stock() }, tasks }), {
