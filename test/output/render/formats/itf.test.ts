@@ -111,7 +111,10 @@ test('a state names the action that led to it', () => {
 describe('values', () => {
   test.each<[Json, Json]>([
     [null, { tag: 'None', value: { '#tup': [] } }],
-    [{ tag: 1, owner: 'ann' }, { tag: { '#bigint': '1' }, owner: 'ann' }],
+    [
+      { tag: 1, owner: 'ann' },
+      { tag: { '#bigint': '1' }, owner: 'ann' },
+    ],
     [-3, { '#bigint': '-3' }],
     [0.5, { '#unserializable': '0.5' }],
     [{ '#number': 'Infinity' }, { '#unserializable': 'Infinity' }],
