@@ -85,6 +85,26 @@ test('comparing a split Map with a constant by identity is rejected', async () =
   );
 });
 
+test('an invariant is vacuous if it reads only a split Map that never changes', async () => {
+  const model = system({
+    name: 'store',
+    define: () =>
+      behaviour(
+        { files: EMPTY, backups: EMPTY },
+        { put: ({ files }) => ({ files: files.set('a', 1) }) },
+      ),
+  });
+  const store = spec(model, {
+    about: 'no action writes a backup',
+    properties: [
+      invariant('backups', ({ backups }) => backups.every((writes) => writes < 2)),
+      invariant('files', ({ files }) => !files.has('d')),
+    ],
+  });
+  const { properties } = await searchSpec(store, { engine: 'auto' });
+  expect(properties.map(({ untested }) => untested !== undefined)).toEqual([true, false]);
+});
+
 test('a restart gets the rest of the shared budget, and a new share for each function', () => {
   const budget = new CheckBudget({ total: 100, perFunction: 10 });
   budget.charge(new QuotaUsage(), 0, 70);

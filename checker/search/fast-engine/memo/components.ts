@@ -25,6 +25,11 @@ export interface KeyCounter {
   count: number;
 }
 
+export interface SplitCollection {
+  /** False only for a Map that no step has changed. */
+  readonly mayVary: boolean;
+}
+
 /** The slots of a state-machine model, as components without fields. */
 export const slotComponents = (keyCounter: KeyCounter): Components => ({
   keyCounter,
@@ -44,7 +49,7 @@ export interface Reader {
   /** Returns the id of a component without recording the read. The caller must record how the value is used. */
   peek(component: number): number;
   /** Records the use of a split collection (one with a slot per key), on which a result can depend without reading any of its slots. */
-  recordSplit(): void;
+  recordSplit(collection: SplitCollection): void;
   /** The read-tracking object that has this name and stands for `count` components. The two states of a step share it if they agree in these. */
   objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value;
 }
@@ -74,8 +79,8 @@ export class RenumberedReader implements Reader {
     return this.#reader.peek(this.#stride * component + this.#offset);
   }
 
-  recordSplit(): void {
-    this.#reader.recordSplit();
+  recordSplit(collection: SplitCollection): void {
+    this.#reader.recordSplit(collection);
   }
 
   objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value {

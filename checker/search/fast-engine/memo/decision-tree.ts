@@ -4,7 +4,7 @@
  * the state vector, which holds the id of an interned value.
  */
 
-import type { Components } from './components.ts';
+import type { Components, SplitCollection } from './components.ts';
 import { ensureLength, type GrowingInts, growingInts } from './growing-ints.ts';
 import { internCounter } from './intern-counter.ts';
 import * as pairTables from './pair-table.ts';
@@ -49,6 +49,8 @@ export interface DecisionTree {
   dropped: string | undefined;
   /** Whether the function may depend on values that vary, although the entries do not show it. */
   mayVary: boolean;
+  /** The split collections that the function has used. */
+  readonly splits: Set<SplitCollection>;
 }
 
 export const createDecisionTree = (): DecisionTree => ({
@@ -58,6 +60,7 @@ export const createDecisionTree = (): DecisionTree => ({
   isRead: growingInts(1 << 3),
   dropped: undefined,
   mayVary: false,
+  splits: new Set(),
 });
 
 /** Drops all entries, but keeps the list of components that were read. */
@@ -118,7 +121,7 @@ export function idOfRead(components: Components, state: Int32Array, read: number
 
 /** Whether the function has read the same values in every call. */
 export function hasSingleEntry(tree: DecisionTree): boolean {
-  if (tree.mayVary) return false;
+  if (tree.mayVary || [...tree.splits].some(({ mayVary }) => mayVary)) return false;
   const nodes = nodesIn(tree);
   const leaves = nodes.filter((read, index) => index % 2 === 0 && read < 0).length;
   return leaves === 1 && (tree.dropped === undefined || tree.dropped === nodes.join());

@@ -6,7 +6,7 @@
 import { ModelError } from '../../../language/errors.ts';
 import { sizeLimits } from '../size-limits.ts';
 import { activeCloner } from './call-context.ts';
-import type { Components, KeyCounter, Reader } from './components.ts';
+import type { Components, KeyCounter, Reader, SplitCollection } from './components.ts';
 import {
   addEntry,
   clearTree,
@@ -96,7 +96,7 @@ export class Memo {
     const tracker = new ReadTracker(this.#components, state);
     const result = this.#run(tracker);
     tracker.end();
-    if (tracker.usesSplit) this.tree.mayVary = true;
+    for (const collection of tracker.splits) this.tree.splits.add(collection);
     // The function itself has added a key whose component it could not read.
     if (this.#isStale) return this.evaluate(state, isStored);
     if (isStored) addEntry(this.tree, tracker.reads, (read) => tracker.idOf(read), result);
@@ -110,7 +110,7 @@ class ReadTracker implements Reader {
   /** The reads, in order. */
   readonly reads: number[] = [];
   readonly untracked: Int32Array | undefined;
-  usesSplit = false;
+  readonly splits: SplitCollection[] = [];
   readonly #components: Components;
   readonly #state: Int32Array;
   #hasReturned = false;
@@ -150,8 +150,8 @@ class ReadTracker implements Reader {
     return this.#components.idOf(this.#state, 0, component);
   }
 
-  recordSplit(): void {
-    this.usesSplit = true;
+  recordSplit(collection: SplitCollection): void {
+    this.splits.push(collection);
   }
 
   objectOf<Value>(_name: string, _first: number, _count: number, make: () => Value): Value {

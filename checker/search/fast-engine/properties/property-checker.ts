@@ -140,7 +140,7 @@ export class PropertyChecker {
     });
   }
 
-  /** Whether a property has read the same values in every evaluation, and no collection that is stored key by key. */
+  /** Whether a property has read the same values in every evaluation, and no split collection that may vary. */
   readsConstants(property: number): boolean {
     const tree = this.#trees.get(property);
     return tree !== undefined && hasSingleEntry(tree);

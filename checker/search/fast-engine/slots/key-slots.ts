@@ -58,12 +58,15 @@ export class KeySlots {
   readonly keys: unknown[] = [];
   /** The keys that must get slots together with a given key: its orbit, under symmetry. */
   orbitOf: (key: unknown) => readonly unknown[] = () => [];
+  /** See `SplitCollection`. */
+  mayVary: boolean;
   readonly #indices = new KeyIndex();
   readonly #counter: KeyCounter;
 
   constructor(kind: CollectionKind, capacity: number, counter: KeyCounter) {
     this.kind = kind;
     this.capacity = capacity;
+    this.mayVary = kind !== MAP;
     this.#counter = counter;
   }
 

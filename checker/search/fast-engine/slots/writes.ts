@@ -66,6 +66,7 @@ function writesOfSplit(location: string, field: Field, value: unknown, reader: R
     .filter(([slot, id]) => reader.read(slot) !== id)
     .sort(([a], [b]) => a - b))
     writes.push(slot, id);
+  if (writes.length > 0) field.split!.mayVary = true;
   return writes;
 }
 

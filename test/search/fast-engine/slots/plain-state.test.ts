@@ -52,22 +52,22 @@ const check = (holds: (state: State) => boolean, options: Partial<SearchOptions>
         about: 'an invariant that no memo table helps',
         properties: [invariant('whole', (state) => textOf(state) !== '' && holds(state))],
       }),
-      { engine: 'auto', ...options },
+      { engine: 'plain', ...options },
     ),
   );
 
 test('an invariant that reads everything gets plain states, and sees those of the reference engine', async () => {
-  const seen = { auto: new Set<string>(), reference: new Set<string>() };
+  const seen = { plain: new Set<string>(), reference: new Set<string>() };
   let plainStates = 0;
-  for (const engine of ['auto', 'reference'] as const)
+  for (const engine of ['plain', 'reference'] as const)
     await check(
       (state) => {
-        if (engine === 'auto' && !types.isProxy(state)) plainStates++;
+        if (engine === 'plain' && !types.isProxy(state)) plainStates++;
         return seen[engine].add(textOf(state)).size > 0;
       },
       { engine, isControl: true },
     );
-  expect(seen.auto).toEqual(seen.reference);
+  expect(seen.plain).toEqual(seen.reference);
   expect(plainStates).toBeGreaterThan(150);
 });
 
