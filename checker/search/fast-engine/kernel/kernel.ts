@@ -97,13 +97,16 @@ const MAX_PAGES = 2 ** 16 - 1;
 const MIN_PAGES = 2 ** 12;
 
 /**
- * Reserves as large a memory as the machine allows, so that it never has to move or grow. Pages cost nothing until they are written.
+ * Reserves as large a memory as the machine allows, so that it never has to move or grow later. Pages cost nothing until they are written.
  * @throws RangeError if the process is out of address space
  */
 export function newMemory(): WebAssembly.Memory {
   for (let pages = MAX_PAGES; pages >= MIN_PAGES; pages = Math.floor(pages / 2))
     try {
-      return new WebAssembly.Memory({ initial: pages, maximum: pages, shared: true });
+      // Node.js 26 counts the initial pages as used, and would answer 4 GB of them with a full garbage collection.
+      const memory = new WebAssembly.Memory({ initial: 1, maximum: pages, shared: true });
+      memory.grow(pages - 1);
+      return memory;
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
     }
