@@ -27,8 +27,9 @@ afterAll(() => rmSync(folder, { recursive: true }), 120_000);
 /** Runs a command in a folder. Returns its exit code and its output. */
 function ran(command: string, cwd: string, settings: NodeJS.ProcessEnv = {}) {
   // Removes the settings of the npm that runs these tests, and the signs of CI, with which pnpm and Yarn freeze the lock file.
+  // Behind a proxy, they still need the machine's certificates.
   const own = Object.entries(process.env).filter(
-    ([name]) => !/^(CI$|GITHUB_ACTIONS$|npm_|NODE_|VITEST)/.test(name),
+    ([name]) => !/^(CI$|GITHUB_ACTIONS$|npm_|NODE_(?!EXTRA_CA_CERTS)|VITEST)/.test(name),
   );
   const [program = '', ...args] = command.split(' ');
   const env = { ...Object.fromEntries(own), ...settings };
