@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { freshCounter } from '../loading/fresh-counter.ts';
-import { firstFiles, follow, referencePages } from '../pages.ts';
+import { EXAMPLES, firstFiles, follow, importsFrom, referencePages } from '../pages.ts';
 import { missingPostgres } from '../servers.ts';
 import { APPLICATIONS, type Application } from './applications.ts';
 import { testPostgres } from './servers/test-postgres.ts';
@@ -74,8 +74,8 @@ const PNPM = 'npx --yes pnpm@12.30.1';
 const YARN = 'npx --yes yarn@1.22.22';
 const NEW_YARN = 'npx --yes --package=@yarnpkg/cli-dist@4.18.1 yarn';
 
-/** Each further checker would work out the types of Holds and Immutable.js for itself. */
-const TSC = 'npx tsc --noEmit --checkers 1';
+/** npm 11 may warn about the machine's settings. Each further checker would work out the types of Holds and Immutable.js for itself. */
+const TSC = 'npx --loglevel=error tsc --noEmit --checkers 1';
 
 const TEST = `
 import { expect, test } from 'vitest';
@@ -216,7 +216,8 @@ test('all examples compile in a project that emits declarations, and all that th
   tags: ['nightly'],
   timeout: 240_000,
 }, () => {
-  const { files } = follow([...referencePages.values()].join('\n'), firstFiles);
+  const before = new Map(firstFiles).set(EXAMPLES, importsFrom('holds'));
+  const { files } = follow([...referencePages.values()].join('\n'), before);
   // The tests among them declare no models, and some need a database's client.
   const examples = [...files]
     .filter(([path]) => !path.startsWith('test/'))
@@ -354,7 +355,7 @@ test.skipIf(missingPostgres)(
     const out = done(place, `${jest} --runInBand --no-cache --no-colors`);
     expect(out).toContain('7 passed, 7 total');
     expect(out).not.toContain('Warning');
-    expect(done(place, 'npx tsc --noEmit --module node16')).toBe('');
+    expect(done(place, 'npx --loglevel=error tsc --noEmit --module node16')).toBe('');
   },
 );
 
