@@ -7,6 +7,7 @@ declare namespace WebAssembly {
       readonly shared: boolean;
     });
     readonly buffer: SharedArrayBuffer;
+    grow(pages: number): number;
   }
   class Module {
     constructor(bytes: Uint8Array);
