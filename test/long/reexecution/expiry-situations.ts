@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { expect, onTestFinished, test } from 'vitest';
+import { EXPIRE_SOON } from '../../../checker/async/servers/redis/virtual-ttls.ts';
 import { returns, stall, warningsOf } from './clock-checks.ts';
 import { END, holds, type Setup, type Situation, sleep, violates } from './setup.ts';
 
@@ -175,6 +176,16 @@ export function expiry({ cache, io: [one], newRedis }: Setup): void {
     }
     const end: Situation['end'] = ({ ann }) => ann.result === 5000;
     expect(await warningsOf({ world, runs: { ann }, end })).toEqual([]);
+  });
+  test('a key expires, and is not just deleted, even at the end of a millisecond', async () => {
+    const countExpired = async () => Number(/expired_keys:(\d+)/.exec(await one.info())?.[1]);
+    const before = await countExpired();
+    const keys = Array.from({ length: 30_000 }, (_, index) => `session:${index}`);
+    await one.mset(keys.flatMap((key) => [key, 'open']));
+    await one.pipeline(keys.map((key) => ['eval', EXPIRE_SOON, 1, key])).exec();
+    await sleep(5);
+    expect(await one.exists(keys)).toBe(0);
+    expect((await countExpired()) - before).toBe(keys.length);
   });
   test('a field of a hash expires', async ({ skip }) => {
     if ((await one.command('INFO', 'HEXPIRE'))[0] === null) skip('this needs Redis 7.4');

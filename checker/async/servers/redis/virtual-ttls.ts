@@ -93,6 +93,13 @@ const LIST = `${EXPIRY} local all = {} for _, key in ipairs(redis.call('KEYS', '
     local function ask(command) return redis.pcall(command, key, 'FIELDS', 1, field)[1] or -1 end
     if ask('HPTTL') >= 0 then all[#all + 1] = { ask('HPEXPIRETIME'), ask('HPTTL'), key, field } end end end end return all`;
 
+/**
+ * Lets a key expire in a millisecond. Redis 7.0 reads its clock twice in PEXPIRE, and if the millisecond ends in between, it deletes the key
+ * without the event `expired`. A placeholder then expires in its place.
+ */
+export const EXPIRE_SOON = `redis.call('PEXPIRE', KEYS[1], 1)
+  redis.call('SET', KEYS[1], '', 'PX', 1, 'NX')`;
+
 interface Ttl {
   readonly date: number;
   /** The real milliseconds until that date. */
@@ -139,7 +146,11 @@ export class VirtualTtls {
     await this.makeVirtual();
     for (const ttl of await this.#list()) {
       if (ttl.date > this.#now) return;
-      await this.#client.call(ttlCommand(ttl, 'PEXPIRE', Number(mustPublish)));
+      await this.#client.call(
+        mustPublish && ttl.field === undefined
+          ? ['EVAL', EXPIRE_SOON, '1', ttl.key]
+          : ttlCommand(ttl, 'PEXPIRE', Number(mustPublish)),
+      );
       const exists = ttl.field ? ['HEXISTS', ttl.key, ttl.field] : ['EXISTS', ttl.key];
       const isGone = async () => stringOf(await this.#client.call(exists)) === '0';
       await poll(isGone, { seconds: 10, interval: 1 });
