@@ -138,7 +138,7 @@ function sharedWrites(steps: readonly Step[]): readonly Mark[] {
       const writes = actorSteps
         .slice(start)
         .filter((step) => writesOf(step).includes(tableOf(row)));
-      const reason = `${commit.actor} changes ${row} in step ${commit.number}, and ${other.actor} in step ${other.number}`;
+      const reason = `${commit.actor ?? 'the clock'} changes ${row} in step ${commit.number}, and ${other.actor ?? 'the clock'} in step ${other.number}`;
       return (writes.length > 0 ? writes : [commit]).map((step): Mark => [step, reason]);
     }),
   );
