@@ -120,7 +120,7 @@ export class ProtocolComponents implements Components {
   /** The messages in flight, read lazily: a property that destructures them may never use them, or may only test for emptiness. */
   inFlight(reader: Reader): List<Envelope> {
     let list: List<Envelope> | undefined;
-    return new Proxy(List<Envelope>(), {
+    return new Proxy<List<Envelope>>(Object.create(List.prototype), {
       get: (_, name) => {
         if (name === 'isEmpty') return () => this.#areInboxesEmpty(reader);
         list ??= List(

@@ -52,8 +52,8 @@ export class TrackedProcessMap implements ProxyHandler<Map<ProcessId, unknown>> 
 
   static mapOf(source: Source, changes: Changes = NO_CHANGES): Map<ProcessId, unknown> {
     const handler = new TrackedProcessMap(source, changes);
-    // The handler covers every member of a Map.
-    const map = new Proxy(EMPTY, handler) as Map<ProcessId, unknown>;
+    // The target has no properties of its own, so that a model may freeze it or the shared empty Map.
+    const map = new Proxy<Map<ProcessId, unknown>>(Object.create(EMPTY), handler);
     handler.#map = map;
     return map;
   }

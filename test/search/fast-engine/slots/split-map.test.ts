@@ -55,3 +55,24 @@ test.each(Object.entries(OPERATIONS))(
     expect(await statesOf('auto')).toEqual(await statesOf('reference'));
   },
 );
+
+test('an action that depends on the order of a Map that it has changed is rejected for that reason', async () => {
+  const model = system({
+    name: 'balancer',
+    define: () =>
+      behaviour(
+        { load: Map<string, number>({ a: 0, b: 0, c: 0 }), first: '' },
+        {
+          assign({ load }) {
+            const next = load.set('a', 1);
+            return { load: next, first: next.keySeq().first('') };
+          },
+        },
+      ),
+  });
+  const balancer = spec(model, {
+    about: 'a balancer',
+    properties: [invariant('no overload', ({ load }) => load.every((jobs) => jobs <= 1))],
+  });
+  await expect(searchSpec(balancer, { engine: 'auto' })).rejects.toThrow('different orders');
+});
