@@ -29,6 +29,11 @@ class Log {
   async appendOnce(record: string) {
     if (!this.records.includes(record)) this.records.push(record);
   }
+  async transaction(work: (writes: string[]) => Promise<unknown>) {
+    const writes: string[] = [];
+    await work(writes);
+    for (const record of writes) await this.append(record);
+  }
 }
 
 /** A lock that belongs to a session, and a log that is written in the same session. */
@@ -45,20 +50,30 @@ class Session extends Log {
 }
 
 type Calls<Fake> = Omit<Fake, 'records' | 'owner' | typeof onCrash>;
-type World = { log: Calls<Log>; session: Calls<Session> };
+type World = {
+  log: Calls<Log>;
+  session: Calls<Session>;
+  db: { log: Calls<Log>; session: Calls<Session> };
+};
 type Code = (world: World) => Promise<unknown>;
 type Records = { readonly records: readonly string[] };
-type View = { log: Records; session: Records };
+type View = { log: Records; session: Records; db: { log: Records; session: Records } };
 
-const createWorld = () => ({ log: new Log(), session: new Session() });
+const createWorld = () => ({
+  log: new Log(),
+  session: new Session(),
+  db: { log: new Log(), session: new Session() },
+});
 
-const atMostOnce = ({ log, session }: View) => log.records.length + session.records.length <= 1;
+const atMostOnce = ({ log, session, db }: View) =>
+  [log, session, db.log, db.session].flatMap(({ records }) => records).length <= 1;
 
 const appendIfEmpty = async (log: Calls<Log>) => (await log.count()) === 0 && log.append('x');
 
-describe.each(['snapshotted', 'live'])('%s fakes', (form) => {
-  /** The steps of the counterexample, or the outcome if there is none. */
-  async function resultOf(tasks: { a: Code; b?: Code }, set: object, holds = atMostOnce) {
+/** The steps of the counterexample, or the outcome if there is none. */
+const resultWith =
+  (form: string) =>
+  async (tasks: { a: Code; b?: Code }, set: object, holds = atMostOnce) => {
     const { a, b = async () => {} } = tasks;
     const definition = { name: form, tasks: { a, b } };
     const about = 'calls in flight';
@@ -75,7 +90,10 @@ describe.each(['snapshotted', 'live'])('%s fakes', (form) => {
       { set: { ...set } },
     );
     return counterexample?.text.replaceAll(/\s+/g, ' ') ?? outcome;
-  }
+  };
+
+describe.each(['snapshotted', 'live'])('%s fakes', (form) => {
+  const resultOf = resultWith(form);
 
   test('a call that is in flight at a crash can take effect after the restart', async () => {
     expect(await resultOf({ a: ({ log }) => appendIfEmpty(log) }, RESTART)).toMatch(
@@ -101,6 +119,41 @@ describe.each(['snapshotted', 'live'])('%s fakes', (form) => {
     };
     expect(await locked('session')).toBe('holds');
     expect(await locked('log')).toContain('sent before the crash');
+  });
+
+  test('a nested fake observes crashes, and ends only its own session', async () => {
+    const locked = (store: 'log' | 'session') => {
+      const code: Code = async ({ db }) => (await db.session.tryLock()) && appendIfEmpty(db[store]);
+      return resultOf({ a: code, b: code }, { crash: 1 });
+    };
+    expect(await locked('session')).toBe('holds');
+    expect(await locked('log')).toContain('sent before the crash');
+  });
+
+  describe.each<readonly [string, (log: Calls<Log>) => unknown]>([
+    ['nothing', () => {}],
+    ['a call', (log) => log.count()],
+    ['a timer', () => sleep(5)],
+  ])('a transaction whose callback waits for %s', (_, wait) => {
+    const insert = async (log: Calls<Log>) =>
+      (await log.count()) === 0 &&
+      log.transaction(async (writes) => {
+        await wait(log);
+        writes.push('x');
+      });
+
+    test('can commit after the restart, unless its session has ended', async () => {
+      expect(await resultOf({ a: ({ log }) => insert(log) }, RESTART)).toMatch(
+        /restarts.*takes effect/,
+      );
+      expect(await resultOf({ a: ({ session }) => insert(session) }, RESTART)).toBe('holds');
+    });
+
+    test('can commit after its error, but only once', async () => {
+      const a: Code = ({ log }) => insert(log).catch(() => insert(log));
+      expect(await resultOf({ a }, { loss: 1 })).toContain('Violated: once');
+      expect(await resultOf({ a: ({ log }) => insert(log) }, { loss: 1, crash: 1 })).toBe('holds');
+    });
   });
 
   test('code that retries by the code of an error does so after a loss', async () => {

@@ -102,11 +102,14 @@ export class Execution implements StepContext {
       ...this.timerSteps.enabled(),
     ].filter(({ budget }) => budget === undefined || this.hasBudget(budget));
     const ready = this.environment.mode.isSerial ? this.#withoutOverlap(candidates) : candidates;
-    // A restart may come at any time, so it does not keep the clock from moving.
-    const running = ready.filter((step) => isNonFault(step) && step.budget === undefined);
+    // A restart or a late commit may come at any time, so it does not keep the clock from moving.
+    const running = ready.filter(
+      (step) => isNonFault(step) && step.kind !== 'choice' && step.budget === undefined,
+    );
     const timeSteps =
       running.length === 0 ? this.timerSteps.enabledAfterWaiting() : this.#pauses(running);
     const all = [...ready, ...timeSteps];
+    if (!this.environment.mode.isSerial) all.push(...this.#fakeSteps.commitFaults(all));
     return nameSteps(all.length === 0 || all.some(isNonFault) ? all : [this.#end(), ...all], names);
   }
 

@@ -3,10 +3,11 @@
  * strikes in between.
  */
 
-import { onCrash } from '../caller.ts';
+import { isInSession } from '../tasks/crash-observers.ts';
 import { orphanText } from '../tasks/step-text.ts';
 import {
   type EnabledStep,
+  isStart,
   RESPONSE_FAULT_TEXTS,
   RESPONSE_FAULTS,
   type ResponseFault,
@@ -23,6 +24,8 @@ export class FakeSteps {
   readonly #timedOut = new Set<FakeCall>();
   /** Calls that were in flight when their task crashed. */
   readonly #orphans = new Set<FakeCall>();
+  /** Calls whose callbacks have ended just before a fault, each with the function that lets the fake learn of that. */
+  readonly #lateCommits = new Map<FakeCall, () => void>();
   /** The call whose response the last step has deferred. */
   #justDelayed: FakeCall | undefined;
 
@@ -36,10 +39,8 @@ export class FakeSteps {
 
   /** Leaves the pending calls of a task in flight, except those to a fake that observes crashes, which closes the task's session. */
   noteCrash(task: Task): void {
-    for (const call of this.#context.fakes.calls) {
-      const survives = call.receiver !== undefined && !(onCrash in call.receiver);
-      if (call.task === task && !call.isInvoked && survives) this.#orphans.add(call);
-    }
+    for (const call of this.#context.fakes.calls)
+      if (call.task === task && !call.isInvoked && survivesCrash(call)) this.#orphans.add(call);
   }
 
   enabled(): readonly EnabledStep[] {
@@ -50,7 +51,61 @@ export class FakeSteps {
       ),
       ...[...this.#timedOut].flatMap((call) => this.#lateEffects(call)),
       ...Array.from(this.#orphans, (call) => this.#orphanStep(call)),
+      ...[...this.#lateCommits].flatMap(([call, commit]) => this.#lateCommit(call, commit)),
     ];
+  }
+
+  /**
+   * What a fake does after an async callback stands for a request of its own, such as a commit. Any step of the caller may end that
+   * callback, so each has variants in which a fault leaves the commit in flight.
+   */
+  commitFaults(steps: readonly EnabledStep[]): readonly EnabledStep[] {
+    const open = [...this.#context.fakes.calls].filter(
+      ({ hasCallback, isInvoked, outcome, task }) =>
+        hasCallback && isInvoked && !outcome && !task.isDown,
+    );
+    return open.flatMap((call) => {
+      const faults: readonly ResponseFault[] = survivesCrash(call) ? ['crash', 'loss'] : ['loss'];
+      return steps
+        .filter(
+          (step) =>
+            step.kind === 'progress' &&
+            (step.tag === 'wait' || step.actor?.task === call.task) &&
+            !isStart(step),
+        )
+        .flatMap((step) =>
+          faults.filter(this.#context.hasBudget).map((budget): EnabledStep => {
+            const take = () => this.#interruptCommit(call, step, budget);
+            const { actor = call, label } = step;
+            return { actor, label, kind: 'fault', budget, tag: `${budget}-at-commit`, take };
+          }),
+        );
+    });
+  }
+
+  async #interruptCommit(call: FakeCall, step: EnabledStep, fault: ResponseFault): Promise<void> {
+    const context = this.#context;
+    const commit = await context.fakes.callbacks.holdResult(call, async () => {
+      await step.take();
+      await context.settle();
+    });
+    if (commit === undefined) return;
+    this.#lateCommits.set(call, commit);
+    const verb = fault === 'crash' ? 'crashes' : 'times out';
+    context.log(call, () => `${verb} with the end of ${call.text()} in flight`);
+    if (fault === 'crash') await context.crash(call.task);
+    else context.fakes.respond(call, { error: call.lossError() }, true);
+  }
+
+  #lateCommit(call: FakeCall, commit: () => void): readonly EnabledStep[] {
+    if (call.task.isDown && !survivesCrash(call)) return [];
+    const take = () => {
+      this.#lateCommits.delete(call);
+      this.#context.log(call, () => `the end of ${call.text()} takes effect`);
+      commit();
+    };
+    // It is certain to arrive, because others may be waiting for the transaction's locks.
+    return [{ actor: call, kind: 'choice', tag: 'late-commit', label: call.label, take }];
   }
 
   #sendSteps(call: FakeCall, calls: readonly FakeCall[]): readonly EnabledStep[] {
@@ -127,22 +182,33 @@ export class FakeSteps {
     const take = () => {
       this.#orphans.delete(call);
       this.#context.log(call, () => orphanText(call.text()));
-      this.#context.fakes.invoke(call);
+      return this.#invokeLate(call);
     };
-    return { actor: call, kind: 'fault', tag: 'orphan', label: call.label, take };
+    const tag = call.hasCallback ? 'orphan-with-callback' : 'orphan';
+    return { actor: call, kind: 'fault', tag, label: call.label, take };
+  }
+
+  #invokeLate(call: FakeCall): Promise<void> {
+    const { fakes } = this.#context;
+    return fakes.callbacks.arriveLate(call, () => {
+      fakes.invoke(call);
+      return this.#context.settle();
+    });
   }
 
   /** A fake that observes crashes takes no more requests from a crashed task. */
   #lateEffects(call: FakeCall): readonly EnabledStep[] {
-    if (call.task.isDown && this.#context.fakes.observesCrashes) return [];
+    if (call.task.isDown && !survivesCrash(call)) return [];
     const take = () => {
       this.#timedOut.delete(call);
       this.#context.log(call, () => `${call.text()}, which had timed out, takes effect`);
-      this.#context.fakes.invoke(call);
+      return this.#invokeLate(call);
     };
     return [{ actor: call, kind: 'fault', tag: 'stray', label: call.label, take }];
   }
 }
+
+const survivesCrash = ({ receiver, method }: FakeCall): boolean => !isInSession(receiver, method);
 
 function outcomeText(outcome: LiveCallOutcome | undefined): string {
   if (outcome === undefined) return ' waits';

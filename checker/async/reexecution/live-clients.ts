@@ -17,8 +17,8 @@ export type Submit = (
   invoke: () => unknown,
 ) => Promise<unknown>;
 
-/** Runs a callback that a task has passed to a fake, as code of that task. */
-type RunCallback = (callback: () => unknown) => unknown;
+/** Runs a callback that a task has passed to the method with this label, as code of that task. */
+type RunCallback = (callback: () => unknown, label: string) => unknown;
 
 /** Whether an object that a fake hands out leads back into the fake, like a connection or a transaction. */
 const isHandle = (value: object): boolean =>
@@ -103,7 +103,7 @@ export class LiveClients {
     const callback = new Proxy(argument, {
       apply: (_, self, args) => {
         const callbackArgs = args.map((arg) => this.#wrapResult(arg, label));
-        return this.#runCallback(() => Reflect.apply(argument, self, callbackArgs));
+        return this.#runCallback(() => Reflect.apply(argument, self, callbackArgs), label);
       },
     });
     this.#arguments.set(argument, callback);

@@ -12,6 +12,7 @@ import { runAs } from '../runtime/live-context.ts';
 import { abortSearch } from '../runtime/runtime.ts';
 import type { VirtualHost } from '../runtime/virtual-host.ts';
 import { missingMember, synchronousMethod } from '../tasks/client-findings.ts';
+import { crashObservers } from '../tasks/crash-observers.ts';
 import {
   ConnectionReset,
   classifyFailure,
@@ -23,6 +24,7 @@ import { truncateLine } from '../tasks/step-text.ts';
 import { memberAt } from '../tasks/values/members.ts';
 import type { TaskActor } from './enabled-step.ts';
 import type { ExecutionEnvironment, LiveRuntime } from './execution-environment.ts';
+import { LiveCallbacks } from './live-callbacks.ts';
 import { LiveClients } from './live-clients.ts';
 import type { LiveProgram, WorldMembers } from './program.ts';
 import { valueText } from './serialise.ts';
@@ -35,8 +37,10 @@ export type LiveCallOutcome = { readonly value: unknown } | { readonly error: un
 export interface FakeCall extends TaskActor {
   readonly label: string;
   readonly text: () => string;
-  /** The member of the world that receives it; undefined if the call has a callback, and so cannot do without its task. */
+  /** The member of the world that receives it, and the method's name, which is dotted for a nested fake. */
   readonly receiver: object | undefined;
+  readonly method: string;
+  readonly hasCallback?: boolean;
   /** The error for a lost request. */
   readonly lossError: () => Error;
   readonly invoke: () => unknown;
@@ -59,6 +63,7 @@ export class LiveFakes {
   readonly calls = new Set<FakeCall>();
   /** Warnings about uses of the fakes that may hide a bug. */
   readonly findings: Finding[] = [];
+  readonly callbacks = new LiveCallbacks();
   readonly #environment: ExecutionEnvironment;
   readonly #replaced: ReplacedImports;
 
@@ -71,7 +76,7 @@ export class LiveFakes {
   }
 
   get observesCrashes(): boolean {
-    return Object.values(this.byName).some((fake) => onCrash in fake);
+    return crashObservers(Object.values(this.byName)).length > 0;
   }
 
   readonly connect = (task: Task): Clients => {
@@ -80,10 +85,10 @@ export class LiveFakes {
         const text = () =>
           `${label}(${args.map((arg) => truncateLine(valueText(arg), 70)).join(', ')})`;
         const hasCallback = args.some((arg) => typeof arg === 'function');
-        const receiver = hasCallback ? undefined : this.#receiverOf(label);
-        return this.#submit(task, { label, text, invoke, receiver, lossError: lostRequestError });
+        const call = { label, text, invoke, hasCallback, lossError: lostRequestError };
+        return this.#submit(task, { ...call, ...this.#targetOf(label) });
       },
-      (callback) => (task.isDown ? undefined : runAs(task, callback)),
+      (callback, label) => this.callbacks.run({ task, label }, callback),
       (member) => this.findings.push(missingMember(member)),
     );
     const byName = mapValues(this.byName, (fake, name) => clients.clientFor(fake, name));
@@ -129,7 +134,7 @@ export class LiveFakes {
 
   notifyOfCrash(task: Task): void {
     const runtime = this.#runtimeFor(task);
-    for (const fake of Object.values(this.byName)) {
+    for (const [fake] of crashObservers(Object.values(this.byName))) {
       const method: unknown = Reflect.get(fake, onCrash);
       if (typeof method !== 'function') continue;
       runAs(runtime, async () => method.call(fake, task.name)).catch(this.#onUncaught);
@@ -169,6 +174,7 @@ export class LiveFakes {
       this.#submit(task, {
         label: `${method} ${origin}`,
         receiver: fake,
+        method: 'fetch',
         lossError: () => new TypeError('fetch failed', { cause: new ConnectionReset() }),
         text: () => `${method} ${origin}${pathname}`,
         invoke: () => Reflect.apply(Reflect.get(fake, 'fetch'), fake, [request]),
@@ -180,10 +186,11 @@ export class LiveFakes {
   }
 
   /** A label begins with the name of a fake, as in `db.order.create` and `connect(…).query`. */
-  #receiverOf(label: string): object | undefined {
+  #targetOf(label: string): Pick<FakeCall, 'receiver' | 'method'> {
     const isReceiver = ([name]: readonly [string, object]) =>
       ['.', '('].some((sign) => `${label}.`.startsWith(name + sign));
-    return Object.entries(this.byName).find(isReceiver)?.[1];
+    const [name = '', receiver] = Object.entries(this.byName).find(isReceiver) ?? [];
+    return { receiver, method: label.slice(name.length + 1) };
   }
 
   #replacementIn(fakes: object, imported: object): object | undefined {

@@ -136,7 +136,7 @@ class FakeExecution {
 
   #call(method: string, args: readonly unknown[]): unknown {
     const path = method.split('.');
-    const name = method === ON_CRASH ? onCrash : path.at(-1)!;
+    const name = path.at(-1) === ON_CRASH ? onCrash : path.at(-1)!;
     const self = memberAt(this.#fake, path.slice(0, -1));
     const values = args.map((item) => restore(item, this.#data.classes));
     const body = Reflect.get(self, name);

@@ -4,8 +4,8 @@ import { ModelError } from '../../../language/errors.ts';
 import type { RandomChoices } from '../../../language/sources/random-choices.ts';
 import { isObject } from '../../../language/validators.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
-import { onCrash } from '../../caller.ts';
 import { START } from '../../runtime/virtual-host.ts';
+import { crashObservers } from '../../tasks/crash-observers.ts';
 import { driverOf } from '../../tasks/driver.ts';
 import type { ClassTable } from '../../tasks/values/class-table.ts';
 import { FakeData, objectsOf } from '../../tasks/values/fake-data.ts';
@@ -58,6 +58,8 @@ export class Fake {
   readonly recentDates: readonly RecentDate[];
   /** The members that tasks have read and that it lacks, as in `store.readOnly`. */
   readonly missingMembers = new Set<string>();
+  /** Its `[onCrash]` method and those of its nested fakes, as in `lock.[onCrash]`. */
+  readonly #crashHooks: readonly string[];
   readonly #data: FakeData;
   readonly #executions: ExecutionCache;
   #hasReadDate = false;
@@ -78,6 +80,7 @@ export class Fake {
       ...generatorsAmong(methodsOf(instance), ''),
       ...nestedFakes.flatMap(([field, methods]) => generatorsAmong(methods, `${field}.`)),
     ]);
+    this.#crashHooks = crashObservers([instance]).map(([, path]) => [...path, ON_CRASH].join('.'));
     this.#data = new FakeData(name, instance, others);
     this.#executions = new ExecutionCache(name, this.#data);
     const tree = atVirtualTime(instance, JSON.parse(this.#data.original));
@@ -96,9 +99,9 @@ export class Fake {
     return this.#data.choices;
   }
 
-  /** Whether the fake wants to learn of crashes. */
+  /** Whether the fake, or one that is nested in it, wants to learn of crashes. */
   get observesCrashes(): boolean {
-    return onCrash in this.instance;
+    return this.#crashHooks.length > 0;
   }
 
   get synchronousMethods(): ReadonlySet<string> {
@@ -131,12 +134,19 @@ export class Fake {
 
   /** The changes by which the fake learns that its caller has crashed. */
   afterCrash(state: Fields, context: CallContext): Fields {
-    const effect = this.apply(state, { method: ON_CRASH, args: [context.caller] }, context);
-    if (effect === undefined || 'threw' in effect.outcome)
-      throw new ModelError(
-        `${this.name}${ON_CRASH} threw an error or never finished. It must return at once, because it is part of the crash.`,
-      );
-    return effect.changes;
+    let changes: Fields = {};
+    for (const method of this.#crashHooks) {
+      const current = this.field in changes ? changes : state;
+      const effect = this.apply(current, { method, args: [context.caller] }, context);
+      if (effect === undefined || 'threw' in effect.outcome) {
+        const hook = `${this.name}.${method}`.replace(`.${ON_CRASH}`, ON_CRASH);
+        throw new ModelError(
+          `${hook} threw an error or never finished. It must return at once, because it is part of the crash.`,
+        );
+      }
+      changes = { ...changes, ...effect.changes };
+    }
+    return changes;
   }
 
   /** The changes by which the first timer fires. */

@@ -1,6 +1,7 @@
 /** The requests that a crashed task has left in flight. Each may take effect at any later time, even after the task has restarted. */
 
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
+import { isInSession } from '../../tasks/crash-observers.ts';
 import { driverOf } from '../../tasks/driver.ts';
 import { inCall, orphanText } from '../../tasks/step-text.ts';
 import type { FakeRequest } from '../replay/event-log.ts';
@@ -55,8 +56,8 @@ export function crashWithOrphans(
 function lateFormOf(active: ActiveProcess, id: number, request: FakeRequest) {
   const fake = active.fakes.get(request.fake);
   if (request.waiting?.outcome || isSynchronous(active, id, request)) return undefined;
-  return fake?.observesCrashes
-    ? driverOf(fake.instance)?.afterCrash?.(request.method, request.args)
+  return isInSession(fake?.instance, request.method)
+    ? driverOf(fake?.instance)?.afterCrash?.(request.method, request.args)
     : { args: request.args, detach: undefined };
 }
 

@@ -4,6 +4,7 @@ import { ModelError } from '../../../language/errors.ts';
 import { HIDDEN_FIELD } from '../../../language/values/json.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import { START } from '../../runtime/virtual-host.ts';
+import { isInSession } from '../../tasks/crash-observers.ts';
 import { type Failure, isViolation } from '../../tasks/failures.ts';
 import type { TaskSettings } from '../../tasks/settings.ts';
 import type { Fields } from '../../tasks/values/property-data.ts';
@@ -220,7 +221,7 @@ export class Process {
     );
     const remaining = timedOutIn(state).filter(
       ({ task, request }) =>
-        task !== this.name || !observers.some(([name]) => name === request.fake),
+        task !== this.name || !isInSession(this.fakes.get(request.fake)?.instance, request.method),
     );
     const changes = Object.assign({}, step.changes, ...releases);
     return withTimedOut(state, { ...step, changes }, remaining);
