@@ -13,6 +13,11 @@ export class ModelError extends Error {
   override readonly name = 'ModelError';
 }
 
+/** An assertion of the checker has failed. It is never blamed on the model or ignored, even if it passes through model code. Exit code 70. */
+export class InternalError extends Error {
+  override readonly name = 'InternalError';
+}
+
 /** A model distinguishes between processes or values that are declared symmetric. */
 export class Asymmetry extends ModelError {}
 
@@ -45,8 +50,10 @@ export class FunctionFailed extends ModelError {
 /**
  * Wraps an exception from a model function, which has either failed or tried to mutate its frozen input. The original is the `cause`.
  * @param input a description of the function's input, which is appended to the message
+ * @throws InternalError if the exception is one
  */
 export function wrapFailure(functionName: string, error: unknown, input = ''): ModelError {
+  if (error instanceof InternalError) throw error;
   const message = thrownMessage(error);
   if (error instanceof DOMException && error.name === 'DataCloneError')
     return new ModelError(
@@ -169,11 +176,12 @@ export function thrownMessage(thrown: unknown): string {
 export const describeThrown = (thrown: unknown): string =>
   typeof thrown === 'object' && thrown !== null ? describeValue(thrown) : String(thrown);
 
-/** The result of a function, or undefined if it throws. */
+/** The result of a function, or undefined if it throws anything but an `InternalError`. */
 export function ignoringErrors<Result>(compute: () => Result): Result | undefined {
   try {
     return compute();
-  } catch {
+  } catch (error) {
+    if (error instanceof InternalError) throw error;
     return undefined;
   }
 }

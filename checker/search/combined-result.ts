@@ -3,6 +3,7 @@
  */
 
 import { addCount, groupBy, mapValues, minBy, sumOf } from '../language/collections.ts';
+import { InternalError } from '../language/errors.ts';
 import { mergeRuleCoverage } from '../language/model/rules.ts';
 import { isSymbolic } from './engine/kind-traits.ts';
 import type { Audit, CheckResult, PropertyResult, Restored } from './engine/result.ts';
@@ -22,7 +23,7 @@ export function combineResults(
   keepGoing = false,
 ): CheckResult {
   const [first] = results;
-  if (first === undefined) throw new Error('no scope was searched');
+  if (first === undefined) throw new InternalError('no scope was searched');
   if (results.length === 1) return first;
   const violations = results.filter(({ outcome }) => outcome === 'violated');
   const decisive = violations.find((result) => violates(result, expected)) ?? violations[0];

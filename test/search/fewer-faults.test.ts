@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { check } from '../../checker/commands/library/check.ts';
-import { each, invariant, spec, vocabulary } from '../../checker/index.ts';
+import { each, eventLoop, invariant, spec, vocabulary } from '../../checker/index.ts';
 
 const { role, protocol, step } = vocabulary<never, 'node'>();
 
@@ -41,4 +41,38 @@ test('a fault is dropped if the counterexample stays as short', async () => {
 
 test('a fault is kept if the counterexample would get longer', async () => {
   expect(await stepsWith(3)).toEqual(['act', 'crash']);
+});
+
+test('a fault is dropped from the counterexample of roles with an event loop', async () => {
+  const { mutableRole, protocol } = vocabulary<never, 'client' | 'server'>();
+  const counter = mutableRole({
+    replay: eventLoop(),
+    initial: () => ({ count: 0 }),
+    view: ({ count }) => ({ count }),
+    actions: {
+      count: (me) => {
+        if (me.count < 2) me.count++;
+      },
+    },
+  });
+  const roles = () => ({
+    client: { count: 1, role: counter },
+    server: { count: 1, role: counter },
+  });
+  const racing = spec(protocol({ name: 'racing', roles }), {
+    about: 'two ways to fail, of which one needs no fault',
+    faults: { crash: 1 },
+    properties: [
+      invariant('safe', ({ client, server }, { isUp }) =>
+        server.every(
+          ({ count }, id) => count < 2 && (isUp(id) || client.every((one) => one.count === 0)),
+        ),
+      ),
+    ],
+  });
+  const { counterexample } = await check(racing);
+  expect(counterexample?.trace.steps.map(({ transition }) => transition.kind)).toEqual([
+    'act',
+    'act',
+  ]);
 });

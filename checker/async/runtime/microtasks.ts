@@ -1,5 +1,6 @@
 /** Drains the microtask queue synchronously, so that Holds can run async code up to its next wait within a single step. */
 
+import { InternalError } from '../../language/errors.ts';
 import { runJobs, withFallbackPromises } from './fallback-promise.ts';
 
 /** Runs the tick queue and the microtasks, as Node.js does between two callbacks. No public function can run them synchronously. */
@@ -27,7 +28,9 @@ export function drainMicrotasks(onError: (error: unknown) => void): void {
     }
   }
   if (!hasRunMicrotask)
-    throw new Error('Async code must be run from a macrotask, not from a promise callback.');
+    throw new InternalError(
+      'Async code must be run from a macrotask, not from a promise callback.',
+    );
 }
 
 /** Runs a function so that `drainMicrotasks` can settle its promises. */

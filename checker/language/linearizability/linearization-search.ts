@@ -1,3 +1,4 @@
+import { InternalError } from '../errors.ts';
 import type { MemoisedObject } from './memoised-object.ts';
 
 /** An operation in a thread, in terms of the ids of the memoised object. */
@@ -123,7 +124,7 @@ export class LinearizationSearch {
     }
     // Each configuration is left once per candidate. Without this check, a bug here would make the search run forever.
     if (this.#backtracks++ > 2 * this.#threads.length * (this.#visited.size + this.#forgotten))
-      throw new Error('the linearization search backtracked over the same step twice');
+      throw new InternalError('the linearization search backtracked over the same step twice');
     const changed = this.#states.pop() !== this.#states.at(-1);
     const { length } = this.#threads;
     this.#candidate = ((thread - this.#first + length) % length) + 1 + (changed ? length : 0);

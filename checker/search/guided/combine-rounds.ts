@@ -1,4 +1,5 @@
 import { sumOf } from '../../language/collections.ts';
+import { InternalError } from '../../language/errors.ts';
 import { totalsOf } from '../combined-result.ts';
 import { mergeEvidence } from '../engine/evidence.ts';
 import type { CheckResult } from '../engine/result.ts';
@@ -17,7 +18,7 @@ export const ENDED_BY_VIOLATION = { stopped: undefined, ...WITHOUT_DETAILS };
  */
 export function combineRounds(results: readonly CheckResult[]): CheckResult {
   const last = results.at(-1);
-  if (last === undefined) throw new Error('no round has run');
+  if (last === undefined) throw new InternalError('no round has run');
   const sum = (count: (result: CheckResult) => number) => sumOf(results, count);
   const effort = {
     rounds: sum(({ rounds = 1 }) => rounds),

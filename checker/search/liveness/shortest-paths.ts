@@ -1,5 +1,6 @@
 /** Finds shortest paths in the state graph, from which the prefix and the cycle of a liveness counterexample are built. */
 
+import { InternalError } from '../../language/errors.ts';
 import type { Graph } from './graph.ts';
 
 type StatePredicate = (state: number) => boolean;
@@ -60,7 +61,7 @@ export class ShortestPaths {
   ): readonly number[] {
     const path = this.#search([start], isInside, isEnd);
     if (path !== undefined) return path;
-    throw new Error('found no path between two states of a strongly connected component');
+    throw new InternalError('found no path between two states of a strongly connected component');
   }
 
   #search(

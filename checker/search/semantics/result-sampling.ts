@@ -3,6 +3,7 @@
  * hidden mutable state and nondeterminism.
  */
 
+import { InternalError } from '../../language/errors.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { stringifyJson } from '../../language/values/canonical.ts';
 import { formatJson } from '../../language/values/format.ts';
@@ -112,6 +113,7 @@ function evaluateState(
       record(label, stringifyJson(json), () => formatJson(json), transition);
     }
   } catch (error) {
+    if (error instanceof InternalError) throw error;
     record('an exception', String(error), () => String(error));
   }
   return { state: () => formatJson(system.jsonOf(state)), results, successors };

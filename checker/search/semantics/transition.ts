@@ -1,3 +1,4 @@
+import { InternalError } from '../../language/errors.ts';
 import type { PartialWrite } from '../../language/model/disk.ts';
 import type { Json } from '../../language/values/canonical.ts';
 import type { ConnectionDetails, NoticeDetails } from './connection-end.ts';
@@ -71,7 +72,8 @@ export const isProcessStep = (
   ['act', 'timer', 'deliver', 'notice'].includes(transition.kind);
 
 export function tornWriteIn(during: Transition, writes: PartialWrite): TornWrite {
-  if (!isProcessStep(during)) throw new Error(`a transition of kind ${during.kind} cannot be torn`);
+  if (!isProcessStep(during))
+    throw new InternalError(`a transition of kind ${during.kind} cannot be torn`);
   return { kind: 'crash', process: during.process, fault: 'tornWrite', during, ...writes };
 }
 

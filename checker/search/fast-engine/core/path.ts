@@ -5,6 +5,7 @@
  */
 
 import { sumOf } from '../../../language/collections.ts';
+import { InternalError } from '../../../language/errors.ts';
 import { stringifyJson } from '../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import type { Lasso } from '../../liveness/decide.ts';
@@ -138,7 +139,8 @@ function findStep(
   isWanted: (step: IndexedStep) => boolean,
 ): IndexedStep {
   const step = expander.stepsFrom(state).find(isWanted);
-  if (step === undefined) throw new Error('no step connects two consecutive states of a path');
+  if (step === undefined)
+    throw new InternalError('no step connects two consecutive states of a path');
   return step;
 }
 

@@ -3,6 +3,7 @@
  * and resume after it was stopped.
  */
 
+import { InternalError } from '../../../language/errors.ts';
 import type { Exploration } from '../../engine/engine.ts';
 import type { SearchOptions } from '../../engine/result.ts';
 import { hasMemoryLeft, megabytesToResume } from '../../engine/run-within.ts';
@@ -93,7 +94,7 @@ export class DiskSearch {
       rows = new DiskRows(memory, folder);
       return { visited: this.#visited, rows, parents: this.#parents };
     });
-    if (rows === undefined) throw new Error('the search did not create its store on disk');
+    if (rows === undefined) throw new InternalError('the search did not create its store on disk');
     this.#rows = rows;
     this.search.awaitsCheckpoint = true;
   }

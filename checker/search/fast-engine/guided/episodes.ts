@@ -1,3 +1,4 @@
+import { InternalError } from '../../../language/errors.ts';
 import { randomNumbers } from '../../../language/values/random-numbers.ts';
 import type { Episode, Frontier } from '../../engine/strategies.ts';
 import type { Search } from '../core/search.ts';
@@ -21,7 +22,7 @@ export class Episodes implements Frontier {
   #initialCount: number | undefined;
 
   constructor(search: Search, [first, ...remainingEpisodes]: readonly Episode[], seed: number) {
-    if (first === undefined) throw new Error('a round has no episode');
+    if (first === undefined) throw new InternalError('a round has no episode');
     const { compiled } = search;
     this.#context = {
       search,

@@ -3,6 +3,7 @@
  * and passes both to the algorithms that look for a fair cycle.
  */
 
+import { InternalError } from '../../../language/errors.ts';
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
 import type { EngineDecision } from '../../engine/engine.ts';
@@ -146,7 +147,7 @@ class EvaluatedObligation implements Obligation {
 
 function operatorOf({ kind }: Configuration['properties'][number]): Obligation['operator'] {
   if (!isLiveness(kind) || kind === 'formula')
-    throw new Error('only liveness properties have obligations');
+    throw new InternalError('only liveness properties have obligations');
   return kind;
 }
 
