@@ -3,10 +3,13 @@
  * change, and the branch that panics never runs. Neither is a mistake if a variant needs it.
  */
 
+import { mapValues } from '../language/collections.ts';
 import { LimitReached, ModelError, UsageError } from '../language/errors.ts';
 import { NO_EXCEPTION } from '../language/model/built-in-properties.ts';
-import { type Configuration, configureScopes } from '../language/spec/configuration.ts';
+import { type Configuration, configure, configureScopes } from '../language/spec/configuration.ts';
+import { ENVIRONMENT_PARAMETERS } from '../language/spec/environment.ts';
 import type { Spec } from '../language/spec/spec.ts';
+import { changesModel } from '../language/spec/variant.ts';
 import type { CheckReport } from '../output/report/outcome.ts';
 import { combineProperties } from '../search/combined-result.ts';
 import { hasUnreachedBranch, withHitsElsewhere } from '../search/diagnostics/coverage/elsewhere.ts';
@@ -31,22 +34,36 @@ export interface VariantSource extends Pick<VariantOptions, 'limits' | 'signal'>
 const MAX_STATES_FOR_BRANCHES = 250_000;
 
 /**
- * Runs the variants of each property that seems vacuous, and clears its `untested` in the results if one of them violates it.
+ * Runs the variants of each property that seems vacuous, and clears its `untested` in the results if one of them violates it with
+ * the settings that were searched. The variant's own settings are left out, because a failure with those says nothing about this search.
  * A property whose premise never occurs stays vacuous, because these scopes have not evaluated it.
  */
 export async function refuteVacuity(
-  { set, properties }: Configuration,
+  originals: readonly Configuration[],
   results: readonly CheckResult[],
   source: VariantSource,
 ): Promise<readonly CheckResult[]> {
+  const { spec } = source;
+  const { properties } = originals[0]!;
   const premises = properties.flatMap(premisesOf).map(({ vacuityReason }) => vacuityReason);
   const suspects = combineProperties(results)
     .filter(({ untested }) => untested !== undefined && !premises.includes(untested))
     .map(({ name }) => name);
   const tested = new Set<string>();
-  for (const [variant, { violates: property }] of Object.entries(source.spec.variants)) {
-    if (!suspects.includes(property) || tested.has(property)) continue;
-    if ((await tryVariant(source, variant, set))?.trace) tested.add(property);
+  for (const [variant, change] of Object.entries(spec.variants)) {
+    const { violates: property } = change;
+    if (!suspects.includes(property) || tested.has(property) || !changesModel(change)) continue;
+    // The settings are passed as overrides, because another process rebuilds the search from the spec.
+    const scopes = () =>
+      originals.map((original) => {
+        const restored = mapValues(change.set, (_, name) => valueIn(spec, original, name));
+        return configure(spec, {
+          variant,
+          scope: original.scope,
+          set: { ...restored, ...original.set },
+        });
+      });
+    if ((await tryVariant(source, variant, scopes))?.trace) tested.add(property);
   }
   const clear = (property: PropertyResult): PropertyResult => {
     const { untested: _, ...cleared } = property;
@@ -54,6 +71,10 @@ export async function refuteVacuity(
   };
   return results.map((result) => ({ ...result, properties: result.properties.map(clear) }));
 }
+
+/** The value of a setting in a scope, whose parameters omit those that do not apply to it. */
+const valueIn = (spec: Spec, { parameters }: Configuration, name: string) =>
+  parameters[name] ?? (spec.parameters[name] ?? ENVIRONMENT_PARAMETERS.get(name))!.default;
 
 /** Runs the variants while a branch is unreached, and records in the results the branches that their counterexamples run. */
 export async function excuseBranches(
@@ -66,8 +87,9 @@ export async function excuseBranches(
   let excused = results;
   for (const variant of Object.keys(source.spec.variants)) {
     if (!hasUnreachedBranch(original, excused)) break;
+    const scopes = () => configureScopes(source.spec, { variant, set: original.set });
     const { scope, trace } =
-      (await tryVariant(source, variant, original.set, MAX_STATES_FOR_BRANCHES)) ?? {};
+      (await tryVariant(source, variant, scopes, MAX_STATES_FOR_BRANCHES)) ?? {};
     if (scope === undefined || trace === undefined || trace.outline) continue;
     const replay = () => {
       const executions = executionsOfTrace(trace, scope, budgetFieldsOf(scope));
@@ -83,13 +105,13 @@ export async function excuseBranches(
 async function tryVariant(
   { spec, savedTraceOf, search, ...options }: VariantSource,
   variant: string,
-  set: Configuration['set'],
+  buildScopes: () => readonly Configuration[],
   maxStates?: number,
 ): Promise<VariantRun | undefined> {
   try {
     const scopes = runAttributed(
       `${spec.name}, variant ${variant}: the definition of the model`,
-      () => configureScopes(spec, { variant, set }),
+      buildScopes,
     );
     const savedTrace = savedTraceOf?.(variant);
     return await runVariant(spec, scopes, {

@@ -74,7 +74,7 @@ export async function checkSpec(
     if (isCutShort || (!keepGoing && violates(result, expected))) break;
   }
   const deadline = new Deadline(remainingLimits(limits, results).seconds, signal);
-  const tested = await withVariantEvidence(configurations[0]!, results, { ...options, variants });
+  const tested = await withVariantEvidence(configurations, results, { ...options, variants });
   const combined = await combineScopeResults(configurations, tested, keepGoing, deadline);
   finished.abort(RESULT_NOT_NEEDED);
   return {
@@ -92,10 +92,11 @@ export async function checkSpec(
 
 /** After a pass of the original model, searches the variants that may refute a warning, within the limits that remain. */
 async function withVariantEvidence(
-  configuration: Configuration,
+  configurations: readonly Configuration[],
   results: readonly CheckResult[],
   { variants, limits, symmetry = false, signal }: SpecCheckOptions,
 ): Promise<readonly CheckResult[]> {
+  const configuration = configurations[0]!;
   const isPass = results.every(({ outcome }) => outcome === 'holds');
   if (!variants || !isPass || configuration.variant !== undefined) return results;
   const searched = [...results];
@@ -109,7 +110,11 @@ async function withVariantEvidence(
     return report;
   };
   const source = { ...variants, search, limits: remainingLimits(limits, results), signal };
-  return excuseBranches(configuration, await refuteVacuity(configuration, results, source), source);
+  return excuseBranches(
+    configuration,
+    await refuteVacuity(configurations, results, source),
+    source,
+  );
 }
 
 function remainingLimits(limits: SearchLimits, results: readonly CheckResult[]): SearchLimits {

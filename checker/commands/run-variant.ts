@@ -49,8 +49,9 @@ interface Control {
 }
 
 interface ControlResult {
-  /** Whether the original model fails the variant's property too. */
+  /** Whether the original model fails the variant's property too, or throws an exception. */
   readonly originalFails?: true;
+  readonly originalThrows?: true;
   /** The limit that cut the search of the original model short. */
   readonly controlStop?: Stop | undefined;
 }
@@ -152,6 +153,7 @@ async function searchOriginal(
     if (report === undefined) continue;
     const status = statusOf(report, originals.length);
     if (status !== 'undecided') return status === 'caught' ? { originalFails: true } : {};
+    if (violates(report.result, NO_EXCEPTION)) return { originalFails: true, originalThrows: true };
     controlStop = report.result.stopped;
     if (controlStop !== 'states') break;
     limits = limitsAfter(limits, report.result.seconds);

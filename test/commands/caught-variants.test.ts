@@ -91,3 +91,28 @@ test('a property that is never evaluated is vacuous despite its variant', async 
   });
   expect(await vacuousIn(alone)).toEqual(['logs agree']);
 });
+
+test('a variant excuses a property only in the scopes that were searched', async () => {
+  const scoped = { ...bootWith(true), scopes: { calm: { crash: 0 }, crashing: {} } };
+  expect(await vacuousIn(scoped)).toEqual([]);
+  expect(await vacuousIn(scoped, { scope: 'crashing' })).toEqual([]);
+  expect(await vacuousIn(scoped, { scope: 'calm' })).toEqual(['it boots']);
+});
+
+test.each([
+  [{ crash: 1, restart: 1 }, []],
+  [{}, ['it boots']],
+])('a variant excuses nothing by its own settings, if the spec has %o', async (faults, vacuous) => {
+  const checked = spec(model, {
+    about: 'the variant brings its own faults',
+    faults,
+    properties: [
+      invariant(
+        'it boots',
+        each('node', ({ panics }) => !panics),
+      ),
+    ],
+    variants: { bug: { set: { mayCommit: true, crash: 2, restart: 2 }, violates: 'it boots' } },
+  });
+  expect(await vacuousIn(checked)).toEqual(vacuous);
+});

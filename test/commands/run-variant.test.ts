@@ -90,3 +90,28 @@ test('a trace that the original model allows too needs no control search', async
   expect(text).toContain('the original model violates it too');
   expect(searched).toEqual(['jumps']);
 });
+
+test.each(COMMANDS)(
+  "check %s sees that the original throws with the variant's settings",
+  async (command) => {
+    const slots = [{ cost: 1 }, { cost: 1 }, { cost: 1 }];
+    const model = system({
+      name: 'jumping',
+      rules,
+      parameters: { size: integer(3, { from: 1, to: 9 }) },
+      define: ({ size }) =>
+        behaviour(
+          { n: 0 },
+          { take: ({ n }) => n < size && { n: n + rules.stepOf() * slots[n]!.cost } },
+        ),
+    });
+    const subject = spec(model, {
+      about: 'there are only three slots',
+      properties: [invariant('at most five', ({ n }) => n <= 5)],
+      variants: { jumps: { set: { size: 9, stepOf: 6 }, violates: 'at most five' } },
+    });
+    const { text, code } = await outputOf(argumentsOf(command), [subject]);
+    expect(text).toContain('original model throws an exception');
+    expect(code).toBe(1);
+  },
+);

@@ -54,7 +54,12 @@ export async function searchWithControl(
     search: searchingOriginal(session),
   };
   const options = { limits: request.limits, signal, search, control };
-  const { report, originalFails = false, controlStop } = await runVariant(spec, scopes, options);
+  const {
+    report,
+    originalFails = false,
+    originalThrows,
+    controlStop,
+  } = await runVariant(spec, scopes, options);
   // Without a saved trace, there always is a search.
-  return { ...report!, originalFails, controlStop };
+  return { ...report!, originalFails, originalThrows, controlStop };
 }

@@ -24,11 +24,14 @@ const notCaught = (spec: Spec, { name, violates }: VariantCheck): Finding => ({
   remedy: `Check the property, the bounds, the faults and the network, then run: ${checkCommand(spec, { variant: name })}`,
 });
 
-const failsAnyway = (spec: Spec, { name, violates, scope }: VariantCheck): Finding => ({
+const failsAnyway = (
+  spec: Spec,
+  { name, violates, scope, originalThrows }: VariantCheck,
+): Finding => ({
   code: 'variant-fails-anyway',
   subject: name,
   property: violates,
-  seen: `With the settings of the variant ${name}, the original model violates "${violates}" too.`,
+  seen: `With the settings of the variant ${name}, the original model ${originalThrows ? 'throws an exception' : `violates "${violates}" too`}.`,
   why: 'The variant does not show that its change matters, and the model may have a bug just beyond its scopes.',
   remedy: `To see it, run: ${checkCommand(spec, { scope, set: spec.variants[name]?.set, selectedProperties: [violates] })}`,
 });

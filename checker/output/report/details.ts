@@ -62,6 +62,8 @@ export interface VariantCheck {
   readonly scope?: string | undefined;
   /** Whether the original model, with the variant's settings, violates the property too. */
   readonly failsAnyway?: true;
+  /** Whether the original model fails by an exception instead. */
+  readonly originalThrows?: true | undefined;
   /** Whether a limit cut the search for that violation short. */
   readonly isOriginalUnverified?: true;
   /** The settings that took its violation beyond every scope that ran. */

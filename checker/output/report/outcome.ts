@@ -53,6 +53,8 @@ export interface CheckReport {
   readonly isScopeChanged?: boolean;
   /** Whether the original model violates the variant's property too. */
   readonly originalFails?: boolean;
+  /** Whether the original model fails by an exception instead. */
+  readonly originalThrows?: true | undefined;
   /** The limit that cut the search of the original model short. */
   readonly controlStop?: Stop | undefined;
   /** Whether the variant replaces rules, yet they return the original values in every step of the counterexample. */

@@ -182,7 +182,9 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
       : []),
     ...(failureToShow(report)?.unconfirmed ? ['not confirmed'] : []),
     ...(expectation === 'as expected' ? ['as expected'] : isUnexpected ? ['NOT as expected'] : []),
-    ...(expectation === 'original fails' ? ['the original model violates it too'] : []),
+    ...(expectation === 'original fails'
+      ? [`the original model ${report.originalThrows ? 'throws' : 'violates it too'}`]
+      : []),
   ];
 }
 
@@ -437,7 +439,7 @@ function unexpectedResult(report: CheckReport): readonly string[] {
       return [`${expected}, but within these bounds it does not.`];
     case 'original fails':
       return [
-        `The original model also violates "${report.violates}", so the variant does not show that its change matters.`,
+        `The original model ${report.originalThrows ? 'throws an exception with these settings' : `also violates "${report.violates}"`}, so the variant does not show that its change matters.`,
       ];
     default:
       return report.controlStop ? [ORIGINAL_UNVERIFIED] : [];
