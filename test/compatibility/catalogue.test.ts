@@ -1,17 +1,63 @@
 /** @module-tag nightly */
-import { expect, test } from 'vitest';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { folderOf } from '../../checker/commands/result-files/counterexample-files.ts';
+import { configure } from '../../checker/language/spec/configuration.ts';
+import { traceFromJson } from '../../checker/output/render/trace-json.ts';
+import { runInMacrotask } from '../../checker/search/limits/macrotask.ts';
+import { replayTrace } from '../../checker/search/trace/replay.ts';
+import { type Entry, entriesOf, isRepeatedBy } from './catalogues.ts';
 import { catalogueOf, runScript } from './projects.ts';
 
-test.each([
-  ['1.0', '12b2a487', 298],
-  ['1.1', '76c66194', 332],
+/** The newest comes first, with the number of its specs and variants. */
+const RELEASES = [
+  ['1.3', '935d9349', 357],
   ['1.2', '8340c747', 356],
-])(
-  'the catalogue of %s passes with its own saved results',
-  { timeout: 3_600_000 },
-  async (_, commit, checks) => {
-    const { code, out, err } = await runScript(catalogueOf(commit), 'check --all --strict');
-    expect(out, err).toContain(`${checks} of ${checks} checks as expected`);
-    expect(code).toBe(0);
-  },
-);
+  ['1.1', '76c66194', 332],
+  ['1.0', '12b2a487', 298],
+] as const;
+
+const checksOf = ({ results }: Entry) => 1 + results.variants.length;
+
+async function expectPass(entry: Entry) {
+  const { project, spec } = entry;
+  const { code, out, err } = await runScript(project, `check ${spec.name} --all --strict`);
+  expect.soft(out, err).toContain(`${checksOf(entry)} of ${checksOf(entry)} check`);
+  expect.soft(code, out).toBe(0);
+}
+
+async function expectReplays({ project, spec, results }: Entry) {
+  const folder = join(project, folderOf(spec.name));
+  const names = existsSync(folder)
+    ? readdirSync(folder).filter((name) => name.endsWith('.json'))
+    : [];
+  expect(names.length).toBeGreaterThanOrEqual(
+    results.variants.filter(({ steps }) => steps !== null).length,
+  );
+  for (const name of names) {
+    const trace = traceFromJson(readFileSync(join(folder, name), 'utf8'));
+    const scope = configure(spec, { variant: trace.variant ?? undefined, set: trace.parameters });
+    const { verdict } = await runInMacrotask(() => replayTrace(trace, scope));
+    expect.soft(verdict, `${spec.name}/${name}`).toBe('confirmed');
+  }
+}
+
+// Only the latest copy of a spec is searched. For today's catalogue, `.ci/run` does that.
+describe('with its own saved results', () => {
+  const later: Entry[] = [];
+
+  test.each(RELEASES)(
+    'the catalogue of %s passes',
+    { timeout: 3_600_000 },
+    async (_, commit, checks) => {
+      if (later.length === 0) later.push(...(await entriesOf(process.cwd())));
+      const entries = await entriesOf(catalogueOf(commit));
+      expect(entries.reduce((sum, entry) => sum + checksOf(entry), 0)).toBe(checks);
+      for (const entry of entries)
+        if (later.some((copy) => isRepeatedBy(entry, copy))) await expectReplays(entry);
+        else await expectPass(entry);
+      later.push(...entries);
+    },
+  );
+});

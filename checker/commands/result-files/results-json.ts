@@ -40,7 +40,7 @@ export function resultsFiles(
   specs: readonly Spec[],
   hasAllSpecs: boolean,
   newResults: readonly SpecResults[],
-  files: Files,
+  files: Pick<Files, 'read'>,
 ): { readonly files: readonly TextFile[]; readonly isEquivalent: IsEquivalent } {
   if (newResults.length === 0) return { files: [], isEquivalent: () => false };
   const names = specs.map(({ name }) => name);
