@@ -30,7 +30,7 @@ for (const project of ['tsconfig.build.json', 'checker/output/explorer/page/tsco
 /** Matches JavaScript modules, the WebAssembly kernel, the explorer's style sheet, the text of `init --agents` and nested manifests. */
 const isCopied = (name) =>
   /(\.([cm]js|wasm|css)|agents-section\.md|package\.json)$/.test(name) &&
-  !/(build|set-up-project|update-package)\.mjs$/.test(name);
+  !/(bin|build|set-up-project|update-package)\.mjs$/.test(name);
 
 for (const name of readdirSync(FROM, { recursive: true })) {
   if (!isCopied(name)) continue;
