@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { PREFIX } from '../checker/commands/queue/job.ts';
+import { missingProgram } from './missing-program.ts';
 
 /** Debian has the programs of the server in a folder for each version, which is not on the path. */
 const VERSIONS = '/usr/lib/postgresql';
@@ -27,7 +28,7 @@ export const missingPostgres: string | undefined =
   folderOfPrograms !== undefined &&
   spawnSync(join(folderOfPrograms, 'postgres'), ['--version']).status === 0
     ? undefined
-    : 'there is no PostgreSQL server here: apt-get install postgresql';
+    : missingProgram('there is no PostgreSQL server here: apt-get install postgresql');
 
 /** PostgreSQL refuses to run as root. Its package has a user for it. */
 const user = (): { readonly uid?: number; readonly gid?: number } => {
@@ -109,7 +110,7 @@ const ready = (server: ChildProcess): Promise<void> =>
 export const missingRedis: string | undefined =
   spawnSync('redis-server', ['--version']).status === 0
     ? undefined
-    : 'there is no redis-server here: apt-get install redis-server';
+    : missingProgram('there is no redis-server here: apt-get install redis-server');
 
 /** The processes that `endServers` ends. */
 export const children = new Set<ChildProcess>();

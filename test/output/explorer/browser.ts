@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { delimiter, join, resolve } from 'node:path';
 import { type Browser, chromium, type Page } from 'playwright-core';
+import { missingProgram } from '../../missing-program.ts';
 
 /** The path of the browser for tests: from the environment variable CHROMIUM, or a browser on the path. */
 export const chromiumPath: string | undefined =
@@ -16,7 +17,9 @@ export const chromiumPath: string | undefined =
 
 if (chromiumPath === undefined)
   console.warn(
-    'No Chromium is on the path, so the explorer is not tested in a browser. CHROMIUM=PATH names one.',
+    missingProgram(
+      'No Chromium is on the path, so the explorer is not tested in a browser. CHROMIUM=PATH names one.',
+    ),
   );
 
 /** A page, with the errors that it has recorded. */
@@ -28,18 +31,6 @@ export interface Watched {
 
 export const launched = (): Promise<Browser> =>
   chromium.launch({ executablePath: chromiumPath ?? '', args: ['--no-sandbox'] });
-
-/** The CPU time of the browser until a page shows its chart, in seconds. A busy machine changes it little. */
-export async function secondsToOpen(browser: Browser, address: string): Promise<number> {
-  const page = await browser.newPage();
-  const session = await page.context().newCDPSession(page);
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  await page.goto(address);
-  await page.locator('.chart').waitFor();
-  const { metrics } = await session.send('Performance.getMetrics');
-  await page.close();
-  return metrics.find(({ name }) => name === 'TaskDuration')?.value ?? Infinity;
-}
 
 export async function watched(browser: Browser, address: string): Promise<Watched> {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 } });

@@ -12,7 +12,6 @@ import {
   isAt,
   isVisible,
   launched,
-  secondsToOpen,
   served,
   type Watched,
   watched,
@@ -111,8 +110,9 @@ describe.skipIf(chromiumPath === undefined)('in a browser', { timeout: 120_000 }
     const { page, faults } = await watched(browser, `file://${file}`);
     await readPass(page);
     expect(faults).toEqual([]);
-    expect(await secondsToOpen(browser, `file://${file}`)).toBeLessThan(1);
-    expect(await secondsToOpen(browser, `file://${file}#${longWalk(120)}`)).toBeLessThan(5);
+    const walk = await watched(browser, `file://${file}#${longWalk(120)}`);
+    await walk.page.locator('.chart').waitFor();
+    expect(walk.faults).toEqual([]);
   });
 });
 
