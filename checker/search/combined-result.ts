@@ -81,6 +81,7 @@ const RULES: {
   frontier: firstDefined,
   levels: firstDefined,
   parts: firstDefined,
+  readsEnvironment: firstDefined,
   hashBits: firstDefined,
   memoryNeeded: firstDefined,
   hotFunction: firstDefined,

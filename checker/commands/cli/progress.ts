@@ -1,8 +1,11 @@
 /** The progress line that a long search shows on standard error. */
 
+import type { Configuration } from '../../language/spec/configuration.ts';
+import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { commandLine } from '../../output/report/command-line.ts';
-import { clip } from '../../output/report/layout.ts';
+import { clip, wrap } from '../../output/report/layout.ts';
+import { ANY_NETWORK_ADVICE, suitsAnyNetwork } from '../../output/report/next-steps/next-steps.ts';
 import { count, duration, perSecond, pluralise } from '../../output/report/numbers.ts';
 import type { DiskProgress, SearchProgress } from '../../search/engine/result.ts';
 import type { Output } from '../io/io.ts';
@@ -37,6 +40,12 @@ export class ProgressLine {
     }
   }
 
+  /** Writes a paragraph that stays above the line. */
+  note(text: string): void {
+    this.end();
+    this.#output.write(`${wrap(text, this.#output.columns - 1).join('\n')}\n`);
+  }
+
   /** Erases the line, so that a report can follow. */
   end(): void {
     if (this.#isShown) this.#output.write(ERASE);
@@ -60,9 +69,25 @@ export class ProgressDisplay {
     this.#line.show(() => `${this.#prefix}${formatProgress(now, this.#window[0])}`, now.seconds);
   }
 
+  note(text: string): void {
+    this.#line.note(`${this.#prefix}${text}`);
+  }
+
   end(): void {
     this.#line.end();
   }
+}
+
+/** Returns a listener that names `network=any` once, during the first long search of a spec that it suits. */
+export function networkAdviser(spec: Spec) {
+  const examined = new Set<Configuration>();
+  let hasAdvised = false;
+  return (scope: Configuration, { profile }: SearchProgress, display: ProgressDisplay): void => {
+    if (profile === undefined || hasAdvised || examined.has(scope)) return;
+    examined.add(scope);
+    hasAdvised = suitsAnyNetwork({ ...profile, spec, scope });
+    if (hasAdvised) display.note(ANY_NETWORK_ADVICE);
+  };
 }
 
 /** The progress of the searches in a queue. */

@@ -36,6 +36,8 @@ const MIN_FREE_HEAP = 8 * 2 ** 20;
 /** The fraction of each limit that is reserved for checking liveness after an incomplete search, and the minimum time in seconds. */
 const LIVENESS_SHARE = 0.1;
 const MIN_LIVENESS_SECONDS = 2;
+/** After Ctrl-C someone is waiting for the report, so liveness gets only this time. */
+const SECONDS_AFTER_INTERRUPT = 1;
 
 /** The fraction of the memory limit that a disk search aims to fill. */
 const MEMORY_TO_FILL = 0.75;
@@ -147,10 +149,10 @@ export const limitsOfLivenessCheck = (
   stopped: Stop | undefined,
 ): SearchLimits => {
   const { seconds, megabytes } = limits;
-  const isTimeLimited = seconds !== undefined || stopped === 'interrupted';
   const usage = process.memoryUsage.rss() / 2 ** 20;
   return {
-    ...(isTimeLimited && { seconds: livenessSeconds(limits) }),
+    ...(seconds !== undefined && { seconds: livenessSeconds(limits) }),
+    ...(stopped === 'interrupted' && { seconds: SECONDS_AFTER_INTERRUPT }),
     ...(megabytes && { megabytes: Math.max(megabytes, usage + LIVENESS_SHARE * megabytes) }),
   };
 };

@@ -3,6 +3,7 @@
 import { groupBy, minBy } from '../../language/collections.ts';
 import { type Json, stringifyJson } from '../../language/values/canonical.ts';
 import { decodeJson, isObject } from '../../language/values/json.ts';
+import type { ConnectionEnd } from '../semantics/connection-end.ts';
 import type { MessageJson, StateJson } from '../semantics/transition.ts';
 
 /** A part of the states of a search, such as a field, the members of a collection or the messages in flight. */
@@ -22,6 +23,16 @@ export interface StatePart {
   /** What follows the name in an expression for its size. Undefined if it is not always a number or a collection, or cannot keep growing. */
   readonly accessor?: '' | '.size' | '.length' | undefined;
 }
+
+/** What the fast engine has learnt about a model whose search has not finished. */
+export interface StateProfile {
+  readonly parts?: readonly StatePart[] | undefined;
+  /** Whether a function has read the network, the faults or the time, none of which a covering search represents. */
+  readonly readsEnvironment?: boolean | undefined;
+}
+
+/** The part that counts the notices that one process awaits about one peer. */
+export const NOTICES = 'pending disconnect notices';
 
 /** The part that counts the equal messages on one link. */
 export const COPIES = 'copies of one message in flight';
@@ -55,13 +66,11 @@ export function statePartsOf(
 ): readonly StatePart[] {
   const measured = states.flatMap((state, index) =>
     Object.entries(state)
-      // The fault budgets limit the pending notices, and no bound can refer to them.
-      .filter(([slot]) => !(isProtocol && slot === 'connectionEnds'))
-      .flatMap(([slot, json]) =>
-        isProtocol && slot === 'network'
-          ? networkParts(json)
-          : flattenParts(slot.replace(/-\d+$/, ''), json),
-      )
+      .flatMap(([slot, json]) => {
+        if (isProtocol && slot === 'network') return networkParts(json);
+        if (isProtocol && slot === 'connectionEnds') return noticesPart(json);
+        return flattenParts(slot.replace(/-\d+$/, ''), json);
+      })
       .map((value) => ({ ...value, index })),
   );
   return [...groupBy(measured, ({ name }) => name)].map(([name, all]) => {
@@ -90,6 +99,13 @@ interface MeasuredValue extends Pick<StatePart, 'name' | 'accessor'> {
 
 const commonAccessor = ([first, ...others]: readonly MeasuredValue[]) =>
   others.every(({ accessor }) => accessor === first?.accessor) ? first?.accessor : undefined;
+
+function noticesPart(json: Json): MeasuredValue {
+  // This is the form that `jsonOfProtocolState` gives the ends of connections.
+  const ends = json as readonly Pick<ConnectionEnd, 'isStale' | 'superseded'>[];
+  const size = Math.max(0, ...ends.map(({ isStale, superseded }) => Number(isStale) + superseded));
+  return { name: NOTICES, json: size, size };
+}
 
 function networkParts(json: Json): readonly MeasuredValue[] {
   // This is the form that `jsonOfProtocolState` gives the network.

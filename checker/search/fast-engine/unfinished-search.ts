@@ -2,8 +2,8 @@
  * Gathers statistics on a search that stopped at a limit, so that the report can show which parts of the state make the state space large.
  */
 
-import type { EngineStatistics } from '../engine/result.ts';
-import { type StatePart, statePartsOf } from '../engine/state-parts.ts';
+import type { EngineStatistics, SearchOptions } from '../engine/result.ts';
+import { type StatePart, type StateProfile, statePartsOf } from '../engine/state-parts.ts';
 import type { StateJson } from '../semantics/transition.ts';
 import type { Search } from './core/search.ts';
 import type { Field } from './slots/slots.ts';
@@ -15,13 +15,34 @@ import type { Field } from './slots/slots.ts';
 export function unfinishedStatistics(
   search: Search,
   frontier: number,
-): Pick<EngineStatistics, 'frontier' | 'levels' | 'parts'> {
+): Pick<EngineStatistics, 'frontier' | 'levels'> & StateProfile {
   const { levels, size, states } = search;
   // The last round may have found states beyond the limit, which are not counted.
   return {
     levels,
     frontier: Math.max(0, frontier - (size - states)),
-    parts: measureStateParts(search),
+    ...profileOf(search),
+  };
+}
+
+const profileOf = (search: Search): StateProfile => ({
+  parts: measureStateParts(search),
+  readsEnvironment: search.compiled.protocol?.values.isEnvironmentRead,
+});
+
+/** The time after which a search counts as long, in seconds. */
+const LONG_SEARCH = 10;
+
+/** Adds a profile, which is measured only once, to the progress reports of a long breadth-first search. */
+export function withProfile(search: Search, options: SearchOptions): SearchOptions {
+  if (options.strategy !== 'bfs' || options.onProgress === undefined) return options;
+  let profile: StateProfile | undefined;
+  return {
+    ...options,
+    onProgress(progress) {
+      if (progress.seconds >= LONG_SEARCH) profile ??= profileOf(search);
+      options.onProgress?.({ ...progress, ...(profile && { profile }) });
+    },
   };
 }
 

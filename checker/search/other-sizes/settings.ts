@@ -1,56 +1,40 @@
-/** Classifies the settings of a spec, which decides how `check --for` and the remedies may change them. */
+/** Classifies the settings of a spec, which decides how `check --for` may change them. */
 
 import { ignoringErrors } from '../../language/errors.ts';
 import { settingName } from '../../language/former-names.ts';
 import type { Parameter, ParameterValues } from '../../language/model/parameters.ts';
-import {
-  type ChosenSettings,
-  faultSettingsOf,
-  isFaultSetting,
-} from '../../language/spec/faults.ts';
+import { type ChosenSettings, isFaultSetting } from '../../language/spec/faults.ts';
 import { type Spec, spreadName } from '../../language/spec/spec.ts';
 import { changesModel } from '../../language/spec/variant.ts';
 
-/**
- * A setting with a size. Raising a bound or a fault budget only adds executions. Another process count makes a different system, with other
- * majorities for example, and any other parameter may be a quorum or a timeout on which the design depends.
- */
+/** A setting with a size. Raising a bound only adds executions. Another process count makes a different system, with other majorities for example. */
 export interface IntegerSetting {
   readonly name: string;
-  readonly kind: 'process count' | 'parameter' | 'bound' | 'fault budget';
+  readonly kind: 'process count' | 'bound';
   readonly max: number;
 }
 
-/** The integer settings of a spec: its model's parameters, then its bounds, then its fault budgets. @param scopes the parameters of its scopes */
-export function classifySettings(
+/**
+ * The settings that `check --for` may raise, process counts first. Fault budgets are assumptions of the protocol, and any other parameter
+ * may be a quorum or a timeout on which the design depends, so those stay.
+ * @param scopes the parameters of the spec's scopes
+ */
+export function settingsToWiden(
   spec: Spec,
   scopes: readonly ParameterValues[],
 ): readonly IntegerSetting[] {
-  const { model } = spec;
   // Each family of rising numbers has a bound on the difference between its values (its spread).
   const bounds = [...Object.keys(spec.bounds), ...spec.rising.map(spreadName)];
-  // The parameters of a state-machine model may be named like faults.
-  const faults: readonly string[] =
-    model.kind === 'protocol' || model.isAsync ? faultSettingsOf(spec) : [];
-  const kindOf = (name: string): IntegerSetting['kind'] => {
-    if (bounds.includes(name)) return 'bound';
-    if (faults.includes(name)) return 'fault budget';
-    return scopes.some((scope) => isProcessCount(spec, name, scope))
-      ? 'process count'
-      : 'parameter';
-  };
-  return [...new Set([...Object.keys(model.parameters), ...bounds, ...faults])].flatMap((name) => {
-    const parameter = spec.parameters[name];
-    return parameter?.type === 'integer' ? { name, kind: kindOf(name), max: parameter.to } : [];
-  });
+  return [...new Set([...Object.keys(spec.model.parameters), ...bounds])].flatMap(
+    (name): IntegerSetting[] => {
+      const parameter = spec.parameters[name];
+      if (parameter?.type !== 'integer') return [];
+      if (bounds.includes(name)) return [{ name, kind: 'bound', max: parameter.to }];
+      const isCount = scopes.some((scope) => isProcessCount(spec, name, scope));
+      return isCount ? [{ name, kind: 'process count', max: parameter.to }] : [];
+    },
+  );
 }
-
-/** The settings that `check --for` may raise, process counts first. Fault budgets are assumptions of the protocol, so they stay. */
-export const settingsToWiden = (
-  spec: Spec,
-  scopes: readonly ParameterValues[],
-): readonly IntegerSetting[] =>
-  classifySettings(spec, scopes).filter(({ kind }) => kind === 'process count' || kind === 'bound');
 
 /** The option of `check` that a report suggests for trying larger settings; undefined if there are none. */
 export function largerSettingsOption(

@@ -4,7 +4,7 @@ import { CoveringSearch } from '../../../checker/search/covering/search.ts';
 import { compile } from '../../../checker/search/fast-engine/compile.ts';
 import { pbftSpec } from '../../../specs/pbft.ts';
 import { searching } from '../../reference/agreement.ts';
-import { simplex } from '../other-sizes/remedies/simplex.ts';
+import { simplex } from './simplex.ts';
 
 /** Searches until the first property is violated, and lists the activities that the progress line would show. */
 function run(declared: Configuration) {

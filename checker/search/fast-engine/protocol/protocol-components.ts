@@ -68,6 +68,10 @@ export class ProtocolComponents implements Components {
     return this.#processStates[process]!.inboxOf(vectors[index + process]!);
   }
 
+  noteEnvironmentRead(): void {
+    this.#values.isEnvironmentRead = true;
+  }
+
   fieldOf(local: number, field: number): number {
     if (field === EMPTINESS) return Number(this.#values.inboxes.hasMessages(local));
     return this.#fields.valueIn(this.#values.stateOf(local), field);
@@ -220,10 +224,12 @@ class TrackedWorld implements World<unknown> {
   }
 
   get faults(): World<unknown>['faults'] {
+    this.#components.noteEnvironmentRead();
     return this.#components.faultsSoFar(this.#reader);
   }
 
   get inFlight(): List<Envelope> {
+    this.#components.noteEnvironmentRead();
     return this.#components.inFlight(this.#reader);
   }
 
@@ -232,14 +238,17 @@ class TrackedWorld implements World<unknown> {
   }
 
   get isPaused(): World<unknown>['isPaused'] {
+    this.#components.noteEnvironmentRead();
     return (id) => this.#runtimeOf(id)?.status === 'paused';
   }
 
   get isByzantine(): World<unknown>['isByzantine'] {
+    this.#components.noteEnvironmentRead();
     return (id) => this.#runtimeOf(id)?.status === 'byzantine';
   }
 
   get isCut(): World<unknown>['isCut'] {
+    this.#components.noteEnvironmentRead();
     return (from, to) => this.#components.isCut(this.#reader, from, to);
   }
 
@@ -248,10 +257,12 @@ class TrackedWorld implements World<unknown> {
   }
 
   get remaining(): World<unknown>['remaining'] {
+    this.#components.noteEnvironmentRead();
     return (id, timer) => this.#components.ticks(this.#runtimeOf(id), timer);
   }
 
   get now(): World<unknown>['now'] {
+    this.#components.noteEnvironmentRead();
     return (id) => this.#runtimeOf(id)?.clock;
   }
 

@@ -1,4 +1,4 @@
-// First drafts whose searches do not finish, each for another reason. Each takes the fields that a remedy adds.
+// First drafts whose searches do not finish, each for another reason. Each takes the fields that a next step adds.
 
 import { List, Map, Set } from 'immutable';
 import {
@@ -62,21 +62,6 @@ export function election(
     ...fields,
   });
 }
-
-/** Its violation needs no fault, but the faults hide it from a short search. */
-export const forbiddenElection = spec(
-  protocol({ name: 'election', roles: () => ({ node: { count: 2, role: elector(1) } }) }),
-  {
-    about,
-    faults: { crash: 9, restart: 9, loss: 9, duplication: 2 },
-    properties: [
-      invariant(
-        'nobody is elected',
-        ({ node }, { inFlight }) => inFlight.size > 9 || node.every(({ votes }) => votes.size < 2),
-      ),
-    ],
-  },
-);
 
 /** With `hasFavourite`, the first worker stops early, so that the workers are not interchangeable. */
 export function workers(fields: object, hasFavourite = false) {
@@ -206,39 +191,6 @@ export function forwarding(fields: object) {
   });
 }
 
-/** It has (laps + 1) ** runners states. At the sizes that `isBroken` selects, the deepest one is a violation. */
-export function relay(
-  isBroken: (size: { runners: number; laps: number }) => boolean,
-  fields: object = {},
-) {
-  const model = system({
-    name: 'relay',
-    parameters: { runners: integer(6, { from: 1, to: 9 }), laps: integer(6, { from: 1, to: 9 }) },
-    define: ({ runners, laps }) => {
-      const left = List(Array.from({ length: runners }, () => laps));
-      return behaviour(
-        { left, isBroken: isBroken({ runners, laps }) },
-        {
-          run: forEach(
-            [...left.keys()],
-            ({ left }, id) => left.get(id, 0) > 0 && { left: left.set(id, left.get(id, 0) - 1) },
-          ),
-        },
-      );
-    },
-  });
-  return spec(model, {
-    about,
-    properties: [
-      invariant(
-        'no false finish',
-        ({ left, isBroken }) => !isBroken || left.some((laps) => laps > 0),
-      ),
-    ],
-    ...fields,
-  });
-}
-
 export const meter = spec(
   system({
     name: 'meter',
@@ -249,4 +201,21 @@ export const meter = spec(
       ),
   }),
   { about, properties: [invariant('all is billed', ({ used, billed }) => used === billed)] },
+);
+
+/** It has 11³ = 1,331 states. */
+export const cube = spec(
+  system({
+    name: 'cube',
+    define: () =>
+      behaviour(
+        { a: 0, b: 0, c: 0 },
+        {
+          a: ({ a }) => a < 10 && { a: a + 1 },
+          b: ({ b }) => b < 10 && { b: b + 1 },
+          c: ({ c }) => c < 10 && { c: c + 1 },
+        },
+      ),
+  }),
+  { about, properties: [invariant('small', ({ a, b, c }) => a + b + c <= 30)] },
 );

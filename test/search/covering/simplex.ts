@@ -10,7 +10,7 @@ import {
   some,
   spec,
   vocabulary,
-} from '../../../../checker/index.ts';
+} from '../../../checker/index.ts';
 
 // A block is its chain: one letter for each round, '-' for an empty round.
 type Message =

@@ -1,0 +1,89 @@
+/** The next steps for a role with several processes. */
+
+import { groupBy } from '../../../language/collections.ts';
+import { ignoringErrors } from '../../../language/errors.ts';
+import type { ModelInstance } from '../../../language/model/instance.ts';
+import { isLiveness } from '../../../language/property/property.ts';
+import type { Configuration } from '../../../language/spec/configuration.ts';
+import { initialExecutions, lastStateOf } from '../../../search/trace/execution.ts';
+import {
+  configureWith,
+  lineToRepeat,
+  type NextStep,
+  type UnfinishedScope,
+} from './unfinished-scope.ts';
+
+/** A single process of a role has no conflicts, so a role with this many is not worth shrinking. */
+const MIN_COUNT = 2;
+
+/** A sweep prints its table at the end, so each of its sizes needs a limit. */
+const SWEEP_LIMIT = ['--max-seconds', '30'];
+
+/** The roles of a protocol with their processes, the largest first. */
+const rolesOf = ({ kind, processes }: ModelInstance) =>
+  kind === 'protocol'
+    ? [...groupBy(processes, ({ roleName }) => roleName)].sort(
+        ([, a], [, b]) => b.length - a.length,
+      )
+    : [];
+
+export function declareSymmetry({ scope, usesSymmetry }: UnfinishedScope): NextStep | undefined {
+  const isRuledOut = scope.properties.some(({ kind }) => isLiveness(kind) || kind === 'refinement');
+  if (isRuledOut || !usesSymmetry) return undefined;
+  const roles = rolesOf(scope.model)
+    .filter(([, all]) => all.length > 1 && !all.some(({ symmetric }) => symmetric))
+    .filter(([, all]) => startAlike(scope, all))
+    .map(([role]) => role);
+  if (roles.length === 0) return undefined;
+  return [
+    `If the processes of role ${roles.join(' or ')} are interchangeable, add this next to its count. Holds tests the declaration.`,
+    'symmetric: true,',
+  ];
+}
+
+/** Whether some processes have the same initial states, apart from the ids in them. */
+function startAlike(scope: Configuration, processes: ModelInstance['processes']): boolean {
+  const states = initialExecutions(scope).map((start) => start.system.jsonOf(lastStateOf(start)));
+  const withoutIds = (key: string, value: unknown) => (key === '#id' ? '' : value);
+  const starts = processes.map(({ id }) =>
+    states
+      .map((state) => JSON.stringify(state[String(id)], withoutIds))
+      .sort()
+      .join(),
+  );
+  return new Set(starts).size === 1;
+}
+
+export function useFewerProcesses(search: UnfinishedScope): NextStep | undefined {
+  const caveat =
+    'Bugs often show at small sizes, but a pass covers only those, and any quorum must fit them.';
+  for (const [role, { length }] of rolesOf(search.scope.model)) {
+    if (length <= MIN_COUNT) break;
+    const setting = settingOfCount(search, role, length);
+    if (setting === undefined)
+      return [`Lower the count of role ${role}. ${caveat}`, `count: ${MIN_COUNT},`];
+    const values = lowerValues(search, setting);
+    if (values[0] === undefined) continue;
+    const sweep = ['--sweep', `${setting}=${values.join()}`, ...SWEEP_LIMIT];
+    return [`Check fewer processes. ${caveat}`, lineToRepeat(search, [setting, values[0]], sweep)];
+  }
+  return undefined;
+}
+
+/** The parameter that gives a role fewer processes if it is lowered. */
+function settingOfCount({ spec: { model }, scope }: UnfinishedScope, role: string, count: number) {
+  return Object.keys(model.parameters).find((name) => {
+    const value = scope.parameters[name];
+    if (typeof value !== 'number') return false;
+    const smaller = ignoringErrors(() =>
+      model.instantiate({ ...scope.parameters, [name]: value - 1 }),
+    );
+    return smaller && smaller.processes.filter(({ roleName }) => roleName === role).length < count;
+  });
+}
+
+/** The positive values below the current one that the spec allows, in ascending order. */
+const lowerValues = (search: UnfinishedScope, name: string): readonly number[] =>
+  Array.from({ length: Number(search.scope.parameters[name]) - 1 }, (_, index) => index + 1).filter(
+    (value) => configureWith(search, { [name]: value }),
+  );
