@@ -132,7 +132,7 @@ describe.skipIf(missingRedis)('a real Redis client', () => {
 });
 
 describe.skipIf(missingRedis)('a check with a real server', () => {
-  test('says that late requests to it were not tried, and tries late calls to a fake beside it', async () => {
+  test('tries late calls to a fake beside it', async () => {
     server.command('del', 'n');
     const cache = redis(`redis://${HOST}:${server.port}`);
     const client = clientOf(server.port);
@@ -161,10 +161,6 @@ describe.skipIf(missingRedis)('a check with a real server', () => {
       faults: { crash: 1 },
       properties: [invariant('one mail', ({ mailer }) => mailer.sent <= 1)],
     });
-    const { reexecution } = await check(mail);
-    expect(reexecution?.caveats.join(' ')).toContain(
-      'reaches a real server afterwards was not tried',
-    );
     const { counterexample } = await check(mail, { set: { restart: 1 } });
     expect(counterexample?.text).toContain('mailer.send(), sent before the crash');
   });

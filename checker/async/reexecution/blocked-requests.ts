@@ -3,7 +3,6 @@
  * timeout or a lost connection. Where a server could do one thing or another, the search explores each as a step.
  */
 
-import { abandonedRequestWarning } from '../servers/sessions/findings.ts';
 import { shortenStatement } from '../tasks/step-text.ts';
 import { byLabel, type EnabledStep, type TaskActor } from './enabled-step.ts';
 import type { RequestTracker } from './request-tracker.ts';
@@ -62,16 +61,6 @@ export class BlockedRequests {
     for (const connection of expired)
       if (connection.pending && !connection.pending.response) await connection.timeOut();
     return expired.length > 0;
-  }
-
-  /** A crash keeps the task's connections for its next incarnation, so their statements cannot continue. */
-  noteCrash(task: Task): void {
-    if (!this.#context.hasBudget('restart')) return;
-    for (const connection of this.#context.servers.connections) {
-      const request = connection.pending?.request;
-      if (request?.task === task && connection.waitsToCommit && !connection.isAbandoned)
-        connection.warn(abandonedRequestWarning(request, 'crashed while it waited for a lock in'));
-    }
   }
 
   /** The choices that a server must make before anything else happens. */

@@ -14,6 +14,7 @@ import {
 } from './enabled-step.ts';
 import type { ExecutionEnvironment } from './execution-environment.ts';
 import { FakeSteps } from './fake-steps.ts';
+import { HalfOpenSteps } from './half-open-steps.ts';
 import type { LiveFakes } from './live-fakes.ts';
 import type { LiveProgram } from './program.ts';
 import { RequestTracker } from './request-tracker.ts';
@@ -36,7 +37,8 @@ export class Execution implements StepContext {
   readonly caveats = new Set<string>();
   readonly #requests = new RequestTracker(this);
   readonly blocked = new BlockedRequests(this, this.#requests);
-  readonly serverSteps = new ServerSteps(this, this.#requests, this.blocked);
+  readonly halfOpen = new HalfOpenSteps(this);
+  readonly serverSteps = new ServerSteps(this, this.#requests, this.blocked, this.halfOpen);
   readonly timerSteps = new TimerSteps(this);
   /** The keys of the steps that were taken. */
   readonly schedule: string[] = [];
@@ -48,7 +50,7 @@ export class Execution implements StepContext {
   readonly #fakeSteps = new FakeSteps(this);
   readonly #budgets: Record<LiveFault, number>;
   /** Every incarnation, and those of them that the servers and fakes know to be gone. */
-  readonly #incarnations: Task[];
+  readonly incarnations: Task[];
   readonly #disconnected = new Set<Task>();
   #isFinished = false;
 
@@ -71,7 +73,7 @@ export class Execution implements StepContext {
           new Task({ name: original + suffix, original, code, connect }, environment),
       ),
     );
-    this.#incarnations = [...this.tasks];
+    this.incarnations = [...this.tasks];
   }
 
   hasBudget = (fault: LiveFault): boolean => this.#budgets[fault] > 0;
@@ -93,22 +95,22 @@ export class Execution implements StepContext {
   enabledSteps(): readonly NamedStep[] {
     const names = this.tasks.map(({ name }) => name);
     if (this.#isFinished) return [];
-    const choices = this.serverSteps.choices();
+    const choices = [...this.serverSteps.choices(), ...this.halfOpen.overdue()];
     if (choices.length > 0) return nameSteps(choices, names);
     const candidates = [
       ...taskSteps(this),
       ...this.serverSteps.enabled(),
       ...this.#fakeSteps.enabled(),
       ...this.timerSteps.enabled(),
+      ...this.halfOpen.crashes(),
     ].filter(({ budget }) => budget === undefined || this.hasBudget(budget));
     const ready = this.environment.mode.isSerial ? this.#withoutOverlap(candidates) : candidates;
     // A restart or a late commit may come at any time, so it does not keep the clock from moving.
     const running = ready.filter(
       (step) => isNonFault(step) && step.kind !== 'choice' && step.budget === undefined,
     );
-    const timeSteps =
-      running.length === 0 ? this.timerSteps.enabledAfterWaiting() : this.#pauses(running);
-    const all = [...ready, ...timeSteps];
+    const timeSteps = running.length === 0 ? this.#waits() : this.#pauses(running);
+    const all = [...ready, ...timeSteps, ...this.halfOpen.enabled(ready)];
     if (!this.environment.mode.isSerial) all.push(...this.#fakeSteps.commitFaults(all));
     return nameSteps(all.length === 0 || all.some(isNonFault) ? all : [this.#end(), ...all], names);
   }
@@ -118,6 +120,10 @@ export class Execution implements StepContext {
     const continuing = direct.filter((step) => !isStart(step));
     const isWaiting = this.tasks.some(({ unfinishedCalls }) => unfinishedCalls.length > 0);
     return isWaiting || continuing.length > 0 ? continuing : direct;
+  }
+
+  #waits(): readonly EnabledStep[] {
+    return this.halfOpen.stopsClock ? [] : this.timerSteps.enabledAfterWaiting();
   }
 
   #pauses(running: readonly EnabledStep[]): readonly EnabledStep[] {
@@ -152,6 +158,7 @@ export class Execution implements StepContext {
     if (lines.at(-1) !== previous) noteStep(step, lines.at(-1));
     for (const task of this.tasks) if (task.isDown) await this.crash(task);
     this.blocked.endStep();
+    await this.halfOpen.endStep(step);
   }
 
   /** @param unwinds whether crashed tasks still get errors and immediates. Pools of real connections need that to recover. */
@@ -173,7 +180,6 @@ export class Execution implements StepContext {
     // A task that has died of an error is down already.
     if (!task.isDown) this.#fakeSteps.noteCrash(task);
     task.isDown = true;
-    this.blocked.noteCrash(task);
     await this.servers.crash(task);
     this.fakes.notifyOfCrash(task);
     await this.settle();
@@ -183,13 +189,14 @@ export class Execution implements StepContext {
   restart(task: Task): Task {
     const next = new Task(task.definition, this.environment, task);
     this.tasks[this.tasks.indexOf(task)] = next;
-    this.#incarnations.push(next);
+    this.incarnations.push(next);
     return next;
   }
 
   /** Lets unfinished code unwind without any effect, so that the pools and locks that outlive this execution are free again. */
   async abandon(): Promise<void> {
-    const all = this.#incarnations;
+    await this.halfOpen.closeAll();
+    const all = this.incarnations;
     const isUnfinished = () => all.some(({ unfinishedCalls }) => unfinishedCalls.length > 0);
     const hasRequests = this.servers.connections.some(
       (connection) => connection.pending ?? connection.queue[0],

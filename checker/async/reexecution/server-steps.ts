@@ -16,6 +16,7 @@ import {
   responseFaultSteps,
   type TaskActor,
 } from './enabled-step.ts';
+import type { HalfOpenSteps } from './half-open-steps.ts';
 import type { RequestTracker } from './request-tracker.ts';
 import type { Connection, StepContext } from './step-context.ts';
 import { type LoggedStep, WAITS } from './step-log.ts';
@@ -30,6 +31,7 @@ export class ServerSteps {
   readonly #context: StepContext;
   readonly #requests: RequestTracker;
   readonly #blocked: BlockedRequests;
+  readonly #halfOpen: HalfOpenSteps;
   /** The connection whose commit or response the last step has deferred. */
   #justDeferred: Connection | undefined;
   /** The requests whose responses are late only so that a message can arrive first. */
@@ -37,10 +39,16 @@ export class ServerSteps {
   /** The lines about each connection's present statement. */
   readonly #lines = new Map<Connection, readonly LoggedStep[]>();
 
-  constructor(context: StepContext, requests: RequestTracker, blocked: BlockedRequests) {
+  constructor(
+    context: StepContext,
+    requests: RequestTracker,
+    blocked: BlockedRequests,
+    halfOpen: HalfOpenSteps,
+  ) {
     this.#context = context;
     this.#requests = requests;
     this.#blocked = blocked;
+    this.#halfOpen = halfOpen;
   }
 
   beginStep(): void {
@@ -57,10 +65,12 @@ export class ServerSteps {
   /** Which connection of a pool a task gets varies, so the steps are ordered by their statements. */
   enabled(): readonly EnabledStep[] {
     return this.#context.servers.connections
+      .filter(({ isHalfOpen }) => !isHalfOpen)
       .flatMap((connection) => [
         ...this.#sendSteps(connection),
         ...this.#responseSteps(connection),
         ...this.#messageSteps(connection),
+        ...this.#idleLossSteps(connection),
       ])
       .toSorted(byLabel);
   }
@@ -90,6 +100,13 @@ export class ServerSteps {
       ...responseFaultSteps(actor, label, RESPONSE_FAULTS.filter(this.#context.hasBudget), send),
       { actor, label, kind: 'fault', budget: 'loss', tag: 'lost', take: lose },
     ];
+    const reset = () => {
+      const text = `the connection is reset while ${shortenStatement(request.text)} is on its way`;
+      this.#context.log(actor, () => text);
+      return this.#disconnect(actor.task, () => this.#halfOpen.reset(connection, actor));
+    };
+    if (connection.canOutliveClient)
+      steps.push({ actor, label, kind: 'fault', budget: 'loss', tag: 'half-open', take: reset });
     const defer = () => send(undefined, true);
     if (canDeferCommit && this.#hasConcurrentWork(actor, connection))
       steps.push({ actor, label, kind: 'deferral', tag: 'uncommitted', take: defer });
@@ -146,6 +163,34 @@ export class ServerSteps {
     return [{ actor, kind: 'progress', tag: 'message', label: 'receives a message', take }];
   }
 
+  #idleLossSteps(connection: Connection): readonly EnabledStep[] {
+    const { lastTask: task, holdsLocks, hasSubscriptions, pending, queue, server } = connection;
+    const { hasBudget, environment, caveats, servers } = this.#context;
+    const isIdle = pending === undefined && queue.length === 0;
+    if (!hasBudget('loss') || !isIdle || !(holdsLocks || hasSubscriptions)) return [];
+    // No code would set such a session up again for the next execution.
+    if (task?.environment !== environment) {
+      caveats.add(olderSession(server));
+      return [];
+    }
+    if (task.isDown) return [];
+    const actor = { task, call: task.call };
+    const label = `loses its idle connection to ${server}, with its ${holdsLocks ? 'locks' : 'subscriptions'}`;
+    const take = async () => {
+      this.#context.log(actor, () => label);
+      const { timers } = task.host;
+      const [oldTimers, count] = [timers.pending(), servers.connections.length];
+      await this.#drop(connection, task);
+      await this.#context.settle();
+      // No task may be waiting for a subscriber with a long back-off, but later executions need it.
+      if (!hasSubscriptions || servers.connections.length >= count) return;
+      const isBackOff = (id: number) => !oldTimers.has(id) && !environment.isUserTimer(id);
+      const backOff = [...timers.pending().keys()].find(isBackOff);
+      if (backOff !== undefined) task.run(() => timers.fire(backOff));
+    };
+    return [{ actor, label, kind: 'fault', budget: 'loss', tag: 'disconnected', take }];
+  }
+
   async #receive(
     connection: Connection,
     actor: TaskActor,
@@ -177,11 +222,16 @@ export class ServerSteps {
     else if (fault === undefined) await this.#requests.deliver(connection, actor.task, lines);
   }
 
-  async #drop(connection: Connection, task: Task): Promise<void> {
+  #drop(connection: Connection, task: Task): Promise<void> {
+    return this.#disconnect(task, () => connection.drop(task));
+  }
+
+  /** Closes a connection of a task, and lets its driver reconnect. */
+  async #disconnect(task: Task, close: () => Promise<void>): Promise<void> {
     task.hasLostConnection = true;
     const { timers } = task.host;
     const oldTimers = timers.pending();
-    await connection.drop(task);
+    await close();
     await this.#context.settle();
     for (const [id, { wait }] of timers.pending())
       if (!oldTimers.has(id) && wait <= RECONNECT) task.run(() => timers.fire(id));
@@ -195,12 +245,17 @@ export class ServerSteps {
   }
 }
 
+const olderSession = (server: string): string =>
+  `An idle connection to ${server} never broke, because its subscription or lock is older than the tasks. To explore that, subscribe or lock inside a task.`;
+
 function problemOf(pending: Connection['pending']): string | undefined {
   if (pending?.response) return pending.response.text.startsWith('✗') ? 'fails' : undefined;
   return pending?.blockers.length ? WAITS : undefined;
 }
 
 function waitText(blockers: readonly Connection[]): string {
-  const names = [...new Set(blockers.flatMap(({ lastTask }) => lastTask?.name ?? []))].sort();
+  const holderOf = ({ lastTask, isHalfOpen }: Connection) =>
+    lastTask ? `${isHalfOpen ? 'the old session of ' : ''}${lastTask.name}` : [];
+  const names = [...new Set(blockers.flatMap(holderOf))].sort();
   return names.length === 0 ? '→ waits' : `→ waits for ${names.join(' and ')}`;
 }

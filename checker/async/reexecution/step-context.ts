@@ -17,6 +17,10 @@ export interface StepContext {
   readonly fakes: LiveFakes;
   /** The present incarnation of each task. */
   readonly tasks: readonly Task[];
+  /** Also the earlier ones, whose code may still unwind. */
+  readonly incarnations: readonly Task[];
+  /** The keys of the steps that were taken. */
+  readonly schedule: readonly string[];
   /** The task or request whose step this is. */
   readonly current: TaskActor | undefined;
   /** Sentences that the verdict must include because of this execution. */

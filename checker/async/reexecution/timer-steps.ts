@@ -41,10 +41,10 @@ export class TimerSteps {
    * @param ofTasks whether the shortest timers of tasks count as such, besides those of fakes
    */
   automaticTimers(ofTasks: boolean): () => boolean {
-    const { fakes, tasks } = this.#context;
+    const { fakes, incarnations } = this.#context;
     let count = 0;
     return () => {
-      const eligible = ofTasks ? tasks : [];
+      const eligible = ofTasks ? incarnations : [];
       const timer = [...eligible.flatMap(timersOf), ...timersIn(fakes.host)].find(
         ({ wait, isNext, task }) => wait <= 1 && (isNext || task !== undefined),
       );

@@ -5,6 +5,7 @@
 
 import type { Socket } from 'node:net';
 import { type DivertedReads, divertReads } from './socket-reader.ts';
+import { interceptClose, takeOver } from './socket-takeover.ts';
 import { writeDirectly } from './sockets.ts';
 import type { Codec, CodecListener, WireRequest, WireResponse } from './wire.ts';
 
@@ -24,10 +25,13 @@ interface Injection<Wire> {
 
 /** An intercepted socket, in terms of whole requests and responses. Holds can also send requests of its own on it. */
 export class Channel<Wire extends WireRequest> {
-  readonly socket: Socket;
+  /** The socket that leads to the server. It is the client's until `closeClientEnd`. */
+  socket: Socket;
+  hasClient = true;
   readonly #codec: Codec<Wire>;
   readonly #listener: ChannelListener;
-  readonly #reads: DivertedReads;
+  #reads: DivertedReads;
+  #stopIntercepting: (() => void) | undefined;
   #injection: Injection<Wire> | undefined;
   #hasEnded = false;
 
@@ -35,8 +39,7 @@ export class Channel<Wire extends WireRequest> {
     this.socket = socket;
     this.#codec = codec;
     this.#listener = listener;
-    this.#reads = divertReads(socket, (bytes) => (bytes ? this.#read(bytes) : this.#end()));
-    socket.prependOnceListener('close', this.#close);
+    this.#reads = this.#listen();
   }
 
   get isOpen(): boolean {
@@ -76,9 +79,31 @@ export class Channel<Wire extends WireRequest> {
     });
   }
 
+  /** Closes the client's socket without notifying the server. Whatever is passed to the client from now on is discarded. */
+  closeClientEnd(error?: Error): void {
+    const client = this.socket;
+    this.allowClose();
+    client.off('close', this.#close);
+    this.#reads.undo();
+    this.socket = takeOver(client);
+    this.#reads = this.#listen();
+    this.hasClient = false;
+    client.destroy(error);
+  }
+
+  /** Until `allowClose`, the client can close only its own end. */
+  preventClose(): void {
+    this.#stopIntercepting = interceptClose(this.socket, () => this.closeClientEnd());
+  }
+
+  allowClose(): void {
+    this.#stopIntercepting?.();
+  }
+
   /** Closes the socket without notifying the client, whose code therefore never continues. */
   closeSilently(): void {
     this.#endInjection();
+    this.allowClose();
     this.socket.removeAllListeners().on('error', () => undefined);
     this.socket.destroy();
   }
@@ -90,6 +115,11 @@ export class Channel<Wire extends WireRequest> {
     this.#reads.undo();
     if (request.length > 0) writeDirectly(this.socket, request);
     this.toClient(response);
+  }
+
+  #listen(): DivertedReads {
+    this.socket.prependOnceListener('close', this.#close);
+    return divertReads(this.socket, (bytes) => (bytes ? this.#read(bytes) : this.#end()));
   }
 
   #read(bytes: Buffer): void {
@@ -117,6 +147,7 @@ export class Channel<Wire extends WireRequest> {
 
   #end(): void {
     this.#hasEnded = true;
+    this.allowClose();
     this.#endInjection();
     this.#listener.onEnd();
     this.toClient(this.#codec.takeIncomplete().response);

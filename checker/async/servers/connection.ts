@@ -44,6 +44,8 @@ interface InFlightRequest<Task extends TaskRef, Wire extends WireRequest> {
   blockers: readonly ServerConnection<Task>[];
 }
 
+const resetError = () => Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
+
 /** The scheduling of one connection's requests. A subclass adds what depends on the protocol. */
 export abstract class ProxiedConnection<
   Task extends TaskRef,
@@ -56,9 +58,16 @@ export abstract class ProxiedConnection<
   readonly channel: Channel<Wire>;
   inFlight: InFlightRequest<Task, Wire> | undefined;
   lastTask: Task | undefined;
+  isHalfOpen = false;
   protected readonly proxy: ProxyState<Task>;
   readonly #codec: Codec<Wire>;
   #isReleased = false;
+  /** The requests that the client has written since the connection became half-open. */
+  readonly #stalled: QueuedRequest<Task, Wire>[] = [];
+  /** The responses that the client will receive together with the next one. */
+  readonly #withheld: Buffer[] = [];
+  /** Whether the execution of a prepared statement is a step of its own. */
+  #holdsExecution = false;
 
   constructor(socket: Socket, codec: Codec<Wire>, proxy: ProxyState<Task>) {
     this.proxy = proxy;
@@ -76,6 +85,7 @@ export abstract class ProxiedConnection<
   abstract readonly server: string;
   abstract readonly isInTransaction: boolean;
   abstract readonly holdsLocks: boolean;
+  abstract readonly hasSubscriptions: boolean;
   abstract readonly canDeferCommit: boolean;
   abstract readonly hasDeferredCommit: boolean;
   /** Whether the connection points to a database of the world. */
@@ -118,6 +128,25 @@ export abstract class ProxiedConnection<
     return request;
   }
 
+  /** Sends the waiting requests of a task on a new socket too, unless they depend on this session. */
+  copyRequests(_task: Task): Socket | undefined {
+    return undefined;
+  }
+
+  /** Whether other sessions could notice that this request has run. */
+  protected hasEffect(request: Wire): boolean {
+    return this.mayCommit(request);
+  }
+
+  /** Whether the server would send the present response together with that to a request in `queue`. */
+  protected get isInBatch(): boolean {
+    return false;
+  }
+
+  protected onlyPrepares(_request: Wire): boolean {
+    return false;
+  }
+
   /** Whether the request in flight only prepares a statement, which the same step then executes. */
   protected get isPreparing(): boolean {
     return false;
@@ -157,13 +186,30 @@ export abstract class ProxiedConnection<
     return this.channel.isOpen || this.waitsToCommit;
   }
 
+  get canOutliveClient(): boolean {
+    if (this.isHalfOpen || !this.channel.isOpen) return false;
+    const requests = this.pending?.isBlocked ? [this.pending.request, ...this.queue] : this.queue;
+    const matters = (request: Wire) => request.kind === 'step' && this.hasEffect(request);
+    return this.holdsLocks || requests.some(matters);
+  }
+
+  get stallsClient(): boolean {
+    return this.isHalfOpen && this.channel.hasClient;
+  }
+
+  get hasStalledTask(): boolean {
+    const isLiving = ({ task }: QueuedRequest<Task, Wire>) => task && !this.proxy.crashed.has(task);
+    return this.stallsClient && this.#stalled.some(isLiving);
+  }
+
   /** Receives the bytes that the client writes. */
   write(bytes: Buffer): void {
     const { scheduler, sandbox } = this.proxy;
     const task = scheduler.currentTask();
     const sender = task?.name ?? sandbox.callerName;
+    const queue = this.isHalfOpen ? this.#stalled : this.queue;
     for (const request of this.#codec.readRequests(bytes))
-      this.queue.push({ ...request, task, sender, stack: scheduler.captureStack?.() });
+      queue.push({ ...request, task, sender, stack: scheduler.captureStack?.() });
     this.proxy.hasUnseenRequest ||= this.next === undefined;
     this.#continue();
   }
@@ -172,16 +218,27 @@ export abstract class ProxiedConnection<
     const request = this.next;
     if (request === undefined) throw new Error('The connection has no request to send.');
     this.#rejectIfForbidden(request);
-    const prepared = await this.prepare(request, deferCommit);
+    const isPrepared = this.executesPrepared(request);
+    const prepared = isPrepared ? request : await this.prepare(request, deferCommit);
     this.queue.shift();
     this.#launch(request, true, prepared);
+  }
+
+  async sendPreparation(): Promise<boolean> {
+    this.#holdsExecution = this.next !== undefined && this.onlyPrepares(this.next);
+    if (this.#holdsExecution) await this.send();
+    return this.#holdsExecution;
   }
 
   deliver(): void {
     const { inFlight } = this;
     if (inFlight?.response === undefined) return;
+    const { request, isScheduled } = inFlight;
+    const isLost = this.isHalfOpen && isScheduled;
+    const response = isLost ? this.errorFor(request, 'crash') : inFlight.response;
     this.inFlight = undefined;
-    this.deliverToClient(inFlight.response, inFlight.request.task);
+    if (this.isInBatch) this.#withheld.push(response.bytes);
+    else this.deliverToClient(response, request.task);
   }
 
   deliverMessage(task: Task): void {
@@ -192,10 +249,36 @@ export abstract class ProxiedConnection<
   }
 
   async drop(task: Task): Promise<void> {
-    const error = Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' });
+    this.#deliverWithheld(task);
     this.queue.length = 0;
-    this.proxy.scheduler.runAs(task, () => this.channel.socket.destroy(error));
+    this.proxy.scheduler.runAs(task, () => this.channel.socket.destroy(resetError()));
     await this.awaitRelease();
+  }
+
+  resetClientEnd(task: Task): void {
+    this.isHalfOpen = true;
+    this.proxy.scheduler.runAs(task, () => this.channel.closeClientEnd(resetError()));
+    this.proxy.scheduler.onActivity();
+  }
+
+  /** Makes the connection half-open without telling the client. */
+  stallClient(): void {
+    this.isHalfOpen = true;
+    if (this.channel.hasClient) this.channel.preventClose();
+    this.deliver();
+  }
+
+  async closeServerEnd(): Promise<void> {
+    if (!this.channel.hasClient) {
+      this.queue.length = 0;
+      return this.abort();
+    }
+    await this.abandon();
+    this.channel.allowClose();
+    this.isHalfOpen = this.#holdsExecution = false;
+    this.proxy.hasChanged = true;
+    this.queue.push(...this.#stalled.splice(0));
+    this.#deliverWithheld(this.lastTask);
   }
 
   async abortAsVictim(): Promise<void> {
@@ -230,8 +313,7 @@ export abstract class ProxiedConnection<
   async awaitRelease(): Promise<void> {
     if (this.#isReleased) return;
     const unsent = this.queue.find((queued) => queued.kind === 'step' && !this.#hasCrashed(queued));
-    if (unsent?.task && this.mayCommit(unsent))
-      this.warn(abandonedRequestWarning(unsent, 'closed its connection right after writing'));
+    if (unsent?.task && this.mayCommit(unsent)) this.warn(abandonedRequestWarning(unsent));
     const isBlocked = this.inFlight?.isBlocked;
     if (this.isAbandoned && (isBlocked || !(await this.hasExited()))) return;
     // The server completes an orderly close by itself.
@@ -273,7 +355,7 @@ export abstract class ProxiedConnection<
     for (const message of this.messages.splice(0)) this.channel.toClient(message.bytes);
     this.#deliverIfResponded();
     const [request] = this.queue;
-    if (!request || this.inFlight || this.channel.isInjecting) return;
+    if (!request || this.inFlight || this.channel.isInjecting || this.isHalfOpen) return;
     if (this.#rejectionOf(request) !== undefined || this.#hasCrashed(request)) return;
     this.queue.shift();
     if (!this.#failIfOutsideWorld(request)) this.#launch(request, false);
@@ -281,6 +363,12 @@ export abstract class ProxiedConnection<
 
   /** Gives the client a response in the context of the task that asked, because clients with callbacks pass that context on. */
   protected deliverToClient({ bytes }: WireResponse, task: Task | undefined): void {
+    this.#withheld.push(bytes);
+    if (!this.isHalfOpen) this.#deliverWithheld(task);
+  }
+
+  #deliverWithheld(task: Task | undefined): void {
+    const bytes = Buffer.concat(this.#withheld.splice(0));
     if (task === undefined) this.channel.toClient(bytes);
     else this.proxy.scheduler.runAs(task, () => this.channel.toClient(bytes));
   }
@@ -323,7 +411,8 @@ export abstract class ProxiedConnection<
   }
 
   #needsNoStep(request: QueuedRequest<Task, Wire>): boolean {
-    return request.kind !== 'step' || request.task === undefined || this.executesPrepared(request);
+    if (request.kind !== 'step' || request.task === undefined) return true;
+    return !this.#holdsExecution && this.executesPrepared(request);
   }
 
   #isHarmless(request: QueuedRequest<Task, Wire>): boolean {
@@ -331,7 +420,7 @@ export abstract class ProxiedConnection<
   }
 
   #hasCrashed({ task }: QueuedRequest<Task, Wire>): boolean {
-    return task !== undefined && this.proxy.crashed.has(task);
+    return task !== undefined && !this.isHalfOpen && this.proxy.crashed.has(task);
   }
 
   #rejectionOf(request: QueuedRequest<Task, Wire>): string | undefined {

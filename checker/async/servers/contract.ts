@@ -96,12 +96,20 @@ export interface ServerConnection<Task extends TaskRef = TaskRef> {
   readonly isInTransaction: boolean;
   /** Whether the end of the connection would release a transaction or a lock. */
   readonly holdsLocks: boolean;
-  /** Whether the pending request waits in the server, and would then commit by itself. */
-  readonly waitsToCommit: boolean;
   /**
-   * Whether the connection has closed during such a wait. The server does not notice that, so the request continues unless `abort` ends it.
+   * Whether the connection has closed while a request that would commit by itself was waiting in the server. The server does not notice
+   * that, so the request continues unless `abort` ends it.
    */
   readonly isAbandoned: boolean;
+  readonly hasSubscriptions: boolean;
+  /** Whether it has locks, or requests with an effect, so that it would matter if the server's end closed later than the client's. */
+  readonly canOutliveClient: boolean;
+  /** Whether only the server's end is open. The requests in `queue` can still be sent, but `deliver` discards their responses. */
+  readonly isHalfOpen: boolean;
+  /** Whether it is half-open after a crash, and its client gets no response until `closeServerEnd`. */
+  readonly stallsClient: boolean;
+  /** Whether a task that has not crashed has written to that client. */
+  readonly hasStalledTask: boolean;
 
   /**
    * Sends `next`. Its response stays in `pending` until `deliver`.
@@ -119,10 +127,14 @@ export interface ServerConnection<Task extends TaskRef = TaskRef> {
    * response are lost.
    */
   drop(task: Task): Promise<void>;
+  /** If `next` only prepares a statement, sends it and returns true. The request that executes the statement then becomes `next`. */
+  sendPreparation(): Promise<boolean>;
+  /** Resets the connection for the client alone, which leaves it half-open. */
+  resetClientEnd(task: Task): void;
+  /** Ends the session of a half-open connection, and discards its requests. */
+  closeServerEnd(): Promise<void>;
   /** Ends the server's side of a connection that has closed. */
   abort(): Promise<void>;
-  /** Adds to the `findings` of the servers. */
-  warn(finding: Finding): void;
   /** Ends the wait of a deadlocked request. Its response is then the server's error for a deadlock. */
   abortAsVictim(): Promise<void>;
   /** Ends the wait of a blocking command as its timeout would. It then has a response. */
@@ -171,6 +183,11 @@ export interface Servers<Task extends TaskRef = TaskRef> {
    * its code unwinds and returns connections to their pool, and later ones stay in `queue`. Calling this again allows 20 more.
    */
   crash(task: Task): Promise<void>;
+  /**
+   * Exempts a session from the coming `crash` of its task, and returns the half-open connection that has its requests. The client's socket
+   * stays open, because later executions may need a client that cannot reconnect.
+   */
+  keepServerEnd(connection: ServerConnection<Task>, task: Task): ServerConnection<Task>;
   /** Moves `clock` forward, which lets keys expire and waiting statements time out. */
   passTime(milliseconds: number): Promise<void>;
   /** Skips one value of each sequence, so that this execution gets other ids. */

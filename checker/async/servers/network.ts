@@ -42,6 +42,9 @@ export class SocketInterceptor<Task extends TaskRef> implements Interceptor {
   }
 
   connect(socket: Socket, address: string): boolean {
+    const old = this.connections.get(socket);
+    // A client may use its socket again while the server's end of the old connection is open.
+    if (old?.isHalfOpen) this.connections.set(old.channel.socket, old);
     this.connections.delete(socket);
     if (!this.#isTaskRunning && quarantine.connect(socket, address)) return true;
     const isInWorld = this.#databases.some(({ endpoint }) => endpoint.address === address);

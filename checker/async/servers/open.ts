@@ -126,6 +126,7 @@ function interrupt<Task extends TaskRef>(
   if (awaited) process.stderr.write(`The check was still waiting for ${awaited}.\n`);
   servers.interruption = new DeadlinePassed();
   for (const connection of servers.connections)
-    if (connection.inFlight || connection.holdsLocks) connection.channel.closeSilently();
+    if (connection.inFlight || connection.holdsLocks || connection.isHalfOpen)
+      connection.channel.closeSilently();
   for (const database of databases) database.restoreBeforeExit();
 }

@@ -157,12 +157,21 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
   async crash(task: Task): Promise<void> {
     this.#proxy.crashed.set(task, ERRORS_AFTER_CRASH);
     const connections = this.connections.filter(
-      ({ lastTask, isAbandoned }) => lastTask === task && !isAbandoned,
+      ({ lastTask, isAbandoned, isHalfOpen }) => lastTask === task && !isAbandoned && !isHalfOpen,
     );
     // A blocked request must end before the lock that it waits for is released.
     for (const connection of connections) await connection.timeOut();
     for (const connection of connections) await connection.abandon();
     this.#proxy.hasChanged = true;
+  }
+
+  keepServerEnd(connection: ProxiedConnection<Task>, task: Task): ServerConnection<Task> {
+    const socket = connection.copyRequests(task);
+    const copy = socket && this.#network.connections.get(socket);
+    if (copy) copy.channel.hasClient = false;
+    const kept = copy ?? connection;
+    kept.stallClient();
+    return kept;
   }
 
   /** A statement that times out releases its locks, so the deadlines pass one at a time. */
@@ -197,7 +206,7 @@ export class ProxiedServers<Task extends TaskRef> implements Servers<Task>, Inte
     this.#proxy.isHolding = true;
     for (const connection of this.connections) {
       const requests = [connection.inFlight?.request, ...connection.queue];
-      if (requests.some((request) => request?.task !== undefined))
+      if (connection.isHalfOpen || requests.some((request) => request?.task !== undefined))
         connection.channel.closeSilently();
     }
     try {

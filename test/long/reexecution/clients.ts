@@ -37,7 +37,7 @@ export function clientsOf({ database, redisUrl, newPool, seed }: Setup) {
       onTestFinished(() => sql.end({ timeout: 0 }));
       return sql;
     },
-    async redis(options: Pick<RedisOptions, 'protocol'> = {}) {
+    async redis(options: Pick<RedisOptions, 'protocol' | 'retryStrategy'> = {}) {
       const client = new Redis(redisUrl, options);
       onTestFinished(() => client.disconnect());
       await client.ping();

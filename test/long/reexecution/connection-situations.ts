@@ -18,7 +18,7 @@ import {
 
 export function abandonedStatements(setup: Setup): void {
   const { db, transaction } = setup;
-  const { client, pool } = clientsOf(setup);
+  const { pool } = clientsOf(setup);
   const world = { db };
   const PAY = 'UPDATE accounts SET balance = balance + 5 WHERE id = 1';
   const report = () =>
@@ -62,11 +62,18 @@ export function abandonedStatements(setup: Setup): void {
     expect(result.properties.map(({ status }) => status)).toEqual(['holds', 'reached', 'reached']);
   });
 
-  test('a write that a crash or a close cuts off causes a warning', async () => {
-    const own = await client();
-    const crashing = { report, ann: () => own.query(PAY).then(ignore) };
+  test('a write that waits at a crash may commit after the restart', async () => {
+    const own = pool({});
+    async function ann() {
+      await sleep(50);
+      if (await valueOf(own, '(SELECT balance = 100 FROM accounts WHERE id = 1)'))
+        await own.query(PAY);
+    }
     const set = { crash: 1, restart: 1, interruptions: 0 };
-    expect(await verdictOf({ world, runs: crashing, set })).toBe('holds, abandoned-request');
+    expect(await verdictOf({ world, runs: { report, ann }, end: added(5), set })).toBe(END);
+  });
+
+  test('a write that a close cuts off causes a warning', async () => {
     const impatient = pool({ query_timeout: 600 });
     const runs = { ann: () => impatient.query(PAY).then(ignore, ignore) };
     expect(await verdictOf({ world, runs, set: { pause: 1 } })).toBe('holds, abandoned-request');

@@ -1,6 +1,7 @@
 import { afterAll, describe, test } from 'vitest';
 import { missingPostgres, missingRedis } from '../../servers.ts';
 import * as connections from './connection-situations.ts';
+import * as halfOpen from './half-open-situations.ts';
 import * as sessions from './session-situations.ts';
 import { startServers } from './setup.ts';
 
@@ -10,6 +11,6 @@ if (missing === undefined) {
   const setup = await startServers();
   await setup.seed();
   afterAll(setup.stop);
-  for (const [name, declare] of Object.entries({ ...sessions, ...connections }))
+  for (const [name, declare] of Object.entries({ ...sessions, ...connections, ...halfOpen }))
     describe(name, () => declare(setup));
 } else test.skip(missing, () => {});

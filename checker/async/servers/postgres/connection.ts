@@ -100,7 +100,12 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
   }
 
   get holdsLocks(): boolean {
-    return this.isInTransaction || this.codec.needsSync || this.#session.holdsLocks;
+    const hasImplicitTransaction = this.codec.needsSync && !(this.isHalfOpen && this.isPreparing);
+    return this.isInTransaction || hasImplicitTransaction || this.#session.holdsLocks;
+  }
+
+  get hasSubscriptions(): boolean {
+    return this.#session.channels.length > 0;
   }
 
   get addedChannels(): readonly string[] {
@@ -206,6 +211,14 @@ export class PostgresConnection<Task extends TaskRef> extends ProxiedConnection<
 
   protected mayCommit({ sql }: PostgresRequest): boolean {
     return this.#backends.mayWrite(sql) && !(this.isInTransaction && sql.fitsInTransaction);
+  }
+
+  protected override hasEffect({ sql }: PostgresRequest): boolean {
+    return !sql.onlyBegins && (sql.mayChangeSession || this.#backends.mayWrite(sql));
+  }
+
+  protected override onlyPrepares({ types }: PostgresRequest): boolean {
+    return types.includes('P') && !types.includes('E');
   }
 
   protected hasExited(): Promise<boolean> {

@@ -22,6 +22,8 @@ export interface Sql {
   /** Whether it may change the schema, or lock a whole table. */
   readonly mayChangeSchema: boolean;
   readonly listens: boolean;
+  /** Whether it begins a transaction, and does nothing else. */
+  readonly onlyBegins: boolean;
   /** Whether it may leave something in the session, apart from the user's functions that it calls. Only the server knows if it does. */
   readonly mayChangeSession: boolean;
 }
@@ -100,6 +102,7 @@ function analyze(sql: string): Sql {
     calls,
     mayChangeSchema: some(SCHEMA),
     listens: some(/^listen /),
+    onlyBegins: statements.length === 1 && some(/^(begin|start)\b/),
     mayChangeSession: kindOf(statements) !== 'housekeeping' && some(SESSION),
   };
 }

@@ -46,6 +46,10 @@ export class RedisCodec implements Codec<RedisRequest> {
     this.#changes = changes;
   }
 
+  get hasSubscriptions(): boolean {
+    return this.#counts.shards + this.#counts.others > 0;
+  }
+
   readRequests(bytes: Buffer): readonly RedisRequest[] {
     return this.#fromClient.read(bytes).map((frame) => {
       const command = itemsOf(frame.value).filter(Buffer.isBuffer);
@@ -92,7 +96,7 @@ export class RedisCodec implements Codec<RedisRequest> {
     const group = prefix === 's' ? 'shards' : 'others';
     const isAdded = Number(stringOf(count)) > this.#counts[group];
     this.#counts[group] = Number(stringOf(count));
-    this.#getsPlainMessages = !isPush && this.#counts.shards + this.#counts.others > 0;
+    this.#getsPlainMessages = !isPush && this.hasSubscriptions;
     const request = `${prefix}subscribe ${channel}`;
     if (negation) {
       if (this.subscriptions.delete(request)) this.#changes.noteUndone(request);

@@ -6,16 +6,17 @@
 import type { Socket } from 'node:net';
 import { ProxiedConnection, type ProxyState } from '../connection.ts';
 import type { TaskRef } from '../contract.ts';
+import type { Endpoint } from '../url.ts';
 import type { WireResponse } from '../wire.ts';
 import { RedisCodec, toWireResponse } from './codec.ts';
 import { mayLeaveDatabase, type RedisRequest, toRedisRequest, withoutTimeout } from './commands.ts';
 import { MARKER_KEY } from './keys.ts';
-import { type Command, ErrorReply } from './resp.ts';
+import { type Command, ErrorReply, encode } from './resp.ts';
 import { type Arities, runsUnknownScript, translateToVirtualTime } from './translation.ts';
 
 /** The services that a server provides to its connections. A client can switch between the server's databases. */
 export interface RedisServer {
-  readonly address: string;
+  readonly endpoint: Endpoint;
   /** The number of a database of the server that has keys, but not the key `MARKER_KEY` that marks it as meant for tests. */
   databaseWithData(): string | undefined;
   /** The name in the world of the database with this number, if it has one. */
@@ -62,6 +63,10 @@ export class RedisConnection<Task extends TaskRef> extends ProxiedConnection<Tas
     return this.#codec.isSubscriber;
   }
 
+  get hasSubscriptions(): boolean {
+    return this.#codec.hasSubscriptions;
+  }
+
   get isWatching(): boolean {
     return this.#codec.isWatching;
   }
@@ -106,6 +111,24 @@ export class RedisConnection<Task extends TaskRef> extends ProxiedConnection<Tas
     super.deliver();
   }
 
+  /** The client is then free for the task's next incarnation, whose commands can overtake these. */
+  override copyRequests(task: Task): Socket | undefined {
+    if (this.isWatching || this.pending?.isBlocked) return undefined;
+    const { connectOptions, user = 'default', password } = this.#server.endpoint;
+    const login = password === undefined ? [] : [['AUTH', user, password]];
+    const setup = [...login, ['SELECT', this.#codec.database]].map(encode);
+    const requests = [...(this.#codec.isInMulti ? this.#transaction.requests : []), ...this.queue];
+    const bytes = Buffer.concat([...setup, ...requests.map(({ bytes }) => bytes)]);
+    const socket = process.getBuiltinModule('node:net').connect(connectOptions);
+    this.proxy.scheduler.runAs(task, () => socket.write(bytes));
+    return socket.on('error', () => undefined);
+  }
+
+  /** ioredis resends a transaction after a reset only if it has had no reply to any part. */
+  protected override get isInBatch(): boolean {
+    return this.#codec.isInMulti && this.queue.some(({ name }) => name === 'EXEC');
+  }
+
   /** The server drops a blocking command when its client goes. */
   protected mayCommit({ timeout, name }: RedisRequest): boolean {
     return timeout === undefined && !name.endsWith('SUBSCRIBE');
@@ -117,7 +140,7 @@ export class RedisConnection<Task extends TaskRef> extends ProxiedConnection<Tas
 
   /** Channels belong to no database. */
   protected outsideAccessOf(request: RedisRequest): string | undefined {
-    const { address } = this.#server;
+    const { address } = this.#server.endpoint;
     const databaseWithData = this.#server.databaseWithData();
     const { kind, name } = request;
     if (kind === 'step' && !this.isInWorld && !name.endsWith('SUBSCRIBE'))

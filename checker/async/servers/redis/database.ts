@@ -141,7 +141,7 @@ export class RedisDatabase<Task extends TaskRef> implements ServerDatabase<Task>
         ({ endpoint }) => endpoint.address === address && endpoint.database === number,
       );
     const server: RedisServer = {
-      address,
+      endpoint: this.endpoint,
       nameOf: (number) => find(number)?.name,
       arities: () => this.#arities,
       call: (command) => this.#client.call(command),

@@ -21,14 +21,10 @@ export const inheritedSettingWarning = (server: string, statement: string): Find
     'Use SET LOCAL in a transaction, or keep the connection until you have reset the setting.',
 });
 
-/** @param action what the task did, as the start of a predicate that the request completes */
-export const abandonedRequestWarning = (
-  { task, text }: ServerRequest,
-  action: string,
-): Finding => ({
+export const abandonedRequestWarning = ({ task, text }: ServerRequest): Finding => ({
   code: 'abandoned-request',
   subject: task?.name ?? '',
-  seen: `Task ${task?.name} ${action} "${truncateLine(text, 80)}".`,
+  seen: `Task ${task?.name} closed its connection right after writing "${truncateLine(text, 80)}".`,
   why: 'A real server may still carry out that request later, even after a retry, but only its loss was explored.',
   remedy: 'Await the request, or make sure that it is idempotent and accept this warning.',
 });
