@@ -47,7 +47,7 @@ else {
       namedModule === undefined ? SPEC_ROOTS.flatMap(specFiles) : [resolve(namedModule)],
     );
   const commandArgs = args.map((argument, index) => names[index] ?? argument);
-  if (namedModule === undefined && isBuiltInClone()) await import(SOURCE);
+  if (isBuiltInClone(namedModule ?? 'specs')) await import(SOURCE);
   else if (command === 'explore' || (command === 'check' && commandArgs.includes(WATCH))) {
     const { watch } = await import('../../loading/watch.mjs');
     const others = commandArgs.filter((argument) => argument !== WATCH);
@@ -60,10 +60,9 @@ else {
 }
 
 /** Whether this is `npx holds` in a clone. It runs the built package, but the specs there import the sources, and the two do not mix. */
-function isBuiltInClone() {
-  const source = fileURLToPath(SOURCE);
-  const isHere = source === resolve('checker/commands/cli/holds.mjs');
-  return isHere && SOURCE !== import.meta.url && existsSync(source);
+function isBuiltInClone(specs) {
+  const isInClone = resolve(specs).startsWith(fileURLToPath(new URL('../../../', SOURCE)));
+  return isInClone && SOURCE !== import.meta.url && existsSync(new URL(SOURCE));
 }
 
 /**

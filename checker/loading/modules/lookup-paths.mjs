@@ -5,8 +5,11 @@
 import { existsSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, isAbsolute, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { isInPackage } from './fallbacks.mjs';
 import { HOLDS_PACKAGES } from './program-bundle.mjs';
+
+const SOURCES = fileURLToPath(new URL('../../../checker/', import.meta.url));
 
 /** The extensions that the bundler tries for an import that names no existing file. */
 const EXTENSIONS = ['.tsx', '.ts', '.mts', '.cts', '.jsx', '.js', '.mjs', '.cjs', '.css', '.json'];
@@ -17,8 +20,8 @@ const EXTENSIONS = ['.tsx', '.ts', '.mts', '.cts', '.jsx', '.js', '.mjs', '.cjs'
  * @param imported an entry of `imports` in esbuild's metafile
  */
 export function lookupPathsOf(importer, { path, original = path, external }) {
-  if (isBuiltin(original) || original === '<runtime>') return [];
   const file = resolve(path);
+  if (isBuiltin(original) || original === '<runtime>' || isHoldsInClone(original, file)) return [];
   if (!original.startsWith('.') && !isAbsolute(original)) {
     const name = original.split('/', original.startsWith('@') ? 2 : 1).join('/');
     const candidates = packageCandidates(name, dirname(importer));
@@ -32,6 +35,10 @@ export function lookupPathsOf(importer, { path, original = path, external }) {
   const candidates = stems.flatMap((stem) => EXTENSIONS.map((extension) => stem + extension));
   return !external && candidates.includes(file) ? [target, ...candidates] : undefined;
 }
+
+/** In a clone, tsconfig.json maps `holds` to the sources, and the cache watches that file anyway. */
+const isHoldsInClone = (specifier, file) =>
+  /^holds(\/|$)/.test(specifier) && file.startsWith(SOURCES);
 
 /** The folders in which the bundler looks for a package, up to the one that exists. */
 function packageCandidates(name, folder) {
