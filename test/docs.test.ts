@@ -71,7 +71,7 @@ const specsOf = async (files: Files) =>
 
 async function expectStrictPass(name: string, specs: readonly Spec[]): Promise<void> {
   const { code, out } = await run(['check', name, '--strict'], specs);
-  expect(out).toContain(`  HOLDS  ${name}\n`);
+  expect(out).toContain(`  HOLDS  ${name}, within these bounds`);
   expect(code, out).toBe(0);
 }
 

@@ -73,12 +73,12 @@ const STALLED: [string, string] = [
 ];
 
 test.each<[string, string]>([
-  ['yjs.mts', 'HOLDS  yjs\n.*134 distinct states'],
+  ['yjs.mts', '134 distinct states.*HOLDS  yjs, within'],
   ['yjs.mts --variant reordered', ': 5 steps.*"no key disappears" fails'],
-  ['automerge.mts', 'HOLDS  automerge\n.*41 distinct states'],
+  ['automerge.mts', '41 distinct states.*HOLDS  automerge, within'],
   ['automerge.mts --variant lost-message', '"the exchange ends" fails'],
   ...(process.env['HOLDS_THOROUGH'] ? [STALLED] : []),
-  ['ot.mts --set edits=1', 'HOLDS  ot.*313 distinct states'],
+  ['ot.mts --set edits=1', '313 distinct states.*HOLDS  ot'],
   ['ot.mts --variant reconnects --set edits=1', ': 4 steps.*"no letter appears twice" fails'],
 ])('%s', async (line, report) => {
   const { out, err } = await started(line.split(' '), 'check', {}, folder);

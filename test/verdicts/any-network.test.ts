@@ -131,8 +131,8 @@ describe('a property that the search cannot decide', () => {
     const one = spec(idempotent, { about, properties, scopes: BOTH });
     const { code, text } = await report(one, '--details');
     expect(text).toContain('explored 3 distinct states');
-    expect(text).toContain('scopes faults');
-    expect(text).toContain('The scopes with any network do not check "paid"');
+    expect(text).toContain('scope (one search each) max. faults');
+    expect(text).toContain('Not checked for "paid", "quiet": unlimited faults');
     expect(code).toBe(0);
   });
 });
@@ -248,7 +248,7 @@ describe('one message and exit code 2', () => {
     );
     expect({ code, text }).toEqual({
       code: 0,
-      text: expect.stringContaining('faults any any network, no crashes'),
+      text: expect.stringContaining('faults any unlimited, but no crashes'),
     });
   });
 });

@@ -156,12 +156,12 @@ const specs = [boot(1)];
 describe('a variant that expects an exception', () => {
   test('is caught although an invariant fails first', async () => {
     const { out, code } = await run(['check', 'boot', '--strict'], specs);
-    expect(out).toContain('2 of 2 variants caught');
+    expect(out).toContain('✓ 2 planted bugs caught');
     expect(code).toBe(0);
   });
 
   test('is missed if nothing throws', async () => {
-    expect((await run(['check', 'boot'], [boot(0)])).out).toContain('1 of 2 variants caught');
+    expect((await run(['check', 'boot'], [boot(0)])).out).toContain('1 of 2 planted bugs caught');
     const { out } = await run(['check', 'boot', '--variant=early', '--output=junit=-'], [boot(0)]);
     expect(out).toContain('The variant early must violate this property');
   });

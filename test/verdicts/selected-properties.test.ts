@@ -61,7 +61,7 @@ test.each(['--strict', '--sweep size=2,3', '--format json --output sarif=-'])(
   'a pass with %s says that the others were not checked',
   async (options) => {
     const { out, code } = await check(`--property far ${options}`);
-    expect(out).toContain('Because of --property, 3 other properties were not checked: ');
+    expect(out).toContain('Because of --property, 3 other properties were not checked');
     expect(code).toBe(0);
   },
 );

@@ -1,5 +1,6 @@
 import { ModelError } from '../../language/errors.ts';
 import { createColours } from '../../output/report/colours.ts';
+import { fitTo } from '../../output/report/fit.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import { colourOf, VERDICT_LABELS } from '../../output/report/verdict.ts';
 import { checkHistoryFile } from '../../systems/histories/check-file.ts';
@@ -32,7 +33,12 @@ export async function runHistory(
   const codes: ExitCode[] = [];
   for (const file of files) {
     const { outcome, text, picture: diagram } = checkFile(file, [...io.files.lines(file)]);
-    io.out.write(`  ${colourOf(outcome, colours)(VERDICT_LABELS[outcome])}  ${file}: ${text}\n`);
+    io.out.write(
+      fitTo(
+        io.out,
+        () => `  ${colourOf(outcome, colours)(VERDICT_LABELS[outcome])}  ${file}: ${text}\n`,
+      ),
+    );
     codes.push(EXIT_CODES[outcome]);
     if (diagram === undefined) continue;
     const name = file.replace(/^[./\\]+/, '').replace(/\.\w+$/, '');

@@ -3,6 +3,7 @@ import { ModelError, UsageError } from '../../language/errors.ts';
 import { textPage } from '../../output/explorer/html.ts';
 import { traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
+import { fitTo } from '../../output/report/fit.ts';
 import { savedFileLines } from '../../output/report/terminal.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import { LogLines } from '../../systems/log/lines.ts';
@@ -58,7 +59,10 @@ export async function runLog(
   const text = trace && traceToText(trace);
   const notices = format === 'json' ? io.err : io.out;
   if (format === 'json') io.out.write(formatJsonOutput(logResultToJson(comparison)));
-  else io.out.write(formatLogReport(comparison, createColours(io.out.isTerminal), text));
+  else
+    io.out.write(
+      fitTo(io.out, () => formatLogReport(comparison, createColours(io.out.isTerminal), text)),
+    );
   const plainReport = formatLogReport(comparison, createColours(false), text);
   const saved = await saveFiles(filesOfLog(trace, report, plainReport, io), io.files);
   if (saved.length > 0) notices.write(savedFileLines(saved, createColours(notices.isTerminal)));

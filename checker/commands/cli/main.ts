@@ -4,6 +4,7 @@ import { UsageError } from '../../language/errors.ts';
 import { suggestion } from '../../language/suggestions.ts';
 import { escapeInvisibleInLines } from '../../language/values/escape.ts';
 import { errorText } from '../../output/report/check-error.ts';
+import { fitTo } from '../../output/report/fit.ts';
 import { jsonSpecList, specList } from '../../output/report/spec-list.ts';
 import { checkConfiguration } from '../../search/check.ts';
 import { recordValues } from '../../search/diagnostics/hidden-state/program-inputs.ts';
@@ -174,7 +175,9 @@ async function dispatch(
       return runHistory(request, loaded, io);
     case 'list':
       io.out.write(
-        request.format === 'json' ? formatJsonOutput(jsonSpecList(specs)) : specList(specs),
+        request.format === 'json'
+          ? formatJsonOutput(jsonSpecList(specs))
+          : fitTo(io.out, () => specList(specs)),
       );
       return exitCodeWithErrors(errors, EXIT.ok);
     case 'help':
@@ -189,6 +192,6 @@ const selectsAll = ({ command, spec }: { command: string; spec: string | undefin
 /** Prints an error: only the message if the user or a model caused it, the stack if it is a bug in Holds. */
 function printError(error: unknown, io: Io): ExitCode {
   const checkError = toCheckError(error);
-  io.err.write(errorText(checkError, io.err.isTerminal));
+  io.err.write(errorText(checkError, io.err));
   return exitCodeWithErrors([checkError], EXIT.ok);
 }

@@ -20,6 +20,7 @@ import {
 import { checkCommand } from '../../output/report/check-command.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
 import { type Colours, createColours } from '../../output/report/colours.ts';
+import { fitTo } from '../../output/report/fit.ts';
 import { changeSections, laterChanges } from '../../output/report/guarantees/changes.ts';
 import { maxLength } from '../../output/report/layout.ts';
 import {
@@ -89,7 +90,8 @@ export async function runRegression(
   const declared = specs.flatMap(withGuarantees);
   const findChanges = createChangeFinder(declared, hasAllSpecs ? names : undefined, io.files);
   const found = findChanges([]);
-  if (request.format === 'text' && found.length > 0) io.out.write(changeSections(found, colours));
+  if (request.format === 'text' && found.length > 0)
+    io.out.write(fitTo(io.out, () => changeSections(found, colours)));
   const all = { ...loaded, errors };
   const { rows, planned, width, isInterrupted } = await runChecks(specs, all, request, context);
   const results = rows.flatMap((row) => (isCheckError(row) ? [] : [row]));
@@ -117,7 +119,11 @@ export async function runRegression(
       : laterChanges(changes, found, palette) +
         regressionSummary(run, palette) +
         obsoleteText(obsolete, removes);
-  io.out.write(report(request.format, colours));
+  io.out.write(
+    request.format === 'json'
+      ? report('json', colours)
+      : fitTo(io.out, () => report('text', colours)),
+  );
   const plain = createColours(false);
   const lines = () =>
     changeSections(found, plain) + rows.map((row) => regressionLines(row, width, plain)).join('');
@@ -128,18 +134,23 @@ export async function runRegression(
       traces: [],
       configurations: [],
       results: checks,
-      suites: () => [
-        ...suitesOfChanges(changes),
-        ...suitesOfDamage(damage, RESULTS),
-        ...rows.map((row) => suiteOfRow(row, specs)),
-        suiteOfFiles(common),
-      ],
+      suites: () => suitesOfRun(run, specs),
     },
     io,
   );
   if (isInterrupted) return EXIT.interrupted;
   return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, run));
 }
+
+const suitesOfRun = (
+  { changes, damage, rows, sharedFiles }: RegressionRun,
+  specs: readonly Spec[],
+) => [
+  ...suitesOfChanges(changes),
+  ...suitesOfDamage(damage, RESULTS),
+  ...rows.map((row) => suiteOfRow(row, specs)),
+  suiteOfFiles(sharedFiles),
+];
 
 /** Marks the changes that an update has recorded: those of removed specs, and of specs whose checks are all as expected. */
 function withAcceptance(
@@ -168,7 +179,9 @@ async function runChecks(
   const finish = (row: RegressionRow) => {
     rows.push(row);
     if (request.format === 'text')
-      io.out.write(regressionLines(row, width, createColours(io.out.isTerminal)));
+      io.out.write(
+        fitTo(io.out, () => regressionLines(row, width, createColours(io.out.isTerminal))),
+      );
   };
   const isInterrupted = await interruptible(io, async (signal) => {
     for (const loadError of loadErrors) finish(loadError);

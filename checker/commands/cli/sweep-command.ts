@@ -5,6 +5,7 @@ import { combinationsOf } from '../../language/values/combinations.ts';
 import { uniqueBy } from '../../language/values/sort-by-key.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
 import { createColours } from '../../output/report/colours.ts';
+import { fitTo } from '../../output/report/fit.ts';
 import { checkName } from '../../output/report/regression.ts';
 import { jsonSweep, type SweepRow, sweepTable } from '../../output/report/sweep.ts';
 import { runBatch } from '../batch.ts';
@@ -72,7 +73,7 @@ export async function runSweep(
   io.out.write(
     request.format === 'json'
       ? formatJsonOutput(jsonSweep(subject, rows))
-      : sweepTable(checkName(subject), rows, createColours(io.out.isTerminal)),
+      : fitTo(io.out, () => sweepTable(checkName(subject), rows, createColours(io.out.isTerminal))),
   );
   if (isInterrupted) return EXIT.interrupted;
   const reports = rows.map(({ report }) => report);

@@ -2,6 +2,7 @@
 
 import { escapeInvisible, escapeInvisibleInLines } from '../../language/values/escape.ts';
 import type { Colours } from './colours.ts';
+import { fitTo, type Stream } from './fit.ts';
 import { wrapLines } from './layout.ts';
 
 /** A spec, a variant or a module that could not be checked. */
@@ -20,8 +21,8 @@ export interface CheckError {
 export const isCheckError = (result: object): result is CheckError => 'message' in result;
 
 /** The message for standard error. It is wrapped only in a terminal, so that a log has it on one line. */
-export const errorText = ({ message }: CheckError, isTerminal: boolean): string =>
-  `${isTerminal ? wrapLines(escapeInvisibleInLines(message)).join('\n') : escapeInvisibleInLines(message)}\n`;
+export const errorText = ({ message }: CheckError, stream: Stream): string =>
+  fitTo(stream, () => `${escapeInvisibleInLines(message)}\n`);
 
 /** The lines of the message, indented. */
 export const errorLines = ({ message }: CheckError): readonly string[] =>

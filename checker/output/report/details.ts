@@ -1,5 +1,6 @@
 /** Formats the sections of a text report that list properties, rules, transition counts and performance figures, mostly for `--details`. */
 
+import { groupBy } from '../../language/collections.ts';
 import type { ParameterValues } from '../../language/model/parameters.ts';
 import { uniqueJson } from '../../language/model/rules.ts';
 import type { Spec } from '../../language/spec/spec.ts';
@@ -7,44 +8,75 @@ import { coverageSummary } from '../../search/diagnostics/coverage/findings.ts';
 import type { CheckResult, PropertyResult } from '../../search/engine/result.ts';
 import type { Colours } from './colours.ts';
 import { manualPage } from './command-line.ts';
-import { clip, maxLength, table, WIDTH, wrap, wrapAfter, wrapItems } from './layout.ts';
+import { doubtedProperties } from './diagnostics.ts';
+import { clip, lineWidth, maxLength, table, wrap, wrapAfter, wrapItems } from './layout.ts';
 import { count, perSecond, pluralise } from './numbers.ts';
 import { boundsToShow, type CheckReport, stepsText, titleOf, unitOf } from './outcome.ts';
 
-/** A checklist that is shortened to fit still names this many of the properties that hold. */
-const MIN_LISTED = 5;
+/** A checklist that is shortened to fit still names the first properties that hold, and more of them if they have labels. */
+const MIN_LISTED = { plain: 2, labelled: 5 };
 
 /**
- * One line for each property and one for all witnesses. Empty unless the search has shown that some property holds.
+ * One line for each property and one that counts the witnesses and variants. Empty unless the search has shown that some property holds.
  * @param excess the number of lines to save, by only counting the last of the properties that hold
  */
-export function checklistLines(report: CheckReport, ansi: Colours, excess = 0): readonly string[] {
+export function checklistLines(
+  report: CheckReport,
+  ansi: Colours,
+  variants: readonly VariantCheck[] | undefined,
+  excess = 0,
+): readonly string[] {
   const { result } = report;
   const { properties: all, complete } = result;
   if (!complete && !all.some(({ status }) => status === 'holds')) return [];
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
-  const reachedCount = witnesses.filter(({ status }) => status === 'reached').length;
   const branches = coverageSummary(report.result);
-  const holding = all.filter((property) => statusText(property, result) === 'holds');
-  const surplus = holding.slice(Math.max(MIN_LISTED, holding.length - excess - 1));
-  const counted = surplus.length > 1 ? surplus : [];
-  const more = `${counted.length} more properties (--details lists them)`;
+  const doubted = doubtedProperties(result);
+  const holding = all.filter(
+    (one) => statusText(one, result) === 'holds' && !doubted.includes(one.name),
+  );
+  const optional = holding.filter(
+    (one, index) => index >= MIN_LISTED[titleOf(one, report) === one.name ? 'plain' : 'labelled'],
+  );
+  const counted = excess > 0 ? optional.slice(-excess) : [];
+  const tallies: readonly Tally[] = [
+    ...(counted.length > 0
+      ? [['✓', pluralise(counted.length, 'more property', 'more properties')] as const]
+      : []),
+    ...(witnesses.length > 0 ? [witnessTally(witnesses)] : []),
+    ...(variants ? [variantTally(variants)] : []),
+  ];
   return [
     ...all
       .filter((property) => !witnesses.includes(property) && !counted.includes(property))
       .flatMap((property) => {
-        const status = holding.includes(property) ? '' : ` (${statusText(property, result)})`;
-        return checklistItem(symbolOf(property, ansi), `${titleOf(property, report)}${status}`);
+        const [title, status] = [titleOf(property, report), statusText(property, result)];
+        if (holding.includes(property)) return checklistItem(['✓', ansi.green], title);
+        return status === 'holds'
+          ? checklistItem(['!', ansi.yellow], `${title} (holds, but see below)`)
+          : checklistItem(symbolOf(property, ansi), `${title} (${status})`);
       }),
-    ...(counted.length === 0 ? [] : checklistItem(['✓', ansi.green], more)),
-    ...(witnesses.length === 0
-      ? []
-      : checklistItem(
-          reachedCount === witnesses.length ? ['✓', ansi.green] : ['!', ansi.yellow],
-          `${reachedCount} of ${pluralise(witnesses.length, 'witness', 'witnesses')} reached (situations that must be possible)`,
-        )),
+    ...tallyLines(tallies, ansi),
     ...(branches && !branches.isComplete ? checklistItem(['·', String], branches.text) : []),
   ];
+}
+
+/** An item of the checklist that counts something. */
+type Tally = readonly [symbol: '✓' | '!' | '?' | '·', text: string];
+
+/** Tallies with the same symbol share a line. */
+const tallyLines = (tallies: readonly Tally[], ansi: Colours): readonly string[] =>
+  [...groupBy(tallies, ([symbol]) => symbol)].flatMap(([symbol, group]) => {
+    const colour = { '✓': ansi.green, '!': ansi.yellow, '?': ansi.yellow, '·': String }[symbol];
+    return checklistItem([symbol, colour], group.map(([, text]) => text).join('; '));
+  });
+
+function witnessTally(witnesses: readonly PropertyResult[]): Tally {
+  const { length } = witnesses.filter(({ status }) => status === 'reached');
+  const all = pluralise(witnesses.length, 'required situation');
+  return length === witnesses.length
+    ? ['✓', `${all} reached`]
+    : ['!', `${length} of ${all} (witnesses) reached`];
 }
 
 const checklistItem = ([symbol, colour]: StatusSymbol, text: string): readonly string[] =>
@@ -74,30 +106,17 @@ const noVariants = () =>
   `This spec has no variants, which are planted bugs that test it. See ${manualPage('tutorials/modelling-a-protocol')}.`;
 
 /** One item of the checklist for all variants. It names the undecided ones, while each one that does not count has a warning. */
-export function variantLines(variants: readonly VariantCheck[], ansi: Colours): readonly string[] {
-  if (variants.length === 0) return checklistItem(['·', String], noVariants());
+function variantTally(variants: readonly VariantCheck[]): Tally {
+  if (variants.length === 0) return ['·', noVariants()];
   const namesOf = (status: VariantCheck['status']) =>
     variants.filter((variant) => variant.status === status).map(({ name }) => name);
   const undecided = namesOf('undecided').join(', ');
   const decided = variants.length - namesOf('undecided').length;
   const { length } = variants.filter((one) => one.status === 'caught' && !one.failsAnyway);
-  const caught = `${length} of ${pluralise(decided, undecided ? 'decided variant' : 'variant')} caught`;
-  const text = `${decided === 0 ? 'No variants decided' : caught} (planted bugs that must violate a property)${largerBoundsText(variants)}${unverifiedText(variants)}${undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`}`;
-  const symbol: StatusSymbol = undecided === '' ? ['✓', ansi.green] : ['?', ansi.yellow];
-  return checklistItem(length < decided ? ['!', ansi.yellow] : symbol, text);
-}
-
-/** Summarises the notes `variant-beyond-scopes`, which only a detailed report prints. */
-function largerBoundsText(variants: readonly VariantCheck[]): string {
-  const { length } = variants.filter(({ largerSettings }) => largerSettings);
-  return length === 0 ? '' : `, ${length} only with larger bounds`;
-}
-
-function unverifiedText(variants: readonly VariantCheck[]): string {
-  const { length } = variants.filter(({ isOriginalUnverified }) => isOriginalUnverified);
-  return length === 0
-    ? ''
-    : `. With the settings of ${length}, the original model was only partly searched`;
+  const caught = `${pluralise(variants.length, 'planted bug')} caught`;
+  if (length === variants.length) return ['✓', caught];
+  const advice = undecided && `. Undecided: ${undecided}. Add --variant NAME for a full check.`;
+  return [length < decided ? '!' : '?', `${length} of ${caught}${advice}`];
 }
 
 /**
@@ -112,9 +131,18 @@ export function variantList(
   const lines = Object.entries(declared).flatMap(([name, { violates }]) => {
     const check = checked?.find((variant) => variant.name === name);
     const status = check?.failsAnyway ? 'the original fails too' : check?.status;
-    return wrapAfter(`    ${name}: `, `must violate "${violates}"${status ? ` (${status})` : ''}`);
+    const remarks = [
+      status,
+      check?.largerSettings && 'only with larger bounds',
+      check?.isOriginalUnverified &&
+        'with its settings, the original model was only partly searched',
+    ].filter(Boolean);
+    return wrapAfter(
+      `    ${name}: `,
+      `must violate "${violates}"${status ? ` (${remarks.join('; ')})` : ''}`,
+    );
   });
-  return [...(checked ? variantLines(checked, ansi) : []), ...lines];
+  return [...(checked ? tallyLines([variantTally(checked)], ansi) : []), ...lines];
 }
 
 /** The properties, each after its status. Names are never truncated, since `--show` and `--scope` take them as arguments. */
@@ -128,7 +156,7 @@ export function propertyLines(report: CheckReport, ansi: Colours): readonly stri
     const processNote = process === undefined ? [] : [`(by ${process})`];
     const [first, ...others] = wrapItems(
       [titleOf(property, report), ...processNote, ...scopeNote],
-      WIDTH - statusWidth - 6,
+      lineWidth() - statusWidth - 6,
     );
     return [
       `  ${colour(`${symbol} ${statusText(property, result).padEnd(statusWidth)}`)}  ${first}`,
@@ -221,10 +249,10 @@ export function alignColumns(
     rows.map(([name, figure]) => [name, typeof figure === 'string' ? figure : count(figure)]),
     [1],
   );
-  const columns = Math.max(1, Math.min(3, Math.floor((WIDTH + 2) / (maxLength(cells) + 6))));
+  const columns = Math.max(1, Math.min(3, Math.floor((lineWidth() + 2) / (maxLength(cells) + 6))));
   const height = Math.ceil(cells.length / columns);
   return Array.from({ length: height }, (_, row) =>
-    clip(`  ${cells.filter((_, index) => index % height === row).join('      ')}`, WIDTH),
+    clip(`  ${cells.filter((_, index) => index % height === row).join('      ')}`, lineWidth()),
   );
 }
 
@@ -238,7 +266,7 @@ export function performanceLines(result: CheckResult): readonly string[] {
     `${count(perSecond(states, seconds))} states/s, ${count(perSecond(transitions, seconds))} transitions/s, ${formatBytes(result.bytesPerState)} per state`,
     ...(modelRuns === undefined ? [] : [modelCallsText(modelRuns, transitions)]),
     ...(hashBits === undefined ? [] : [collisionText(states, hashBits)]),
-  ].flatMap((line) => wrap(line, WIDTH - 2).map((wrapped) => `  ${wrapped}`));
+  ].flatMap((line) => wrap(line, lineWidth() - 2).map((wrapped) => `  ${wrapped}`));
 }
 
 /** Two of n states have the same hash of b bits with a chance of less than n² / 2ᵇ⁺¹. */

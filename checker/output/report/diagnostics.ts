@@ -4,7 +4,7 @@
  */
 
 import { groupBy } from '../../language/collections.ts';
-import type { FindingCode } from '../../language/findings/codes.ts';
+import { CODES, type FindingCode } from '../../language/findings/codes.ts';
 import { acceptKey } from '../../language/spec/accept.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { type Diagnostic, warningsOf } from '../../search/engine/diagnostic.ts';
@@ -15,6 +15,29 @@ import { pluralise } from './numbers.ts';
 
 /** Without `--details`, a report shows at most this many warnings. */
 const MAX_WARNINGS = 8;
+
+/** The findings that some code is unused. They are notes, and expected, if only one scope or a variant was checked. */
+const UNUSED_CODE: readonly FindingCode[] = [
+  'action-never-taken',
+  'handler-without-effect',
+  'constant-rule',
+  'rule-never-called',
+  'unreached-branch',
+  'unreached-conclusion',
+];
+
+const isExpected = ({ code, severity }: Diagnostic): boolean =>
+  severity === 'note' && UNUSED_CODE.includes(code);
+
+/** Whether a finding suggests a mistake, even if it is only a note because other scopes were not checked. */
+const isSuspicious = (diagnostic: Diagnostic): boolean =>
+  CODES[diagnostic.code].severity !== 'note' &&
+  diagnostic.accepted === undefined &&
+  !isExpected(diagnostic);
+
+/** The names of the properties that must not get a tick, because they may have a mistake. */
+export const doubtedProperties = ({ diagnostics = [] }: CheckResult): readonly string[] =>
+  diagnostics.filter(isSuspicious).flatMap(({ property }) => property ?? []);
 
 /** The warnings and notes of a text report. Accepted findings, and notes that the checklist summarises, appear only in a detailed one. */
 export function diagnosticLines(
@@ -49,16 +72,22 @@ export function diagnosticLines(
   ];
 }
 
-/** A short report has one paragraph for all notes with the same code. */
+/** A short report has one paragraph for all notes with the same code, and only counts the expected ones. */
 function formatNotes(notes: readonly Diagnostic[], isDetailed: boolean): readonly string[] {
   if (isDetailed) return notes.map(diagnosticText);
-  return Array.from(
-    groupBy(notes, ({ code }) => code),
+  const { length } = notes.filter(isExpected);
+  const unused = `This check leaves ${pluralise(length, 'part')} of the model or its properties unused (--details).`;
+  const paragraphs = Array.from(
+    groupBy(
+      notes.filter((note) => !isExpected(note)),
+      ({ code }) => code,
+    ),
     ([code, [first, ...others]]) => {
       const more = others.length === 0 ? '' : ` (--details shows ${others.length} more like this.)`;
-      return `${first?.seen}${more}${code === 'sampled-symmetry' ? ` ${first?.remedy}` : ''}`;
+      return `${first && isSuspicious(first) ? '! ' : ''}${first?.seen}${more}${code === 'sampled-symmetry' ? ` ${first?.remedy}` : ''}`;
     },
   );
+  return length === 0 ? paragraphs : [...paragraphs, unused];
 }
 
 /** The location, and the key with which a spec accepts the finding. */

@@ -1,10 +1,19 @@
-/** Wraps, indents and aligns plain text, so that reports fit a terminal of 100 columns. */
+/** Wraps, indents and aligns plain text for reports. */
 
+import { DynamicVariable } from '../../language/dynamic-variable.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import type { Colours } from './colours.ts';
 
-/** The maximum line width of a report, in columns. */
+/** The maximum line width in a pipe or a file, in columns. */
 export const WIDTH = 100;
+
+const currentWidth = new DynamicVariable(WIDTH);
+
+/** The maximum line width of the text that is being formatted. */
+export const lineWidth = (): number => currentWidth.value;
+
+export const withLineWidth = (width: number, format: () => string): string =>
+  currentWidth.with(width, format);
 
 /** Escapes control characters, and breaks a string between words into lines of at most `width` columns. Longer words get their own line. */
 export function wrap(text: string, width: number): readonly string[] {
@@ -19,7 +28,7 @@ export function wrap(text: string, width: number): readonly string[] {
 }
 
 /** Wraps a string after a prefix, with a hanging indent. Control characters in both are escaped. */
-export function wrapAfter(prefix: string, text: string, width: number = WIDTH): readonly string[] {
+export function wrapAfter(prefix: string, text: string, width = lineWidth()): readonly string[] {
   const start = escapeInvisible(prefix);
   return wrap(text, width - start.length).map((line, index) =>
     index === 0 ? `${start}${line}` : `${' '.repeat(start.length)}${line}`,
@@ -44,10 +53,10 @@ export const wrapLines = (text: string): readonly string[] =>
     .trimEnd()
     .split('\n')
     .flatMap((line) => {
-      if (line.length <= WIDTH) return [line];
+      if (line.length <= lineWidth()) return [line];
       const start = line.slice(0, LINE_PREFIX.exec(line)?.[0].length ?? 0);
       const rest = line.slice(start.length);
-      const width = WIDTH - start.length - 2;
+      const width = lineWidth() - start.length - 2;
       const indent = ' '.repeat(start.length + 2);
       const pieces =
         [/(?<!\}(?:,| and)) /g, /(?<!,) /g]

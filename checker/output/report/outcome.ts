@@ -35,6 +35,8 @@ export interface CheckReport {
   readonly omittedScopes?: readonly string[] | undefined;
   /** The names of the properties that `--property` has left out. */
   readonly uncheckedProperties?: readonly string[] | undefined;
+  /** Whether to count the names that `--details` lists. */
+  readonly isBrief?: boolean;
   /** Present after a pass. */
   readonly untried?: UntriedFaults | undefined;
   /** The option to suggest for trying larger configurations, if there is one. */
@@ -80,8 +82,8 @@ export interface UntriedFaults {
   readonly forSomeProperties: readonly string[];
   /** The command that adds one of them; undefined if each would be rejected. */
   readonly command: string | undefined;
-  /** Whether that command runs a variant, which is known to fail. */
-  readonly isCommandFailing: boolean;
+  /** Present if that command runs a variant, which is known to fail with this fault. */
+  readonly failing: { readonly variant: string; readonly fault: string } | undefined;
 }
 
 /** The name of a property, after its label if it has one. */
@@ -89,7 +91,10 @@ export const titleOf = ({ name }: PropertyResult, { labels = {} }: CheckReport):
   Object.hasOwn(labels, name) ? `${labels[name]}: ${name}` : name;
 
 /** A sentence on the properties that `--property` has left out, if there are any. */
-export function selectionNotes({ uncheckedProperties = [] }: CheckReport): readonly string[] {
+export function selectionNotes({
+  uncheckedProperties = [],
+  isBrief,
+}: CheckReport): readonly string[] {
   if (uncheckedProperties.length === 0) return [];
   const others = pluralise(
     uncheckedProperties.length,
@@ -97,7 +102,7 @@ export function selectionNotes({ uncheckedProperties = [] }: CheckReport): reado
     'other properties were',
   );
   const names = uncheckedProperties.map((name) => `"${name}"`).join(', ');
-  return [`Because of --property, ${others} not checked: ${names}.`];
+  return [`Because of --property, ${others} not checked${isBrief ? '' : `: ${names}`}.`];
 }
 
 /** Whether a property is violated, or a witness is unreachable. */

@@ -69,7 +69,20 @@ const hasScopeTable = (result: CheckResult): boolean =>
 const coveringSearches = (result: CheckResult): readonly CheckResult[] =>
   searchesOf(result).filter(({ kind }) => kind === 'covering');
 
-/** Sentences on the properties that the scopes with `network: 'any'` proved, and on those that they skipped. */
+/** The names of the properties that a scope with `network: 'any'` skipped, but another did not. Only those others count for witnesses. */
+export function checkedOnlyElsewhere(result: CheckResult): readonly string[] {
+  const skipped = coveringSearches(result).flatMap(({ complete, properties }) =>
+    properties.filter(({ isSkipped }) => complete && isSkipped),
+  );
+  return result.properties
+    .filter(
+      ({ name, kind, isSkipped }) =>
+        !isSkipped && !isWitness(kind) && skipped.some((one) => one.name === name),
+    )
+    .map(({ name }) => name);
+}
+
+/** Sentences on the properties that the scopes with `network: 'any'` proved, and on those that no scope decided. */
 export function anyNetworkRemarks(report: CheckReport): readonly string[] {
   const { result } = report;
   const searches = coveringSearches(result);
@@ -81,14 +94,8 @@ export function anyNetworkRemarks(report: CheckReport): readonly string[] {
     result.properties.some((property) => property.name === name && property.isSkipped);
   const list = (texts: string[]) => joinNames([...new Set(texts)], 'conjunction', Infinity);
   const undecided = list(skipped.filter(isUndecided).map((one) => `"${one.name}" (${one.reason})`));
-  // Where other scopes exist, only those count for the witnesses.
-  const others = skipped.filter((property) => !isUndecided(property) && !isWitness(property.kind));
-  const checkedElsewhere = list(others.map(({ name }) => `"${name}"`));
   return [
     ...(hasScopeTable(result) ? [] : provedRemarks(report)),
-    ...(checkedElsewhere === ''
-      ? []
-      : [`The scopes with any network do not check ${checkedElsewhere}.`]),
     ...(undecided === ''
       ? []
       : [

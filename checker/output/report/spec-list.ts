@@ -5,7 +5,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { compareNaturally } from '../../language/values/sort-by-key.ts';
 import { executable } from './command-line.ts';
-import { clip, table, WIDTH } from './layout.ts';
+import { clip, lineWidth, table } from './layout.ts';
 import { pluralise } from './numbers.ts';
 
 /** Groups specs by section, ordered by name with numbers in numeric order. Specs without a section come last, under an empty name. */
@@ -32,7 +32,7 @@ export function specList(specs: readonly Spec[]): string {
       ...(sections.length > 1 ? ['', escapeInvisible(section || 'Other specs')] : []),
       ...members.map((spec) => lines[specs.indexOf(spec)] ?? ''),
     ])
-    .map((line) => `${clip(line.trimEnd(), WIDTH).trimEnd()}\n`)
+    .map((line) => `${clip(line.trimEnd(), lineWidth()).trimEnd()}\n`)
     .join('');
 }
 

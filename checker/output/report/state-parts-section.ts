@@ -6,7 +6,7 @@
 import { isNearlyDone } from '../../search/engine/nearly-done.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { COPIES, isGrowing, MESSAGE, type StatePart } from '../../search/engine/state-parts.ts';
-import { clip, table, WIDTH, wrapAfter } from './layout.ts';
+import { clip, lineWidth, table, wrapAfter } from './layout.ts';
 import { count, pluralise } from './numbers.ts';
 
 /** The number of fields to list, and of depths whose sizes are shown. */
@@ -49,7 +49,7 @@ export function stateFieldLines(result: CheckResult): readonly string[] {
     .slice(0, MAX_ROWS + 2);
   const sample = rows.find((field) => field.sample !== undefined)?.sample;
   return [
-    ...table(rows.map(cellsOf)).map((line) => clip(`  ${line}`.trimEnd(), WIDTH)),
+    ...table(rows.map(cellsOf)).map((line) => clip(`  ${line}`.trimEnd(), lineWidth())),
     ...(sample === undefined
       ? []
       : [`  "At least" marks a count in a sample of ${pluralise(sample, 'state')}.`]),

@@ -18,7 +18,7 @@ import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
 import { storyOf } from '../render/adversary-story.ts';
 import type { Colours } from './colours.ts';
 import { manualPage, shellQuote } from './command-line.ts';
-import { count, duration, pluralise } from './numbers.ts';
+import { count, pluralise } from './numbers.ts';
 import {
   type CheckReport,
   caveatsOf,
@@ -68,26 +68,26 @@ export const colourOf = (verdict: keyof typeof VERDICT_LABELS, ansi: Colours): C
 /**
  * The paragraphs that explain the verdict. They say that properties hold only after a complete search.
  * @param isTraceShown whether the report also prints the counterexamples with their reasons
- * @param hasEffort whether a pass states its size and duration, which text that must be the same in every run cannot
+ * @param hasHeadline whether a headline already says that a pass holds within its bounds
  */
 export const explainVerdict = (
   report: CheckReport,
   isTraceShown = false,
-  hasEffort = false,
+  hasHeadline = false,
 ): readonly string[] => [
-  ...explainOutcome(report, isTraceShown, hasEffort),
+  ...explainOutcome(report, isTraceShown, hasHeadline),
   ...selectionNotes(report),
 ];
 
 function explainOutcome(
   report: CheckReport,
   isTraceShown: boolean,
-  hasEffort: boolean,
+  hasHeadline: boolean,
 ): readonly string[] {
   switch (report.result.outcome) {
     case 'holds':
       return [
-        ...explainPass(report, hasEffort),
+        ...explainPass(report, hasHeadline),
         ...explainFailures(report, isTraceShown),
         ...unexpectedResult(report),
       ];
@@ -218,7 +218,7 @@ function witnessRemarks(report: CheckReport): readonly string[] {
   return missing.length === 0 ? [] : [text];
 }
 
-function explainPass(report: CheckReport, hasEffort: boolean): readonly string[] {
+function explainPass(report: CheckReport, hasHeadline: boolean): readonly string[] {
   const unit = isSymbolic(report.result) ? 'state' : unitOf(report.result);
   const subject = report.uncheckedProperties?.length ? 'selected property' : 'property';
   if (
@@ -230,9 +230,9 @@ function explainPass(report: CheckReport, hasEffort: boolean): readonly string[]
       'Every state within these bounds was explored, but the spec has no properties. The check only shows that the model throws no exception.',
       ...warningAdvice(report),
     ];
-  const effort = hasEffort ? ` (${effortText(report.result)})` : '';
+  const claim = hasHeadline ? '' : `No execution within these bounds violates a ${subject}.`;
   return [
-    `No execution within these bounds violates a ${subject}${effort}.${modelBoundsText(report.result)}`,
+    ...[`${claim}${modelBoundsText(report.result)}`.trim()].filter(Boolean),
     ...caveatsOf(report.result),
     ...anyNetworkRemarks(report),
     ...traitorAssumptions(report),
@@ -251,12 +251,6 @@ function warningAdvice({ result, isStrict }: CheckReport): readonly string[] {
     `${effect} If one is harmless, add its key to the spec: accept: { 'CODE: SUBJECT': 'the reason' }.`,
   ];
 }
-
-/** The size and duration of a search. A symbolic search has no count that could be added to those of others. */
-const effortText = (result: CheckResult): string =>
-  searchesOf(result).some(isSymbolic)
-    ? duration(result.seconds)
-    : `${pluralise(result.states, unitOf(result) === 'state' ? 'distinct state' : unitOf(result))}, ${duration(result.seconds)}`;
 
 /** A sentence on the executions that lie within the model's built-in bounds, if these pruned anything. */
 function modelBoundsText(result: CheckResult): string {
@@ -286,7 +280,12 @@ function explainFailures(report: CheckReport, isTraceShown: boolean): readonly s
 }
 
 /** One sentence on all witnesses that the chosen scope does not reach. */
-function notInScopeText(witnesses: readonly PropertyResult[], { result }: CheckReport): string {
+function notInScopeText(
+  witnesses: readonly PropertyResult[],
+  { result, isBrief }: CheckReport,
+): string {
+  if (isBrief && witnesses.length > 1)
+    return `Other scopes or settings may reach the ${witnesses.length} missing witnesses (--details).`;
   const [are, them] = witnesses.length === 1 ? ['is', 'it'] : ['are', 'them'];
   const names = joinNames(witnesses.map(({ name }) => `"${name}"`));
   return `${names} ${are} not reached in scope '${result.scope}'. Other scopes or settings may reach ${them}.`;

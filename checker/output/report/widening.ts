@@ -17,7 +17,7 @@ import type { ExhaustiveSummary } from '../../search/other-sizes/widening/summar
 import type { WideningResult } from '../../search/other-sizes/widening/widen.ts';
 import { checkCommand } from './check-command.ts';
 import type { Colours } from './colours.ts';
-import { clip, table, WIDTH, wrapAfter } from './layout.ts';
+import { clip, lineWidth, table, wrapAfter } from './layout.ts';
 import { count, duration, pluralise, rounded } from './numbers.ts';
 import type { CheckReport } from './outcome.ts';
 
@@ -123,7 +123,7 @@ function guidedTable(spec: Spec, { guided }: WideningResult): readonly string[] 
   const rest = guided.length - visible.length;
   return [
     ...table(visible.map((search) => [progressText(search), settingsText(spec, search)])).map(
-      (line) => clip(`  ${line}`.trimEnd(), WIDTH),
+      (line) => clip(`  ${line}`.trimEnd(), lineWidth()),
     ),
     ...(rest === 0 ? [] : [`  and ${count(rest)} more, which --format json lists`]),
     ...(guided.every(({ isComplete }) => isComplete) ? [] : wrapAfter('  ', PARTIAL)),

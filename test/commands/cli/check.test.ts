@@ -10,7 +10,7 @@ const checked = (line: string) => run(`check ${line}`.split(' '), smallSpecs);
 test('a spec whose properties hold: 0', async () => {
   const { code, out, err, files } = await checked('room');
   expect({ code, err, files: files.size }).toEqual({ code: 0, err: '', files: 0 });
-  expect(out).toContain('HOLDS  room\n');
+  expect(out).toContain('HOLDS  room, within these bounds');
   expect((await checked('room --details')).out).toContain('[action-never-taken: knock]');
 });
 

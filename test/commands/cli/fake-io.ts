@@ -10,6 +10,7 @@ import { graphviz } from '../../output/render/graphviz.ts';
 export interface Outside {
   readonly files?: Map<string, string>;
   readonly isTerminal?: boolean;
+  readonly columns?: number;
   readonly npmOptions?: readonly string[];
   readonly check?: typeof checkConfiguration;
   /** The digest of the program. */
@@ -47,7 +48,7 @@ export async function run(
       events.push(to);
     },
     isTerminal,
-    columns: 100,
+    columns: outside.columns ?? 100,
   });
   const io: Io = {
     out: output('out'),

@@ -22,19 +22,20 @@ function scope(name: string, set: ParameterValues): CheckResult {
 const reportOf = (scopes: readonly CheckResult[], isDetailed = false): string =>
   terminalReport({ ...holding, result: combineResults(scopes) }, plain, { isDetailed });
 
-const settingsOf = (...scopes: readonly CheckResult[]) => `\n${reportOf(scopes).split('\n\n')[2]}`;
+const settingsOf = (...scopes: readonly CheckResult[]) =>
+  `\n${reportOf(scopes).split(/\n+ {2}Search|reached\n\n/)[1]}`;
 
 test('each scope has a row with the settings in which the scopes differ', () => {
   expect(
     settingsOf(scope('many servers', { servers: 10 }), scope('many ballots', { maxBallot: 6 })),
   ).toMatchInlineSnapshot(`
     "
-      scopes          servers  maxBallot
-        many servers  10       ≤ 4
-        many ballots  3        ≤ 6
-      otherwise   quorum = majority; stale = false; inFlight ≤ 5
-      faults      up to 1 lost message, 2 crashes, 2 restarts
-      network     fifo"
+      scope (one search each)  servers  maxBallot  max. faults
+      many servers             10       4          1 loss, 2 crashes
+      many ballots             3        6          1 loss, 2 crashes
+
+      Unless noted: quorum = majority, stale = false, fifo network, inFlight ≤ 5. Crashes allow
+      restarts."
   `);
 });
 
@@ -49,13 +50,14 @@ test('faults and the settings that get no column end the row', () => {
     ),
   ).toMatchInlineSnapshot(`
     "
-      scopes   servers  quorum    maxBallot  inFlight  faults; other settings
-        any    3        majority  ≤ 4        any       any network and crashes
-        stale  3        all       ≤ 4        ≤ 5       ≤ 1 lost message, 2 crashes, 2 restarts; stale
-        a name that is too long for the table
-               1        majority  ≤ 2        ≤ 1       ≤ 1 lost message, 2 crashes, 2 restarts
-        quiet  2        majority  ≤ 3        ≤ 2       none
-      otherwise   stale = false; network = fifo"
+      scope (one search each)                servers  inFlight  max. faults; settings
+      any                                    3        any       unlimited
+      stale                                  3        5         1 loss, 2 crashes; quorum = all; stale
+      a name that is too long for the table  1        1         1 loss, 2 crashes; maxBallot ≤ 2
+      quiet                                  2        2         none; maxBallot ≤ 3
+
+      Unless noted: quorum = majority, fifo network, maxBallot ≤ 4. "Unlimited" covers message loss,
+      duplication, partitions and crashes. Crashes allow restarts."
   `);
 });
 
@@ -69,7 +71,7 @@ test('the scopes with any network come first, then those with more faults, then 
     scope('endless', { ...calm, loss: 'unlimited' }),
     scope('any', { ...calm, network: 'any' }),
   );
-  expect(table.match(/(?<=^ {4})\w+/gm)).toEqual([
+  expect(table.match(/(?<=^ {2})\w+(?= {2})/gm)).toEqual([
     'any',
     'endless',
     'faulty',
@@ -85,10 +87,10 @@ test('the network has a column if the scopes have different ordinary networks', 
     scope('b', { network: 'unordered' }),
     scope('c', { network: 'any' }),
   );
-  expect(table.match(/(?<=^ {4}\w +)\w+/gm)).toEqual(['any', 'fifo', 'unordered']);
+  expect(table.match(/(?<=^ {2}\w +)\w+/gm)).toEqual(['any', 'fifo', 'unordered']);
 });
 
-test('a long pass counts its last properties, so that it fits in 28 lines', () => {
+test('a long pass counts its last properties, so that it fits in 30 lines', () => {
   const properties = Array.from({ length: 20 }, (_, at) => ({
     name: `property ${at + 1}`,
     kind: 'invariant' as const,
@@ -100,12 +102,12 @@ test('a long pass counts its last properties, so that it fits in 28 lines', () =
     properties,
   }));
   const report = reportOf(scopes);
-  expect(report.split('\n')).toHaveLength(28);
+  expect(report.split('\n')).toHaveLength(30);
   expect(report.match(/^ {2}[✓!] .*/gm)?.slice(-3)).toMatchInlineSnapshot(`
     [
-      "  ✓ property 6",
+      "  ✓ property 10",
       "  ! property 19 (holds vacuously)",
-      "  ✓ 13 more properties (--details lists them)",
+      "  ✓ 9 more properties",
     ]
   `);
   expect(reportOf(scopes, true)).toContain('property 20');

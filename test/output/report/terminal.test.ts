@@ -19,17 +19,17 @@ test('a spec that holds', () => {
 
       ✓ reads see the last write
       ✓ ballots never fall
-      ✓ 1 of 1 witness reached (situations that must be possible)
+      ✓ 1 required situation reached
 
       parameters  servers = 3; quorum = majority; stale = false
       bounds      maxBallot ≤ 4; inFlight ≤ 5
       faults      up to 1 lost message, 2 crashes, 2 restarts
       network     fifo
 
-      left out    larger configurations (try --for 10m)
+      Search: breadth-first (1,234,567 distinct states), without symmetry reduction.
+      Not checked: larger sizes (--for 10m).
 
-      HOLDS  register
-      No execution within these bounds violates a property (1,234,567 distinct states, 12.3 s).
+      HOLDS  register, within these bounds (12.3 s; more with --details)
 
     "
   `);
@@ -75,7 +75,7 @@ test('only a detailed pass has the audit and the permutations, but every pass ha
   );
   const limited = { ...result, states: 20_000_000, symmetry: { ...symmetry, isProven: false } };
   expect(terminalReport({ ...holding, result: limited }, plain)).toMatch(
-    /symmetry tested, not proven.*chance of a collision/s,
+    /chance of a collision.*symmetry tested, not\s+proven/s,
   );
 });
 
@@ -90,13 +90,14 @@ test('what was not checked follows the traces, directly before the verdict', () 
     inDeepScopes: ['tornWrite'],
     forSomeProperties: [],
     command: 'COMMAND',
-    isCommandFailing: true,
+    failing: { variant: 'wiped', fault: 'diskLoss' },
   };
   const report = terminalReport({ ...holding, untried }, plain, { traces: ['a witness'] });
   expect(report).toContain(`a witness
 
-  not tried   tornWrite (--all), diskLoss; this fails: COMMAND
-  left out    larger configurations (try --for 10m)
+  Search: breadth-first (1,234,567 distinct states), without symmetry reduction.
+  Not checked: lost disks; torn writes (--all); larger sizes (--for 10m).
+  Known not to survive lost disks: --variant wiped
 
   HOLDS`);
 });
@@ -302,6 +303,6 @@ test('symmetry is proven only if it is proven in every scope', () => {
     { ...result, symmetry: { group: 24, unreduced: 9_000_000, isProven: false, sampled: ['a'] } },
   ];
   const report = terminalReport({ ...rest, result: combineResults(scopes) }, plain);
-  expect(report).toContain('symmetry tested, not proven (up to 24 permutations)');
+  expect(unbroken(report)).toContain('symmetry tested, not proven');
   expect(reductionFindings(scopes)).toMatchObject([{ code: 'sampled-symmetry' }]);
 });

@@ -45,10 +45,12 @@ const common = { ...reboot, loss: 1, duplication: 1, partition: 1, pause: 1 };
 /** The faults that a pass lists, and the arguments and exit code of the command that it suggests. */
 async function followAdvice(specs: SpecSource, ...args: readonly string[]) {
   const files = new Map([['store.ts', '']]);
-  const { out, code } = await run(['check', ...args], specs, { files });
+  const { out, code } = await run(['check', ...args, '--details'], specs, { files });
   expect(code).toBe(0);
-  const faults = /not tried +((?:[^;\n]|(?<=,)\n)+)/.exec(out)?.[1]?.replaceAll(/\s+/g, ' ');
-  const command = /(?:try|this fails): npm run check (.+)/.exec(out)?.[1]?.replace(' -- ', ' ');
+  const faults = /Not checked: (?!larger)(.*?)(?:; larger|\.)/.exec(
+    out.replaceAll(/\s+/g, ' '),
+  )?.[1];
+  const command = /To add a fault: npm run check (.+)/.exec(out)?.[1]?.replace(' -- ', ' ');
   return [
     faults,
     command,
@@ -66,14 +68,14 @@ test.each<[Spec['scopes'], string, string, number]>([
   [{ calm: {}, rough: common }, 'tornWrite, diskLoss, partitions=one-way', '--set tornWrite=1', 1],
   [
     { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
-    'tornWrite (--all), partitions=one-way',
+    'partitions=one-way; tornWrite, 1 slow scope (--all)',
     '--set partitions=one-way',
     0,
   ],
   [{ any: { network: 'any', ...reboot } }, 'tornWrite, diskLoss', '--set tornWrite=1', 1],
   [
     { calm: {}, deep: { ...reboot, loss: 1 } },
-    'crash (--all), restart (--all), tornWrite, loss (--all), duplication, partition, pause, diskLoss',
+    'tornWrite, duplication, partition, pause, diskLoss; crash, restart, loss, 1 slow scope (--all)',
     '--set crash=1 --set restart=1 --set tornWrite=1',
     1,
   ],
@@ -85,7 +87,7 @@ test.each<[Spec['scopes'], string, string, number]>([
   ],
   [
     { calm: {}, timed: { synchronous: true }, deep: { ...common, tornWrite: 1, diskLoss: 1 } },
-    `${'crash restart tornWrite loss duplication partition pause diskLoss '.replaceAll(' ', ' (--all), ')}late`,
+    'late; crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, 1 slow scope (--all)',
     '--set late=1',
     0,
   ],
@@ -119,7 +121,9 @@ test('a variant that only adds an untried fault is suggested, unless the check h
       torn: { set: { tornWrite: 1 }, violates },
     },
   });
-  expect(await followAdvice([subject], 'store')).toContain('store --variant torn');
+  expect((await run(['check', 'store'], [subject])).out).toContain(
+    'Known not to survive torn writes: --variant torn\n',
+  );
   expect(await followAdvice([subject], 'store', '--set=crash=2')).toContain(
     'store --set crash=2 --set tornWrite=1',
   );

@@ -89,7 +89,7 @@ describe('a broken connection', () => {
 
   test('is suggested only where it applies', async () => {
     const { text } = await report(rowsSpec(client, { faults: {} }));
-    expect(text).toMatch(/not tried disconnect.* --set disconnect=1/);
+    expect(text).toMatch(/Not checked: broken connections.* --set disconnect=1/);
     const other = await report(rowsSpec(client, { faults: {}, connections: [] }));
     expect(other.text).not.toContain('disconnect');
   });

@@ -52,12 +52,18 @@ const asking = spec(model, {
 });
 
 test.each([
-  [['--property=granted first'], 'crash, restart'],
-  [['--property=enters'], 'crash, restart, loss, duplication, partition, pause'],
-  [[], 'crash, restart, and for some properties: loss, duplication, partition, pause'],
+  [['--property=granted first'], 'Not checked: crashes, restarts.'],
+  [
+    ['--property=enters'],
+    'Not checked: crashes, restarts, lost messages, duplicate deliveries, partitions, pauses.',
+  ],
+  [
+    [],
+    'for some of them, also lost messages, duplicate deliveries, partitions, pauses. Not checked: crashes, restarts.',
+  ],
 ])('a fault is tried only in a scope that decides the property: %j', async (options, faults) => {
   const text = await textOf(asking, ...options);
-  expect(/not tried (.*?);? try:/.exec(text)?.[1]).toBe(faults);
+  expect(text).toContain(faults);
 });
 
 test('JSON lists a fault that is untried for one property', async () => {
@@ -65,7 +71,7 @@ test('JSON lists a fault that is untried for one property', async () => {
 });
 
 test('--property names all that it skips, including the keeps of a selected refinement', async () => {
-  expect(await textOf(asking, '--scope=plain', '--set=loss=1', '--property=door')).toContain(
-    '3 other properties were not checked: "granted first", "enters", "door: fairness".',
-  );
+  expect(
+    await textOf(asking, '--details', '--scope=plain', '--set=loss=1', '--property=door'),
+  ).toContain('3 other properties were not checked: "granted first", "enters", "door: fairness".');
 });

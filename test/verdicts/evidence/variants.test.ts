@@ -37,16 +37,16 @@ test.each([
       warnings: ['variant-fails-anyway: bug'],
     });
     expect(await textOf(subject)).toMatch(
-      /! 0 of 1 variant caught.*--set rounds=4 --property within/,
+      /! 0 of 1 planted bug caught.*--set rounds=4 --property within/,
     );
   },
 );
 
 test('a variant says if it was caught beyond the scopes', async () => {
   const subject = quota(3, { mayGrant: true, rounds: 4 });
-  expect(await textOf(subject)).toContain(', 1 only with larger bounds');
+  expect(await textOf(subject, '--details')).toContain('caught; only with larger bounds');
   expect(await textOf(subject, '--details')).toMatch(
-    /✓ 1 of 1 variant caught.*larger bounds than any scope that ran: rounds=4\./,
+    /✓ 1 planted bug caught.*larger bounds than any scope that ran: rounds=4\./,
   );
   expect(await jsonOf(subject, '--strict')).toMatchObject({ code: 0 });
 });
@@ -60,6 +60,6 @@ test.each([
   ],
 ])('a variant that %s simply counts', async (_, subject) => {
   const text = await textOf(subject);
-  expect(text).toContain('✓ 1 of 1 variant caught');
+  expect(text).toContain('✓ 1 planted bug caught');
   expect(text).not.toContain('larger bounds');
 });

@@ -109,7 +109,10 @@ function scopeRows(spec: Spec, results: SpecResults): readonly (readonly string[
     return [
       text(name ?? 'default') + (isDeep ? '<br>(only with `--all` or `--scope`)' : ''),
       ...cells.map((cell) => text(cell.map(formatSetting).join(', ') || 'none')),
-      pluralise(states, savedSize({ ...results, scopes: [scope] }).unit),
+      // The states of a pair proof are only those of the short search before it.
+      scope.cells
+        ? `${pluralise(scope.cells, 'cell')} of a pair proof`
+        : pluralise(states, savedSize({ ...results, scopes: [scope] }).unit),
     ];
   });
 }

@@ -5,6 +5,7 @@ import type { Partitions } from '../../../language/spec/faults.ts';
 import type { SpecSettings } from '../../../language/spec/variant.ts';
 
 interface FaultSetting {
+  readonly noun: string;
   /** The settings that add it to a scope to which it applies. */
   readonly set: SpecSettings;
   appliesTo(scope: Configuration): boolean;
@@ -23,6 +24,7 @@ function partitionKind(kind: Exclude<Partitions, 'both'>): FaultSetting {
     ];
   };
   return {
+    noun: `${kind} partitions`,
     set: { partitions: kind },
     appliesTo: (scope) =>
       hasPartitions(scope) && scope.model.processes.length >= (kind === 'single-link' ? 3 : 2),
@@ -30,7 +32,7 @@ function partitionKind(kind: Exclude<Partitions, 'both'>): FaultSetting {
   };
 }
 
-/** By the name that "not tried" lists. `network: 'any'` includes them all. */
+/** By the name that a detailed report lists. `network: 'any'` includes them all. */
 export const FAULT_SETTINGS: ReadonlyMap<string, FaultSetting> = new Map([
   ['partitions=symmetric', partitionKind('symmetric')],
   ['partitions=one-way', partitionKind('one-way')],
@@ -38,6 +40,7 @@ export const FAULT_SETTINGS: ReadonlyMap<string, FaultSetting> = new Map([
   [
     'drift',
     {
+      noun: 'clock drift',
       set: { drift: 1 },
       appliesTo: ({ model }) =>
         model.processes.some(

@@ -1,8 +1,8 @@
-/** Formats the lines of a report that start with a short heading, such as `faults` or `not tried`. */
+/** Formats the lines of a report that start with a short heading, such as `faults` or `bounds`. */
 
-import { WIDTH, wrapItems } from '../layout.ts';
+import { lineWidth, wrapItems } from '../layout.ts';
 
-export const headingCell = (heading: string): string => `  ${heading.padEnd(12)}`;
+const headingCell = (heading: string): string => `  ${heading.padEnd(12)}`;
 
 /** A heading and a list, with line breaks only between items; nothing if the list is empty. */
 export function listLines(
@@ -12,7 +12,11 @@ export function listLines(
 ): readonly string[] {
   if (items.length === 0) return [];
   const start = headingCell(heading);
-  return wrapItems(items, WIDTH - start.length, separator).map(
+  return wrapItems(items, lineWidth() - start.length, separator).map(
     (line, index) => `${index === 0 ? start : ' '.repeat(start.length)}${line}`,
   );
 }
+
+/** Wraps prose without breaking a setting (`servers = 3`) or an option in parentheses. */
+export const paragraph = (text: string): readonly string[] =>
+  wrapItems(text.split(/(?<![=≤]) (?![=≤]|[^(]*\))/), lineWidth() - 2).map((line) => `  ${line}`);

@@ -1,35 +1,83 @@
 /** Formats the lines above a verdict that say what it does not cover. */
 
+import { FAULT_TABLE } from '../../../language/spec/fault-table.ts';
+import { isFaultName } from '../../../language/spec/faults.ts';
 import { escapeInvisible } from '../../../language/values/escape.ts';
-import { WIDTH } from '../layout.ts';
+import { shellQuote } from '../command-line.ts';
 import { pluralise } from '../numbers.ts';
-import type { CheckReport, UntriedFaults } from '../outcome.ts';
-import { headingCell, listLines } from './list-lines.ts';
+import type { CheckReport } from '../outcome.ts';
+import { checkedOnlyElsewhere } from '../scopes-section.ts';
+import { FAULT_SETTINGS } from './fault-settings.ts';
+import { paragraph } from './list-lines.ts';
 
-export const notCheckedLines = (report: CheckReport): readonly string[] => [
-  ...(report.untried ? untriedLines(report.untried) : []),
-  ...listLines('left out', omissions(report), '; '),
-];
-
-/** The command is never wrapped, so that it can be copied. */
-function untriedLines(untried: UntriedFaults): readonly string[] {
-  const { faults, inDeepScopes, forSomeProperties, command, isCommandFailing } = untried;
-  const named = faults.map((fault) => (inDeepScopes.includes(fault) ? `${fault} (--all)` : fault));
-  const prefix = `${faults.length > 0 ? 'and ' : ''}for some properties: `;
-  const partly = forSomeProperties.map((fault, index) => (index === 0 ? prefix + fault : fault));
-  const lines = listLines('not tried', [...named, ...partly]);
-  if (command === undefined) return lines;
-  const advice = `${isCommandFailing ? 'this fails' : 'try'}: ${escapeInvisible(command)}`;
-  const joined = `${lines.at(-1)}; ${advice}`;
-  return joined.length <= WIDTH ? lines.with(-1, joined) : [...lines, headingCell('') + advice];
-}
-
-/** What a check without a violation has not searched. A variant must fail without the deep scopes. */
-function omissions(report: CheckReport): readonly string[] {
-  const { result, omittedScopes = [], violates, wideningOption } = report;
-  const deep = violates === undefined && result.outcome !== 'violated' ? omittedScopes : [];
+/**
+ * A brief report describes faults in words, and a detailed one gives their names for `--set`.
+ * @param skipped the other parts of the spec that only `--all` would check
+ */
+export function notCheckedLines(
+  report: CheckReport,
+  skipped: readonly string[],
+): readonly string[] {
+  const { result, untried, omittedScopes = [], violates, wideningOption, isBrief } = report;
+  const {
+    faults = [],
+    inDeepScopes = [],
+    forSomeProperties = [],
+    command,
+    failing,
+  } = untried ?? {};
+  const named = (fault: string) => (isBrief ? nounOf(fault) : fault);
+  // A variant must fail without the deep scopes.
+  const deep = violates === undefined && result.outcome !== 'violated' ? omittedScopes.length : 0;
+  const withAll = [
+    ...inDeepScopes.map(named),
+    ...(deep > 0 ? [pluralise(deep, 'slow scope')] : []),
+    ...skipped,
+  ];
+  const groups = [
+    faults
+      .filter((fault) => !inDeepScopes.includes(fault))
+      .map(named)
+      .join(', '),
+    withAll.length > 0 && `${withAll.join(', ')} (--all)`,
+    result.outcome === 'holds' && wideningOption && `larger sizes (${wideningOption})`,
+  ];
+  const advice = failing
+    ? `Known not to survive ${nounOf(failing.fault)}: --variant ${shellQuote(failing.variant)}`
+    : command && `To add a fault: ${command}`;
   return [
-    deep.length > 0 && `${pluralise(deep.length, 'deep scope')} (try --all, or see --details)`,
-    result.outcome === 'holds' && wideningOption && `larger configurations (try ${wideningOption})`,
-  ].flatMap((text) => text || []);
+    ...(result.outcome === 'violated' ? [] : partlyChecked(report, forSomeProperties.map(named))),
+    ...sentence('Not checked:', groups.filter(Boolean).join('; ')),
+    // Not wrapped, so that it can be copied.
+    ...(advice ? [`  ${escapeInvisible(advice)}`] : []),
+  ];
 }
+
+/** The table of faults lacks `delay`, which only async code has, and counts `late` in ticks. */
+const NOUNS = new Map([
+  ['delay', 'late responses'],
+  ['late', 'late messages'],
+]);
+
+const nounOf = (fault: string): string =>
+  NOUNS.get(fault) ??
+  FAULT_SETTINGS.get(fault)?.noun ??
+  (isFaultName(fault) ? FAULT_TABLE[fault].nouns[1] : fault);
+
+/** The faults that were tried only in scopes with `network: 'any'`, which skip some properties. */
+function partlyChecked(
+  { result, isBrief }: CheckReport,
+  faults: readonly string[],
+): readonly string[] {
+  const names = checkedOnlyElsewhere(result).map((name) => `"${name}"`);
+  if (names.length === 0) return sentence('Not checked for some properties:', faults.join(', '));
+  const subject = isBrief ? pluralise(names.length, 'property', 'properties') : names.join(', ');
+  const separator = names.length > 1 ? '; for some of them, also ' : ', ';
+  return sentence(
+    `Not checked for ${subject}:`,
+    ['unlimited faults', faults.join(', ')].filter(Boolean).join(separator),
+  );
+}
+
+const sentence = (start: string, list: string): readonly string[] =>
+  list === '' ? [] : paragraph(`${start} ${list}.`);

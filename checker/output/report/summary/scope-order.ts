@@ -1,4 +1,4 @@
-/** Orders the scopes of a report by the strength of what a pass in them guarantees. */
+/** Orders the scopes of a report by their faults, and then by their size. */
 
 import { sumOf } from '../../../language/collections.ts';
 import { UNLIMITED } from '../../../language/model/parameters.ts';
@@ -20,7 +20,7 @@ function strengthOf(search: CheckResult): readonly number[] {
 }
 
 /** Scopes rarely include one another, so this is only an order for reading. Equally strong ones stay as they were declared. */
-export const strongestFirst = (searches: readonly CheckResult[]): readonly CheckResult[] =>
+export const mostFaultsFirst = (searches: readonly CheckResult[]): readonly CheckResult[] =>
   searches.toSorted((a, b) => {
     const [first, second] = [strengthOf(a), strengthOf(b)];
     return second.map((measure, index) => measure - (first[index] ?? 0)).find(Boolean) ?? 0;

@@ -3,13 +3,12 @@
 import { fromKeys, groupBy, sumOf } from '../../../language/collections.ts';
 import { UNLIMITED } from '../../../language/model/parameters.ts';
 import { isLiveness } from '../../../language/property/property.ts';
-import { type EnvironmentChoices, environmentChoices } from '../../../language/spec/environment.ts';
 import { RESERVED_FAULTS } from '../../../language/spec/faults.ts';
+import type { Spec } from '../../../language/spec/spec.ts';
 import { coverageSummary } from '../../../search/diagnostics/coverage/findings.ts';
 import { isSymbolic, KIND_TRAITS } from '../../../search/engine/kind-traits.ts';
 import type { CheckResult } from '../../../search/engine/result.ts';
 import { STRATEGIES } from '../../../search/engine/strategies.ts';
-import { formatWriteOrder } from '../../../search/trace/causes/torn-writes.ts';
 import { faultBudgets } from '../fault-budgets.ts';
 import { count, duration, pluralise } from '../numbers.ts';
 import {
@@ -22,12 +21,23 @@ import {
   unitOf,
 } from '../outcome.ts';
 import { searchesOf } from '../scopes-section.ts';
-import { listLines } from './list-lines.ts';
-import { strongestFirst } from './scope-order.ts';
-import { columnsOf, type Setting, scopeTable, settingText, usualValue } from './scope-table.ts';
+import { assumptionsOf } from './assumptions.ts';
+import { listLines, paragraph } from './list-lines.ts';
+import { mostFaultsFirst } from './scope-order.ts';
+import {
+  differsByScope,
+  type Setting,
+  scopeTable,
+  settingText,
+  usualValue,
+} from './scope-table.ts';
 
 /** Lists the settings or the table of scopes, and then the search itself. A line without contents is omitted, except the one on faults. */
-export function searchSummary(report: CheckReport, isDetailed: boolean): readonly string[] {
+export function searchSummary(
+  report: CheckReport,
+  isDetailed: boolean,
+  spec?: Spec,
+): readonly string[] {
   const { result } = report;
   const changed = report.isScopeChanged ? ["but with the variant's settings"] : [];
   // The method and the figures show how far an unfinished search came.
@@ -35,7 +45,7 @@ export function searchSummary(report: CheckReport, isDetailed: boolean): readonl
   const hasFigures = isDetailed || isUnfinished;
   return [
     ...(result.scope === undefined ? [] : listLines('scope', [result.scope, ...changed])),
-    ...settingLines(report, strongestFirst(searchesOf(result))),
+    ...settingLines(report, mostFaultsFirst(searchesOf(result)), spec),
     ...(result.prefix === undefined
       ? []
       : listLines('from', [`the end of a trace of ${pluralise(result.prefix, 'step')}`])),
@@ -45,49 +55,73 @@ export function searchSummary(report: CheckReport, isDetailed: boolean): readonl
   ];
 }
 
-/** Whether a search has a strategy that the user must know to repeat it, or a pass that rests on a sampled test of symmetry. */
-const isRemarkable = (result: CheckResult): boolean =>
-  result.strategy !== 'bfs' ||
-  (result.outcome === 'holds' && result.symmetry !== false && !result.symmetry.isProven);
+/** Whether a search has a strategy that the user must know to repeat it. A pass names its search above the verdict. */
+const isRemarkable = ({ strategy, outcome }: CheckResult): boolean =>
+  strategy !== 'bfs' && outcome !== 'holds';
 
-/** The table of the settings in which the scopes differ, and the settings that all or most of them share. */
-function settingLines(report: CheckReport, searches: readonly CheckResult[]): readonly string[] {
+/** The settings of one search; or the table of those in which the scopes differ, and a paragraph with the others. */
+function settingLines(
+  report: CheckReport,
+  searches: readonly CheckResult[],
+  spec: Spec | undefined,
+): readonly string[] {
   const { result, choices } = report;
   const settings = settingsOf(report, searches);
-  const withoutColumn = settings.filter((setting) => !columnsOf(settings).includes(setting));
-  const shared = (...kinds: readonly Setting['kind'][]) =>
-    withoutColumn.filter(({ kind }) => kinds.includes(kind)).map((one) => settingText(one));
-  const budgets = new Set(hasFaults(report) ? searches.map(faultsCell) : []);
+  const budgets = hasFaults(report) ? searches.map(faultsCell) : [];
+  const assumptions = choices ? assumptionsOf(choices, searches, report.isBrief) : [];
+  if (searches.length === 1) {
+    const ofKind = (kind: Setting['kind']) => settings.filter((setting) => setting.kind === kind);
+    return [
+      ...(['parameters', 'bounds'] as const).flatMap((kind) =>
+        listLines(
+          kind,
+          ofKind(kind).map((one) => settingText(one)),
+          '; ',
+        ),
+      ),
+      ...listLines('faults', hasFaults(report) ? faultsOrNone(result) : []),
+      ...listLines('network', ofKind('network').map(usualValue)),
+      ...listLines('assumes', assumptions, ' '),
+    ];
+  }
   const names = searches.map(({ scope = '' }) => scope);
-  return [
-    ...(names.length > 1
-      ? [
-          ...scopeTable(names, settings, budgets.size > 1 ? searches.map(faultsCell) : []),
-          ...listLines('otherwise', shared('parameters', 'bounds'), '; '),
-        ]
-      : [
-          ...listLines('parameters', shared('parameters'), '; '),
-          ...listLines('bounds', shared('bounds'), '; '),
-        ]),
-    ...listLines('faults', budgets.size === 1 ? sharedFaults(result) : []),
-    ...listLines(
-      'writes',
-      choices && searches.some(tearsWrites)
-        ? [formatWriteOrder(choices.writeOrder), NEVER_TORN]
-        : [],
-      '; ',
+  const { columns, lines } = scopeTable(names, settings, budgets);
+  const legend = [
+    ...sharedSettings(settings.filter((setting) => !columns.includes(setting))),
+    ...settings.flatMap(({ name }) =>
+      spec?.bounds[name]?.measure.type === 'in-flight' ? `${name} limits messages in transit.` : [],
     ),
-    ...listLines('network', [
-      ...withoutColumn.filter(({ kind }) => kind === 'network').map(usualValue),
-      ...(choices ? nonDefaultChoices(choices, result) : []),
-    ]),
+    ...(hasFaults(report) ? faultsLegend(searches) : []),
+    ...assumptions,
+  ];
+  return [...lines, '', ...paragraph(legend.join(' '))];
+}
+
+/** A sentence on the settings without a column. It omits a switch that is off except in the rows that name it. */
+function sharedSettings(settings: readonly Setting[]): readonly string[] {
+  const shown = settings.filter((one) => !(differsByScope(one) && usualValue(one) === 'false'));
+  const texts = shown.map((one) =>
+    one.kind === 'network' ? `${usualValue(one)} network` : settingText(one),
+  );
+  return shown.length === 0 ? [] : [`Unless noted: ${texts.join(', ')}.`];
+}
+
+function faultsLegend(searches: readonly CheckResult[]): readonly string[] {
+  const covering = searches.filter(({ parameters }) => parameters['network'] === 'any');
+  const crashes = covering.some(hasUnlimitedCrashes)
+    ? ', partitions and crashes'
+    : ' and partitions';
+  return [
+    ...(covering.length > 0 ? [`"Unlimited" covers message loss, duplication${crashes}.`] : []),
+    ...(searches.some(restartsAfterEachCrash) ? ['Crashes allow restarts.'] : []),
   ];
 }
 
-const NEVER_TORN = 'a single field and recover are never torn';
+const restartsAfterEachCrash = ({ parameters: { crash, restart } }: CheckResult): boolean =>
+  Boolean(crash) && crash === restart;
 
-const tearsWrites = (search: CheckResult): boolean =>
-  faultSettings(search).includes('tornWrite') && Boolean(search.parameters['tornWrite']);
+const hasUnlimitedCrashes = (search: CheckResult): boolean =>
+  restartsAfterEachCrash(search) && search.parameters['crash'] === UNLIMITED;
 
 /** The parameters, bounds and network of some searches. */
 function settingsOf(report: CheckReport, searches: readonly CheckResult[]): Setting[] {
@@ -120,33 +154,40 @@ function settingsOf(report: CheckReport, searches: readonly CheckResult[]): Sett
   ];
 }
 
-/** The network has a line of its own only if that line is true of every scope. A scope with any network says so among its faults. */
+/** A scope with any network says so among its faults, so it needs no column. */
 function networkOf(searches: readonly CheckResult[]): Setting {
   const all = searches.map(({ parameters }) => String(parameters['network']));
   const [ordinary, ...others] = new Set(all.filter((network) => network !== 'any'));
   const values = ordinary !== undefined && others.length === 0 ? all.map(() => ordinary) : all;
-  return { kind: new Set(all).size === 1 ? 'network' : 'parameters', name: 'network', values };
+  return { kind: 'network', name: 'network', values };
 }
 
 const boundText = (limit?: number): string => (limit === undefined ? 'any' : `≤ ${limit}`);
 
-const faultsOf = (search: CheckResult, upTo?: string): readonly string[] =>
-  faultBudgets(search, faultSettings(search).includes('delay'), upTo);
+const faultsOf = (search: CheckResult): readonly string[] =>
+  faultBudgets(search, faultSettings(search).includes('delay'));
 
-/** The faults of a scope in the table, without the lost and duplicated messages that `network = any` implies. */
+/** The faults of a scope in the table, without those that `faultsLegend` explains. */
 function faultsCell(search: CheckResult): string {
-  if (search.parameters['network'] !== 'any') return faultsOf(search, '≤').join(', ') || 'none';
-  const { crash = 0, restart = 0 } = search.parameters;
-  const onlyDisk = { ...search.parameters, ...fromKeys(RESERVED_FAULTS, () => 0) };
-  const isUnlimited = crash === UNLIMITED && restart === UNLIMITED;
-  const parameters = isUnlimited ? onlyDisk : { ...onlyDisk, crash, restart };
-  const budgets = faultBudgets({ ...search, parameters }, false, '≤');
-  if (isUnlimited) return ['any network and crashes', ...budgets].join(', ');
-  return `any network, ${budgets.join(', ') || 'no crashes'}`;
+  const { network, crash = 0, restart = 0 } = search.parameters;
+  const isUnlimited = network === 'any' && hasUnlimitedCrashes(search);
+  const parameters = {
+    ...search.parameters,
+    ...(network === 'any' && fromKeys(RESERVED_FAULTS, () => 0)),
+    crash: isUnlimited ? 0 : crash,
+    restart: restartsAfterEachCrash(search) ? 0 : restart,
+  };
+  const budgets = [
+    ...faultBudgets({ ...search, parameters }, faultSettings(search).includes('delay'), true),
+    ...(crash && !restart ? ['no restart'] : []),
+  ];
+  if (network !== 'any') return budgets.join(', ') || 'none';
+  return isUnlimited
+    ? ['unlimited', ...budgets].join(', ').replaceAll('any number of', 'also')
+    : `unlimited, but ${budgets.join(', ') || 'no crashes'}`;
 }
 
-/** The faults that all scopes have. */
-const sharedFaults = (result: CheckResult): readonly string[] =>
+const faultsOrNone = (result: CheckResult): readonly string[] =>
   faultsOf(result).length > 0 ? faultsOf(result) : ['none'];
 
 function auditLines({ audit, properties }: CheckResult): readonly string[] {
@@ -175,20 +216,6 @@ function describeSearch({ result, seed }: CheckReport): readonly string[] {
     ...(result.rising ? ['counters compared by distance'] : []),
   ];
   return result.strategy === 'bfs' && items.length === 1 ? [] : items;
-}
-
-/** The spec's environment options that differ from the defaults, unless a setting overrides them. */
-function nonDefaultChoices(
-  { writeOrder: _, ...choices }: EnvironmentChoices,
-  { parameters }: CheckResult,
-): readonly string[] {
-  const defaults = new Map<string, unknown>(Object.entries(environmentChoices({})));
-  const applied = parameters['network'] === 'any' ? { crashing: choices.crashing } : choices;
-  return Object.entries(applied).flatMap(([name, choice]) =>
-    String(choice) === String(defaults.get(name)) || typeof parameters[name] === 'string'
-      ? []
-      : [`${name}: ${[choice].flat().join(' and ') || 'none'}`],
-  );
 }
 
 function describeSymmetry(result: CheckResult): readonly string[] {

@@ -60,12 +60,14 @@ export function findUntriedFaults(
   );
   const undeclared = faults.filter((fault) => !isAllowedIn(deep, fault));
   const trial = selectionToTry(undeclared, spec, selection, scopes, checked);
+  const variant = trial?.variant === selection.variant ? undefined : trial?.variant;
+  const fault = variant && undeclared.find((name) => spec.variants[variant]?.set[name]);
   return {
     faults,
     inDeepScopes: faults.filter((fault) => !undeclared.includes(fault)),
     forSomeProperties,
     command: trial && checkCommand(spec, trial),
-    isCommandFailing: trial !== undefined && trial.variant !== selection.variant,
+    failing: variant && fault ? { variant, fault } : undefined,
   };
 }
 

@@ -1,7 +1,7 @@
 import { sumOf } from '../../../language/collections.ts';
 import type { Colours } from '../../../output/report/colours.ts';
 import { alignColumns } from '../../../output/report/details.ts';
-import { clip, section, WIDTH, wrapAfter } from '../../../output/report/layout.ts';
+import { clip, lineWidth, section, wrapAfter } from '../../../output/report/layout.ts';
 import { count } from '../../../output/report/numbers.ts';
 import type { ValidatedLog } from '../validate-log.ts';
 import { describeMismatch, TITLES } from './mismatch.ts';
@@ -23,7 +23,7 @@ export function formatStatistics(
       const fields = describeMismatch(first).slice(0, MAX_FIELDS);
       return [
         ...wrapAfter(`  ${count(times)} × `, `${name}: ${TITLES[first.kind]}`),
-        ...fields.map((text) => clip(`      ${text}`, WIDTH)),
+        ...fields.map((text) => clip(`      ${text}`, lineWidth())),
         `      first at ${source.locationOf(first.line)}`,
       ];
     });

@@ -1,0 +1,59 @@
+/** Describes in sentences what a spec assumes about its network, its faults and its disks. */
+
+import type { EnvironmentChoices } from '../../../language/spec/environment.ts';
+import { ROLE_FIELDS } from '../../../language/spec/fault-table.ts';
+import type { CheckResult } from '../../../search/engine/result.ts';
+import { formatWriteOrder } from '../../../search/trace/causes/torn-writes.ts';
+import { pluralise } from '../numbers.ts';
+import { faultSettings } from '../outcome.ts';
+
+const ROLE_FAULTS = {
+  crashing: 'crash',
+  pausing: 'pause',
+  jumping: 'have timers jump',
+  partitioning: 'be cut off',
+  lying: 'lie',
+} as const;
+
+/** One sentence for each choice that differs from its default and applies to one of the searches. */
+export function assumptionsOf(
+  choices: EnvironmentChoices,
+  searches: readonly CheckResult[],
+  isBrief = false,
+): readonly string[] {
+  const ordinary = searches.find(({ parameters }) => parameters['network'] !== 'any');
+  const restrictions = (ordinary ? ROLE_FIELDS : (['crashing'] as const)).flatMap((field) => {
+    const roles = choices[field];
+    if (roles === 'all') return [];
+    return `${roles.length === 0 ? 'No process' : `Only ${roles.join(' and ')} processes`} can ${ROLE_FAULTS[field]}.`;
+  });
+  return [
+    ...(ordinary ? networkAssumptions(choices, ordinary) : []),
+    ...restrictions,
+    ...(searches.some(tearsWrites) ? [tornWrites(choices, isBrief)] : []),
+  ];
+}
+
+const networkAssumptions = (
+  { ignored, equalMessages, capacity, connections, partitions }: EnvironmentChoices,
+  { parameters }: CheckResult,
+): readonly string[] =>
+  [
+    ignored === 'kept' && 'Ignored messages stay in flight.',
+    equalMessages === 'merged' && 'Equal messages in flight count as one.',
+    Number.isFinite(capacity) &&
+      `A channel holds ${pluralise(capacity, 'message')}, and loses any more.`,
+    connections.length > 0 && `Connections carry ${[connections].flat().join(' and ')} messages.`,
+    partitions !== 'symmetric' &&
+      !('partitions' in parameters) &&
+      `Partitions are ${partitions === 'both' ? 'symmetric or one-way' : partitions}.`,
+  ].flatMap((sentence) => sentence || []);
+
+const tearsWrites = (search: CheckResult): boolean =>
+  faultSettings(search).includes('tornWrite') && Boolean(search.parameters['tornWrite']);
+
+function tornWrites({ writeOrder }: EnvironmentChoices, isBrief: boolean): string {
+  const declared = isBrief ? "the spec's order" : `the order of ${formatWriteOrder(writeOrder)}`;
+  const order = Object.keys(writeOrder).length > 0 ? declared : 'any order';
+  return `A torn write saves some fields, each whole, in ${order}; recovery is atomic.`;
+}

@@ -1,0 +1,30 @@
+import { isSymbolic, KIND_TRAITS } from '../../../search/engine/kind-traits.ts';
+import type { CheckResult } from '../../../search/engine/result.ts';
+import { STRATEGIES } from '../../../search/engine/strategies.ts';
+import { pluralise } from '../numbers.ts';
+import { type CheckReport, sizeText, unitOf } from '../outcome.ts';
+import { searchesOf } from '../scopes-section.ts';
+
+/** The sentence of a pass that names its kinds of search, their size, and their use of symmetry. */
+export function searchMethod({ result }: CheckReport): string {
+  const searches = searchesOf(result);
+  const hasSymbolic = searches.some(isSymbolic);
+  const [method = STRATEGIES[result.strategy].title] = KIND_TRAITS[result.kind].method ?? [];
+  const size =
+    unitOf(result) === 'state' && !hasSymbolic
+      ? pluralise(result.states, 'distinct state')
+      : sizeText(result);
+  const methods = searches.every(isSymbolic)
+    ? 'symbolic (whole sets of states at once)'
+    : `${method} (${size})${hasSymbolic ? ' and symbolic' : ''}`;
+  return `Search: ${methods}, ${symmetryText(result)}.`;
+}
+
+function symmetryText(result: CheckResult): string {
+  const searches = searchesOf(result);
+  const used = searches.flatMap(({ symmetry }) => symmetry || []);
+  if (used.length === 0) return 'without symmetry reduction';
+  const isPartial = searches.some(({ symmetry, whyUnreduced }) => !symmetry && whyUnreduced);
+  const doubt = used.every(({ isProven }) => isProven) ? '' : ' (symmetry tested, not proven)';
+  return `with symmetry reduction${isPartial ? ` in ${pluralise(used.length, 'scope')}` : ''}${doubt}`;
+}
