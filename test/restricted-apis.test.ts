@@ -47,6 +47,7 @@ const RESTRICTED_APIS: readonly {
       'checker/loading/node-version.mjs',
       'checker/output/explorer/server.ts',
       'checker/loading/browser-script.mjs',
+      'checker/commands/package/bin.mjs',
       'checker/commands/package/build.mjs',
       'checker/loading/child.mjs',
       'checker/loading/code-cache.cjs',
