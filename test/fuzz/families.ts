@@ -19,6 +19,7 @@ import { risingNumbers } from './families/rising-numbers.ts';
 import { risingProtocols } from './families/rising-protocols.ts';
 import { structuredValues } from './families/structured-values.ts';
 import { symmetric } from './families/symmetric.ts';
+import { tables } from './families/tables.ts';
 import type { RandomSource } from './random-source.ts';
 import { compareWithSockets, sockets } from './sockets/compare.ts';
 
@@ -39,6 +40,7 @@ export const FAMILIES: readonly Family[] = [
   { name: 'collections', draw: collections, weight: 3, trials: 6 },
   { name: 'bags', draw: bags, weight: 2, trials: 3 },
   { name: 'nested', draw: nested, weight: 3, trials: 5 },
+  { name: 'tables', draw: tables, weight: 1, trials: 4 },
   { name: 'helpers', draw: helpers, weight: 2, trials: 3 },
   { name: 'structured-values', draw: structuredValues, weight: 1, trials: 3 },
   { name: 'symmetric', draw: symmetric, weight: 2, trials: 6 },

@@ -18,33 +18,42 @@ import { fieldOfRecord, type RecordType, recordTypeOf } from './record-fields.ts
 import { isRising } from './rising.ts';
 import { sortedBy } from './sort-by-key.ts';
 
-/** The deeply frozen values, each with its cached key. One map serves both purposes, because the lookup is the expensive part. */
-const keys = new WeakMap<object, string>();
+/** What has been computed for a deeply frozen value. Its clones share this. */
+interface FrozenInfo {
+  key: string | undefined;
+  /** The id of the latest table that has numbered the value by its structure, or 0, and its number there. */
+  table: number;
+  number: number;
+}
 
-/** Marks a frozen value whose key is not computed yet. No key is empty. */
-const NO_KEY = '';
+const emptyInfo = (): FrozenInfo => ({ key: undefined, table: 0, number: 0 });
+
+/** The deeply frozen values. One map serves all purposes, because its entries and look-ups are the expensive part. */
+const frozen = new WeakMap<object, FrozenInfo>();
+
+export const frozenInfoOf = (value: object): FrozenInfo | undefined => frozen.get(value);
 
 /** Values nested more deeply are left to `exactJson`, which detects circular ones. */
 const MAX_DEPTH = 200;
 
 /** Registers a value as deeply frozen. Returns false if it already was. */
 export function markFrozen(value: object): boolean {
-  if (keys.has(value)) return false;
-  keys.set(value, NO_KEY);
+  if (frozen.has(value)) return false;
+  frozen.set(value, emptyInfo());
   return true;
 }
 
 /** Whether a value is registered as deeply frozen, as all parts of states are. */
-export const isMarkedFrozen = (value: object): boolean => keys.has(value);
+export const isMarkedFrozen = (value: object): boolean => frozen.has(value);
 
 /** Undoes `markFrozen`. */
 export function unmarkFrozen(value: object): void {
-  keys.delete(value);
+  frozen.delete(value);
 }
 
 /** Registers a value as deeply frozen and equal to another, whose key it shares. */
 export function markFrozenAs(value: object, equal: object): void {
-  keys.set(value, keys.get(equal) ?? NO_KEY);
+  frozen.set(value, frozen.get(equal) ?? emptyInfo());
 }
 
 /**
@@ -82,10 +91,11 @@ function keyOf(value: unknown, depth: number): string | undefined {
 }
 
 function keyOfObject(value: object, depth: number): string | undefined {
-  const cached = keys.get(value);
-  if (cached !== undefined && cached !== NO_KEY) return cached;
+  const info = frozen.get(value);
+  if (info?.key !== undefined) return info.key;
   const key = depth > MAX_DEPTH ? undefined : composeKey(value, depth + 1);
-  if (key !== undefined && (cached === NO_KEY || isUnique(value))) keys.set(value, key);
+  if (info !== undefined) info.key = key;
+  else if (isUnique(value)) frozen.set(value, { ...emptyInfo(), key });
   return key;
 }
 

@@ -26,6 +26,10 @@ export function objectProblem(value: object, fields: number): string | undefined
   return undefined;
 }
 
+/** `Reflect.ownKeys` is slower than these two together. */
+const countProperties = (value: object): number =>
+  Object.getOwnPropertyNames(value).length + Object.getOwnPropertySymbols(value).length;
+
 export function arrayProblem(value: readonly unknown[]): string | undefined {
   if (Object.getPrototypeOf(value) !== Array.prototype && !isLiteral(Object.getPrototypeOf(value)))
     return 'an instance of an Array subclass. Use a Record or a plain array';
@@ -33,14 +37,14 @@ export function arrayProblem(value: readonly unknown[]): string | undefined {
     if (!(index in value))
       return `a sparse array with a hole at index ${index}, which is not the same as undefined. Fill it: Array.from({ length: ${value.length} }, () => undefined)`;
   // Each item is a property, and so is the length.
-  if (Reflect.ownKeys(value).length > value.length + 1)
+  if (countProperties(value) > value.length + 1)
     return 'an array with extra properties. Copy only its items: [...array]';
   return undefined;
 }
 
 export function recordProblem(value: object): string | undefined {
   // Immutable.js sets two properties: the values, and the owner that may change them.
-  if (Reflect.ownKeys(value).length > 2 + ownFieldCount(value))
+  if (countProperties(value) > 2 + ownFieldCount(value))
     return 'a Record with a field added by a subclass, which the next set would lose. Declare the field in Record(), with a default';
   return ownerProblem(value);
 }

@@ -20,8 +20,10 @@ export const sizeLimits = {
   tableBytes: 2 ** 26,
   /** The number of entries that are always stored, even for a function whose inputs hardly ever repeat. */
   minEntries: 2 ** 14,
-  /** The number of states in which an invariant must miss its memo table before it may be evaluated without one. */
+  /** The number of misses after which an action or invariant may be called without its memo table; see `Bypass`. */
   minMisses: 2 ** 10,
+  /** The number of values that an interner stores as they are, with any constants of the model. Later ones share their equal parts. */
+  unsharedValues: 2 ** 10,
   /** The number of decoded values that are cached for each collection with one slot per key. */
   decodedCollections: 2 ** 12,
   /** The number of a protocol's local views that are always stored. A large search stores more. */

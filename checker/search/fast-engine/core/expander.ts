@@ -107,12 +107,15 @@ export class Expander {
     this.#orbitSizes = new Float64Array(successors);
   }
 
-  /** Looks up the steps of `count` states, in preparation for `find`. */
-  begin(count: number, from = this.block): void {
+  /**
+   * Looks up the steps of `count` states, in preparation for `find`.
+   * @param mayRecur whether the search tends to come back to its states, as walks and episodes do
+   */
+  begin(count: number, from = this.block, mayRecur = false): void {
     const { rowSize } = this.#memory;
     this.#from = from;
     this.#count = count;
-    this.#steps.beforeBlock();
+    this.#steps.beforeBlock(mayRecur ? 0 : count);
     this.#lookUp();
     const { environment } = this.#compiled;
     if (environment === undefined) return;
@@ -441,7 +444,7 @@ export class Expander {
   findFrom(state: Int32Array, isCounted: boolean): number {
     this.#steps.write(this.#singleRow, state);
     this.#memory.kernel.fingerprintRow(this.#singleRow);
-    this.begin(1, this.#singleRow);
+    this.begin(1, this.#singleRow, true);
     this.#findBounded(0, isCounted, false, true);
     return this.#memory.kernel.successors.value;
   }

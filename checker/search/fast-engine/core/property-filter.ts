@@ -10,6 +10,7 @@ import { type LocalViews, NO_VIEW } from './local-views.ts';
  */
 export class PropertyFilter {
   readonly #properties: PropertyChecker;
+  readonly #calls: CompiledModel['calls'];
   readonly #memory: KernelMemory;
   readonly #steps: Steps;
   readonly #slots: number;
@@ -29,6 +30,7 @@ export class PropertyFilter {
 
   constructor(compiled: CompiledModel, memory: KernelMemory, steps: Steps, views: LocalViews) {
     this.#properties = compiled.propertyChecker;
+    this.#calls = compiled.calls;
     this.#memory = memory;
     this.#steps = steps;
     this.#views = views;
@@ -63,7 +65,10 @@ export class PropertyFilter {
     if (this.#readsAll) return this.#evaluate(row, number);
     // An earlier row of the same batch may have added a matching entry.
     if (kernel.findResult(this.#table, row) !== 0) return [];
+    const { directRuns } = this.#calls;
     const properties = this.#evaluate(row, number);
+    // A direct call may have read any slot.
+    if (this.#calls.directRuns > directRuns) return properties;
     this.#refresh();
     if (properties.length === 0 && !this.#readsAll) this.#memory.addResult(this.#table, row, []);
     return properties;

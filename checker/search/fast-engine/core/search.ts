@@ -29,6 +29,9 @@ import { VisitedSet } from './visited-set.ts';
 /** The number of states whose predicates are evaluated between two checks of the clock. It is small because predicates may be slow. */
 export const PREDICATE_SLICE = 64;
 
+/** The cost of a direct call, relative to one that is tracked and stored. */
+const DIRECT_CALL_COST = 1 / 8;
+
 /** A violation of a property, or a witness for it. */
 export interface Discovery {
   readonly property: number;
@@ -184,7 +187,7 @@ export class Search implements Stoppable {
   get effort(): number {
     // No hunt is due while a restart catches up, although its first levels grow quickly.
     if (this.depth < this.#checkedDepth) return 0;
-    const { runs, budget } = this.compiled.calls;
+    const { runs, directRuns, budget } = this.compiled.calls;
     const { transitions } = this.expander;
     // Under symmetry each transition also needs its orbit, at a cost that grows slowly with the group.
     const groupSize = this.compiled.symmetry?.permutations.domain.groupSize ?? 1;
@@ -193,7 +196,9 @@ export class Search implements Stoppable {
     const ofStates = this.#storage.isOrdered
       ? this.size / 64 + (orbitCost * transitions) / 512
       : this.size / 8 + transitions / 32 + this.#walkSteps / 16;
-    return runs + budget.runs + ofStates;
+    // The rounds of a guided search keep their sizes, on which the seeds of variants rely.
+    const saved = this.#storage.isOrdered ? (1 - DIRECT_CALL_COST) * directRuns : 0;
+    return runs - saved + budget.runs + ofStates;
   }
 
   get layout(): SlotLayout | undefined {
@@ -269,7 +274,7 @@ export class Search implements Stoppable {
     const count = to - from;
     rows.copy(from, count, expander.block);
     this.#current = { first: from, count, address: expander.block };
-    expander.begin(count);
+    expander.begin(count, expander.block, !this.#storage.isOrdered);
     for (let index = 0; index < count; ) {
       const visit = compiled.propertyChecker.checksTransitions ? this.#checkSteps(from) : undefined;
       const end = expander.find(index, visit);

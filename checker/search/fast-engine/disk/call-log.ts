@@ -21,7 +21,7 @@ interface Call {
 /** The names of all methods of the logged objects that may call the model or intern values. */
 const LOGGED_METHODS = new Set([
   ...['boundOn', 'test', 'stepsOf', 'withSent', 'record', 'idOf', 'evaluate', 'stepsFrom'],
-  ...['begin', 'canonicalize', 'representativeOf', 'exceededBound'],
+  ...['begin', 'canonicalize', 'representativeOf', 'exceededBound', 'evaluateDirectly'],
   ...['checkInitial', 'checkState', 'checkDeadlock', 'checkTransition', 'drop'],
 ]);
 

@@ -3,6 +3,8 @@
  * first they test every call, and once the budget is spent only a sample.
  */
 
+import { mix } from './hash.ts';
+
 /** The number of extra calls to model functions that the checks may make. */
 export interface Quota {
   /** Every call is tested until the checks have made this many calls in total. */
@@ -22,6 +24,16 @@ export const SAMPLES_ONLY: Quota = { total: 0, perFunction: 0 };
 
 /** Once its quota is spent, a check may make one extra call for this many calls by the search. */
 const CALLS_PER_SAMPLE = 32;
+
+/**
+ * Whether direct calls take their samples in a state. Cloning the input is most of a purity test, so all functions wait for the same
+ * states. These are a little more frequent than samples, and a sample stays due, so the number of tests does not fall.
+ */
+export function isSampleState(state: Int32Array): boolean {
+  let hash = 0;
+  for (let slot = 0; slot < state.length; slot++) hash = mix(hash, state[slot]!);
+  return hash % (CALLS_PER_SAMPLE - 4) === 0;
+}
 
 /** The calls that one check has spent on one function. Calls with empty and non-empty results are counted separately. */
 export class QuotaUsage {
@@ -58,8 +70,8 @@ export class CheckBudget {
   }
 
   /** Whether a test is due, given the number of calls so far. */
-  isDue(usage: QuotaUsage, calls: number): boolean {
-    return calls >= usage.next || this.isFull(usage);
+  isDue(usage: QuotaUsage, calls: number, maySample = true): boolean {
+    return (maySample && calls >= usage.next) || this.isFull(usage);
   }
 
   /** Records a test that made `runs` extra calls. */

@@ -12,6 +12,8 @@ export interface Components {
   readonly keyCounter?: KeyCounter | undefined;
   /** For a protocol, how often `idOf` has returned an inbox, whether to a model function or to a look-up in its memo table. */
   readonly inboxReads?: number;
+  /** Undefined if functions cannot be called directly, as in a protocol. */
+  readonly directReaderOf?: ((state: Int32Array) => DirectReader) | undefined;
   /** The id of a component in the state vector at offset `index`, which is nonzero for the second state of a step. */
   idOf(vectors: Int32Array, index: number, component: number): number;
   /** The id of a field's value in the component value `id`, or -1 until `storeField` has been called. */
@@ -40,8 +42,8 @@ export const slotComponents = (keyCounter: KeyCounter): Components => ({
 
 /** Reads the components of a state and records the read set. */
 export interface Reader {
-  /** The state vector, if the reads of this call need not be recorded. */
-  readonly untracked?: Int32Array | undefined;
+  /** Set in a direct call, whose reads are not recorded. */
+  readonly direct?: DirectReader | undefined;
   /** Returns the id of a component and records the read. */
   read(component: number): number;
   /** Records a read of a single field. Field 0 stands for the whole component. */
@@ -52,6 +54,14 @@ export interface Reader {
   recordSplit(collection: SplitCollection): void;
   /** The read-tracking object that has this name and stands for `count` components. The two states of a step share it if they agree in these. */
   objectOf<Value>(name: string, first: number, count: number, make: () => Value): Value;
+}
+
+export interface DirectReader extends Reader {
+  /** The state that the function receives, except in a purity test. */
+  readonly forActions: object;
+  readonly forProperties: object;
+  /** See `isSampleState`. */
+  readonly isSample: boolean;
 }
 
 /** Translates component indices for another reader. This is a class because creating closures for every call is slower. */

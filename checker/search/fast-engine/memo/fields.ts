@@ -32,7 +32,7 @@ export class FieldIds {
     for (let index = 0; index < this.#names.length; index++)
       if (this.#names[index] === name) return index + 1;
     if (this.#names.length === MAX_FIELDS) return undefined;
-    this.#values.push(new Interner());
+    this.#values.push(new Interner(this.#locals.structures));
     this.#tables.push(growingInts(1 << 5));
     return this.#names.push(name);
   }

@@ -11,3 +11,9 @@ export function recordInterned(key: string): void {
   internCounter.count++;
   internCounter.sum = crc32(key, internCounter.sum);
 }
+
+/** Like `recordInterned`, for a value that has a hash in place of a key. */
+export function recordInternedHash(hash: number): void {
+  internCounter.count++;
+  internCounter.sum = (Math.imul(internCounter.sum, 31) + hash) >>> 0;
+}

@@ -1,47 +1,30 @@
 /**
  * Interns a model's values: each distinct value gets a small integer id, so that the search can store and compare states as arrays of
- * integers. Values are compared by their canonical key, a string that is equal exactly for equal values.
+ * integers.
  */
 
-import { isOrdered, Set } from 'immutable';
-import {
-  canonicalJson,
-  isComparedByIdentity,
-  type Json,
-} from '../../../language/values/canonical.ts';
+import { canonicalJson, type Json } from '../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { collectionProblem } from '../../../language/values/malformed-values.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
+import { sizeLimits } from '../size-limits.ts';
 import { activeCloner } from './call-context.ts';
-import { recordInterned } from './intern-counter.ts';
-
-const isUnorderedSet = (value: unknown): value is Set<unknown> =>
-  Set.isSet(value) && !isOrdered(value);
-
-/** The highest member id that fits into the bitmap key of a set. */
-const MAX_BITMAP_ID = 1023;
-
-/** A key that is independent of member order and never collides with a canonical key. A bitmap avoids sorting. */
-function keyOfMembers(ids: number[]): string {
-  const words: number[] = [];
-  for (const id of ids) {
-    if (id > MAX_BITMAP_ID) return `#set ${ids.sort((a, b) => a - b).join()}`;
-    while (words.length <= id >> 4) words.push(0);
-    words[id >> 4]! |= 1 << (id & 15);
-  }
-  return `%${String.fromCharCode(...words)}`;
-}
+import { ensureLength, growingInts } from './growing-ints.ts';
+import { recordInternedHash } from './intern-counter.ts';
+import { SharedParts } from './shared-parts.ts';
+import { Structures } from './structures.ts';
 
 /** Assigns consecutive ids to values. Structurally equal values share an id. */
 export class Interner {
   readonly #values: unknown[] = [];
-  readonly #ids = new Map<string, number>();
-  /** A cache by identity, so that a value that a step leaves unchanged needs no canonical key. */
-  readonly #idsByIdentity = new WeakMap<object, number>();
-  /** Primitives need no canonical key either. */
-  readonly #idsOfPrimitives = new Map<unknown, number>();
-  /** Interns the members of the interned sets. */
-  #members: Interner | undefined;
+  readonly structures: Structures;
+  readonly #parts: SharedParts;
+  /** One more than the id of a value, by the number of its structure; 0 for a structure that is only a part of values. */
+  readonly #ids = growingInts(1 << 4);
+
+  constructor(structures = new Structures()) {
+    this.structures = structures;
+    this.#parts = new SharedParts(structures);
+  }
 
   get size(): number {
     return this.#values.length;
@@ -52,9 +35,15 @@ export class Interner {
    * @throws ModelError if the value is not plain data
    */
   idOf(value: unknown): number {
-    if (typeof value !== 'object' || value === null)
-      return this.#idsOfPrimitives.get(value) ?? this.#addPrimitive(value);
-    return this.#idsByIdentity.get(value) ?? this.#idOfKey(value);
+    const number = this.structures.numberOf(value);
+    ensureLength(this.#ids, number + 1);
+    if (this.#ids.data[number] === 0) {
+      const stored =
+        this.size < sizeLimits.unsharedValues ? toStateValue(value) : this.#parts.store(value);
+      this.#ids.data[number] = this.#values.push(stored);
+      recordInternedHash(number);
+    }
+    return this.#ids.data[number]! - 1;
   }
 
   /** Reserves the next id, so that `idOf` never returns it. */
@@ -83,42 +72,5 @@ export class Interner {
 
   jsonOf(id: number): Json {
     return canonicalJson(this.#values[id]);
-  }
-
-  #addPrimitive(value: unknown): number {
-    // `canonicalKey` throws for functions and symbols.
-    if (typeof value !== 'string') canonicalKey(value);
-    const id = this.#values.push(toStateValue(value)) - 1;
-    this.#idsOfPrimitives.set(value, id);
-    recordInterned(`${typeof value} ${String(value)}`);
-    return id;
-  }
-
-  #idOfKey(value: object): number {
-    const key = this.#keyOf(value);
-    const existingId = this.#ids.get(key);
-    if (existingId !== undefined) return existingId;
-    const frozen = toStateValue(value);
-    const id = this.#values.push(frozen) - 1;
-    this.#ids.set(key, id);
-    recordInterned(key);
-    // Only the stored value is frozen, so only its identity can be trusted.
-    this.#idsByIdentity.set(frozen, id);
-    return id;
-  }
-
-  /** Successive states share most members of a set, so a set gets a short key that is built from the ids of its members. */
-  #keyOf(value: unknown): string {
-    if (!isUnorderedSet(value) || collectionProblem(value)) return canonicalKey(value);
-    this.#members ??= new Interner();
-    const ids: number[] = [];
-    for (const member of value) {
-      const previousSize = this.#members.size;
-      ids.push(this.#members.idOf(member));
-      // `canonicalKey` throws the appropriate error for this set.
-      if (this.#members.size > previousSize && isComparedByIdentity(member))
-        return canonicalKey(value);
-    }
-    return keyOfMembers(ids);
   }
 }

@@ -26,6 +26,9 @@ import {
 /** Records that a result depends on a field of a component. Field 0 stands for the whole component. */
 export type ReadListener = (component: number, field: number) => void;
 
+/** A longer read set is searched in a Set. */
+const MAX_SCANNED_READS = 32;
+
 const NO_KEYS: KeyCounter = { count: 0 };
 
 /** The memo table of one function, whose results are non-negative integers. */
@@ -63,11 +66,9 @@ export class Memo {
   }
 
   /** Calls the function without using the table. The caller must treat the result as depending on the whole state. */
-  evaluateUntracked(state: Int32Array): number {
-    const tracker = new ReadTracker(this.#components, state, state);
-    const result = this.#run(tracker);
-    tracker.end();
-    return result;
+  evaluateDirectly(state: Int32Array): number {
+    this.tree.mayVary = true;
+    return this.#run(this.#components.directReaderOf!(state));
   }
 
   /** Whether the table has an entry for a state. */
@@ -109,15 +110,14 @@ export class Memo {
 class ReadTracker implements Reader {
   /** The reads, in order. */
   readonly reads: number[] = [];
-  readonly untracked: Int32Array | undefined;
   readonly splits: SplitCollection[] = [];
   readonly #components: Components;
   readonly #state: Int32Array;
   #hasReturned = false;
   #highestRead = -1;
+  #readSet: Set<number> | undefined;
 
-  constructor(components: Components, state: Int32Array, untracked?: Int32Array) {
-    this.untracked = untracked;
+  constructor(components: Components, state: Int32Array) {
     this.#components = components;
     this.#state = state;
   }
@@ -142,8 +142,16 @@ class ReadTracker implements Reader {
     const read = packRead(component, field);
     // The slots of a collection are read in ascending order, which needs no search. `includes` is slow, because the purity checks wrap it.
     if (read > this.#highestRead) this.#highestRead = read;
-    else for (const earlier of this.reads) if (earlier === read) return;
+    else if (this.#hasRead(read)) return;
     this.reads.push(read);
+    this.#readSet?.add(read);
+  }
+
+  #hasRead(read: number): boolean {
+    if (this.reads.length > MAX_SCANNED_READS) this.#readSet ??= new Set(this.reads);
+    if (this.#readSet) return this.#readSet.has(read);
+    for (const earlier of this.reads) if (earlier === read) return true;
+    return false;
   }
 
   peek(component: number): number {

@@ -16,12 +16,14 @@ export class RelativeComponents implements Components {
   /** The components that hold the local states of the processes. Set this before each use. */
   tuple: readonly number[];
   readonly keyCounter: Components['keyCounter'];
+  readonly directReaderOf: Components['directReaderOf'];
   readonly #components: Components;
   readonly #processes: number;
 
   constructor(components: Components, tuple: readonly number[]) {
     this.#components = components;
     this.keyCounter = components.keyCounter;
+    this.directReaderOf = components.directReaderOf;
     this.tuple = tuple;
     this.#processes = tuple.length;
   }
@@ -94,8 +96,8 @@ export class MemoisedPredicate {
   }
 
   /** Calls a predicate of the whole state without its memo table. */
-  evaluateUntracked(state: Int32Array): number {
-    return this.#memo.evaluateUntracked(state);
+  evaluateDirectly(state: Int32Array): number {
+    return this.#memo.evaluateDirectly(state);
   }
 
   get tree(): DecisionTree {

@@ -19,6 +19,7 @@ import { checkDeadline } from '../../limits/deadline.ts';
 import { beginCall, endCall } from '../../limits/running-call.ts';
 import { activeCloner, areChecksOn, enterFunction, isOnImage } from './call-context.ts';
 import { CheckBudget, FOR_PROTOCOLS, QuotaUsage } from './check-budget.ts';
+import type { DirectReader } from './components.ts';
 import { type Speculation, WholeReads } from './whole-reads.ts';
 
 /** Describes a model function: its name in errors, and how its results are compared. */
@@ -62,6 +63,8 @@ const TESTS_PER_CLONE_CACHE = 1 << 15;
 export class ModelCalls {
   /** The number of calls to model functions, excluding purity tests. */
   runs = 0;
+  /** Those of `runs` that were direct calls. */
+  directRuns = 0;
   /** The budget is shared by all runtime checks that call model functions. */
   readonly budget: CheckBudget;
   /** Keyed by `ModelFunction.location`. */
@@ -107,13 +110,20 @@ export class ModelCalls {
 
   /**
    * @param input describes the input for error messages
+   * @param direct the reader of a direct call
    * @throws ModelError if the function throws, mutates its input, uses time or randomness, or returns different results for equal inputs
    */
-  call<Result>(fn: ModelFunction<Result>, run: Invoke<Result>, input = describeState): Result {
+  call<Result>(
+    fn: ModelFunction<Result>,
+    run: Invoke<Result>,
+    input = describeState,
+    direct?: DirectReader,
+  ): Result {
     checkDeadline();
     const counts = this.countsOf(fn.location);
     counts.calls++;
     this.runs++;
+    if (direct) this.directRuns++;
     const outerCall = beginCall(fn.location);
     try {
       return withCallsForbidden(fn.location, () => {
@@ -123,7 +133,7 @@ export class ModelCalls {
         const kind = isNonEmpty(result) ? 0 : 1;
         const similarCalls = counts.results[kind]++;
         const usage = counts.purity[kind];
-        if (this.budget.isDue(usage, similarCalls)) {
+        if (this.budget.isDue(usage, similarCalls, direct?.isSample)) {
           if (++this.#tests % TESTS_PER_CLONE_CACHE === 0)
             this.#clones = new CloneCache(this.#constants);
           const runs = checkPurity(fn, result, similarCalls, run, input, this.#clones);

@@ -18,8 +18,6 @@ export interface StateDecoder {
   readonly components: Components;
   /** Whether a function of the state may safely be evaluated on inputs that the search has not reached: see `speculationIn`. */
   readonly speculationOf?: (run: object) => Speculation | undefined;
-  /** Whether a function that has read this many components depends on the whole state. Absent for a protocol. */
-  readonly isWholeState?: (components: number) => boolean;
   /** The two arguments of a predicate: the model's own state, and its `world`. */
   state(reader: Reader): unknown;
   world(reader: Reader): unknown;
@@ -68,6 +66,7 @@ export function memoisedPredicate(
         fn,
         () => evaluate(predicate, decoder, readers, components) === true,
         () => formatInput(predicate, decoder, readers.whole),
+        readers.whole.direct,
       );
       return value === expected ? 1 : 0;
     },
@@ -90,7 +89,7 @@ export const predicateCheck = (
     location,
     resultOf: (state, isStored) =>
       Number(tuples.some((tuple) => predicate.evaluate(state, tuple, isStored) === 1)),
-    untrackedResultOf: (state) => predicate.evaluateUntracked(state),
+    directResultOf: (state) => predicate.evaluateDirectly(state),
     result: (image, _, onRead) => {
       const values = tuples.map((tuple) => predicate.evaluateWithReads(image, tuple, onRead) === 1);
       return states.transforms.keepsInitial

@@ -6,12 +6,14 @@
 import type { Subject } from '../../../language/model/subject.ts';
 import { isLiveness, type Property, type SafetyKind } from '../../../language/property/property.ts';
 import { isWitness } from '../../semantics/evaluate-predicate.ts';
+import { Bypass } from '../memo/bypass.ts';
 import type { Components } from '../memo/components.ts';
 import {
   componentsReadBy,
   countComponentsReadBy,
   type DecisionTree,
   hasSingleEntry,
+  sizeOf,
 } from '../memo/decision-tree.ts';
 import { type MemoisedPredicate, RelativeComponents } from '../memo/memoised-predicate.ts';
 import type { ModelCalls } from '../memo/model-calls.ts';
@@ -35,7 +37,7 @@ import { RefinementChecker } from './refinement-checker.ts';
 interface Instance {
   readonly property: number;
   /** Returns 1 if the property is violated or witnessed. */
-  readonly predicate: Pick<MemoisedPredicate, 'evaluate' | 'evaluateUntracked' | 'tree'>;
+  readonly predicate: Pick<MemoisedPredicate, 'evaluate' | 'evaluateDirectly' | 'tree'>;
   /** The components that hold the local states of the processes. */
   readonly tuple: readonly number[];
   /** For a symmetry check, the instances that it evaluates. */
@@ -49,6 +51,9 @@ interface PropertyTests {
   readonly byDeadlock: ((state: Int32Array) => boolean) | undefined;
   readonly byStep: (before: Int32Array, step: VectorSuccessor) => boolean;
 }
+
+/** A property may loop over the whole state, so even a few hits pay for its memo table. */
+const MAX_MISS_RATE = 0.8;
 
 type CheckedOn = 'state' | 'deadlock' | 'step' | 'refinement';
 
@@ -74,9 +79,8 @@ export class PropertyChecker {
   #steps: readonly Instance[];
   #refinements: readonly { readonly property: number; readonly checker: RefinementChecker }[];
   readonly #calls: ModelCalls;
-  readonly #decoder: StateDecoder;
-  /** For each property, the number of evaluations in which `checkState` had to call it. */
-  readonly #misses: number[];
+  /** Indexed by property. */
+  readonly #bypasses: readonly Bypass[];
   #isContinuation = false;
   /** All instances, including those of dropped properties. */
   readonly #all: Readonly<Record<'states' | 'deadlocks' | 'steps', readonly Instance[]>>;
@@ -102,8 +106,7 @@ export class PropertyChecker {
     this.#components = decoder.components;
     this.#labels = labels;
     this.#calls = calls;
-    this.#decoder = decoder;
-    this.#misses = properties.map(() => 0);
+    this.#bypasses = properties.map(() => new Bypass(MAX_MISS_RATE));
     this.#width = width;
     this.#vectorPair = new Int32Array(2 * width);
     const instancesOf = (by: CheckedOn, components = decoder.components, images = transformed) =>
@@ -206,11 +209,7 @@ export class PropertyChecker {
    * @param number the number of states found before this one, if known
    * @param selected the properties to evaluate, as a mask like `inboxReaders`; by default, all
    */
-  checkState(
-    state: Int32Array,
-    number = Number.POSITIVE_INFINITY,
-    selected = ~0,
-  ): readonly number[] {
+  checkState(state: Int32Array, number?: number, selected = ~0): readonly number[] {
     let matches = NONE;
     this.inboxReaders = 0;
     for (const instance of this.#states) {
@@ -218,23 +217,27 @@ export class PropertyChecker {
       const bit = 1 << (property % 32);
       if ((selected & bit) === 0) continue;
       const { inboxReads } = this;
-      const { runs } = this.#calls;
       if (this.#evaluate(instance, state, number) === 1) matches = including(matches, property);
-      if (this.#calls.runs > runs) this.#misses[property]!++;
       if (this.inboxReads !== inboxReads) this.inboxReaders |= bit;
     }
     return matches;
   }
 
-  /** A property that misses its memo table in nearly every state stores few results, and none if it reads the whole state. */
-  #evaluate({ property, predicate, tuple }: Instance, state: Int32Array, number: number): number {
-    const misses = this.#misses[property]!;
-    if (misses < Math.max(sizeLimits.minMisses, 0.9 * number))
-      return predicate.evaluate(state, tuple);
-    if (this.#decoder.isWholeState?.(countComponentsReadBy(this.#trees.get(property)!)))
-      return predicate.evaluateUntracked(state);
-    // Later states may have more in common.
-    return predicate.evaluate(state, tuple, misses < sizeLimits.minEntries || number % 8 === 0);
+  /** The properties of a protocol cannot be called directly, so bypassing a large table only stops it from growing. */
+  #evaluate({ property, predicate, tuple }: Instance, state: Int32Array, number?: number): number {
+    if (number === undefined) return predicate.evaluate(state, tuple);
+    const bypass = this.#bypasses[property]!;
+    const { runs } = this.#calls;
+    const result =
+      bypass.isActive && this.#components.directReaderOf
+        ? predicate.evaluateDirectly(state)
+        : predicate.evaluate(
+            state,
+            tuple,
+            !bypass.isActive || sizeOf(this.#trees.get(property)!) < sizeLimits.minEntries,
+          );
+    if (this.#calls.runs > runs) bypass.recordCall(number);
+    return result;
   }
 
   /** Declares that the search starts in the middle of an execution, where a refinement need not be in an abstract initial state. */
@@ -350,7 +353,7 @@ const withSymmetryCheck = (
   property,
   predicate: {
     evaluate: (state, _, isStored) => check.evaluate(state, isStored),
-    evaluateUntracked: (state) => check.evaluateUntracked(state),
+    evaluateDirectly: (state) => check.evaluateDirectly(state),
     tree: check.tree,
   },
   tuple: [],

@@ -77,7 +77,7 @@ export interface StateFunction {
   /** The number for `evaluate` to return, which saves the caller a separate lookup. Defaults to 0. */
   readonly resultOf?: (state: Int32Array, isStored: boolean) => number;
   /** Like `resultOf`, but without a memo table. */
-  readonly untrackedResultOf?: (state: Int32Array) => number;
+  readonly directResultOf?: (state: Int32Array) => number;
 }
 
 /** Checks that a function of the whole state is invariant under transformations. The check is memoised by the union of the read sets. */
@@ -86,8 +86,8 @@ export class SymmetryCheck {
   readonly #passed: Memo;
   readonly #sample: PermutationSample | undefined;
   readonly #resultOf: NonNullable<StateFunction['resultOf']>;
-  readonly #untrackedResultOf: NonNullable<StateFunction['untrackedResultOf']>;
-  readonly #checkUntracked: () => number;
+  readonly #directResultOf: NonNullable<StateFunction['directResultOf']>;
+  readonly #checkDirectly: () => number;
   #state: Int32Array = new Int32Array(0);
 
   constructor(
@@ -99,7 +99,7 @@ export class SymmetryCheck {
       result,
       format,
       resultOf = () => 0,
-      untrackedResultOf = () => 0,
+      directResultOf = () => 0,
     }: StateFunction,
   ) {
     this.#resultOf = resultOf;
@@ -133,11 +133,11 @@ export class SymmetryCheck {
     };
     const untracked: Equivariant<number, string> = {
       ...fn,
-      evaluate: (transform) => String(untrackedResultOf(imageBy(transform))),
+      evaluate: (transform) => String(directResultOf(imageBy(transform))),
       formatResult: (_, transform) => result(imageBy(transform), transform, () => {}),
     };
-    this.#untrackedResultOf = untrackedResultOf;
-    this.#checkUntracked = () =>
+    this.#directResultOf = directResultOf;
+    this.#checkDirectly = () =>
       Number(checkEquivariance(transforms, untracked, 0, this.#sample?.nextPermutations()));
     this.#passed = new Memo(states.components, (tracker) => {
       reader = tracker;
@@ -163,11 +163,11 @@ export class SymmetryCheck {
   }
 
   /** Like `evaluate`, but without any memo table. */
-  evaluateUntracked(state: Int32Array): number {
+  evaluateDirectly(state: Int32Array): number {
     this.#state = state;
-    if (this.#sample?.shouldTest(false) !== false) return this.#checkUntracked();
+    if (this.#sample?.shouldTest(false) !== false) return this.#checkDirectly();
     this.#sample.recordSkip();
-    return this.#untrackedResultOf(state);
+    return this.#directResultOf(state);
   }
 
   /** The decision tree of the states that passed. */

@@ -1,12 +1,12 @@
 /**
- * Lets the engine split a Set, Map, List or array of a state-machine model into one slot (an entry of the state vector) per key. A function
+ * Lets the engine split a Set, Map or List of a state-machine model into one slot (an entry of the state vector) per key. A function
  * that touches one key can then be memoised by that key alone, rather than by the whole collection.
  */
 
 import { isOrdered, List, Map, Set } from 'immutable';
 import { isComparedByIdentity } from '../../../language/values/canonical.ts';
 import { canonicalKey } from '../../../language/values/canonical-key.ts';
-import { arrayProblem, collectionProblem } from '../../../language/values/malformed-values.ts';
+import { collectionProblem } from '../../../language/values/malformed-values.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import type { KeyCounter } from '../memo/components.ts';
 import { recordInterned } from '../memo/intern-counter.ts';
@@ -17,7 +17,7 @@ export type CollectionEntry = readonly [key: unknown, item: unknown];
 /** The item of a key that a collection lacks. */
 export const ABSENT = Symbol('absent');
 
-/** A kind of collection, seen as a function from keys to items. The keys of a Set are its members; those of a List or array are its indices. */
+/** A kind of collection, seen as a function from keys to items. The keys of a Set are its members; those of a List are its indices. */
 interface CollectionKind {
   make(entries: readonly CollectionEntry[]): object;
 }
@@ -27,13 +27,9 @@ export const MAP: CollectionKind = {
   make: (entries) => Map(entries.map(([key, item]) => [key, item])),
 };
 export const LIST: CollectionKind = { make: (entries) => List(entries.map(([, item]) => item)) };
-export const ARRAY: CollectionKind = {
-  make: (entries) => toStateValue(entries.map(([, item]) => item)),
-};
 
 /** Returns undefined for a value that cannot be split. */
 export function kindOf(value: unknown): CollectionKind | undefined {
-  if (Array.isArray(value)) return arrayProblem(value) ? undefined : ARRAY;
   const unordered = Set.isSet(value) ? SET : Map.isMap(value) ? MAP : undefined;
   const kind = List.isList(value) ? LIST : isOrdered(value) ? undefined : unordered;
   return kind && collectionProblem(Object(value)) === undefined ? kind : undefined;
@@ -42,7 +38,7 @@ export function kindOf(value: unknown): CollectionKind | undefined {
 /** The entries of a value that has a `CollectionKind`. The item of each member of a Set is `true`. */
 export function entriesOf(value: unknown): readonly CollectionEntry[] {
   if (Set.isSet(value)) return value.toArray().map((member) => [member, true]);
-  return Array.isArray(value) || List.isList(value) || Map.isMap(value) ? [...value.entries()] : [];
+  return List.isList(value) || Map.isMap(value) ? [...value.entries()] : [];
 }
 
 /** `KeySlots.assign` returns FULL if all slots are taken, and UNSUITABLE if no slot can represent the key. */

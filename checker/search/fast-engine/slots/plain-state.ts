@@ -8,11 +8,16 @@ import { sizeLimits } from '../size-limits.ts';
 import { type CollectionEntry, MAP } from './key-slots.ts';
 import { type Field, type Parts, widthOf } from './slots.ts';
 
-export function plainState(parts: Parts, vector: Int32Array): object {
+/** @param collectionOf gives the value of a field that has one slot per key */
+export function plainState(
+  parts: Parts,
+  vector: Int32Array,
+  collectionOf: (field: Field) => object,
+): object {
   const state: Record<string, unknown> = {};
   for (const [name, part] of parts)
-    if ('parts' in part) state[name] = plainState(part.parts, vector);
-    else if (part.keys || part.split) state[name] = plainCollection(part, vector, part.slot);
+    if ('parts' in part) state[name] = plainState(part.parts, vector, collectionOf);
+    else if (part.keys || part.split) state[name] = collectionOf(part);
     else state[name] = part.values.valueOf(vector[part.slot]!);
   return Object.freeze(state);
 }

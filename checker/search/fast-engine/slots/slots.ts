@@ -15,6 +15,7 @@ import type { SlotLayout } from '../../engine/slot-layout.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import type { KeyCounter } from '../memo/components.ts';
 import { Interner } from '../memo/interner.ts';
+import { Structures } from '../memo/structures.ts';
 import { sizeLimits } from '../size-limits.ts';
 import {
   ABSENT,
@@ -86,6 +87,7 @@ export class Slots {
   readonly #fields: Field[] = [];
   /** The property names of the state and of each nested object, as they appear in canonical keys. */
   readonly #shapes: (readonly string[])[] = [];
+  readonly #structures = new Structures();
   #count = 0;
   #splitCount = 0;
 
@@ -115,7 +117,14 @@ export class Slots {
     const keys = isWhole ? undefined : processMapKeys(value);
     const kind = !keys && Object.hasOwn(capacities, name) ? kindOf(value) : undefined;
     const split = kind && new KeySlots(kind, capacities[name]!, this.keyCounter);
-    const field = { name, slot, keys, split, values: new Interner(), decoded: new Map() };
+    const field = {
+      name,
+      slot,
+      keys,
+      split,
+      values: new Interner(this.#structures),
+      decoded: new Map(),
+    };
     // Id 0 stands for an absent key.
     if (split) field.values.reserve();
     this.#fields.push(field);

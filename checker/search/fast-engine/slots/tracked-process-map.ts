@@ -9,6 +9,7 @@ import { PROXY_TARGET } from '../../../language/values/state-value.ts';
 import { activeCloner } from '../memo/call-context.ts';
 import type { Reader } from '../memo/components.ts';
 import type { Field } from './slots.ts';
+import { GENERIC } from './tracked-collection.ts';
 
 /** The new values, indexed like the keys. Other positions are `UNCHANGED` or beyond the end. */
 type Changes = readonly unknown[];
@@ -106,7 +107,9 @@ export class TrackedProcessMap implements ProxyHandler<Map<ProcessId, unknown>> 
       case 'size':
         return this.#source.keys.length;
       default:
-        return this.#delegatedMember(name);
+        return typeof name === 'string' && GENERIC.test(name)
+          ? Reflect.get(EMPTY, name)
+          : this.#delegatedMember(name);
     }
   }
 

@@ -25,16 +25,17 @@ export function writesOf(slots: Slots, location: string, changes: object, reader
   let writes: Writes = [];
   for (const name of Object.keys(changes)) {
     const part = slots.partNamed(location, name);
-    for (const [field, value] of assignmentsTo(location, part, Reflect.get(changes, name))) {
-      try {
-        const fieldWrites =
-          field.split && reader
-            ? writesOfSplit(location, field, value, reader)
-            : writesOfField(location, field, value);
-        writes = writes.length === 0 ? fieldWrites : writes.concat(fieldWrites);
-      } catch (error) {
-        rethrowInField(error, name, Reflect.get(changes, name));
-      }
+    const value: unknown = Reflect.get(changes, name);
+    try {
+      const partWrites =
+        'parts' in part
+          ? assignmentsTo(location, part, value).flatMap(([field, item]) =>
+              writesOfField(location, field, item, reader),
+            )
+          : writesOfField(location, part, value, reader);
+      writes = writes.length === 0 ? partWrites : [...writes, ...partWrites];
+    } catch (error) {
+      rethrowInField(error, name, value);
     }
   }
   return writes;
@@ -46,8 +47,9 @@ function rethrowInField(error: unknown, name: string, value: unknown): never {
   throw error;
 }
 
-function writesOfField(location: string, field: Field, value: unknown): Writes {
-  const handler = trackedProcessMapOf(value);
+function writesOfField(location: string, field: Field, value: unknown, reader?: Reader): Writes {
+  if (field.split && reader) return writesOfSplit(location, field, value, reader);
+  const handler = field.keys && trackedProcessMapOf(value);
   // A Map that comes from another field is written as a whole.
   return handler?.field === field ? handler.writes() : writesOfValue(location, field, value);
 }

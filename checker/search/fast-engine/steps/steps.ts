@@ -22,6 +22,9 @@ export interface Steps extends KernelHost {
   write(row: number, state: Int32Array): void;
   /** The slot of a row that holds a component of the state. */
   slotOf(component: number): number;
-  /** Called between two blocks of states, which is the only time at which the read sets of memo tables may change. */
-  beforeBlock(): void;
+  /**
+   * Called between two blocks of states, which is the only time at which the read sets of memo tables may change.
+   * @param newStates the size of the block, or 0 if its states may come up many times
+   */
+  beforeBlock(newStates: number): void;
 }

@@ -19,12 +19,14 @@ import { joinAlternatives } from '../memo/model-calls.ts';
 import { speculationIn } from '../slots/effect-analysis.ts';
 import type { Slots } from '../slots/slots.ts';
 import { splitAction } from '../slots/split-action.ts';
-import { trackedState } from '../slots/tracked-state.ts';
+import { stateFor, trackedState } from '../slots/tracked-state.ts';
 import { formatWrites, type Writes, writesOf } from '../slots/writes.ts';
 import type { StepLabels } from '../steps/step-labels.ts';
 
 /** The writes of each step that an action can take from a state. */
 type Alternatives = readonly Writes[];
+
+const NO_STEPS: Alternatives = [];
 
 /** The ids of the empty result, and of the latest result that was not stored. */
 const DISABLED = 0;
@@ -55,6 +57,12 @@ export class MemoisedAction {
   evaluate(state: Int32Array, isStored = true): Alternatives {
     this.#isStored = isStored;
     return this.#results[this.#memo.evaluate(state, isStored)]!;
+  }
+
+  /** Calls the action without its memo table. The result may depend on the whole state. */
+  evaluateDirectly(state: Int32Array): Alternatives {
+    this.#isStored = false;
+    return this.#results[this.#memo.evaluateDirectly(state)]!;
   }
 
   /** Like `evaluate`, but also reports the read set to `onRead`. */
@@ -100,19 +108,22 @@ function memoisedSubactions(
     textOf: (alternatives) =>
       joinAlternatives(alternatives.map((writes) => formatWrites(slots, writes))),
   };
-  const run = (act: SystemAction['act'], reader: Reader) =>
-    // The cast is safe because the tracked state stands for a state of the action's own model.
-    validateAlternatives(location, act(trackedState(slots, reader) as never)).map((changes) =>
+  const run = (act: SystemAction['act'], reader: Reader): Alternatives => {
+    // The cast is safe because this stands for a state of the action's own model.
+    const result = act(stateFor(slots, reader) as never);
+    if (result === false || result === undefined) return NO_STEPS;
+    return validateAlternatives(location, result).map((changes) =>
       writesOf(slots, location, changes, reader),
     );
-  return splitAction(action, slots, calls.countsOf(location).wholeReads).map(
-    (act) =>
-      new MemoisedAction(label, components, (reader) =>
-        calls.call(
-          fn,
-          () => run(act, reader),
-          () => formatModelValue(trackedState(slots, reader)),
-        ),
-      ),
-  );
+  };
+  return splitAction(action, slots, calls.countsOf(location).wholeReads).map((act) => {
+    // Creating these closures for each call would cost as much as a disabled action.
+    let reader: Reader;
+    const invoke = () => run(act, reader);
+    const describeInput = () => formatModelValue(trackedState(slots, reader));
+    return new MemoisedAction(label, components, (current) => {
+      reader = current;
+      return calls.call(fn, invoke, describeInput, reader.direct);
+    });
+  });
 }

@@ -3,19 +3,26 @@
  * step table, keyed by the slots (value ids) that they touch. This file computes missing entries, and chooses the groups.
  */
 
-import { pairsOf } from '../../../language/collections.ts';
 import { type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
+import { Bypass } from '../memo/bypass.ts';
 import {
   componentsReadBy,
   countComponentsReadBy,
   readsOnly,
   sizeOf,
 } from '../memo/decision-tree.ts';
+import type { ModelCalls } from '../memo/model-calls.ts';
 import { sizeLimits } from '../size-limits.ts';
 import { type Slots, widthOf } from '../slots/slots.ts';
 import { StepResults } from '../steps/step-results.ts';
 import type { Steps } from '../steps/steps.ts';
 import type { MemoisedAction } from './memoised-action.ts';
+
+/** The misses per state from which an action is called directly. That saves less if it still needs proxies for some collections. */
+const MAX_MISS_RATE = { plain: 1 / 3, withProxies: 0.8 };
+
+/** A restart with wider slots repeats all direct calls, so their ids must fit this many times over, which brings the restart forward. */
+const ID_HEADROOM = 16;
 
 /** Adjacent actions that share a step table, with the slots that they read or write. */
 interface Group {
@@ -39,8 +46,25 @@ export class SystemSteps implements Steps {
   #groups: readonly Group[] = [];
   #isStale = true;
   #misses = 0;
+  readonly #calls: ModelCalls;
+  readonly #bypasses: readonly Bypass[];
+  /** The number of states in all blocks so far, and in the current one. */
+  #states = 0;
+  #blockSize = 0;
+  /** The size of the results that no table refers to. */
+  #transientBytes = 0;
 
-  constructor(memory: KernelMemory, actions: readonly MemoisedAction[], slots: Slots) {
+  constructor(
+    memory: KernelMemory,
+    actions: readonly MemoisedAction[],
+    slots: Slots,
+    calls: ModelCalls,
+  ) {
+    const hasProxies = slots.fields.some(({ keys, split }) => keys || split);
+    this.#bypasses = actions.map(
+      () => new Bypass(MAX_MISS_RATE[hasProxies ? 'withProxies' : 'plain']),
+    );
+    this.#calls = calls;
     this.results = new StepResults(memory);
     this.#memory = memory;
     this.#actions = actions;
@@ -82,16 +106,22 @@ export class SystemSteps implements Steps {
     const { keyCounter } = this.#slots;
     const keys = keyCounter.count;
     const payloads: number[] = [];
+    const { directRuns } = this.#calls;
+    const { resultBytes } = this.#memory;
     for (const action of actions) this.#addSteps(action, state, slots.size, payloads);
     // No existing entry has read the slot of a new key. The results already looked up for this batch of states stay valid, as its states
     // lack the key.
     if (keyCounter.count !== keys) this.#memory.clearTables(() => true);
-    const isKnown = keyCounter.count === keys && this.#staysWithin(group);
+    // A direct call may have read any slot.
+    const isTracked = this.#calls.directRuns === directRuns;
+    const isKnown = isTracked && keyCounter.count === keys && this.#staysWithin(group);
     const misses = ++this.#misses;
     const isDue = misses >= sizeLimits.firstGrouping && (misses & (misses - 1)) === 0;
-    if (!isKnown || isDue) this.#isStale = true;
+    if ((isTracked && !isKnown) || isDue) this.#isStale = true;
     const guardedSteps = payloads.length === 0 ? [] : [{ guard: 0, payloads }];
-    return this.results.steps(table, row, guardedSteps, 0, isKnown);
+    const address = this.results.steps(table, row, guardedSteps, 0, isKnown);
+    if (!isKnown) this.#transientBytes += this.#memory.resultBytes - resultBytes;
+    return address;
   }
 
   /** Whether the actions of a group have read and written only its slots. */
@@ -115,12 +145,25 @@ export class SystemSteps implements Steps {
   #addSteps(number: number, state: Int32Array, slots: number, payloads: number[]): void {
     const action = this.#actions[number]!;
     const { tree, label } = action;
+    const bypass = this.#bypasses[number]!;
+    const isDirect = bypass.isActive && this.#blockSize > 0;
     // If the action reads everything that its group reads, the kernel's memo table already covers it.
-    const isStored = sizeOf(tree) < sizeLimits.minEntries || countComponentsReadBy(tree) < slots;
-    for (const writes of action.evaluate(state, isStored)) {
-      const pairs = pairsOf(writes);
-      for (const [slot] of pairs) this.#writeSets[number]!.add(slot);
-      const inRow = pairs.map(([slot, id]) => [slot + 1, id] as const);
+    const isStored =
+      !isDirect && (sizeOf(tree) < sizeLimits.minEntries || countComponentsReadBy(tree) < slots);
+    const { runs } = this.#calls;
+    const alternatives = isDirect
+      ? action.evaluateDirectly(state)
+      : action.evaluate(state, isStored);
+    if (this.#calls.runs > runs && this.#blockSize > 0) bypass.recordCall(this.#states);
+    for (const writes of alternatives) {
+      const inRow: [slot: number, id: number][] = [];
+      for (let index = 0; index < writes.length; index += 2) {
+        const slot = writes[index]!;
+        const id = writes[index + 1]!;
+        if (!isDirect) this.#writeSets[number]!.add(slot);
+        else if (this.#memory.slotSize === 2) this.#memory.checkedId(ID_HEADROOM * id);
+        inRow.push([slot + 1, id]);
+      }
       payloads.push(this.results.payload(label, inRow));
     }
   }
@@ -129,8 +172,19 @@ export class SystemSteps implements Steps {
     return [...componentsReadBy(this.#actions[action]!.tree), ...this.#writeSets[action]!];
   }
 
-  beforeBlock(): void {
-    if (this.#memory.resultBytes > sizeLimits.tableBytes) this.results.clear();
+  /** Frees the results when they reach their limit, or sooner if hardly any of them can be used again. */
+  #freeResults(): void {
+    const { resultBytes } = this.#memory;
+    const isMostlyTransient = this.#transientBytes > 0.75 * resultBytes;
+    if (resultBytes <= sizeLimits.tableBytes / (isMostlyTransient ? 8 : 1)) return;
+    this.results.clear();
+    this.#transientBytes = 0;
+  }
+
+  beforeBlock(newStates: number): void {
+    this.#states += newStates;
+    this.#blockSize = newStates;
+    this.#freeResults();
     if (!this.#isStale) return;
     this.#isStale = false;
     const groups = this.#groupActions();
@@ -162,7 +216,10 @@ export class SystemSteps implements Steps {
       const slots = new Set([...(last?.slots ?? []), ...actionSlots]);
       let combinations = 1;
       for (const slot of slots) combinations *= Math.max(1, sizes[slot]!);
-      if (last && (slots.size === last.slots.size || combinations <= sizeLimits.combinations)) {
+      const isSmall = slots.size === last?.slots.size || combinations <= sizeLimits.combinations;
+      // An action that misses would make its whole group miss.
+      const misses = this.#bypasses[action]!.hasFailedTrial;
+      if (last && misses === this.#bypasses[action - 1]!.hasFailedTrial && (misses || isSmall)) {
         last.actions.push(action);
         last.slots = slots;
       } else groups.push({ actions: [action], slots: new Set(actionSlots) });

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
-import { List, OrderedSet, Set } from 'immutable';
+import { List, Map, OrderedSet, Record, Set } from 'immutable';
 import { expect, test } from 'vitest';
 import { canonicalKey } from '../../../../checker/language/values/canonical-key.ts';
 import { value } from '../../../../checker/language/values/value.ts';
 import { Interner } from '../../../../checker/search/fast-engine/memo/interner.ts';
+import { withSizeLimits } from '../../../reference/size-limits.ts';
 
 /** Few different members, so that many sets are equal or differ by one. */
 const member = fc.oneof(
@@ -25,4 +26,58 @@ test('two collections have one id exactly if they have one canonical key', () =>
           expect(id === ids[at]).toBe(canonicalKey(one) === canonicalKey(all[other]));
     }),
   );
+});
+
+const RECORDS = [Record<{ a: unknown }>({ a: 0 }), Record<{ a: unknown }>({ a: 0 })] as const;
+
+const BUILDERS: readonly ((a: unknown, b: unknown) => unknown)[] = [
+  (a) => [a],
+  (a, b) => [a, b],
+  (a, b) => List([a, b]),
+  (a) => ({ a }),
+  (a, b) => ({ a, b }),
+  (a, b) => ({ b, a }),
+  (a, b) => Object.assign(Object.create(null), { a, b }),
+  (a, b) => Map({ a, b }),
+  (a, b) => Map({ b, a }),
+  (a) => value({ a }),
+  ...RECORDS.map((create) => (a: unknown) => create({ a })),
+];
+
+const nestedOf = (child: fc.Arbitrary<unknown>) =>
+  fc.tuple(fc.constantFrom(...BUILDERS), child, child).map(([build, a, b]) => build(a, b));
+const leaf = fc.constantFrom<unknown>(0, -0, 'a');
+const nested = nestedOf(fc.oneof(leaf, nestedOf(leaf)));
+
+test('nested values have one id exactly if they have one key, and the first keeps its order', () =>
+  withSizeLimits({ unsharedValues: 0 }, async () => {
+    const interner = new Interner();
+    const ids = new globalThis.Map<string, number>();
+    for (const one of fc.sample(nested, { numRuns: 3000, seed: 1 })) {
+      const key = canonicalKey(one);
+      const id = interner.idOf(one);
+      expect(id).toBe(ids.get(key) ?? ids.size);
+      if (!ids.has(key)) expect(JSON.stringify(interner.valueOf(id))).toBe(JSON.stringify(one));
+      ids.set(key, id);
+    }
+  }));
+
+test('stored values share equal parts, but equal siblings stay distinct', () =>
+  withSizeLimits({ unsharedValues: 0 }, async () => {
+    const interner = new Interner();
+    const store = (items: readonly object[]): object[] =>
+      Object(interner.valueOf(interner.idOf(items)));
+    const [first] = store([{ n: 1 }]);
+    const pair = store([{ n: 1 }, { n: 1 }]);
+    expect(pair[0]).toBe(first);
+    expect(pair[1]).not.toBe(first);
+    expect([pair, ...pair].every(Object.isFrozen)).toBe(true);
+  }));
+
+test('a frozen value keeps its meaning in two interners', () => {
+  const [one, other] = [new Interner(), new Interner()];
+  const stored = one.valueOf(one.idOf(['a']));
+  expect([one.idOf(stored), other.idOf(['b']), other.idOf(stored), one.idOf(stored)]).toEqual([
+    0, 0, 1, 0,
+  ]);
 });

@@ -19,6 +19,7 @@ import {
   type State,
 } from '../../../bench/models/sailfish.ts';
 import { searching } from '../../../reference/agreement.ts';
+import { withSizeLimits } from '../../../reference/size-limits.ts';
 
 provideInspector(NODE_INSPECTOR);
 
@@ -126,3 +127,9 @@ async function expectRejection(_name: string, guard: Guard): Promise<void> {
 
 test.each(Object.entries(EARLY))('rejects %s', expectRejection);
 test.each(Object.entries(LATE))('rejects %s', { tags: ['nightly'] }, expectRejection);
+
+test.each(Object.entries({ ...EARLY, ...LATE }))(
+  'rejects %s in direct calls',
+  { tags: ['nightly'] },
+  (name, guard) => withSizeLimits({ minMisses: 1 }, () => expectRejection(name, guard)),
+);

@@ -68,7 +68,8 @@ test('an invariant that reads everything gets plain states, and sees those of th
       { engine, isControl: true },
     );
   expect(seen.plain).toEqual(seen.reference);
-  expect(plainStates).toBeGreaterThan(150);
+  // The others are the initial state, and six trials of the memo table.
+  expect(plainStates).toBe(175 - 1 - 6 * 4);
 });
 
 test.each([false, true])(
