@@ -134,31 +134,40 @@ export const objectStoreLogSpec: Spec = spec(objectStoreLog, {
     'three writers': { writers: 3, records: 3 },
   },
   variants: {
+    // A write is not conditional.
     'overwrites-slots': {
       set: { mayCreate: true },
       violates: 'acknowledged records are never lost',
     },
+    // A write is not conditional.
     'overwrites-the-manifest': { set: { mayReplace: true }, violates: 'an epoch has one writer' },
+    // A writer takes its successor's fence for its own first attempt.
     'takes-a-conflict-for-success': {
       set: { isOwn: (found, epoch) => found >= epoch },
       violates: 'acknowledged records are never lost',
     },
+    // A writer stops because a retry conflicts with its own first attempt.
     'takes-its-own-write-for-a-fence': {
       set: { isOwn: false },
       violates: 'only a later epoch fences a writer',
     },
+    // A writer finds the slot free after a 409, concludes that it is fenced, and stops.
     'takes-a-409-for-a-412': {
       set: { retries409: false },
       violates: 'only a later epoch fences a writer',
     },
+    // The collector deletes a fence, so that the old writer's next put succeeds.
     'collects-fences': {
       set: { mustKeep: false },
       violates: 'acknowledged records are never lost',
     },
+    // A slow writer puts its fence into a slot that the collector has freed, and does not check its epoch again.
+    // This takes three writers.
     'trusts-its-fence': {
       set: { confirmsFence: false },
       violates: 'acknowledged records are never lost',
     },
+    // An old writer reads the manifest again, ignores its epoch, and overwrites it.
     'refreshes-only-the-etag': {
       set: { isCurrent: true },
       violates: 'acknowledged records are never lost',

@@ -33,7 +33,7 @@ const hasCommitted = ({ term, log, commitIndex }: Server): boolean =>
 
 export const raftProgressSpec: Spec = spec(observed, {
   name: 'raft-progress',
-  about: 'a failed leader is replaced, and commands are committed again',
+  about: 'if all timeouts differ, a failed leader is replaced and commands are committed',
   section: '1. Consensus: Raft',
   normalRun: 'a leader has crashed, and the next has committed a command',
   properties: [

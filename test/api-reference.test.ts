@@ -3,19 +3,38 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { matchers } from '../checker/commands/library/matchers.ts';
-import { follow, MODULES, pages, referencePages, words } from './pages.ts';
+import { anchorsIn, MODULES, pages, referencePages, words } from './pages.ts';
 
 const index = pages.get('docs/reference/api-reference.md') ?? '';
 
 /** An entry has a heading, a signature and a purpose, and ends at the next heading. */
 const ENTRY = /^### `(\w+)`\n\n```typescript\n(.*?)\n```\n\n([^\n]+)/s;
 
+/** Related exports share a section, with a row each in this table. The first sentence of a description is the purpose. */
+const TABLE = /^\| Export \| Description \|\n.*?\n\n/ms;
+const ROW = /^\| `(?=(\w+))(.*?)` \| (.*?\.) /gm;
+
 const entries = [...referencePages].flatMap(([page, content]) =>
   content.split(/^(?=#+ )/m).flatMap((text) => {
-    const [, name, signature = '', purpose = ''] = ENTRY.exec(text) ?? [];
-    return name === undefined ? [] : [{ page, name, signature, purpose, text }];
+    const own = ENTRY.exec(text);
+    const matches = own ? [own] : [...(TABLE.exec(text)?.[0] ?? '').matchAll(ROW)];
+    return matches.map(([, name = '', signature = '', purpose = '']) => ({
+      page,
+      name,
+      signature,
+      purpose,
+      text,
+    }));
   }),
 );
+
+/** The code of an entry, or of the section of a guide that it names as its example. */
+function examplesOf(text: string): string {
+  const [, path = '', anchor] = /^Example: \[.*?\]\(\.\.\/(.*?)#(.*?)\)/m.exec(text) ?? [];
+  const sections = pages.get(`docs/${path}`)?.split(/^(?=##+ )/m);
+  const section = sections?.find((one) => anchorsIn(one)[0] === anchor) ?? text;
+  return section.match(/^```ts\n.*?^```$/gms)?.join('\n') ?? '';
+}
 
 /** The exported values and the matchers by name, each with the file that has its doc comment. */
 const exported = new Map<string, { readonly file: string; readonly value?: unknown }>(
@@ -52,7 +71,9 @@ test('every export and matcher has one entry, and nothing else has', () => {
 
 test('the index links to every entry, and to the types that models and specs use', () => {
   const links = [
-    ...entries.map(({ page, name }) => `[\`${name}\`](${basename(page)}#${name.toLowerCase()})`),
+    ...entries.map(
+      ({ page, name, text }) => `[\`${name}\`](${basename(page)}#${anchorsIn(text)[0]})`,
+    ),
     ...words.map(({ word }) => `[\`${word}\`](`),
   ];
   expect(links.filter((link) => !index.includes(link))).toEqual([]);
@@ -67,8 +88,7 @@ describe.each(entries)('the entry of $name', ({ name, signature, purpose, text }
   const { file = '', value } = exported.get(name) ?? {};
 
   test('shows an example that uses it', () => {
-    const examples = [...follow(text).files.values()].join('\n');
-    const code = examples.replaceAll(/^import [^;]*;|\/\/.*|'.*?'/gm, '');
+    const code = examplesOf(text).replaceAll(/^import [^;]*;|\/\/.*|'.*?'/gm, '');
     expect(code).toMatch(new RegExp(`\\b${name}\\b`));
   });
 

@@ -41,11 +41,23 @@ function withWholeExamples(page: string): string {
   });
 }
 
+/** A line with a link whose text is the reader's path of a file, and the excerpt of that file that may follow. */
+const LINKED_FILE =
+  /^(.*\[`((?:specs|src)\/\S+\.ts)`\]\(((?:\.\.\/recipes\/)?[\w-]+\.ts)\).*\n)(?:\n```typescript\n([^`]*)```\n)?/gm;
+
+/** Inserts the files of the manual that a page links to. @throws Error if an excerpt differs from its file */
+const withLinkedFiles = (page: string, folder: string): string =>
+  page.replaceAll(LINKED_FILE, (_, line: string, path: string, link: string, excerpt = '') => {
+    const code = readFileSync(join(folder, link), 'utf8');
+    if (!code.includes(excerpt)) throw new Error(`${link} lacks these lines:\n${excerpt}`);
+    return `${line}\n\`\`\`ts\n// ${path}\n${code}\`\`\`\n`;
+  });
+
 /** The pages that users read, by their paths. */
 export const pages: ReadonlyMap<string, string> = new Map(
   ['README.md', ...entriesIn('docs').filter((path) => path.endsWith('.md'))].map((path) => [
     path,
-    withWholeExamples(readFileSync(path, 'utf8')),
+    withWholeExamples(withLinkedFiles(readFileSync(path, 'utf8'), dirname(path))),
   ]),
 );
 
@@ -177,6 +189,7 @@ export const firstFiles: Files = new Map(
 
 /** The rows of `docs/explanations/textbook-claims-checked.md`. A command has only the words after `check`, and may link to a diagram. */
 export const claims = (pages.get('docs/explanations/textbook-claims-checked.md') ?? '')
+  .replace(/^## Well-known scenarios.*/ms, '')
   .split('\n')
   .filter((line) => line.startsWith('| ') && !line.startsWith('| Claim |'))
   .map((line) => {

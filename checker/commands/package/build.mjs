@@ -17,6 +17,7 @@ import { build, buildSync } from 'esbuild';
 const FROM = 'checker';
 const TO = 'dist';
 const EXAMPLES = join(TO, 'examples');
+const RECIPES = 'docs/recipes';
 const TSC = 'node_modules/typescript/bin/tsc';
 const { exports } = JSON.parse(readFileSync('package.json', 'utf8'));
 
@@ -163,6 +164,8 @@ for (const folder of ['models', 'specs'])
   for (const name of readdirSync(folder, { recursive: true }))
     if (name.endsWith('.ts'))
       writeExample(join(folder, name), readFileSync(join(folder, name), 'utf8'));
+for (const name of readdirSync(RECIPES))
+  writeExample(join('specs', name), readFileSync(join(RECIPES, name), 'utf8'));
 
 /**
  * Writes a model or a spec as a user of the package has it: every TypeScript project accepts imports of `.js`, and the numbered `section`

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { dirname, join } from 'node:path';
 import { namesIn, readText } from '../init/project/project-files.mjs';
 
-const SOURCES = ['checker', 'models', 'specs'];
+const SOURCES = ['checker', 'models', 'specs', 'docs/recipes'];
 const SETTINGS = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
 
 /** Holds the digests of the inputs and the output of the last complete build. */
