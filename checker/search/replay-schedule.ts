@@ -11,7 +11,10 @@ import type { Trace } from './trace/trace.ts';
 /** If the replay differs, `current` has the steps that the code takes now, provided that they still decide the property. */
 export type ScheduleReplay = ReplayResult & { readonly current?: Trace | undefined };
 
-/** Runs the schedule of a trace again. It is confirmed if the same steps decide the same property; values such as timestamps may differ. */
+/**
+ * Runs the schedule of a trace again. It is confirmed if the same steps decide the same property. Values such as timestamps may differ, and
+ * so may the steps of timers, which a schedule can leave out.
+ */
 export async function replaySchedule(
   { schedule, property }: Trace,
   configuration: Configuration,
@@ -27,7 +30,7 @@ export async function replaySchedule(
     options,
   );
   const trace = properties.find(({ name }) => name === property.name)?.trace;
-  if (trace !== undefined && isSameSchedule(trace.schedule, schedule))
+  if (trace !== undefined && isSameSchedule(withoutTimers(trace.schedule), withoutTimers(schedule)))
     return { verdict: 'confirmed', trace };
   const verb = property.shows === 'witness' ? 'reached' : 'violated';
   const others = properties.filter(
@@ -41,6 +44,9 @@ export async function replaySchedule(
   ];
   return { verdict: 'differs', location: 'property', differences, current: trace };
 }
+
+const withoutTimers = (schedule: Trace['schedule']) =>
+  schedule?.filter((key) => !/^wait$|:timer(#\d+)?$/.test(key));
 
 export const isSameSchedule = (left: Trace['schedule'], right: Trace['schedule']): boolean =>
   JSON.stringify(left) === JSON.stringify(right);

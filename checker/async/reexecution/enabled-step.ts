@@ -56,19 +56,28 @@ export const isStart = ({ label }: EnabledStep): boolean => label === 'begins';
 export const actorNameOf = ({ actor }: EnabledStep): string =>
   actor === undefined ? '' : nameOf(actor);
 
-/** Names the steps, and puts faults last. The steps of one actor keep their order. */
+const isDefaultTimer = ({ tag, isDefault }: EnabledStep) => tag === 'timer' && isDefault;
+
+/**
+ * Names the steps, and puts faults last. The steps of one actor keep their order. With a real server, a plain name in a saved schedule means
+ * that the ready timers fire first, so a step that overtakes one has another name.
+ */
 export function nameSteps(
   steps: readonly EnabledStep[],
   tasks: readonly string[],
 ): readonly NamedStep[] {
   const counts = new Map<string, number>();
+  const hasTimer = steps.some(isDefaultTimer);
   const rank = (step: EnabledStep) =>
     (step.actor === undefined ? -1 : tasks.indexOf(step.actor.task.name)) +
     (isNonFault(step) ? 0 : tasks.length + 1);
   return steps
     .toSorted((a, b) => rank(a) - rank(b))
     .map((step) => {
-      const name = [actorNameOf(step), step.tag].filter(Boolean).join(':');
+      const overtakes = hasTimer && !isDefaultTimer(step);
+      const name = [actorNameOf(step), step.tag, overtakes && 'before-timer']
+        .filter(Boolean)
+        .join(':');
       const count = addCount(counts, name);
       return Object.assign(step, { key: count === 1 ? name : `${name}#${count}` });
     });

@@ -46,6 +46,14 @@ const timerFunctions = () => [
   AbortSignal.timeout,
   builtIn?.('node:timers').setTimeout,
   builtIn?.('node:timers/promises').setTimeout,
+  builtIn?.('node:timers/promises').scheduler.wait,
+];
+
+const immediateFunctions = () => [
+  setImmediate,
+  builtIn?.('node:timers').setImmediate,
+  builtIn?.('node:timers/promises').setImmediate,
+  builtIn?.('node:timers/promises').scheduler.yield,
 ];
 
 /** The virtual clock, the log of steps, and the first reason to reject the code. */
@@ -81,16 +89,20 @@ export class ExecutionEnvironment {
    * Creates the timers, the clock and the random numbers of a process.
    * @param callOf labels each new timer
    */
-  newHost(seed: string, callOf: () => string): VirtualHost {
+  newHost(seed: string, callOf: () => string, start?: HostOptions['start']): VirtualHost {
     const { choices, isPerturbed } = this.mode;
     const options: HostOptions = {
       seed: isPerturbed ? `varied ${seed}` : seed,
+      start,
       time: () => this.time,
       origin: this.hasServers ? this.startDate : undefined,
       identify: (kind) => {
         this.quiescence.noteEvent();
-        if (this.hasServers && kind !== 'immediate')
-          this.#isUserTimer.set(this.#timers, isCalledByUser(timerFunctions()));
+        if (this.hasServers)
+          this.#isUserTimer.set(
+            this.#timers,
+            isCalledByUser(kind === 'immediate' ? immediateFunctions() : timerFunctions()),
+          );
         return [this.#timers++, callOf()];
       },
       ...(choices && { onChoice: choices.record }),

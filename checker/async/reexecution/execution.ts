@@ -66,11 +66,12 @@ export class Execution implements StepContext {
     this.#budgets = { ...program.settings };
     const suffixes = program.settings.duplication === 0 ? [''] : ['', ' again'];
     const { connect } = fakes;
+    const tasks = [...program.tasks.keys()];
     this.tasks = suffixes.flatMap((suffix) =>
       Array.from(
         program.tasks,
         ([original, code]) =>
-          new Task({ name: original + suffix, original, code, connect }, environment),
+          new Task({ name: original + suffix, original, tasks, code, connect }, environment),
       ),
     );
     this.incarnations = [...this.tasks];

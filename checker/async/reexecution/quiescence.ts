@@ -15,6 +15,10 @@ const SPINS = 30;
 /** After an iteration of the event loop, all ticks and promise callbacks have run. */
 export const nextIteration = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
+/** Runs a callback outside the microtask queue, so that its ticks precede its promise callbacks, as in a callback of the event loop. */
+export const asCallback = (callback: () => void): Promise<void> =>
+  new Promise((resolve) => process.nextTick(() => resolve(callback())));
+
 /** Polls a condition in real time, and returns whether it became true. */
 export async function pollUntil(isTrue: () => boolean, timeout = TIMEOUT): Promise<boolean> {
   for (let polls = 0; polls < SPINS + timeout && !isTrue(); polls++)
@@ -61,7 +65,7 @@ export class Quiescence {
    */
   async reach(
     servers: Pick<Servers, 'advance' | 'isBusy'>,
-    proceed: () => boolean,
+    proceed: () => boolean | Promise<boolean>,
     taskName: string,
   ): Promise<void> {
     for (let idle = 0; ; ) {
@@ -69,7 +73,7 @@ export class Quiescence {
       const events = this.#events;
       await nextIteration();
       if (this.#work.isPending || servers.isBusy) await this.#wait(idle++, taskName);
-      else if (hasDelivered || this.#events !== events || proceed()) continue;
+      else if (hasDelivered || this.#events !== events || (await proceed())) continue;
       else if (this.#untrackedAt !== events) return;
       else if (!(await this.#awaitEvent())) this.#untrackedAt = -1;
     }

@@ -65,6 +65,7 @@ export class RequestTracker {
 
   /** Delivers a response, and corrects the trace if another task has issued the statement. Its steps keep their names. */
   async deliver(connection: Connection, sender: Task, lines: readonly LoggedStep[]): Promise<void> {
+    sender.host.beginCallback(true);
     const deliver = () => sender.run(() => connection.deliver());
     if (!this.#context.environment.mode.isTraced && !this.#mayHaveQueued()) return deliver();
     return findIssuingTask(deliver, (issuingTask) => {

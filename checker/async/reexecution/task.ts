@@ -21,6 +21,7 @@ import {
   visibleResults,
 } from '../tasks/status.ts';
 import { truncateLine } from '../tasks/step-text.ts';
+import { startOf } from '../tasks/time.ts';
 import type { ExecutionEnvironment, LiveRuntime } from './execution-environment.ts';
 import type { LiveTaskCode } from './program.ts';
 import { dataOrName, valueText } from './serialise.ts';
@@ -37,6 +38,8 @@ interface TaskDefinition {
   readonly name: string;
   /** The name in `tasks`, which a duplicate shares with its original. */
   readonly original: string;
+  /** The names of all declared tasks. */
+  readonly tasks: readonly string[];
   readonly code: LiveTaskCode;
   readonly connect: (task: Task) => Clients;
 }
@@ -80,7 +83,11 @@ export class Task implements LiveRuntime {
     this.#previous = previous
       ? { ...previous.#previous, ...Object.fromEntries(previous.#ended) }
       : {};
-    this.host = environment.newHost(`${this.name} ${this.#incarnation}`, () => this.call);
+    this.host = environment.newHost(
+      `${this.name} ${this.#incarnation}`,
+      () => this.call,
+      startOf(definition.tasks, this.name, this.#incarnation),
+    );
     this.#clients = definition.connect(this);
     this.live = environment.hooks(this.#clients.fetch);
   }

@@ -1,6 +1,6 @@
 /** Lists the enabled steps that concern virtual time in re-executed code, for the search over schedules. */
 
-import { getOrCreate } from '../../language/collections.ts';
+import { addCount, getOrCreate } from '../../language/collections.ts';
 import type { Finding } from '../../language/findings/finding.ts';
 import { runAs } from '../runtime/live-context.ts';
 import { raise } from '../runtime/process-events.ts';
@@ -9,6 +9,7 @@ import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 import { inCall } from '../tasks/step-text.ts';
 import { HOUR, lateTimerFindings, pauseText } from '../tasks/time.ts';
 import type { EnabledStep, TaskActor } from './enabled-step.ts';
+import { asCallback } from './quiescence.ts';
 import type { StepContext } from './step-context.ts';
 import type { Task } from './task.ts';
 
@@ -22,15 +23,19 @@ interface Timer extends PendingTimer {
 /** Code that polls with immediates gets this many in one step. */
 const MAX_TIMERS_PER_STEP = 500;
 
+/** With a real server, the short timers of a task fire by themselves after this many steps, so that polling does not exhaust `maxSteps`. */
+const MAX_TIMER_STEPS = 20;
+
 /**
  * The steps in which timers fire and time passes. With fakes alone, each timer is a step, as with snapshots. Drivers of real servers use
- * timers internally, in ways that vary with the state of their pools. With a real server, the shortest timers therefore fire by themselves,
- * and all timers that become due together fire in one step.
+ * timers internally, in ways that vary with the state of their pools. With a real server, the shortest timers of packages therefore
+ * fire by themselves, and all timers that become due together fire in one step.
  */
 export class TimerSteps {
   readonly #context: StepContext;
-  /** The time that the shortest timers of the user's code have reached. They fire without moving the shared clock. */
+  /** The time that the shortest timers of the user's code have reached by themselves, which does not move the shared clock. */
   #shortTimerTime = 0;
+  readonly #timerSteps = new Map<Task | undefined, number>();
 
   constructor(context: StepContext) {
     this.#context = context;
@@ -40,21 +45,43 @@ export class TimerSteps {
    * Returns a function that fires one timer that needs no decision, if there is one.
    * @param ofTasks whether the shortest timers of tasks count as such, besides those of fakes
    */
-  automaticTimers(ofTasks: boolean): () => boolean {
+  automaticTimers(ofTasks: boolean): () => false | Promise<boolean> {
     const { fakes, incarnations } = this.#context;
     let count = 0;
     return () => {
       const eligible = ofTasks ? incarnations : [];
-      const timer = [...eligible.flatMap(timersOf), ...timersIn(fakes.host)].find(
-        ({ wait, isNext, task }) => wait <= 1 && (isNext || task !== undefined),
-      );
+      const [timer] = [
+        ...eligible.flatMap((task) => this.#automaticTimersOf(task)),
+        ...timersIn(fakes.host).filter((timer) => isShort(timer) && timer.isNext),
+      ];
       if (timer === undefined || count++ >= MAX_TIMERS_PER_STEP) return false;
-      if (this.#context.environment.isUserTimer(timer.id))
+      if (this.#context.environment.isUserTimer(timer.id)) {
         this.#shortTimerTime = Math.max(this.#shortTimerTime, timer.due);
-      this.#fire(timer);
-      return true;
+        if (timer.task?.isDown === false) this.#context.caveats.add(manyTimers(timer.task));
+      }
+      return asCallback(() => this.#fire(timer)).then(() => true);
     };
   }
+
+  /** They wait for the steps that Node.js would run first, but never for the clock. */
+  #automaticTimersOf(task: Task): readonly Timer[] {
+    const short = timersOf(task).filter(isShort);
+    const automatic = short.filter((timer) => !this.#isStep(timer));
+    const next = automatic.filter(({ isNext }) => isNext);
+    return next.length > 0 || automatic.length < short.length ? next : automatic;
+  }
+
+  /** Whether a timer that is ready fires in a step of its own. */
+  #isStep({ id, task }: Timer): boolean {
+    const { hasServers, isUserTimer } = this.#context.environment;
+    if (task?.isDown) return false;
+    if (!hasServers) return true;
+    return (
+      task !== undefined && (this.#timerSteps.get(task) ?? 0) < MAX_TIMER_STEPS && isUserTimer(id)
+    );
+  }
+
+  readonly #isShortStep = (timer: Timer): boolean => isShort(timer) && this.#isStep(timer);
 
   /** Advances the servers' clock to the time that the code has reached, and returns whether it was behind. */
   async updateServers(): Promise<boolean> {
@@ -68,8 +95,7 @@ export class TimerSteps {
 
   /** The timers that are due now. */
   enabled(): readonly EnabledStep[] {
-    const { hasServers, time } = this.#context.environment;
-    return hasServers ? [] : this.#stepsAt(time);
+    return this.#stepsAt(this.#context.environment.time);
   }
 
   /** The steps for which time must pass, because nothing else can happen. */
@@ -196,19 +222,27 @@ export class TimerSteps {
     const byHost = new Map<VirtualHost, Map<number, Timer>>();
     for (const timer of this.#pending())
       getOrCreate(byHost, timer.host, () => new Map()).set(timer.id, timer);
-    const ready = [...byHost.values()].flatMap((timers) => readyTimers(timers, () => time));
-    return ready.map(([, timer]) => {
+    const ready = [...byHost.values()]
+      .flatMap((timers) => readyTimers(timers, () => time).map(([, timer]) => timer))
+      .filter((timer) => this.#isStep(timer));
+    const isDefault = environment.hasServers;
+    // A saved schedule takes the first by default.
+    if (isDefault) ready.sort((a, b) => Number(isShort(b)) - Number(isShort(a)));
+    return ready.map((timer) => {
       const { task, call, wait, host } = timer;
       const label = task ? `a ${wait} ms timer fires` : `a ${wait} ms timer of a fake fires`;
-      const take = () => {
+      const take = async () => {
+        addCount(this.#timerSteps, task);
         environment.time = time;
         environment.log.add(task?.name, () => inCall(call, label));
-        this.#fire(timer);
-        environment.time = Math.max(time, host.reached);
+        await asCallback(() => {
+          this.#fire(timer);
+          environment.time = Math.max(time, host.reached);
+        });
       };
       const actor = task && { task, call };
       // The `label`, which identifies a step in repetitions, omits the delay, which may be random.
-      return { actor, kind: 'progress', tag: 'timer', label: 'a timer', take };
+      return { actor, kind: 'progress', tag: 'timer', label: 'a timer', isDefault, take };
     });
   }
 
@@ -216,12 +250,17 @@ export class TimerSteps {
     const context = this.#context;
     context.environment.time = time;
     await this.updateServers();
-    for (const timer of this.#pending().toSorted(byDue)) {
+    const timers = this.#pending().toSorted(byDue);
+    const isOld = (timer: Timer) => timers.some(({ id }) => id === timer.id);
+    for (const timer of timers) {
       const { id, host, task, call } = timer;
       // An earlier callback may have cleared or refreshed it.
       if ((host.timers.pending().get(id)?.due ?? Infinity) > time || task?.isDown) continue;
+      // It stays due, and races with the short timers that an earlier callback has started.
+      const racing = timersIn(host, task).filter(this.#isShortStep);
+      if (racing.some((other) => !isOld(other)) && this.#isStep(timer)) continue;
       context.switchTo(task && { task, call });
-      this.#fire(timer);
+      await asCallback(() => this.#fire(timer));
       await context.settle();
     }
     context.switchTo(undefined);
@@ -232,5 +271,10 @@ const timersIn = (host: VirtualHost, task?: Task): readonly Timer[] =>
   Array.from(host.timers.pending(), ([id, timer]) => ({ id, host, task, ...timer }));
 
 const timersOf = (task: Task): readonly Timer[] => timersIn(task.host, task);
+
+const isShort = ({ wait }: Timer): boolean => wait <= 1;
+
+const manyTimers = ({ name }: Task): string =>
+  `Only the first ${MAX_TIMER_STEPS} immediates and short timers of ${name} raced with other steps.`;
 
 const byDue = (a: Timer, b: Timer): number => a.due - b.due;

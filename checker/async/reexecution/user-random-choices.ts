@@ -3,7 +3,7 @@
  * uses stack traces to count only the user's own.
  */
 
-import { captureStack, userFrames } from '../../language/findings/stack.ts';
+import { beginsInUserCode, captureStack } from '../../language/findings/stack.ts';
 import { RandomChoices } from '../../language/sources/random-choices.ts';
 import { builtIn } from '../runtime/shared.ts';
 
@@ -12,9 +12,10 @@ import { builtIn } from '../runtime/shared.ts';
  * which is slow.
  */
 export function isCalledByUser(callees: readonly (CallableFunction | undefined)[]): () => boolean {
-  const callers = callees.map((callee) => captureStack(1, callee));
+  // In `new Promise(setImmediate)`, the first frame is that of the constructor.
+  const callers = callees.map((callee) => captureStack(2, callee));
   let isUser: boolean | undefined;
-  return () => (isUser ??= callers.some((caller) => userFrames(caller).length > 0));
+  return () => (isUser ??= callers.some(beginsInUserCode));
 }
 
 /** Reading a stack is slow, and a driver may draw a number for every statement. */

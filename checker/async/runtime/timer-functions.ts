@@ -178,7 +178,11 @@ const abortAfter: Patch = (runtime, delay) => {
 export function replaceTimers(): void {
   replaceIn(globalThis, CALLBACK_TIMERS);
   replaceClearFunctions(globalThis);
-  replaceIn(AbortSignal, { timeout: abortAfter });
+  wrapMethod(AbortSignal, 'timeout', (runtime, { args: [delay], original }) => {
+    // The original throws for anything but an unsigned 32-bit integer.
+    if (typeof delay !== 'number' || delay >>> 0 !== delay) original(delay);
+    return abortAfter(runtime, delay);
+  });
   if (builtIn === undefined) return;
   replaceIn(builtIn('node:timers'), CALLBACK_TIMERS);
   replaceClearFunctions(builtIn('node:timers'));

@@ -83,12 +83,12 @@ export class VirtualTimers {
     this.#pending.delete(id);
   }
 
-  /** Starts the wait again, even if the timer has fired. A cleared timer stays cleared. */
-  refresh(id: number): void {
+  /** Starts the wait again, even if the timer has fired. A cleared timer stays cleared. @param since defaults to now */
+  refresh(id: number, since?: number): void {
     const entry = this.#entries.get(id);
     if (entry === undefined) return;
     const isImmediate = entry.kind === 'immediate';
-    entry.due = isImmediate ? 0 : this.#owner.elapsed() + delayOf(entry.wait);
+    entry.due = isImmediate ? 0 : (since ?? this.#owner.elapsed()) + delayOf(entry.wait);
     entry.iteration = this.#iteration + (!isImmediate && this.#isBeforeImmediates ? 1 : 0);
     this.#pending.delete(id);
     this.#pending.set(id, entry);
@@ -117,10 +117,12 @@ export class VirtualTimers {
       this.#owner.advanceTo(entry.due);
     }
     this.#pending.delete(id);
+    // An interval counts from the start of its callback.
+    const since = entry.kind === 'interval' ? this.#owner.elapsed() : undefined;
     try {
       entry.callback();
     } finally {
-      if (entry.kind === 'interval') this.refresh(id);
+      if (since !== undefined) this.refresh(id, since);
     }
   }
 

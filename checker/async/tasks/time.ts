@@ -1,6 +1,7 @@
 /** Virtual time in async code: latencies, pauses, and the warning about a timer that never gets to fire before a response. */
 
 import type { Finding } from '../../language/findings/finding.ts';
+import { type ProcessStart, STARTUP } from '../../language/sources/sources.ts';
 import { type PendingTimer, readyTimers } from '../runtime/virtual-timers.ts';
 
 /** A request to a healthy server may take up to this many milliseconds. A longer delay counts as a fault. */
@@ -11,6 +12,18 @@ export const LATENCY = 10;
 
 /** The longest pause in milliseconds, which outlasts ordinary timeouts and leases. */
 export const HOUR = 3_600_000;
+
+/**
+ * Each task is a day older than the next. A duplicate or a restart begins with a lower uptime than any earlier attempt has read.
+ * @param tasks the declared names, which exclude those of duplicates
+ */
+export function startOf(tasks: readonly string[], name: string, incarnation: number): ProcessStart {
+  const younger = tasks.toReversed().indexOf(name);
+  const attempt = 2 * incarnation + Number(younger < 0);
+  return attempt === 0
+    ? { uptime: STARTUP + younger * 24 * HOUR, isLater: false }
+    : { uptime: Math.ceil(STARTUP / (attempt + 1)), isLater: true };
+}
 
 export const pauseText = (length: number): string => (length === HOUR ? 'an hour' : `${length} ms`);
 

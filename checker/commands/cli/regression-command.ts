@@ -291,7 +291,7 @@ async function checkAndCompare(
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { report, command, files: [] };
   const all = traceFiles(withRuleComments(trace, spec));
-  const isEquivalent = traceEquivalence(trace, spec, files);
+  const isEquivalent = traceEquivalence(trace, spec, files, signal);
   return { report, command, files: await compareFiles(all, request.update, files, isEquivalent) };
 }
 

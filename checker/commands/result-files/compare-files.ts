@@ -9,7 +9,7 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import type { ComparedFile } from '../../output/report/regression.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
-import { isSameSchedule } from '../../search/replay-schedule.ts';
+import { isSameSchedule, replaySchedule } from '../../search/replay-schedule.ts';
 import { replayTrace } from '../../search/trace/replay.ts';
 import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../io/files.ts';
@@ -19,7 +19,9 @@ import { firstLineOf, type TextFile } from './counterexample-files.ts';
  * Whether a committed file is equivalent to the new one, although its text differs. `partly` means that only the verdicts and visible steps
  * of async code could be compared.
  */
-export type IsEquivalent = (path: string, text: string) => boolean | 'partly';
+export type IsEquivalent = (path: string, text: string) => Equivalence | Promise<Equivalence>;
+
+type Equivalence = boolean | 'partly';
 
 /** Compares files with those on disk, and writes those that differ if they are to be updated. */
 export async function compareFiles(
@@ -28,7 +30,7 @@ export async function compareFiles(
   files: Files,
   isEquivalent: IsEquivalent,
 ): Promise<readonly ComparedFile[]> {
-  const compare = (path: string, text: string): Omit<ComparedFile, 'path'> => {
+  const compare = async (path: string, text: string): Promise<Omit<ComparedFile, 'path'>> => {
     const committed = files.read(path);
     if (committed === text) return { state: 'identical' };
     if (update) {
@@ -36,7 +38,7 @@ export async function compareFiles(
       return { state: 'written' };
     }
     if (committed === undefined) return { state: 'missing' };
-    const isSame = isEquivalent(path, committed);
+    const isSame = await isEquivalent(path, committed);
     if (isSame === 'partly') return { state: 'equivalent', isPartial: true };
     return { state: isSame ? 'equivalent' : 'different' };
   };
@@ -57,11 +59,16 @@ export async function compareFiles(
  * The files of a counterexample are equivalent if the committed trace has the same property and settings, and the model confirms it.
  * Diagrams are compared only through their trace.
  */
-export function traceEquivalence(trace: Trace, spec: Spec, files: Files): IsEquivalent {
+export function traceEquivalence(
+  trace: Trace,
+  spec: Spec,
+  files: Files,
+  signal: AbortSignal,
+): IsEquivalent {
   let isConfirmed: ReturnType<IsEquivalent> | undefined;
   return (path, text) => {
     if (!path.endsWith('.json') && !DIAGRAM.test(text)) return false;
-    isConfirmed ??= isConfirmedTrace(readSiblingJson(path, files), trace, spec);
+    isConfirmed ??= isConfirmedTrace(readSiblingJson(path, files), trace, spec, signal);
     return isConfirmed;
   };
 }
@@ -72,7 +79,7 @@ const DIAGRAM = /^(?:digraph .*\}|<.*<\/svg>)\s*$/s;
 const readSiblingJson = (path: string, files: Files): string =>
   files.read(path.replace(/\.\w+$/, '.json')) ?? '';
 
-function isConfirmedTrace(text: string, trace: Trace, spec: Spec) {
+async function isConfirmedTrace(text: string, trace: Trace, spec: Spec, signal: AbortSignal) {
   const { variant, property, parameters, schedule } = trace;
   try {
     const saved = traceFromJson(text);
@@ -81,11 +88,15 @@ function isConfirmedTrace(text: string, trace: Trace, spec: Spec) {
       saved.variant === variant &&
       saved.property.name === property.name &&
       Object.entries(saved.parameters).every(([name, value]) => parameters[name] === value);
+    if (!isSame) return false;
     // The search has just confirmed this schedule. Values such as timestamps may differ.
-    if (schedule !== undefined) return isSame && isSameSchedule(saved.schedule, schedule);
+    if (schedule !== undefined && isSameSchedule(saved.schedule, schedule)) return true;
     const configuration = configure(spec, { variant: variant ?? undefined, set: parameters });
-    const replayed = isSame ? replayTrace(saved, configuration) : undefined;
-    return replayed?.verdict === 'confirmed' && (replayed.isPartial ? 'partly' : true);
+    const replayed =
+      schedule === undefined
+        ? replayTrace(saved, configuration)
+        : await replaySchedule(saved, configuration, signal);
+    return replayed.verdict === 'confirmed' && (replayed.isPartial ? 'partly' : true);
   } catch (error) {
     if (error instanceof UsageError) return false;
     throw error;

@@ -97,7 +97,7 @@ function withEarlierLengths(
 
 /**
  * The results with the saved figures of those searches that another revision has made. A revision adds executions, so a shortest
- * counterexample may only have become shorter.
+ * counterexample may only have become shorter. Re-execution minimises preemptions and faults instead, so its counterexamples may grow.
  */
 function withEarlierRevisions(results: SpecResults, saved: readonly SpecResults[]): SpecResults {
   const earlier = saved.find(({ spec }) => spec === results.spec);
@@ -112,7 +112,9 @@ function withEarlierRevisions(results: SpecResults, saved: readonly SpecResults[
     if (isSameRevision(old, variant)) return variant;
     const { steps, revisions, coveringRevision } = old;
     const isExcused =
-      coveringRevision !== variant.coveringRevision || (variant.steps ?? Infinity) < (steps ?? 0);
+      results.isReexecuted ||
+      coveringRevision !== variant.coveringRevision ||
+      (variant.steps ?? Infinity) < (steps ?? 0);
     return { ...variant, ...(isExcused && { steps }), revisions, coveringRevision };
   });
   return { ...results, scopes, variants };

@@ -44,6 +44,12 @@ export function userFrames(error: unknown): readonly StackFrame[] {
   });
 }
 
+/** Whether the innermost call in a stack, apart from those in built-in functions, lies in the user's files. */
+export function beginsInUserCode(error: unknown): boolean {
+  const [frame] = framesOf(error);
+  return frame !== undefined && locationOf(frame) !== undefined;
+}
+
 /** Enough frames to reach the user's code from within Holds and Immutable.js. */
 const STACK_DEPTH = 40;
 

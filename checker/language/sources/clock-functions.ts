@@ -9,19 +9,19 @@ import {
   currentSources,
   replaceIn,
   replaceProperty,
-  START,
+  STARTUP,
   type VirtualSources,
   wrapMethod,
 } from './sources.ts';
 
-/** How long a process has been running at the start of the search. Code takes a reading of 0 for "no reading", which Node.js never gives. */
-const STARTUP = 1000;
+const uptime = (sources: VirtualSources): number => sources.uptime();
 
-const uptime = (sources: VirtualSources): number => STARTUP + sources.elapsed();
+/** `hrtime` reads the monotonic clock of the machine, which all processes share. */
+const machineTime = (sources: VirtualSources): number => STARTUP + sources.elapsed();
 
 function hrtime(sources: VirtualSources, previous: unknown): readonly [number, number] {
   const [seconds, nanoseconds] = Array.isArray(previous) ? previous : [0, 0];
-  const elapsed = uptime(sources) * 1e6 - (seconds * 1e9 + nanoseconds);
+  const elapsed = machineTime(sources) * 1e6 - (seconds * 1e9 + nanoseconds);
   const wholeSeconds = Math.floor(elapsed / 1e9);
   return [wholeSeconds, elapsed - wholeSeconds * 1e9];
 }
@@ -32,7 +32,7 @@ export function replaceClockFunctions(): void {
   replaceIn(performance, { now: uptime });
   if (node === undefined) return;
   const { process } = node;
-  replaceIn(process.hrtime, { bigint: (sources) => BigInt(uptime(sources)) * 1_000_000n });
+  replaceIn(process.hrtime, { bigint: (sources) => BigInt(machineTime(sources)) * 1_000_000n });
   replaceIn(process, { hrtime, uptime: (sources) => uptime(sources) / 1000 });
 }
 
@@ -66,7 +66,7 @@ function replaceDateFormats(): void {
 
 /** Does the same for `new Date()` and the other clock readers, of which modules keep no references. */
 export function replaceClockObjects(): void {
-  replaceProperty(performance, 'timeOrigin', () => START - STARTUP);
+  replaceProperty(performance, 'timeOrigin', (sources) => sources.timeOrigin());
   replaceUserTiming();
   replaceDateFormats();
   if (isReplaced(Date)) return;

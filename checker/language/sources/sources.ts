@@ -12,7 +12,18 @@ export const START = Date.UTC(2030, 0, 1);
 /** Code that reads the clock this often in one callback is waiting for it to move. */
 const BUSY_READS = 1000;
 
+/** How long a process takes to start. Code takes an uptime of 0 for "no reading", which Node.js never gives. */
+export const STARTUP = 1000;
+
+/** The origin of a process's monotonic clock. */
+export interface ProcessStart {
+  /** Its uptime in milliseconds when the search begins or, if it starts later, when it first uses the clock. */
+  readonly uptime: number;
+  readonly isLater: boolean;
+}
+
 export interface SourceOptions {
+  readonly start?: ProcessStart | undefined;
   /** Determines the random numbers and the process id. */
   readonly seed: string;
   /** The virtual time of the scheduler. It is called only when the code depends on the clock. */
@@ -36,6 +47,7 @@ export class VirtualSources {
   hasDrawn = false;
   readonly #options: SourceOptions;
   #minTime = 0;
+  #firstTime: number | undefined;
   #reads = 0;
   #random = 17;
 
@@ -65,6 +77,21 @@ export class VirtualSources {
     return (this.#options.origin ?? START) + this.elapsed();
   }
 
+  /** The result of `performance.timeOrigin`. */
+  timeOrigin(): number {
+    return (this.#options.origin ?? START) + this.#startTime();
+  }
+
+  /** The result of `performance.now()`. */
+  uptime(): number {
+    return this.elapsed() - this.#startTime();
+  }
+
+  #startTime(): number {
+    const { uptime = STARTUP, isLater = false } = this.#options.start ?? {};
+    return (isLater ? (this.#firstTime ?? this.time()) : 0) - uptime;
+  }
+
   /** The next number of a fixed sequence, at least 0 and less than 1. Saved traces depend on the sequence. */
   random(): number {
     this.hasDrawn = true;
@@ -86,7 +113,9 @@ export class VirtualSources {
 
   protected time(): number {
     this.hasReadClock = true;
-    return Math.max(this.#options.time(), this.#minTime);
+    const time = Math.max(this.#options.time(), this.#minTime);
+    this.#firstTime ??= time;
+    return time;
   }
 }
 

@@ -25,6 +25,7 @@ const REVISIONS: Readonly<Record<string, AppliesTo>> = {
     (allows(search, 'crash') || allows(search, 'disconnect')),
   'async calls outlive faults': (search) =>
     search.isAsync === true && (allows(search, 'crash') || allows(search, 'loss')),
+  'async replies and timers race': ({ isAsync }) => isAsync === true,
   [PORTFOLIO_REVISION]: ({ strategy }) => strategy === 'guided',
 };
 

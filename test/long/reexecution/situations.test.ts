@@ -1,6 +1,7 @@
 import { afterAll, describe, test } from 'vitest';
 import { missingPostgres, missingRedis } from '../../servers.ts';
 import * as clocks from './clock-situations.ts';
+import * as eventLoop from './event-loop-situations.ts';
 import * as expiry from './expiry-situations.ts';
 import * as postgres from './postgres-situations.ts';
 import * as node from './process-situations.ts';
@@ -22,6 +23,7 @@ if (missing === undefined) {
     ...serial,
     ...clocks,
     ...expiry,
+    ...eventLoop,
   }))
     describe(name, () => declare(setup));
 } else test.skip(missing, () => {});

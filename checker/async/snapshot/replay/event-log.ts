@@ -22,11 +22,12 @@ export interface Waiting {
 
 /**
  * An event of a process: a request gets its response or a timer fires, both identified by a number (`about`), or a named call begins. The
- * time is recorded only if the code then read the clock, so that it does not distinguish states otherwise.
+ * time is recorded only if the code then read the clock, so that it does not distinguish states otherwise. A response that is marked
+ * `withNext` arrives in the same tick as the next event.
  */
 export type TaskEvent = readonly [
   about: number | string,
-  outcome?: CallOutcome | null,
+  outcome?: (CallOutcome & { readonly withNext?: true }) | null,
   time?: number,
 ];
 

@@ -19,7 +19,9 @@ import {
   type Failure,
   withResetCode,
 } from '../../tasks/failures.ts';
+import { beforeContinuations } from '../../tasks/same-tick.ts';
 import { isServerTask, rejectServerInstance, type ServerTask } from '../../tasks/server-task.ts';
+import { startOf } from '../../tasks/time.ts';
 import type { ClassTable } from '../../tasks/values/class-table.ts';
 import { dataOf, restore, snapshotOf } from '../../tasks/values/snapshot.ts';
 import type {
@@ -50,6 +52,8 @@ export type Connect = (callFake: CallFake) => {
 /** The code of a process, and its connection to the fakes. */
 export interface ProcessProgram {
   readonly name: string;
+  /** The names of all declared tasks. */
+  readonly tasks: readonly string[];
   readonly code: TaskCode;
   readonly connect: Connect;
   /** See `HostOptions`. */
@@ -105,14 +109,17 @@ class ProcessReplay implements Runtime {
   #current = '';
   #time: number;
   #fatalError: unknown;
+  /** Delivers the response that arrives together with the next one. */
+  #withNext: (() => void) | undefined;
 
-  constructor({ name, onChoice }: ProcessProgram, log: EventLog) {
+  constructor({ name, tasks, onChoice }: ProcessProgram, log: EventLog) {
     const { events, life: incarnation = 0, began: startTime = 0 } = log;
     this.#events = events;
     this.#name = name;
     this.#time = startTime;
     this.host = new VirtualHost({
       seed: `${name} ${incarnation}`,
+      start: startOf(tasks, name, incarnation),
       time: () => this.#time,
       identify: () => [this.#count++, this.#current],
       onChoice,
@@ -151,8 +158,21 @@ class ProcessReplay implements Runtime {
       return;
     }
     this.#requests.delete(source);
+    const first = this.#withNext;
+    const respond = () => {
+      if (this.#server && (first || outcome?.withNext))
+        void beforeContinuations(() => {
+          this.#current = call;
+        });
+      resolver(outcome);
+    };
+    this.#withNext = outcome?.withNext && respond;
+    if (this.#withNext) return;
     this.host.beginCallback(true);
-    this.#run(() => resolver(outcome));
+    this.#run(() => {
+      first?.();
+      respond();
+    });
   }
 
   snapshot(): ProcessSnapshot {

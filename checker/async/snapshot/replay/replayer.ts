@@ -30,6 +30,11 @@ export class ReplayGroup {
   readonly replayers: Replayer[] = [];
   readonly choices = new RandomChoices();
   readonly changedResults = new ChangedResults();
+  readonly tasks: readonly string[];
+
+  constructor(tasks: readonly string[]) {
+    this.tasks = tasks;
+  }
 
   findings(): readonly Finding[] {
     return [...this.choices.findings(), ...this.changedResults.findings()];
@@ -47,7 +52,7 @@ export class Replayer {
   #hasResult = false;
 
   constructor(name: string, code: TaskCode, connect: Connect, group: ReplayGroup) {
-    this.#program = { name, code, connect, onChoice: group.choices.record };
+    this.#program = { name, code, connect, tasks: group.tasks, onChoice: group.choices.record };
     this.#group = group;
     group.replayers.push(this);
   }

@@ -14,6 +14,7 @@ import type { Replayer } from '../replay/replayer.ts';
 import { nextEventTime, nextWakeOf } from './clock.ts';
 import { boundReduction, hasOtherEvents, withoutPreemption } from './preemption.ts';
 import { type ActiveProcess, type ReadyEvent, readyEvents } from './ready-events.ts';
+import { sameTickPair } from './same-tick.ts';
 import {
   prunedStep,
   type State,
@@ -112,10 +113,13 @@ export class Process {
     const used = Math.max(log.preemptions ?? 0, boundReduction(active, bound));
     const nonPreemptive = withoutPreemption(active);
     let isPruned = false;
+    const pairs: TaskStep[] = [];
     const steps = ready.flatMap((event) => {
       const preemptions = used + (nonPreemptive.has(event) || event.isQueued ? 0 : 1);
       const canDelay = event.effect !== undefined && (event.isQueued || hasOtherEvents(active));
-      isPruned ||= preemptions + (canDelay ? 1 : 0) > bound;
+      const pair = sameTickPair(active, event);
+      isPruned ||= preemptions + (canDelay || pair ? 1 : 0) > bound;
+      if (pair && preemptions < bound) pairs.push(this.deliver(...pair, preemptions + 1));
       return [event, ...(event.alternatives ?? [])].flatMap((candidate) => [
         ...(preemptions > bound || event.isQueued
           ? []
@@ -125,7 +129,7 @@ export class Process {
           : []),
       ]);
     });
-    return isPruned ? [...steps, prunedStep(state, 'preemptions')] : steps;
+    return [...steps, ...pairs, ...(isPruned ? [prunedStep(state, 'preemptions')] : [])];
   }
 
   /** The step in which the code receives an event and continues. */
