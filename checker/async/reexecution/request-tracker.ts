@@ -7,6 +7,7 @@ import { ModelError } from '../../language/errors.ts';
 import { currentOwner } from '../runtime/live-context.ts';
 import { builtIn } from '../runtime/shared.ts';
 import type { ServerRequest } from '../servers/contract.ts';
+import { beforeContinuations } from '../tasks/same-tick.ts';
 import type { TaskActor } from './enabled-step.ts';
 import type { Connection, StepContext } from './step-context.ts';
 import type { LoggedStep } from './step-log.ts';
@@ -76,6 +77,25 @@ export class RequestTracker {
       }
       this.#noteQueue(connection);
     });
+  }
+
+  /** Delivers responses in one tick, and attributes the requests that each leads to. */
+  async deliverTogether(
+    responses: readonly (readonly [TaskActor, deliver: () => void])[],
+  ): Promise<void> {
+    const { log } = this.#context.environment;
+    log.isInterleaved = true;
+    const attributions = responses.map(([actor, deliver]) => {
+      const attribution = beforeContinuations(() => {
+        this.noteRequests();
+        this.#context.switchTo(actor);
+      });
+      actor.task.host.beginCallback(true);
+      actor.task.run(deliver);
+      return attribution;
+    });
+    await Promise.all(attributions);
+    log.isInterleaved = false;
   }
 
   /** Whether an unfinished task seems to have no request. Looking for the issuer of every response would be slow. */

@@ -4,6 +4,7 @@
  */
 
 import type { Response, ServerRequest } from '../servers/contract.ts';
+import { SAME_TICK } from '../tasks/same-tick.ts';
 import { shortenStatement, truncateLine } from '../tasks/step-text.ts';
 import type { BlockedRequests } from './blocked-requests.ts';
 import {
@@ -110,6 +111,9 @@ export class ServerSteps {
     const defer = () => send(undefined, true);
     if (canDeferCommit && this.#hasConcurrentWork(actor, connection))
       steps.push({ actor, label, kind: 'deferral', tag: 'uncommitted', take: defer });
+    const sendTwo = () => this.#sendTwo(connection);
+    if (connection.isPipelined)
+      steps.push({ actor, label, kind: 'deferral', tag: 'same-tick', take: sendTwo });
     const mayBeLate = this.#context.environment.mode.sharing?.allowsLate(connection.server);
     const delayedStep =
       mayBeLate && this.#hasConcurrentWork(actor, connection) ? undefined : direct;
@@ -123,14 +127,40 @@ export class ServerSteps {
     return steps;
   }
 
+  /** Sends two requests, whose responses the client then receives in one tick. */
+  async #sendTwo(connection: Connection): Promise<void> {
+    const responses: (readonly [TaskActor, () => void])[] = [];
+    for (const suffix of ['', SAME_TICK]) {
+      // The commands of a transaction pass first, without a step.
+      if (connection.next === undefined) await this.#context.settle();
+      const { next: request } = connection;
+      const actor = request && this.#requests.actorOf(request);
+      if (request === undefined || actor === undefined) break;
+      this.#lines.delete(connection);
+      await connection.send();
+      await this.#context.settle();
+      this.#noteResponse(connection, actor, shortenStatement(request.text), suffix);
+      responses.push([actor, connection.takeResponse()]);
+    }
+    await this.#requests.deliverTogether(responses);
+  }
+
   /** Whether any other statement could run before this one commits. */
   #hasConcurrentWork({ task }: TaskActor, connection: Connection): boolean {
     const { tasks, servers } = this.#context;
     return (
       tasks.some((other) => other !== task && (other.isActive || other.status.at === 'running')) ||
+      this.#shortUserTimers(task).length > 0 ||
       task.idleCalls.length + task.unfinishedCalls.length > 1 ||
       (this.#context.hasBudget('duplication') && tasks.some(({ hasStarted }) => !hasStarted)) ||
       servers.connections.some((other) => other !== connection && (other.next ?? other.pending))
+    );
+  }
+
+  #shortUserTimers({ host }: Task): readonly number[] {
+    const { isUserTimer } = this.#context.environment;
+    return [...host.timers.pending()].flatMap(([id, { wait }]) =>
+      wait <= 1 && isUserTimer(id) ? id : [],
     );
   }
 
@@ -158,6 +188,7 @@ export class ServerSteps {
     const take = () => {
       this.#awaitingMessage.clear();
       this.#context.log(actor, () => `receives ${truncateLine(message.text, 110)}`);
+      task.host.beginCallback(true);
       task.run(() => connection.deliverMessage(task));
     };
     return [{ actor, kind: 'progress', tag: 'message', label: 'receives a message', take }];
@@ -198,6 +229,22 @@ export class ServerSteps {
     fault?: ResponseFault,
     sentRequest?: ServerRequest<Task>,
   ) {
+    const suffix = fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault];
+    const lines = this.#noteResponse(connection, actor, text, suffix, sentRequest);
+    if (fault === 'crash') await this.#context.crash(actor.task);
+    else if (fault === 'loss') await this.#drop(connection, actor.task);
+    else if (!connection.pending?.response) this.#blocked.startTimeout(connection, actor.task);
+    else if (fault === undefined) await this.#requests.deliver(connection, actor.task, lines);
+  }
+
+  /** Records the outcome of the pending request, and returns the lines about its statement. */
+  #noteResponse(
+    connection: Connection,
+    actor: TaskActor,
+    text: string,
+    suffix: string,
+    sentRequest?: ServerRequest<Task>,
+  ): readonly LoggedStep[] {
     const { pending, server } = connection;
     const response = pending?.response;
     const outcome = pending && !response ? waitText(pending.blockers) : (response?.text ?? '');
@@ -205,7 +252,7 @@ export class ServerSteps {
     const [, error = '', code] = /^✗ ((\S+).*)/.exec(outcome) ?? [];
     if (code) this.errors.push({ actor: nameOf(actor), code, text: error });
     const line = `${text} ${response?.rows ? outcome : truncateLine(outcome, 120)}`.trim();
-    this.#context.log(actor, () => line + (fault === undefined ? '' : RESPONSE_FAULT_TEXTS[fault]));
+    this.#context.log(actor, () => line + suffix);
     const lines = [
       ...(this.#lines.get(connection) ?? []),
       ...this.#context.environment.log.lines.slice(-1),
@@ -216,10 +263,7 @@ export class ServerSteps {
       last.statement = { ...request, server, rows: response?.rows };
       last.problem = problemOf(pending);
     }
-    if (fault === 'crash') await this.#context.crash(actor.task);
-    else if (fault === 'loss') await this.#drop(connection, actor.task);
-    else if (response === undefined) this.#blocked.startTimeout(connection, actor.task);
-    else if (fault === undefined) await this.#requests.deliver(connection, actor.task, lines);
+    return lines;
   }
 
   #drop(connection: Connection, task: Task): Promise<void> {
@@ -231,10 +275,13 @@ export class ServerSteps {
     task.hasLostConnection = true;
     const { timers } = task.host;
     const oldTimers = timers.pending();
+    task.host.beginCallback(true);
     await close();
     await this.#context.settle();
+    const steps = this.#shortUserTimers(task);
     for (const [id, { wait }] of timers.pending())
-      if (!oldTimers.has(id) && wait <= RECONNECT) task.run(() => timers.fire(id));
+      if (!oldTimers.has(id) && !steps.includes(id) && wait <= RECONNECT)
+        task.run(() => timers.fire(id));
   }
 
   /** Logs a request that passes without a step of its own. */

@@ -28,6 +28,8 @@ export const WAITS = 'waits for a lock';
 /** The readable log of one execution. Its lines are formatted only if it is enabled. */
 export class StepLog {
   readonly lines: LoggedStep[] = [];
+  /** Whether several requests of a server continue in the present step, so that a consequence must name its own. */
+  isInterleaved = false;
   readonly #isEnabled: boolean;
 
   constructor(isEnabled: boolean) {

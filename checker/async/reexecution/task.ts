@@ -208,7 +208,9 @@ export class Task implements LiveRuntime {
 
   #logEnd(call: string, text: () => string): void {
     this.environment.log.append(this.name, () =>
-      call === this.call ? text() : `${call} ${text()}`,
+      call === this.call && !(call && this.environment.log.isInterleaved)
+        ? text()
+        : `${call} ${text()}`,
     );
   }
 

@@ -163,6 +163,10 @@ export abstract class ProxiedConnection<
     return isReady && !this.#needsNoStep(request) ? request : undefined;
   }
 
+  get isPipelined(): boolean {
+    return false;
+  }
+
   get pending(): InFlightRequest<Task, Wire> | undefined {
     return this.inFlight?.isScheduled ? this.inFlight : undefined;
   }
@@ -239,6 +243,14 @@ export abstract class ProxiedConnection<
     this.inFlight = undefined;
     if (this.isInBatch) this.#withheld.push(response.bytes);
     else this.deliverToClient(response, request.task);
+  }
+
+  takeResponse(): () => void {
+    const { request, response } = this.inFlight ?? {};
+    if (response === undefined) return () => {};
+    this.inFlight = undefined;
+    const bytes = Buffer.concat([...this.#withheld.splice(0), response.bytes]);
+    return () => this.proxy.scheduler.runAs(request?.task, () => this.channel.toClient(bytes));
   }
 
   deliverMessage(task: Task): void {

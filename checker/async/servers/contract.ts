@@ -84,6 +84,8 @@ export interface ServerConnection<Task extends TaskRef = TaskRef> {
   readonly queue: readonly ServerRequest<Task>[];
   /** The request that `send` would send. There is none while another is pending, or if its task has crashed. */
   readonly next: ServerRequest<Task> | undefined;
+  /** Whether the server may answer `next` and the step after it at once, so that the client reads both responses together. */
+  readonly isPipelined: boolean;
   readonly pending: PendingRequest<Task> | undefined;
   /** The timeout of the session that will end the wait of `pending` when virtual time passes. */
   readonly timeout?: { readonly wait: number; readonly due: number } | undefined;
@@ -120,6 +122,8 @@ export interface ServerConnection<Task extends TaskRef = TaskRef> {
   send(deferCommit?: boolean): Promise<void>;
   /** Gives the client the pending response, in the async context of the task that asked. */
   deliver(): void;
+  /** Sets the pending response aside so that the next request can be sent, and returns the function that delivers it. */
+  takeResponse(): () => void;
   /** Gives the client `message`, in the async context of this task. */
   deliverMessage(task: Task): void;
   /**

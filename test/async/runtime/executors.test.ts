@@ -121,10 +121,9 @@ describe.each(FORMS)('clocks with %s fakes', (form) => {
 
   test('a later start counts from itself', async () => {
     const code = async (cache: Cache) => {
-      await cache.get('k');
       await sleep(5000);
       const uptime = Math.floor(process.uptime());
-      await cache.get('k');
+      await sleep(10);
       return uptime;
     };
     expect(await valuesOf(form, code, { crash: 1, restart: 1 })).toEqual([5, 86_406]);

@@ -4,6 +4,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import { atEnd, inEveryOrder, spec } from '../../../checker/index.ts';
+import { run } from '../../commands/cli/fake-io.ts';
 import { checkSituation, END, holds, type Setup, sleep, type View, violates } from './setup.ts';
 
 const WAITS = {
@@ -76,4 +77,62 @@ export function schedulesWithTimers(setup: Setup): void {
   ])('%s in a schedule without timer steps: %s', async (key, outcome) => {
     expect(await check(seats, { schedule: ['api', 'api.ann', key] })).toMatchObject({ outcome });
   });
+}
+
+export function savedWithoutTimerSteps({ cache, io }: Setup): void {
+  const increment =
+    (at: 0 | 1) =>
+    async (_: unknown, { isAtomic }: { isAtomic: boolean }) => {
+      const value = Number(await io[at].get('n'));
+      await sleep(0);
+      await (isAtomic ? io[at].incr('n') : io[at].set('n', value + 1));
+    };
+  const tasks = { ann: increment(0), bob: increment(1) };
+  const specs = [
+    spec(
+      inEveryOrder({ name: 'counter', parameters: { isAtomic: true }, world: { cache }, tasks }),
+      {
+        about: 'two increments',
+        properties: [atEnd(END, ({ cache }) => Object(cache).n === '2')],
+        variants: { racy: { set: { isAtomic: false }, violates: END } },
+      },
+    ),
+  ];
+  test('the schedule and the results of version 1.3 are accepted', async () => {
+    const { files } = await run(['check', '--all', '--update'], specs);
+    const replaceIn = (path: string, fields: Record<string, unknown>) => {
+      const json = JSON.parse(files.get(path) ?? '', (key, value) =>
+        Object.hasOwn(fields, key) ? fields[key] : value,
+      );
+      files.set(path, JSON.stringify(json));
+    };
+    const trace = 'counterexamples/counter/racy.json';
+    replaceIn(trace, { schedule: ['ann', 'ann', 'bob', 'bob', 'bob', 'ann'] });
+    replaceIn('counterexamples/results.json', { revisions: undefined, steps: 4 });
+    expect(await run(['replay', trace], specs, { files })).toMatchObject({ code: 0 });
+    expect(await run(['check', '--all'], specs, { files })).toMatchObject({ code: 0 });
+  });
+}
+
+export function repliesInOneTick({ cache, io: [client] }: Setup): void {
+  const reads = { GET: () => client.get('k'), MULTI: () => client.multi().get('k').exec() };
+  for (const [name, read] of Object.entries(reads)) {
+    const situation = (hasGap: boolean, interruptions = 2) => {
+      const api = () => {
+        let isTaken = false;
+        async function book() {
+          await read();
+          if (isTaken) return;
+          if (hasGap) await null;
+          isTaken = true;
+          await client.incr('sold');
+        }
+        return { ann: book, bob: book };
+      };
+      return { world: { cache }, runs: { api }, end: isSoldOnce, set: { interruptions } };
+    };
+    violates(END, `an await without I/O after ${name}`, situation(true), 'tick');
+    holds(`that await after ${name}, with too few preemptions`, situation(true, 1));
+    holds(`no await after ${name}`, situation(false));
+  }
 }

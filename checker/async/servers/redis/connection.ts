@@ -67,6 +67,18 @@ export class RedisConnection<Task extends TaskRef> extends ProxiedConnection<Tas
     return this.#codec.hasSubscriptions;
   }
 
+  /** No response may pass between the two without a step. Those within a transaction wait for its `EXEC`. */
+  override get isPipelined(): boolean {
+    const [first, ...rest] = this.queue;
+    const second =
+      rest[0]?.name === 'MULTI'
+        ? rest.find(({ name }) => name === 'EXEC' || name === 'DISCARD')
+        : rest[0];
+    return [first, second].every(
+      (request) => request?.kind === 'step' && request.task && this.mayCommit(request),
+    );
+  }
+
   get isWatching(): boolean {
     return this.#codec.isWatching;
   }
