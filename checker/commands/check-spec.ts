@@ -11,6 +11,7 @@ import {
   type SearchLimits,
   type SearchOptions,
 } from '../search/engine/result.ts';
+import { searchFor } from '../search/engine/search-for.ts';
 import { Deadline } from '../search/limits/deadline.ts';
 import { limitsAfter } from '../search/limits/stopwatch.ts';
 import { combineScopeResults } from '../search/scope-results.ts';
@@ -45,7 +46,7 @@ export async function checkSpec(
   { hasTimeBudget, isParallel, variants, ...options }: SpecCheckOptions,
   runSearch: SearchRunner = checkConfiguration,
 ): Promise<CheckReport> {
-  const { model, mutation, violates: expected, search: declaredSearch = {} } = configurations[0]!;
+  const { model, violates: expected, search: declaredSearch = {} } = configurations[0]!;
   const { strategy = declaredSearch.strategy ?? 'bfs', seed = declaredSearch.seed ?? 1 } = options;
   const { keepGoing, signal } = options;
   const hasUserLimit = hasTimeBudget || options.limits.states !== undefined;
@@ -59,8 +60,6 @@ export async function checkSpec(
       strategy,
       seed,
       limits: remainingLimits(limits, results),
-      // Impurity (hidden state) is not looked for in a mutant: it runs the functions of the original model, which is searched first.
-      watchesHiddenState: mutation === undefined,
       ...(signal && { signal: AbortSignal.any([signal, finished.signal]) }),
     });
   // The original model is searched in every scope. Without a shared limit, these searches do not depend on each other.
@@ -94,18 +93,22 @@ export async function checkSpec(
 async function withVariantEvidence(
   configurations: readonly Configuration[],
   results: readonly CheckResult[],
-  { variants, limits, symmetry = false, signal }: SpecCheckOptions,
+  { variants, ...options }: SpecCheckOptions,
 ): Promise<readonly CheckResult[]> {
+  const { limits, signal } = options;
   const configuration = configurations[0]!;
   const isPass = results.every(({ outcome }) => outcome === 'holds');
   if (!variants || !isPass || configuration.variant !== undefined) return results;
   const searched = [...results];
   const search = async (scopes: readonly Configuration[], maxStates = Infinity) => {
-    const remaining = remainingLimits(limits, searched);
+    const parent = { ...options, limits: remainingLimits(limits, searched) };
     const budget = scopes[0]!.search?.maxStates ?? MAX_VARIANT_STATES;
-    const states = Math.min(budget, maxStates, remaining.states ?? Infinity);
-    const options = { symmetry, limits: { ...remaining, states }, ...(signal && { signal }) };
-    const report = await checkSpec(scopes, options, variants.runSearch);
+    // The reference engine cannot follow another strategy that the variant declares.
+    const strategy = options.engine === 'reference' ? 'bfs' : undefined;
+    const own = { strategy, limits: { states: Math.min(budget, maxStates) } } as const;
+    const report = await searchFor('variant', parent, scopes, own, (...search) =>
+      checkSpec(...search, variants.runSearch),
+    );
     searched.push(report.result);
     return report;
   };

@@ -12,6 +12,7 @@ import { watchRuleCalls } from './diagnostics/properties/rule-calls.ts';
 import { SearchDiagnosis } from './diagnostics/search-diagnosis.ts';
 import type { Engine, Exploration } from './engine/engine.ts';
 import { mergeEvidence } from './engine/evidence.ts';
+import { skips } from './engine/purposes.ts';
 import {
   type EngineResult,
   type EngineStatistics,
@@ -116,7 +117,7 @@ async function runAudit(
   // A search for coverage gives timers priority, so it explores less than the reference semantics does.
   const isComparable =
     exploration.complete && options.engine !== 'reference' && !options.coverageOf;
-  if (options.audit === false || !isComparable || violation) return { properties };
+  if (skips(options, 'audit') || !isComparable || violation) return { properties };
   const run = () => auditSearch(configuration, exploration, samples, unreached);
   const { audit, corrected } = await deadline.run(run);
   if (corrected === undefined) return { properties, audit };

@@ -24,7 +24,14 @@ export async function replaySchedule(
     const difference = 'the trace has no schedule, because it was found with snapshots of fakes';
     return { verdict: 'differs', location: 'heading', differences: [difference] };
   }
-  const options = { strategy: 'bfs', seed: 1, limits: {}, schedule, signal } as const;
+  const options = {
+    purpose: 'paths',
+    strategy: 'bfs',
+    seed: 1,
+    limits: {},
+    schedule,
+    signal,
+  } as const;
   const { properties } = await checkConfiguration(
     { ...configuration, violates: property.name },
     options,

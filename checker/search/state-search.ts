@@ -1,6 +1,6 @@
 import { withPrefixSupport } from './continuation/search-after-prefix.ts';
+import { skips } from './engine/purposes.ts';
 import type { EngineResult } from './engine/result.ts';
-import { isPartial } from './engine/strategies.ts';
 import { searchWithEngine } from './engine-pipeline.ts';
 import { fastEngine } from './fast-engine/index.ts';
 import { withFewerFaults } from './fewer-faults.ts';
@@ -29,14 +29,8 @@ export const stateSearch: SearchKind<EngineResult> = {
     const engine = options.engine === 'reference' ? referenceEngine : fastEngine;
     const seconds = startStopwatch();
     const result = await searchWithEngine(withPrefixSupport(engine), configuration, options);
-    // The other strategies shorten their traces, which removes needless faults too. Nobody reads the trace of a mutant.
-    if (
-      options.strategy !== 'bfs' ||
-      options.prefix ||
-      isPartial(options.round) ||
-      configuration.mutation
-    )
-      return result;
+    // The other strategies shorten their traces, which removes needless faults too.
+    if (options.strategy !== 'bfs' || options.prefix || skips(options, 'shortening')) return result;
     const properties = [];
     for (const property of result.properties) {
       const limits = limitsAfter(options.limits, seconds());

@@ -212,7 +212,13 @@ async function resultOf(all: readonly Process[], set: Settings, executor: 'live'
   const states = sizeOf(all, set) > MOST_SIZE ? FEW_EXECUTIONS : MOST_EXECUTIONS;
   const limits = executor === 'live' ? { states } : {};
   // A task that waits for the lock of a crashed one must not end the search.
-  const options = { strategy: 'bfs', seed: 1, audit: false, keepGoing: true, limits } as const;
+  const options = {
+    strategy: 'bfs',
+    seed: 1,
+    purpose: 'engine test',
+    keepGoing: true,
+    limits,
+  } as const;
   const result = await checkConfiguration(configure(noting, { set }), options);
   if (set['interruptions'] !== undefined) expect(describePruningBounds(result)).toEqual([]);
   const findings = result.findings?.map(({ code, subject }) => `${code}: ${subject}`) ?? [];

@@ -5,7 +5,7 @@ import { paxosRegisterSpec, paxosRegisterThat } from './models/paxos-register.ts
 import { singleCopyRegisterSpec, singleCopyThat } from './models/single-copy-register.ts';
 import { twoPhaseCommitSpec } from './models/two-phase-commit.ts';
 
-const OPTIONS = { strategy: 'bfs', seed: 0, audit: false, limits: {} } as const;
+const OPTIONS = { strategy: 'bfs', seed: 0, purpose: 'engine test', limits: {} } as const;
 
 describe('two-phase commit has exactly the states that other checkers count', () => {
   test.each([

@@ -30,7 +30,7 @@ async function attempt({ bug, strategy, seed, cpuSeconds: limit }: Task): Promis
   const configuration = configure(spec, selection);
   const overrun = new AbortController();
   const { states, properties } = await checkConfiguration(configuration, {
-    ...{ engine: 'auto', strategy, seed, symmetry: true, limits: {}, watchesHiddenState: true },
+    ...{ engine: 'auto', strategy, seed, symmetry: true, limits: {} },
     signal: overrun.signal,
     onProgress: () => void (usedSeconds() > limit && overrun.abort()),
   });

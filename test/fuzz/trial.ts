@@ -66,6 +66,7 @@ export function drawWalks(random: RandomSource, whole: Configuration, oracle: Or
       ...options,
       strategy: 'random',
       seed: 1 + below(100),
+      purpose: 'partial round',
       round: { kind: 'walks' },
       limits,
     },

@@ -46,7 +46,7 @@ const singleCheckRequest = (spec: string, options: Options<'check'>) => {
   const page: readonly OutputFile[] =
     report === undefined ? [] : [{ format: 'html', path: report }];
   const outputs = [...output, ...page];
-  const choices = { format, details, outputs, show, time: options.for, keep, from, hunts: true };
+  const choices = { format, details, outputs, show, time: options.for, keep, from };
   return { command: 'check', ...selectionAndFlags(spec, options), ...choices } as const;
 };
 

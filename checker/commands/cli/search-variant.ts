@@ -3,7 +3,9 @@
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { CheckReport } from '../../output/report/outcome.ts';
+import type { SearchPurpose } from '../../search/engine/purposes.ts';
 import type { SearchLimits } from '../../search/engine/result.ts';
+import { searchFor } from '../../search/engine/search-for.ts';
 import { runVariant } from '../run-variant.ts';
 import type { SearchFlags } from './request.ts';
 import { type CommandContext, searchScopes } from './search-scopes.ts';
@@ -15,24 +17,24 @@ export interface SearchSession {
   readonly signal: AbortSignal;
 }
 
+/** Searches scopes that the user has not asked for, with the options of the command. @param label the text before the progress */
+export const searchScopesFor = (
+  purpose: SearchPurpose,
+  scopes: readonly Configuration[],
+  { request, context, signal }: SearchSession,
+  label: string,
+): Promise<CheckReport> =>
+  searchFor(purpose, request, scopes, request, (...search) =>
+    searchScopes(...search, context, signal, label),
+  );
+
 export const searchingOriginal =
-  ({ request, context, signal }: SearchSession) =>
+  (session: SearchSession) =>
   (originals: readonly Configuration[], limits: SearchLimits): Promise<CheckReport> => {
-    const flags = {
-      ...request,
-      strategy: 'bfs',
-      disk: undefined,
-      keepGoing: false,
-      isControl: true,
-      limits,
-    } as const;
-    return searchScopes(
-      originals,
-      flags,
-      context,
-      signal,
-      `${originals[0]?.spec}, original model  `,
-    );
+    const own = { strategy: 'bfs', disk: undefined, keepGoing: false, limits } as const;
+    const request = { ...session.request, ...own };
+    const label = `${originals[0]?.spec}, original model  `;
+    return searchScopesFor('control', originals, { ...session, request }, label);
   };
 
 /**

@@ -4,6 +4,7 @@ import type { ModelInstance } from '../../language/model/instance.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence } from '../engine/evidence.ts';
+import { skips } from '../engine/purposes.ts';
 import type { CheckResult, PropertyResult, SearchOptions } from '../engine/result.ts';
 import type { Deadline } from '../limits/deadline.ts';
 import { setActivity } from '../limits/running-call.ts';
@@ -32,7 +33,7 @@ export class SearchDiagnosis {
   readonly #hiddenState: ReturnType<typeof watchHiddenState> | undefined;
   readonly #outerVariables: ReturnType<typeof watchVariables> | undefined;
 
-  constructor(configuration: Configuration, { watchesHiddenState, round }: SearchOptions) {
+  constructor(configuration: Configuration, options: SearchOptions) {
     this.#monitor = new SearchMonitor(configuration);
     this.#responses = new UndefinedResponses(configuration.model);
     this.#premises = configuration.properties.flatMap(premisesOf);
@@ -41,10 +42,12 @@ export class SearchDiagnosis {
       ...configuration,
       properties: [...configuration.properties, ...witnesses],
     };
-    const outerVariables = watchesHiddenState ? watchVariables(configuration) : undefined;
+    const outerVariables = skips(options, 'hidden state')
+      ? undefined
+      : watchVariables(configuration);
     this.#hiddenState =
       outerVariables &&
-      watchHiddenState(configuration, outerVariables.changes, round !== undefined);
+      watchHiddenState(configuration, outerVariables.changes, options.round !== undefined);
     this.#outerVariables = outerVariables;
   }
 

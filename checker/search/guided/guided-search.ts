@@ -2,7 +2,9 @@
 
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../combined-result.ts';
+import { purposeOf } from '../engine/purposes.ts';
 import type { GuidedResult, SearchOptions } from '../engine/result.ts';
+import { searchFor } from '../engine/search-for.ts';
 import { isPartial } from '../engine/strategies.ts';
 import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
 import { checkWith, type SearchKind } from '../search-kind.ts';
@@ -33,7 +35,13 @@ async function runRound(
 ): Promise<GuidedResult> {
   const seconds = startStopwatch();
   const roundOptions = optionsOfRound(options, round, configuration.model);
-  const first = await checkWith(stateSearch, configuration, roundOptions);
+  const run = (own: SearchOptions) => {
+    const purpose = isPartial(own.round) ? 'partial round' : purposeOf(options);
+    return searchFor(purpose, options, configuration, own, (...search) =>
+      checkWith(stateSearch, ...search),
+    );
+  };
+  const first = await run(roundOptions);
   if (roundOptions.round?.kind === 'chains') return { ...first, states: 0 };
   const isExhausted = first.stopped === 'partial search exhausted' || first.stopped === 'depth';
   if (!isPartial(roundOptions.round) || !isExhausted) {
@@ -42,11 +50,7 @@ async function runRound(
     return isViolated && first.stopped === 'states' ? { ...first, ...ENDED_BY_VIOLATION } : first;
   }
   const limits = { ...limitsAfter(options.limits, seconds()), states: roundOptions.limits.states! };
-  const second = await checkWith(stateSearch, configuration, {
-    ...options,
-    strategy: 'bfs',
-    limits,
-  });
+  const second = await run({ ...options, strategy: 'bfs', limits });
   const { states, transitions } = second;
   return { ...combineRounds([first, second]), states, transitions, rounds: 1 };
 }

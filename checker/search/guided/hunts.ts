@@ -11,15 +11,13 @@ import type {
   SearchOptions,
   SearchProgress,
 } from '../engine/result.ts';
+import { searchFor } from '../engine/search-for.ts';
 import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
 import type { SearchKind } from '../search-kind.ts';
 import { isWitness } from '../semantics/evaluate-predicate.ts';
 import { stateSearch } from '../state-search.ts';
 import { ENDED_BY_VIOLATION } from './combine-rounds.ts';
 import { isHuntDue, roundsOfHunt } from './portfolio.ts';
-
-/** A hunt ends when the process has filled this share of the memory limit, so that it does not end the search that it interrupts. */
-const MEMORY_SHARE = 0.75;
 
 /** The activity that progress reports show while the counts of the search stand still. */
 export const HUNTING = 'looking for deep bugs';
@@ -43,11 +41,9 @@ async function search(configuration: Configuration, options: SearchOptions): Pro
             activity: { name: HUNTING, count: transitions, unit: 'step' },
           });
         onProgress({ ...progress, transitions: 0 });
-        violations = await hunt(
-          configuration,
-          { ...options, layout, onProgress },
-          hunts++,
-          seconds,
+        const own = { ...options, limits: {}, layout, onProgress };
+        violations = await searchFor('hunt', options, configuration, own, (scope, inherited) =>
+          hunt(scope, inherited, hunts++, seconds),
         );
         return violations.length > 0;
       },
@@ -69,19 +65,18 @@ async function hunt(
   index: number,
   seconds: () => number,
 ): Promise<readonly PropertyResult[]> {
-  const { states: _, megabytes, ...others } = options.limits;
-  const limits = { ...others, ...(megabytes && { megabytes: MEMORY_SHARE * megabytes }) };
+  const { limits } = options;
   const { model } = configuration;
   // Whether async code expects a task to fail depends on its witnesses, and on states that a hunt may miss.
   const isAsync = model.kind === 'system' && model.isAsync;
   const properties = configuration.properties.filter(({ kind }) => isAsync || !isWitness(kind));
   const isCertain = ({ name }: PropertyResult) =>
     !isAsync || properties.some((declared) => declared.name === name);
-  for (const round of roundsOfHunt({ ...options, limits }, index, model)) {
+  for (const round of roundsOfHunt(options, index, model)) {
     if (options.signal?.aborted || seconds() >= (limits.seconds ?? Infinity)) break;
     const result = await stateSearch.search(
       { ...configuration, properties },
-      { ...round, watchesHiddenState: false, limits: limitsAfter(round.limits, seconds()) },
+      { ...round, limits: limitsAfter(round.limits, seconds()) },
     );
     const violations = result.properties
       .filter(isCertain)

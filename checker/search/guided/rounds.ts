@@ -6,6 +6,7 @@
 import { sumOf } from '../../language/collections.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { violates } from '../combined-result.ts';
+import { purposeOf } from '../engine/purposes.ts';
 import {
   type CheckResult,
   RESULT_NOT_NEEDED,
@@ -13,6 +14,7 @@ import {
   type SearchProgress,
   type Stop,
 } from '../engine/result.ts';
+import { searchFor } from '../engine/search-for.ts';
 import { limitsAfter, startStopwatch } from '../limits/stopwatch.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { combineRounds } from './combine-rounds.ts';
@@ -54,15 +56,15 @@ export async function searchInRounds(
     const plan = roundAt(round, configuration.model);
     const states = Math.min(statesLeft, plan.states);
     if (plan.round?.kind !== 'chains') statesLeft -= states;
-    return runSearch(configuration, {
+    const own: SearchOptions = {
       ...options,
       round: { kind: 'portfolio', index: round },
-      signal,
       limits: { ...limitsAfter(limits, seconds()), states },
       onProgress(progress) {
         if (round === results.length) onProgress?.(addProgress(results, progress, seconds()));
       },
-    });
+    };
+    return searchFor(purposeOf(options), { ...options, signal }, configuration, own, runSearch);
   }
 
   const combined = () => ({ ...combineRounds(results), seconds: seconds() });

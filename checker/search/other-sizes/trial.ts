@@ -8,6 +8,7 @@ import { type Configuration, configure } from '../../language/spec/configuration
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import type { CheckResult, SearchOptions } from '../engine/result.ts';
+import { searchFor } from '../engine/search-for.ts';
 import { runAttributed } from '../limits/running-call.ts';
 import type { SearchRunner } from '../search-runner.ts';
 import { validateInitialStates } from '../semantics/configured-system.ts';
@@ -70,7 +71,9 @@ export async function runTrial(
   const configuration = tryConfigure(context, settings);
   if (configuration === undefined) return { end: 'refused' };
   try {
-    return { end: 'result', configuration, result: await runSearch(configuration, options) };
+    const purpose = context.mutation === undefined ? 'widening' : 'mutant';
+    const result = await searchFor(purpose, options, configuration, options, runSearch);
+    return { end: 'result', configuration, result };
   } catch (error) {
     if (error instanceof LimitReached || options.signal?.aborted) return { end: 'cut' };
     if (error instanceof ModelError || error instanceof UsageError)

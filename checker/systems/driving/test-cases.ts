@@ -119,6 +119,7 @@ export async function findPathsToGoals(
   const { properties, coveragePaths: covered = new Map() } = await checkConfiguration(
     configuration,
     {
+      purpose: 'paths',
       strategy: 'bfs',
       seed: 1,
       symmetry: true,

@@ -104,6 +104,6 @@ test('a rule that selects the members of a split set is replaced', async () => {
     rules: { candidates: (left) => left.add(3) },
     properties: [invariant('it was there', ({ last }) => last < 3)],
   });
-  const options = searching('bfs', { engine: 'plain', audit: false });
+  const options = searching('bfs', { engine: 'plain', purpose: 'engine test' });
   expect((await checkConfiguration(configure(replaced), options)).outcome).toBe('violated');
 });

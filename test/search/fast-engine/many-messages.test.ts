@@ -54,7 +54,7 @@ test.each([
     );
     const { states, transitions, depth } = await checkConfiguration(configuration, {
       strategy: 'bfs',
-      audit: false,
+      purpose: 'engine test',
       seed: 0,
       limits: {},
     });

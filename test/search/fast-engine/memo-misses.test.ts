@@ -83,7 +83,7 @@ async function expectSame(one: Spec, symmetry: boolean): Promise<void> {
   const { states, transitions, depth } = expected;
   const found = await checkConfiguration(configuration, {
     strategy: 'bfs',
-    audit: false,
+    purpose: 'engine test',
     seed: 0,
     limits: {},
     symmetry,

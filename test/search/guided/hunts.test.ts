@@ -64,7 +64,7 @@ async function huntOnce(configuration: Configuration, options: Partial<SearchOpt
   huntSchedule.interval = 0;
   const result = await checkConfiguration(configuration, {
     ...searching('bfs', options),
-    hunts: true,
+    purpose: 'plain check',
     onProgress({ activity }) {
       if (activity?.name === HUNTING) huntSchedule.interval = Infinity;
     },
@@ -156,7 +156,7 @@ describe('the limits of hunts', () => {
         return checkConfiguration(configuration, options);
       },
     });
-    expect(searches[0]!.hunts ?? false).toBe(hunts);
+    expect(searches[0]!.purpose === 'plain check').toBe(hunts);
   });
 });
 

@@ -10,19 +10,19 @@ import {
   type StatePart,
 } from '../../../search/engine/state-parts.ts';
 import { livelockAdvice } from '../verdict.ts';
-import type { NextStep, UnfinishedScope } from './unfinished-scope.ts';
+import type { SuggestedStep, UnfinishedScope } from './unfinished-scope.ts';
 
 /** How many positive values a bound leaves to a part. For a counter that is its limit, but a delay may rise in hundreds. */
 const VALUES_WITHIN_BOUND = 3;
 
-export function limitGrowth(search: UnfinishedScope): NextStep | undefined {
+export function limitGrowth(search: UnfinishedScope): SuggestedStep | undefined {
   // Either kind of growth alone keeps the state space infinite.
   const steps = [mergeMessages(search), addBound(search)].filter((step) => step !== undefined);
   if (steps.length === 0) return undefined;
   return [steps.map(([advice]) => advice).join(' '), ...steps.flatMap(([, ...code]) => code)];
 }
 
-function mergeMessages({ scope, parts = [] }: UnfinishedScope): NextStep | undefined {
+function mergeMessages({ scope, parts = [] }: UnfinishedScope): SuggestedStep | undefined {
   const pile = parts.find((part) => isGrowing(part) && [COPIES, NOTICES].includes(part.name));
   if (pile === undefined || scope.environment.equalMessages === 'merged') return undefined;
   return [
@@ -31,7 +31,7 @@ function mergeMessages({ scope, parts = [] }: UnfinishedScope): NextStep | undef
   ];
 }
 
-function addBound({ spec, scope, parts = [] }: UnfinishedScope): NextStep | undefined {
+function addBound({ spec, scope, parts = [] }: UnfinishedScope): SuggestedStep | undefined {
   const hasLiveness = scope.properties.some(({ kind }) => isLiveness(kind));
   for (const part of partsToBound(parts)) {
     if (hasLiveness && part.accessor === '') return [livelockAdvice(`${part.name} grows forever`)];

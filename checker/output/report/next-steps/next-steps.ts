@@ -7,7 +7,7 @@ import { declareSymmetry, useFewerProcesses } from './roles.ts';
 import {
   configureWith,
   lineToRepeat,
-  type NextStep,
+  type SuggestedStep,
   type UnfinishedScope,
 } from './unfinished-scope.ts';
 
@@ -37,7 +37,7 @@ export function suitsAnyNetwork(
 export const ANY_NETWORK_ADVICE =
   'Messages are the largest parts of the state, so --set network=any may take far fewer states. A violation may then need loss, duplication or reordering that the spec excludes.';
 
-function allowAnyNetwork(search: UnfinishedScope): NextStep | undefined {
+function allowAnyNetwork(search: UnfinishedScope): SuggestedStep | undefined {
   if (!suitsAnyNetwork(search)) return undefined;
   return [ANY_NETWORK_ADVICE, lineToRepeat(search, ['network', 'any'], ['--set', 'network=any'])];
 }

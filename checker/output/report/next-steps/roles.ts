@@ -9,7 +9,7 @@ import { initialExecutions, lastStateOf } from '../../../search/trace/execution.
 import {
   configureWith,
   lineToRepeat,
-  type NextStep,
+  type SuggestedStep,
   type UnfinishedScope,
 } from './unfinished-scope.ts';
 
@@ -27,7 +27,10 @@ const rolesOf = ({ kind, processes }: ModelInstance) =>
       )
     : [];
 
-export function declareSymmetry({ scope, usesSymmetry }: UnfinishedScope): NextStep | undefined {
+export function declareSymmetry({
+  scope,
+  usesSymmetry,
+}: UnfinishedScope): SuggestedStep | undefined {
   const isRuledOut = scope.properties.some(({ kind }) => isLiveness(kind) || kind === 'refinement');
   if (isRuledOut || !usesSymmetry) return undefined;
   const roles = rolesOf(scope.model)
@@ -54,7 +57,7 @@ function startAlike(scope: Configuration, processes: ModelInstance['processes'])
   return new Set(starts).size === 1;
 }
 
-export function useFewerProcesses(search: UnfinishedScope): NextStep | undefined {
+export function useFewerProcesses(search: UnfinishedScope): SuggestedStep | undefined {
   const caveat =
     'Bugs often show at small sizes, but a pass covers only those, and any quorum must fit them.';
   for (const [role, { length }] of rolesOf(search.scope.model)) {

@@ -17,7 +17,7 @@ export interface UnfinishedScope extends StateProfile {
 }
 
 /** What to do and what that gives up, followed by the lines to paste. */
-export type NextStep = readonly [advice: string, ...code: string[]];
+export type SuggestedStep = readonly [advice: string, ...code: string[]];
 
 /** Returns undefined if the model or the spec's `assume` rejects the settings. */
 export const configureWith = (

@@ -5,6 +5,7 @@
 
 import { isLiveness } from '../../../language/property/property.ts';
 import type { Configuration } from '../../../language/spec/configuration.ts';
+import { skips } from '../../engine/purposes.ts';
 import { RESULT_NOT_NEEDED, type SearchOptions, type SearchProgress } from '../../engine/result.ts';
 import {
   limitsOfLivenessCheck,
@@ -80,7 +81,7 @@ export function cycleChecker(
   search: Search,
   results: Map<number, LivenessDecision>,
 ): (() => Generator<void, void, void>) | undefined {
-  if (!options.hunts || !needsGraph(configuration, options)) return undefined;
+  if (skips(options, 'hunts') || !needsGraph(configuration, options)) return undefined;
   const isEnough = stopConditionFor(configuration, options);
   let nextSize = WHILE_SEARCHING.states;
   return function* () {

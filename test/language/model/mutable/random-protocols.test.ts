@@ -138,7 +138,7 @@ async function figuresOf(program: Program, node: Role<Local, Note, 'node'>) {
   );
   const { outcome, states, symmetry, properties } = await checkConfiguration(
     configure(checked),
-    searching('bfs', { audit: false }),
+    searching('bfs', { purpose: 'engine test' }),
   );
   return outcome === 'holds'
     ? { outcome, states, symmetry }

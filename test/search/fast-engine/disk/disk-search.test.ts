@@ -19,7 +19,7 @@ test.each([twoPhaseCommitSpec, leasesSpec])(
       const options = {
         strategy: 'bfs',
         seed: 0,
-        audit: false,
+        purpose: 'engine test',
         limits: {},
         keepGoing: true,
         ...more,

@@ -52,7 +52,7 @@ test.each([
   ['a property', { allowed: 6 }],
 ])('a folder gives no result for a model in which %s has changed: %o', async (_, change) => {
   const disk = { folder: mkdtempSync(join(home, 'search-')), interval: 0 };
-  const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk } as const;
+  const options = { strategy: 'bfs', seed: 0, purpose: 'engine test', limits: {}, disk } as const;
   const runSearch = (outside: typeof FIRST) =>
     checkConfiguration(configure(countersWith(outside)), options);
   expect(await runSearch(FIRST)).toMatchObject({ outcome: 'holds' });

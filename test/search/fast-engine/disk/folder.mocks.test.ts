@@ -63,7 +63,7 @@ beforeEach(() => {
 const runSearch = (managers = 5, options: Partial<SearchOptions> = {}) =>
   checkConfiguration(configure(twoPhaseCommitSpec, { set: { managers } }), {
     strategy: 'bfs',
-    audit: false,
+    purpose: 'engine test',
     seed: 0,
     limits: {},
     disk: { folder, maxFingerprints: 1000, interval: 0 },
@@ -134,7 +134,7 @@ test.each(['finished', 'unfinished'])(
       const options = {
         strategy: 'bfs',
         seed: 0,
-        audit: false,
+        purpose: 'engine test',
         limits: {},
         keepGoing: true,
         disk,
@@ -257,7 +257,13 @@ test('searches that cannot be on disk are rejected in one line', async () => {
   await expect(runSearch(5, { strategy: 'dfs' })).rejects.toThrow(
     '--disk cannot be combined with --strategy dfs.',
   );
-  const options = { strategy: 'bfs', seed: 0, audit: false, limits: {}, disk: { folder } } as const;
+  const options = {
+    strategy: 'bfs',
+    seed: 0,
+    purpose: 'engine test',
+    limits: {},
+    disk: { folder },
+  } as const;
   await expect(checkConfiguration(configure(raftProgressSpec), options)).rejects.toThrow(
     /^--disk cannot be combined with ".*", which needs the graph of all states in memory\.$/,
   );

@@ -1,0 +1,73 @@
+/** Every search has a purpose, which decides the checks that its result has had. A path is replayed before it is reported, whatever the purpose. */
+
+export type OptionalWork =
+  /** Repeats calls to test purity and the reductions. Otherwise only a small sample is repeated. */
+  | 'purity'
+  /** Compares the variables outside the state before and after the search. */
+  | 'hidden state'
+  /** Confirms a pass with the reference semantics. */
+  | 'audit'
+  /** Examines a sample of the states, for warnings and for the report of an unfinished search. */
+  | 'diagnostics'
+  /** Looks for a counterexample with fewer faults. Strategies whose paths are long cut those down regardless. */
+  | 'shortening'
+  /** Looks for deep bugs and fair cycles while a breadth-first search runs. */
+  | 'hunts';
+
+export interface PurposeRules {
+  readonly skips: readonly OptionalWork[];
+  /** The limits of its parent that do not apply to it. Those on time and memory always do. */
+  readonly ignores?: readonly ('states' | 'depth')[];
+  /** Its share of the parent's memory limit. */
+  readonly memoryShare?: number;
+}
+
+export const PURPOSES = {
+  /** `check NAME`, if nobody has chosen a strategy. */
+  'plain check': { skips: [] },
+  /** Any other search that the user has asked for, as with `--all` or the library. */
+  verdict: { skips: ['hunts'] },
+  /** After a pass, shows that a planted bug is caught, or that a warning is false. */
+  variant: { skips: ['hunts'] },
+  /** Looks for a variant's violation in the original model. No verdict rests on its pass, and nobody reads its trace. */
+  control: { skips: ['purity', 'hidden state', 'diagnostics', 'shortening', 'hunts'] },
+  /** Runs the functions of the original model, which has been searched first. Nobody reads its trace. */
+  mutant: { skips: ['hidden state', 'shortening', 'hunts'] },
+  /** Raises the settings of scopes that have been searched, for `--for`. */
+  widening: { skips: ['hidden state', 'hunts'] },
+  /** A round of guided search that only looks for counterexamples. */
+  'partial round': { skips: ['purity', 'audit', 'shortening', 'hunts'] },
+  /** Partial rounds beside a breadth-first search, for which they must leave memory. */
+  hunt: {
+    skips: ['purity', 'hidden state', 'audit', 'shortening', 'hunts'],
+    ignores: ['states'],
+    memoryShare: 0.75,
+  },
+  /** Repeats a violation with lower fault budgets. */
+  'fewer faults': {
+    skips: ['hidden state', 'audit', 'diagnostics', 'shortening', 'hunts'],
+    ignores: ['states', 'depth'],
+  },
+  /** Repeats a complete search with the permutations and shifts that it left untested. */
+  'proof of reduction': {
+    skips: ['purity', 'hidden state', 'audit', 'diagnostics', 'shortening', 'hunts'],
+  },
+  /** Finds paths for model-based tests, or replays a schedule. */
+  paths: { skips: ['hidden state', 'audit', 'hunts'] },
+  /** For the checker's own tests, in which the audit would hide the faults of an engine. */
+  'engine test': { skips: ['hidden state', 'audit', 'hunts'] },
+} as const satisfies Record<string, PurposeRules>;
+
+export type SearchPurpose = keyof typeof PURPOSES;
+
+export interface HasPurpose {
+  /** Defaults to `verdict`. */
+  readonly purpose?: SearchPurpose | undefined;
+}
+
+export const purposeOf = ({ purpose = 'verdict' }: HasPurpose): SearchPurpose => purpose;
+
+export function skips(options: HasPurpose, work: OptionalWork): boolean {
+  const rules: PurposeRules = PURPOSES[purposeOf(options)];
+  return rules.skips.includes(work);
+}
