@@ -185,3 +185,12 @@ export function ignoringErrors<Result>(compute: () => Result): Result | undefine
     return undefined;
   }
 }
+
+/** @param maker the function whose result was spread into another call of it */
+export const cannotSpread = (maker: string): ModelError =>
+  new ModelError(
+    `A finished ${maker} cannot be spread into ${maker}(…). Edit a copy of its file, or share the parts of its definition. See docs/how-to/changing-a-model-of-the-catalogue.md.`,
+  );
+
+export const TWO_COPIES =
+  "Two copies of Holds are loaded. Import it as 'holds' everywhere, and run the command of the project that has the spec";

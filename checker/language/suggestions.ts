@@ -20,12 +20,15 @@ export function suggestion(name: string, candidates: readonly string[]): string 
 }
 
 /** The maximum number of names that an error message lists. */
-const MAX_LISTED = 20;
+const MAX_LISTED = 40;
 
 /** The error message for an unknown name, with the most similar known name, or else all of them. @param kind such as `spec` */
 export function unknownName(kind: string, name: string, known: readonly string[]): string {
   const names = known.length > MAX_LISTED ? [...known.slice(0, MAX_LISTED), '…'] : known;
-  const list = known.length === 0 ? ' None are available.' : ` Choose from: ${names.join(', ')}.`;
+  // Commas would not separate names that have commas themselves, nor many that have spaces.
+  const isProse = names.some((one) => one.includes(',') || (names.length > 3 && one.includes(' ')));
+  const choices = isProse ? `\n  ${names.join('\n  ')}` : ` ${names.join(', ')}.`;
+  const list = known.length === 0 ? ' None are available.' : ` Choose from:${choices}`;
   return `There is no ${kind} named "${name}".${suggestion(name, known) || list}`;
 }
 

@@ -1,6 +1,6 @@
 /** Bundles a program in which some of the user's modules do not compile, so that one broken spec does not prevent checking the others. */
 
-import { readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describeEncodingError } from './encoding.mjs';
@@ -64,8 +64,22 @@ function messageOf(module, { text, location }) {
   const path = relative('.', module).replaceAll(sep, '/');
   const hasLocation = resolve(location.file) === module && location.line !== undefined;
   return hasLocation
-    ? `${text}\n  ${path}:${location.line}:${location.column + 1}: ${location.lineText.trim()}`
+    ? `${text}\n  ${path}:${location.line}:${location.column + 1}: ${location.lineText.trim()}${catalogueAdvice(path, text)}`
     : text;
+}
+
+/** The advice for an import of the catalogue through the package, whose few sources are there only to be read. */
+function catalogueAdvice(path, text) {
+  const [, name] =
+    /^Could not resolve "(?:.*\/)?holds\/(?:models|specs)\/([^."]+)/.exec(text) ??
+    /node_modules\/holds\/(?:models|specs)\/([^.]+)/.exec(path) ??
+    [];
+  if (name === undefined) return '';
+  const example = existsSync(`${CHECKER}examples/specs/${name}.ts`) ? name : 'NAME';
+  const remedy = existsSync(`${CHECKER}examples`)
+    ? `Copy it into your project: npx holds init --example ${example}`
+    : 'In a clone, import it by a relative path.';
+  return `\nThe package does not export the catalogue. ${remedy}\nSee docs/how-to/changing-a-model-of-the-catalogue.md.`;
 }
 
 function encodingErrorOf(module) {

@@ -1,5 +1,6 @@
 /** The type of a model as the user declares it, which `spec` takes and instantiates for each choice of parameters. */
 
+import { cannotSpread } from '../errors.ts';
 import { a, isObject, type Validator } from '../validators.ts';
 import type { ModelInstance } from './instance.ts';
 import type { ParameterDeclarations, ParameterValues } from './parameters.ts';
@@ -54,3 +55,8 @@ export const aModel = (kind?: ModelInstance['kind']): Validator =>
     (value) =>
       isObject(value) && 'instantiate' in value && [undefined, value['kind']].includes(kind),
   );
+
+/** @throws ModelError if a definition has the fields of a finished model, as in `protocol({ ...raft, name: 'mine' })` */
+export function rejectSpreadModel(kind: ModelInstance['kind'], definition: unknown): void {
+  if (isObject(definition) && 'instantiate' in definition) throw cannotSpread(kind);
+}

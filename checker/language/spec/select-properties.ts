@@ -1,4 +1,4 @@
-/** Implements `--property`, which restricts a check to some of a spec's properties. */
+/** Implements `--property`, which restricts a check to some of a spec's properties, and finds the witness that `--show` names. */
 
 import { ownValue } from '../collections.ts';
 import { UsageError } from '../errors.ts';
@@ -56,4 +56,25 @@ export function expectedViolation(
   return unselectedProperties(spec, selected).some((name) => name === violates)
     ? undefined
     : violates;
+}
+
+/**
+ * The name of the witness with this name or label, or of the only one whose name contains the text.
+ * @throws UsageError if there is none, or if there are several
+ */
+export function witnessCalled(spec: Spec, text: string): string {
+  const names = spec.properties
+    .filter(({ kind }) => kind.startsWith('reachable'))
+    .map(({ name }) => name);
+  const exact = propertiesCalled(spec, text).filter((name) => names.includes(name));
+  const matches =
+    exact.length > 0
+      ? exact
+      : names.filter((name) => name.toLowerCase().includes(text.toLowerCase()));
+  const [only, ...others] = matches;
+  if (only === undefined) throw new UsageError(unknownName(`witness of ${spec.name}`, text, names));
+  if (others.length === 0) return only;
+  throw new UsageError(
+    `"${text}" matches several witnesses of ${spec.name}:\n  ${matches.join('\n  ')}`,
+  );
 }

@@ -15,7 +15,7 @@ import {
   Stack,
 } from 'immutable';
 import stringify from 'json-stable-stringify';
-import { InvalidValue, type ModelError, NotImmutable } from '../errors.ts';
+import { InvalidValue, type ModelError, NotImmutable, TWO_COPIES } from '../errors.ts';
 import { escapeFieldName, formatJson, HIDDEN_FIELD, type Json } from './json.ts';
 import {
   arrayProblem,
@@ -133,8 +133,16 @@ function jsonOfObject(value: object, position: Position): Json {
     };
   if (isImmutable(value)) return jsonOfCollection(value, position);
   if (isLiteral(value)) return jsonOfFields(value, position);
+  if (isFromAnotherCopy(value))
+    throw invalidValue(path, `a value of another copy of Holds. ${TWO_COPIES}`);
   throw new NotImmutable(notData(path, `an instance of ${value.constructor.name}`).message);
 }
+
+/** Whether an object of an unknown class has all members of a process id or of a rising number. */
+const isFromAnotherCopy = (value: object): boolean =>
+  [ProcessId, Rising].some(({ prototype }) =>
+    Reflect.ownKeys(prototype).every((key) => key in value),
+  );
 
 /** The problem with a value of a supported type, and the remedy; undefined if there is none. */
 function problemOf(value: object): string | undefined {

@@ -212,3 +212,11 @@ test.each([
   expect(init({ ...repository, '.gitignore': '*.tgz' }).out).toContain(`git add --force ${word}\n`);
   expect(init(repository).out).not.toContain('Warning');
 });
+
+test('an edited model is kept, and its missing spec is written', () => {
+  const edited = "import { spec } from 'holds';\n// my change\n";
+  const { code, out, read } = init({ 'models/lock-server.ts': edited });
+  expect([code, read('models/lock-server.ts')]).toEqual([0, edited]);
+  expect(out).toContain('written  specs/lock-server.ts\n');
+  expect(out).toContain('kept     models/lock-server.ts, with your changes\n');
+});

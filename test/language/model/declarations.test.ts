@@ -75,7 +75,7 @@ describe('the name of a role', () => {
 
   test('cannot be the name of another part of the state', () => {
     expect(() => withRoles({ network: 1 })).toThrowErrorMatchingInlineSnapshot(
-      `[ModelError: offices: the model cannot be built with these parameters: a role cannot be named network, because every state already has a part with that name. Rename the role.]`,
+      `[ModelError: offices: the model cannot be built with these parameters: a role cannot be named network, because every state already has a part with that name. Rename the role. The reserved names are network, faults, history, partition.]`,
     );
   });
 });

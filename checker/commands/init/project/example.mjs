@@ -44,6 +44,7 @@ const TSCONFIG = `{
 /**
  * @typedef {object} Plan
  * @property {Map<string, string>} files the new files, by their paths in the project
+ * @property {string[]} [kept] the modules of the example that the project has in an edited form
  * @property {string | undefined} [reason] why they are in the hidden folder, if they are
  */
 
@@ -72,16 +73,16 @@ export function planExample(project, example) {
   const root = reason === undefined ? '.' : HIDDEN_FOLDER;
   const { settings, allowsTsImports } = planSettings(project, root);
   const files = new Map();
+  const kept = [];
   for (const [name, text] of sources) {
     const path = posix.join(root, name);
     // Without a compiler, Node.js runs only imports of `.ts`. A compiler that writes JavaScript wants `.js`.
     const withTsImports = text.replaceAll(/(?<= from '\..*)\.js(?=';$)/gm, '.ts');
-    if (![text, withTsImports].includes(readText(join(project, path), text)))
-      throw new Error(`${path} already exists.`);
+    if (![text, withTsImports].includes(readText(join(project, path), text))) kept.push(path);
     files.set(path, allowsTsImports ? withTsImports : text);
   }
   const missing = [...files, ...settings].filter(([path]) => !existsSync(join(project, path)));
-  return { files: new Map(missing), reason };
+  return { files: new Map(missing), kept, reason };
 }
 
 /**
@@ -130,7 +131,7 @@ function readWithImports(path, sources = new Map()) {
  * Carries out a plan in the current folder. Returns whether package.json has gained a dependency, which must then be installed.
  * @param {Plan} plan
  */
-export function writeExample({ files, reason }) {
+export function writeExample({ files, kept = [], reason }) {
   const manifest = readManifest('.');
   const updated = withImmutable(manifest);
   const [indent = '  '] = /^[ \t]+(?=")/m.exec(readText('package.json', '')) ?? [];
@@ -138,6 +139,7 @@ export function writeExample({ files, reason }) {
   if (updated !== manifest)
     changes.set('package.json', `${JSON.stringify(updated, null, indent)}\n`);
   writeAll(changes);
+  for (const path of kept) process.stdout.write(`kept     ${path}, with your changes\n`);
   if (reason !== undefined)
     process.stdout.write(
       `\nThe example is in ${HIDDEN_FOLDER}/, because ${reason}.\nPut your own specs in ${HIDDEN_FOLDER}/specs/ too; the commands find them there.\n`,
