@@ -108,6 +108,24 @@ test('npx holds finds the catalogue in a clone, whose specs import the sources',
   );
 }, 120_000);
 
+test('an import of the catalogue leads to init --example', () => {
+  written('new/first', {
+    'by-name.ts': "export { raft } from 'holds/models/raft.ts';",
+    'by-path.ts': "export { raft } from './node_modules/holds/models/raft.ts';",
+  });
+  const { code, out } = ran('npx --no holds check by-name.ts by-path.ts', FIRST);
+  for (const name of ['by-name.ts', 'by-path.ts']) rmSync(join(FIRST, name));
+  expect([code, out.match(/npx holds init --example raft/g)?.length]).toEqual([2, 2]);
+});
+
+test("the command of a clone says that a project's spec has another copy of Holds", () => {
+  const command = `node ${process.cwd()}/checker/commands/cli/holds.mjs check lock-server`;
+  expect(ran(command, FIRST)).toMatchObject({
+    code: 2,
+    out: expect.stringContaining('Two copies of Holds are loaded'),
+  });
+});
+
 const SHOP = { 'package.json': '{ "name": "shop", "type": "module" }' };
 
 /** How users install a package: in which folder, with which files, and by which commands. */

@@ -1,6 +1,6 @@
 /** Parses a command line into a request, or throws a one-line usage error. */
 
-import { CommanderError } from 'commander';
+import { type Command, CommanderError } from 'commander';
 import { UsageError } from '../../language/errors.ts';
 import { unknownName } from '../../language/suggestions.ts';
 import {
@@ -9,6 +9,8 @@ import {
   manualPage,
   shellQuote,
 } from '../../output/report/command-line.ts';
+import { GUESSED_OPTIONS, optionAdvice } from './guesses.ts';
+import { AFTER_DASHES } from './npm-options.ts';
 import { buildCommand, COMMANDS, type CommandName } from './options.ts';
 import { type CommandRequest, REQUESTS } from './request.ts';
 
@@ -20,6 +22,7 @@ import { type CommandRequest, REQUESTS } from './request.ts';
 export function parseCommandLine(
   args: readonly string[],
   npmOptions: readonly string[],
+  helpWidth = 100,
 ): CommandRequest {
   const [name = '', ...rest] = args;
   if (npmOptions.length > 0) throw consumedByNpm(name, rest, npmOptions);
@@ -31,11 +34,14 @@ export function parseCommandLine(
   if (['--help', '-h', 'help'].includes(name)) return { command: 'help', text: overview() };
   if (!isCommand(name))
     throw new UsageError(unknownName('command', name, Object.keys(ALL_COMMANDS)));
-  return parseArguments(name, rest);
+  return parseArguments(name, rest, helpWidth);
 }
 
 /** npm passes on the value of `--variant X` as an ordinary argument. It does not say which value belongs to which of several options. */
-function consumedByNpm(name: string, args: readonly string[], options: readonly string[]) {
+function consumedByNpm(name: string, args: readonly string[], taken: readonly string[]) {
+  const options = taken.map((option) =>
+    option.replace(/^[^=]+/, (flag) => GUESSED_OPTIONS.get(flag) ?? flag),
+  );
   const valued = buildCommand('check').options.filter(({ required }) => required);
   const lacking = options.filter((option) => valued.some(({ long }) => long === option));
   const count = [...args, '-'].findIndex((argument) => argument.startsWith('-'));
@@ -51,7 +57,7 @@ function consumedByNpm(name: string, args: readonly string[], options: readonly 
       ? ', and keep their values as you typed them.'
       : `: ${commandLine(name, subject, rest)}`;
   return new UsageError(
-    `npm consumed ${options.join(' ')} instead of passing it on. Put options after -- (in PowerShell, write '--')${remedy}`,
+    `npm consumed ${taken.join(' ')} instead of passing it on. ${AFTER_DASHES}${remedy}`,
   );
 }
 
@@ -79,7 +85,11 @@ const overview = (): string =>
   ].join('\n');
 
 /** Parses the arguments of a command with commander. */
-function parseArguments(name: CommandName, args: readonly string[]): CommandRequest {
+function parseArguments(
+  name: CommandName,
+  args: readonly string[],
+  helpWidth: number,
+): CommandRequest {
   const command = buildCommand(name);
   let help = '';
   command.exitOverride().configureOutput({
@@ -87,21 +97,35 @@ function parseArguments(name: CommandName, args: readonly string[]): CommandRequ
       help += text;
     },
     writeErr: () => {},
-    getOutHelpWidth: () => 100,
+    getOutHelpWidth: () => helpWidth,
   });
   try {
     command.parse(args, { from: 'user' });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return { command: 'help', text: help };
-    const assignment = command.args.slice(1).find((argument) => argument.includes('='));
-    throw new UsageError(
-      error.code === 'commander.excessArguments' && assignment !== undefined
-        ? `Each setting needs its own --set: --set ${assignment}`
-        : formatCommanderError(error),
-    );
+    if (error.code === 'commander.excessArguments') rejectBareSetting(command);
+    if (error.code === 'commander.unknownOption' && name === 'check') rejectGuess(command);
+    throw new UsageError(formatCommanderError(error));
   }
+  if (name === 'check') rejectBareSetting(command);
   return REQUESTS[name](command.opts(), ...command.args);
+}
+
+function rejectBareSetting({ args }: Command): void {
+  const assignment = args.slice(1).find((argument) => argument.includes('='));
+  if (assignment !== undefined)
+    throw new UsageError(`Each setting needs its own --set: --set ${assignment}`);
+}
+
+/** Commander leaves an unknown option among the arguments. */
+function rejectGuess({ args, options }: Command): void {
+  const unknown = args.slice(args.findIndex((argument) => argument.startsWith('-')));
+  const advice = optionAdvice(
+    unknown,
+    options.flatMap(({ long }) => long ?? []),
+  );
+  if (advice !== undefined) throw new UsageError(`Unknown option '${unknown[0]}'. ${advice}`);
 }
 
 /** The message of a commander error in one line, without its prefix. */

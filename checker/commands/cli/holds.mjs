@@ -26,7 +26,7 @@ import { start } from '../../loading/start-program.mjs';
 /** `holds init` uses the hidden folders where the others would affect the application. */
 const SPEC_ROOTS = ['specs', '.holds/specs'];
 const WATCH = '--watch';
-const MODULE = /(?<!\.test|\.d)\.[cm]?[jt]sx?$/;
+const MODULE = /(?<!\.test|\.d)\.[cm]?[jt]sx?$/i;
 const EXTENSIONS = ['.ts', '.tsx', '.mts', '.js', '.mjs'];
 /** Hidden files, which editors and macOS make beside others (`._raft.ts`, `.#raft.ts`), and hidden folders. */
 const HIDDEN = /(^|[/\\])\./;
@@ -41,10 +41,14 @@ else if (command === 'worker') await start(holdsModule('../queue/worker'), args)
 else {
   const names = args.map(resolveModuleArgument);
   const namedModule = names.find((name) => name !== undefined) ?? moduleOfTrace(args);
+  // Only `check` takes several modules.
+  const modules = command === 'check' ? [...new Set(names.filter(Boolean))] : [namedModule];
   const program = () =>
     writeProgram(
       command,
-      namedModule === undefined ? SPEC_ROOTS.flatMap(specFiles) : [resolve(namedModule)],
+      namedModule === undefined
+        ? SPEC_ROOTS.flatMap(specFiles)
+        : modules.map((name) => resolve(name)),
     );
   const commandArgs = args.map((argument, index) => names[index] ?? argument);
   if (isBuiltInClone(namedModule ?? 'specs')) await import(SOURCE);
@@ -54,7 +58,7 @@ else {
     const folders = () =>
       namedModule === undefined
         ? SPEC_ROOTS.flatMap((root) => [...specFolders(root), join(root, '../models')])
-        : [dirname(namedModule)];
+        : modules.map(dirname);
     await watch(program, others, () => [...folders(), 'tsconfig.json'], command === 'explore');
   } else await start(program(), commandArgs, { toleratesBrokenModules: true });
 }

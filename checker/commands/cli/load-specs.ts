@@ -8,9 +8,9 @@ import { formatLocation } from '../../language/findings/source-location.ts';
 import { userFrames } from '../../language/findings/stack.ts';
 import { exportedSpecs } from '../../language/spec/exported-specs.ts';
 import type { Spec } from '../../language/spec/spec.ts';
-import { unknownName } from '../../language/suggestions.ts';
 import type { CheckError } from '../../output/report/check-error.ts';
 import { beginCall, endCall } from '../../search/limits/running-call.ts';
+import { unknownSpec } from './guesses.ts';
 import type { CommandRequest } from './request.ts';
 
 /** Modules with specs by the names of their files. Each function loads one, and returns its exports. */
@@ -49,15 +49,24 @@ export async function loadSpecs(specs: SpecSource, name?: string): Promise<Loade
 
 /** The only spec that a command needs. The workers of a queue load all specs, so the command that submits to them does too. */
 export const soleSpecOf = (request: CommandRequest): string | undefined =>
-  request.command === 'check' && request.queue === undefined ? request.spec : undefined;
+  request.command === 'check' && request.queue === undefined && request.moreSpecs.length === 0
+    ? request.spec
+    : undefined;
+
+/** The names or files on the command line that say which specs a command is about. */
+export const subjectsOf = (request: CommandRequest): readonly string[] =>
+  'spec' in request && request.spec !== undefined
+    ? [request.spec, ...('moreSpecs' in request ? request.moreSpecs : [])]
+    : [];
+
+const isFileOf = (name: string, file: string): boolean =>
+  [`specs/${name}`, `.holds/specs/${name}`].includes(file.replace(FILE, ''));
 
 /** `Array.isArray` does not narrow a readonly array. */
 const isList = (specs: SpecSource): specs is readonly Spec[] => Array.isArray(specs);
 
 async function loadModules(modules: Modules, name: string | undefined): Promise<LoadedSpecs> {
-  const isOwn = (file: string) =>
-    name !== undefined &&
-    [`specs/${name}`, `.holds/specs/${name}`].includes(file.replace(FILE, ''));
+  const isOwn = (file: string) => name !== undefined && isFileOf(name, file);
   const ownFirst = Object.entries(modules).sort(([a], [b]) => Number(isOwn(b)) - Number(isOwn(a)));
   const exported: Record<string, object> = {};
   const errors: CheckError[] = [];
@@ -151,7 +160,7 @@ function describeLoadFailure(error: unknown, file?: string): string {
   if (!(error instanceof Error)) return `${failed}: it threw ${describeThrown(error)}.`;
   const { name, message, stack = '' } = error;
   const [, module = file ?? 'a model or a spec'] =
-    /^\s+at (?:broken:)?(\S+\.(?:[cm]?[jt]sx?|json))\b/m.exec(stack) ?? [];
+    /^\s+at (?:broken:)?(\S+\.(?:[cm]?[jt]sx?|json))\b/im.exec(stack) ?? [];
   const headline =
     file === undefined || module === file
       ? `${module} could not be loaded`
@@ -169,27 +178,32 @@ function describeLoadFailure(error: unknown, file?: string): string {
  */
 export function specNamed(specs: readonly Spec[], name: string): Spec {
   const spec = specs.find((candidate) => candidate.name === name);
-  const names = specs.map((candidate) => candidate.name);
-  if (spec === undefined) throw new UsageError(unknownName('spec', name, names));
+  if (spec === undefined) throw new UsageError(unknownSpec(name, specs));
   return spec;
 }
 
-const FILE = /\.[cm]?[jt]sx?$/;
+const FILE = /\.[cm]?[jt]sx?$/i;
 
 /** Whether an argument of a command is the name of a file with specs. */
 export const isFile = (argument: string): boolean => FILE.test(argument);
 
+/** @throws ModelError if several specs have this name, or if none has it because its file could not be loaded */
+export function rejectBrokenSpec({ specs, errors }: LoadedSpecs, name: string): void {
+  const error = errors.find(({ spec }) => spec === name || isFileOf(name, spec));
+  if (error && !specs.some((spec) => spec.name === name)) throw new ModelError(error.message);
+}
+
 /**
- * The specs that the argument of a command selects, with the load errors: the spec of this name, or all if it is a file or missing.
- * @throws ModelError if there are several specs with this name
- * @throws UsageError if there is none
+ * The specs that the arguments of a command select, with the load errors: the specs with these names, or all if there are only files.
+ * @throws ModelError or UsageError if a name does not belong to exactly one spec
  */
 export function selectSpecs(
-  { specs, errors }: LoadedSpecs,
-  argument: string | undefined,
+  loaded: LoadedSpecs,
+  ...subjects: readonly string[]
 ): Pick<LoadedSpecs, 'specs' | 'errors'> {
-  if (argument === undefined || isFile(argument)) return { specs, errors };
-  const error = errors.find(({ spec }) => spec === argument);
-  if (error !== undefined) throw new ModelError(error.message);
-  return { specs: [specNamed(specs, argument)], errors: [] };
+  if (subjects.every(isFile)) return loaded;
+  if (subjects.some(isFile))
+    throw new UsageError(`Give either names or files, but not both: ${subjects.join(' ')}`);
+  for (const name of subjects) rejectBrokenSpec(loaded, name);
+  return { specs: [...new Set(subjects)].map((name) => specNamed(loaded.specs, name)), errors: [] };
 }

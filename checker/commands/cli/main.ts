@@ -26,13 +26,16 @@ import {
   isFile,
   type LoadedSpecs,
   loadSpecs,
+  rejectBrokenSpec,
   type SpecSource,
   selectSpecs,
   soleSpecOf,
   specNamed,
+  subjectsOf,
 } from './load-specs.ts';
 import { runLog } from './log-command.ts';
 import { runMutation } from './mutation-command.ts';
+import { rejectConsumedSettings } from './npm-options.ts';
 import { OBSOLETE_OPTIONS } from './options.ts';
 import { formatQueueProgress, ProgressLine } from './progress.ts';
 import { runRegression } from './regression-command.ts';
@@ -53,16 +56,21 @@ export async function main(
   runSearch: SearchRunner = checkConfiguration,
 ): Promise<ExitCode> {
   try {
-    const request = parseCommandLine(args, io.npmOptions);
+    const request = parseCommandLine(
+      args,
+      io.npmOptions,
+      io.out.isTerminal ? io.out.columns : undefined,
+    );
     for (const [option, line] of Object.entries(OBSOLETE_OPTIONS))
       if (args.includes(option)) io.err.write(`${line}\n`);
-    if ('spec' in request) rejectMissingFile(request.spec, io);
+    for (const subject of subjectsOf(request)) rejectMissingFile(subject, io);
     if ('limits' in request) io.setTimeLimit(request.limits.seconds);
     const loaded = await loadSpecs(specs, soleSpecOf(request));
+    validateSubjects(request, loaded, io);
     recordNameCollisions(loaded.specs);
     // These options use the results of other runs of the program.
     if (('queue' in request && request.queue) || ('keep' in request && request.keep))
-      recordValues(selectSpecs(loaded, request.spec).specs);
+      recordValues(selectSpecs(loaded, ...subjectsOf(request)).specs);
     if ('queue' in request && request.queue !== undefined)
       return await withQueue(request, request.queue, io, (context) =>
         dispatch(request, loaded, context),
@@ -88,10 +96,25 @@ export async function main(
 }
 
 /** @throws UsageError if the file to check does not exist, in which case the program has loaded the specs of specs/ instead */
-function rejectMissingFile(spec: string | undefined, { files }: Io): void {
-  if (spec === undefined || !isFile(spec) || files.read(spec) !== undefined) return;
+function rejectMissingFile(spec: string, { files }: Io): void {
+  if (!isFile(spec) || files.read(spec) !== undefined) return;
   const specFiles = files.list('specs').map((name) => `specs/${name}`);
   throw new UsageError(`The file ${spec} does not exist.${suggestion(spec, specFiles)}`);
+}
+
+/** Rejects a check whose spec is broken or has lost a setting to npm, before the errors of other files can bury the reason. */
+function validateSubjects(
+  request: CommandRequest,
+  loaded: LoadedSpecs,
+  { environment = {} }: Io,
+): void {
+  if (!('limits' in request) || request.command === 'explore') return;
+  const given = { ...('set' in request && request.set), ...('sweep' in request && request.sweep) };
+  for (const subject of subjectsOf(request)) {
+    if (!isFile(subject)) rejectBrokenSpec(loaded, subject);
+    for (const spec of loaded.specs.filter(({ name }) => isFile(subject) || name === subject))
+      rejectConsumedSettings(spec, given, environment);
+  }
 }
 
 /** The maximum number of parallel searches on this machine: one if there is a memory limit, since the limit is for one process. */
@@ -181,7 +204,7 @@ async function dispatch(
       );
       return exitCodeWithErrors(errors, EXIT.ok);
     case 'help':
-      io.out.write(request.text);
+      io.out.write(fitTo(io.out, () => request.text));
       return EXIT.ok;
   }
 }

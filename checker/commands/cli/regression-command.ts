@@ -20,6 +20,7 @@ import {
 import { checkCommand } from '../../output/report/check-command.ts';
 import { isCheckError } from '../../output/report/check-error.ts';
 import { type Colours, createColours } from '../../output/report/colours.ts';
+import { commandLine, shellQuote } from '../../output/report/command-line.ts';
 import { fitTo } from '../../output/report/fit.ts';
 import { changeSections, laterChanges } from '../../output/report/guarantees/changes.ts';
 import { maxLength } from '../../output/report/layout.ts';
@@ -59,12 +60,14 @@ import { pageFiles } from '../result-files/page-files.ts';
 import {
   assertNoResultsLost,
   RESULTS,
+  readResults,
   reportDamage,
   resultsFiles,
   withLimitForRevision,
+  wouldLoseResults,
 } from '../result-files/results-json.ts';
 import { EXIT, type ExitCode, exitCodeWithErrors, toCheckError } from './exit-code.ts';
-import { isFile, type LoadedSpecs, selectSpecs, specNamed } from './load-specs.ts';
+import { isFile, type LoadedSpecs, selectSpecs, specNamed, subjectsOf } from './load-specs.ts';
 import { type Format, inShard } from './option-values.ts';
 import { writeOutputs } from './outputs.ts';
 import type { RegressionRequest } from './request.ts';
@@ -80,7 +83,7 @@ export async function runRegression(
 ): Promise<ExitCode> {
   const { io } = context;
   const colours = createColours(io.out.isTerminal);
-  const { specs: selected, errors } = selectSpecs(loaded, request.spec);
+  const { specs: selected, errors } = selectSpecs(loaded, ...subjectsOf(request));
   const specs = inShard(selected, request.shard);
   if (request.spec !== undefined && request.update) assertNoResultsLost(request.spec, io.files);
   const damage = reportDamage(io.files, request.update);
@@ -90,6 +93,7 @@ export async function runRegression(
   const declared = specs.flatMap(withGuarantees);
   const findChanges = createChangeFinder(declared, hasAllSpecs ? names : undefined, io.files);
   const found = findChanges([]);
+  const update = updateAdvice(request, specs, io.files);
   if (request.format === 'text' && found.length > 0)
     io.out.write(fitTo(io.out, () => changeSections(found, colours)));
   const all = { ...loaded, errors };
@@ -112,18 +116,15 @@ export async function runRegression(
   if (removes) for (const path of obsolete) io.files.remove(path);
   const checks = results.map(({ report }) => report.result);
   const changes = withAcceptance(findChanges(checks), names, newResults, common);
-  const run = { rows, planned, sharedFiles: common, obsolete, changes, damage };
+  const run = { rows, planned, sharedFiles: common, obsolete, changes, damage, ...update };
   const report = (format: Format, palette: Colours) =>
     format === 'json'
       ? formatJsonOutput(jsonRegression(run))
       : laterChanges(changes, found, palette) +
         regressionSummary(run, palette) +
-        obsoleteText(obsolete, removes);
-  io.out.write(
-    request.format === 'json'
-      ? report('json', colours)
-      : fitTo(io.out, () => report('text', colours)),
-  );
+        obsoleteText(run, removes);
+  const text = () => report(request.format, colours);
+  io.out.write(request.format === 'json' ? text() : fitTo(io.out, text));
   const plain = createColours(false);
   const lines = () =>
     changeSections(found, plain) + rows.map((row) => regressionLines(row, width, plain)).join('');
@@ -140,6 +141,23 @@ export async function runRegression(
   );
   if (isInterrupted) return EXIT.interrupted;
   return exitCodeWithErrors(rows.filter(isCheckError), exitCode(results, run));
+}
+
+/** The specs without saved results, and the command that updates those of this run. */
+function updateAdvice(request: RegressionRequest, specs: readonly Spec[], files: Files) {
+  const saved = readResults(files);
+  const subjects = subjectsOf(request);
+  const isRestricted = !wouldLoseResults(subjects[0] ?? '', files);
+  return {
+    newSpecs: specs
+      .map(({ name }) => name)
+      .filter((name) => saved && !saved.some(({ spec }) => spec === name)),
+    updateCommand: commandLine(
+      'check',
+      isRestricted ? subjects.map(shellQuote).join(' ') : '',
+      '--all --update',
+    ),
+  };
 }
 
 const suitesOfRun = (

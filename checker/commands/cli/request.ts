@@ -41,13 +41,17 @@ const selectionAndFlags = (spec: string, options: Options<'check'>) => {
 };
 
 /** `check NAME`: checks one spec or variant. */
-const singleCheckRequest = (spec: string, options: Options<'check'>) => {
+const singleCheckRequest = (
+  spec: string,
+  moreSpecs: readonly string[],
+  options: Options<'check'>,
+) => {
   const { format = 'text', details = false, output = [], report, show, keep, from } = options;
   const page: readonly OutputFile[] =
     report === undefined ? [] : [{ format: 'html', path: report }];
   const outputs = [...output, ...page];
   const choices = { format, details, outputs, show, time: options.for, keep, from };
-  return { command: 'check', ...selectionAndFlags(spec, options), ...choices } as const;
+  return { command: 'check', ...selectionAndFlags(spec, options), moreSpecs, ...choices } as const;
 };
 
 /** `check NAME --sweep`: checks one spec or variant with each combination of some settings. */
@@ -63,7 +67,11 @@ const sweepRequest = (
 const ONLY_SHARD: Shard = { number: 1, total: 1 };
 
 /** `check --all`: checks every spec and variant, or those of one spec, against its declaration. */
-const regressionRequest = (spec: string | undefined, options: Options<'check'>) => {
+const regressionRequest = (
+  spec: string | undefined,
+  moreSpecs: readonly string[],
+  options: Options<'check'>,
+) => {
   rejectOtherOptions(options, 'all');
   const { format = 'text', output: outputs = [], update = false, shard = ONLY_SHARD } = options;
   rejectIf(update && shard !== ONLY_SHARD, '--update cannot be combined with --shard.');
@@ -74,23 +82,33 @@ const regressionRequest = (spec: string | undefined, options: Options<'check'>) 
     singleCheckOutput,
     `--output ${singleCheckOutput?.format} cannot be combined with --all, because it describes a single check.`,
   );
-  const choices = { ...searchFlags(options), spec, format, outputs, update, shard };
+  const choices = { ...searchFlags(options), spec, moreSpecs, format, outputs, update, shard };
   return { command: 'regression', ...choices } as const;
 };
 
 /** `check --mutate`: mutation testing of one spec, or of all. */
-const mutationRequest = (spec: string | undefined, options: Options<'check'>) => {
+const mutationRequest = (
+  spec: string | undefined,
+  moreSpecs: readonly string[],
+  options: Options<'check'>,
+) => {
   rejectOtherOptions(options, 'mutate');
   const { for: time, shard = ONLY_SHARD, ...others } = options;
-  return { command: 'mutation', ...searchFlags(others), spec, shard, time } as const;
+  return { command: 'mutation', ...searchFlags(others), spec, moreSpecs, shard, time } as const;
 };
 
 function anyCheckRequest(
   { [FORMER_NAMES.mutate]: formerMutate, ...options }: Options<'check'>,
   spec?: string,
+  ...moreSpecs: readonly string[]
 ) {
-  if (options.mutate || formerMutate) return mutationRequest(spec, options);
-  if (options.all) return regressionRequest(spec, options);
+  const single = (['sweep', 'from', 'for', 'disk'] as const).find((name) => name in options);
+  rejectIf(
+    moreSpecs.length > 0 && single,
+    `--${single} works with a single spec, but ${moreSpecs.length + 1} were named.`,
+  );
+  if (options.mutate || formerMutate) return mutationRequest(spec, moreSpecs, options);
+  if (options.all) return regressionRequest(spec, moreSpecs, options);
   rejectIf(options.shard, '--shard requires --all or --mutate.');
   rejectIf(options.update, '--update requires --all.');
   if (spec === undefined) {
@@ -103,7 +121,7 @@ function anyCheckRequest(
   rejectConflicts(options);
   const { sweep } = options;
   return sweep === undefined
-    ? singleCheckRequest(spec, options)
+    ? singleCheckRequest(spec, moreSpecs, options)
     : sweepRequest(spec, sweep, options);
 }
 

@@ -210,14 +210,18 @@ function haveSameSharedFields(left: Json, right: Json): boolean {
   return left === right;
 }
 
+export const wouldLoseResults = (spec: string, files: Files): boolean =>
+  files.read(RESULTS) === undefined
+    ? listSavedFiles(files).some((path) => !path.startsWith(`${folderOf(spec)}/`))
+    : readResults(files) === undefined;
+
 /**
  * Rejects an update of one spec that would lose the results of the others.
  * @throws UsageError if `results.json` is damaged, or missing although other specs have committed counterexamples
  */
 export function assertNoResultsLost(spec: string, files: Files): void {
   const isMissing = files.read(RESULTS) === undefined;
-  const others = listSavedFiles(files).filter((path) => !path.startsWith(`${folderOf(spec)}/`));
-  if (isMissing ? others.length === 0 : readResults(files) !== undefined) return;
+  if (!wouldLoseResults(spec, files)) return;
   throw new UsageError(
     `${RESULTS} is ${isMissing ? 'missing' : 'damaged'}, so updating one spec would lose the results of the others. Restore the file, or regenerate it with ${commandLine('check', '', '--all --update')}`,
   );

@@ -7,6 +7,16 @@ import { Fallbacks } from './fallbacks.mjs';
 /** As a CommonJS module, esbuild loads faster. */
 export const esbuild = createRequire(import.meta.url)('esbuild');
 
+/** esbuild knows extensions only in lower case. */
+const UPPER_CASE = {
+  '.TS': 'ts',
+  '.MTS': 'ts',
+  '.CTS': 'ts',
+  '.TSX': 'tsx',
+  '.JS': 'js',
+  '.MJS': 'js',
+};
+
 /**
  * Bundles an application so that it behaves as under Node.js or a test runner. Each file is compiled by its nearest `tsconfig.json`. Most
  * programs take one build. If a build shows something that esbuild cannot handle, the next one has a plugin for it.
@@ -20,7 +30,7 @@ export async function buildModules(settings) {
   for (let isSingleBuild = true; ; isSingleBuild = false) {
     const plugins = [...(settings.plugins ?? []), fallbacks.plugin, decorators.plugin];
     try {
-      const result = await esbuild.build({ ...settings, plugins });
+      const result = await esbuild.build({ ...settings, plugins, loader: UPPER_CASE });
       if (!decorators.compileFor(result)) return { ...result, isSingleBuild };
     } catch (error) {
       if (!Array.isArray(error.errors) || !fallbacks.addFor(error.errors)) throw error;

@@ -7,7 +7,6 @@ import { escapeInvisible } from '../../language/values/escape.ts';
 import { warningsOf } from '../../search/engine/diagnostic.ts';
 import { type CheckError, errorLines, isCheckError, jsonError } from './check-error.ts';
 import type { Colours } from './colours.ts';
-import { commandLine } from './command-line.ts';
 import { diagnosticText } from './diagnostics.ts';
 import { changeCounts, type GuaranteeChange } from './guarantees/changes.ts';
 import { wrapAfter } from './layout.ts';
@@ -58,6 +57,10 @@ export interface RegressionRun {
   /** The generated files that belong to no single check. */
   readonly sharedFiles: readonly ComparedFile[];
   readonly obsolete: readonly string[];
+  /** The names of the specs that had no saved results. */
+  readonly newSpecs: readonly string[];
+  /** The command that records the results of this run. */
+  readonly updateCommand: string;
   readonly changes: readonly GuaranteeChange[];
   /** The message that no guarantees were compared, because their file was damaged. */
   readonly damage?: string | undefined;
@@ -151,10 +154,22 @@ export const fileProblems = (files: readonly ComparedFile[]): readonly string[] 
         : `${path} is ${state === 'missing' ? 'missing' : 'out of date'}.`,
     );
 
+/** A new spec makes the shared files outdated, so it is named instead of them, unless another spec of the run may be a cause too. */
+function sharedProblems({ rows, sharedFiles, newSpecs }: RegressionRun): readonly string[] {
+  if (sharedFiles.every(isCurrent)) return [];
+  const isExplained =
+    newSpecs.length > 0 &&
+    rows.every((row) => isCheckError(row) || newSpecs.includes(row.report.result.spec));
+  return [
+    ...newSpecs.map((name) => `${escapeInvisible(name)} is new: it has no saved results yet.`),
+    ...fileProblems(sharedFiles.filter(({ state }) => !isExplained || state === 'failed')),
+  ];
+}
+
 /** The summary: the number of passed checks, unless that would make a failed run look like a pass, and how to update outdated files. */
 export function regressionSummary(run: RegressionRun, ansi: Colours): string {
-  const { rows, planned, sharedFiles, changes, damage } = run;
-  const problems = fileProblems(sharedFiles);
+  const { rows, planned, sharedFiles, changes, damage, updateCommand } = run;
+  const problems = sharedProblems(run);
   const passed = rows.filter((row) => rowStatus(row) === 'passed').length;
   const files = [...sharedFiles, ...rows.flatMap((row) => (isCheckError(row) ? [] : row.files))];
   const equivalent = files.filter(({ state }) => state === 'equivalent').length;
@@ -170,11 +185,11 @@ export function regressionSummary(run: RegressionRun, ansi: Colours): string {
     ...problems.map((problem) => ansi.red(problem)),
     ...(files.every(isCurrent)
       ? []
-      : [`If the change is intended, update the files: ${updateCommand()}`]),
+      : [`If the change is intended, update the files: ${updateCommand}`]),
     ...(equivalent === 0
       ? []
       : [
-          `${pluralise(equivalent, 'file')} would now be written differently, but ${equivalent === 1 ? 'is' : 'are'} still valid. To regenerate: ${updateCommand()}`,
+          `${pluralise(equivalent, 'file')} would now be written differently, but ${equivalent === 1 ? 'is' : 'are'} still valid. To regenerate: ${updateCommand}`,
         ]),
     ...(files.some(({ isPartial }) => isPartial)
       ? ['For async code in those files, only verdicts and visible steps were compared.']
@@ -184,14 +199,17 @@ export function regressionSummary(run: RegressionRun, ansi: Colours): string {
 }
 
 /** The report on files that no check writes any more; empty if there are none. */
-export const obsoleteText = (paths: readonly string[], isRemoved: boolean): string =>
+export const obsoleteText = (
+  { obsolete: paths, updateCommand }: RegressionRun,
+  isRemoved: boolean,
+): string =>
   paths.length === 0
     ? ''
     : [
         '',
         isRemoved
           ? 'Removed obsolete files:'
-          : `These files are obsolete. To remove them: ${updateCommand()}`,
+          : `These files are obsolete. To remove them: ${updateCommand}`,
         ...paths.map((path) => `  ${path}`),
         '',
       ].join('\n');
@@ -225,5 +243,3 @@ function jsonRow(row: RegressionRow): object {
     diagnostics: result.diagnostics ?? [],
   };
 }
-
-const updateCommand = (): string => commandLine('check', '', '--all --update');

@@ -86,13 +86,28 @@ describe('the report', () => {
     const { out, files } = await run(['check', subject.name, ...options], [subject]);
     expect([...files.keys()]).toEqual([]);
     return out
-      .slice(out.indexOf('  ✓'))
+      .slice(out.search(/ {2}[✓!]/))
       .trimEnd()
       .replace(/[\d.]+ s\)/, '… s)');
   };
 
   test('explains a missed variant', async () => {
-    expect(await textOf(sameSpec(true))).toMatchInlineSnapshot(`""`);
+    expect(await textOf(sameSpec(true))).toMatchInlineSnapshot(`
+      "  ! no write is lost (holds, but see below)
+        ! 0 of 1 planted bug caught
+
+        ! test/commands/cli/weak-specs.ts:75  [variant-not-caught: bug]
+          The variant bug must violate "no write is lost", but within these bounds it does not. The spec
+          misses this planted bug, so the property or the bounds may be too weak. Check the property, the
+          bounds, the faults and the network, then run: npm run check store -- --variant bug
+        Branch coverage was not measured, because Holds did not load the model itself.
+
+        Search: breadth-first (4 distinct states), without symmetry reduction.
+        No execution within these bounds violates a property.
+        Read the warnings above before you trust this.
+
+        HOLDS  store, with 1 warning  1 planted bug was not caught"
+    `);
   });
 
   test('has one line for the variants that are caught, also with --details', async () => {

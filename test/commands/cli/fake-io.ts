@@ -12,6 +12,7 @@ export interface Outside {
   readonly isTerminal?: boolean;
   readonly columns?: number;
   readonly npmOptions?: readonly string[];
+  readonly environment?: Readonly<Record<string, string>>;
   readonly check?: typeof checkConfiguration;
   /** The digest of the program. */
   readonly program?: string;
@@ -82,6 +83,7 @@ export async function run(
     },
     setTimeLimit() {},
     npmOptions,
+    environment: outside.environment ?? {},
   };
   const code = await main(line, specs, io, outside.check);
   return { code, ...written, files, events };

@@ -1,10 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import {
-  buildCommand,
-  COMMANDS,
-  type CommandName,
-  optionsConsumedByNpm,
-} from '../../../checker/commands/cli/options.ts';
+import { optionsConsumedByNpm } from '../../../checker/commands/cli/npm-options.ts';
+import { buildCommand, COMMANDS, type CommandName } from '../../../checker/commands/cli/options.ts';
 import { managerOf } from '../../../checker/loading/package-commands.mjs';
 import {
   commandLine,

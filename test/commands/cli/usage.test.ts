@@ -111,7 +111,7 @@ test.each([
   ['check room --zzzzzzzzzz', "Unknown option '--zzzzzzzzzz'. See --help."],
   ['check room --variant', "Option '--variant <name>' argument missing."],
   [
-    'check room 1000',
+    'explore room 1000',
     'Too many arguments. Put options after --, as in: npm run check raft -- --max-states 1000',
   ],
   ['check --update', '--update requires --all.'],

@@ -306,3 +306,15 @@ test('symmetry is proven only if it is proven in every scope', () => {
   expect(unbroken(report)).toContain('symmetry tested, not proven');
   expect(reductionFindings(scopes)).toMatchObject([{ code: 'sampled-symmetry' }]);
 });
+
+test('in one scope, unused code is only counted, and a property with a likely mistake gets no tick', () => {
+  const note = { severity: 'note', subject: '', why: '', remedy: '', message: '' } as const;
+  const diagnostics = [
+    { ...note, code: 'unreached-branch', seen: 'It never ran.' },
+    { ...note, code: 'unknown-field', seen: 'It reads balot.', property: 'ballots never fall' },
+  ] as const;
+  const report = terminalReport({ ...holding, result: { ...holding.result, diagnostics } }, plain);
+  expect(report).toContain('! ballots never fall (holds, but see below)');
+  expect(report).toContain('! It reads balot.\n  This check leaves 1 part of the model');
+  expect(report).not.toContain('never ran');
+});

@@ -1,0 +1,70 @@
+/** Answers the names of options and specs that a new user is likely to guess. */
+
+import type { Spec } from '../../language/spec/spec.ts';
+import { intendedName, suggestion, unknownName } from '../../language/suggestions.ts';
+import { commandLine, shellQuote } from '../../output/report/command-line.ts';
+import { groupBySection } from '../../output/report/spec-list.ts';
+
+/** Options that `check` lacks, each with the one that it has instead. */
+export const GUESSED_OPTIONS: ReadonlyMap<string, string> = new Map([
+  ['--bfs', '--strategy=bfs'],
+  ['--dfs', '--strategy=dfs'],
+  ['--guided', '--strategy=guided'],
+  ['--random', '--strategy=random'],
+  ['--no-symmetry', '--symmetry=off'],
+  ['--depth', '--max-depth'],
+  ['--states', '--max-states'],
+  ['--timeout', '--max-seconds'],
+  ['--threads', '--workers'],
+  ['--verbose', '--details'],
+]);
+
+const listAdvice = (): string => `To list the specs, run: ${commandLine('check')}`;
+
+/**
+ * The advice for an unknown option of `check`; undefined if the most similar option is the best advice.
+ * @param args the option, and the arguments after it
+ */
+export function optionAdvice(
+  [option = '', next]: readonly string[],
+  known: readonly string[],
+): string | undefined {
+  const [flag = '', value = next] = option.split('=');
+  if (flag === '--list') return listAdvice();
+  const intended = GUESSED_OPTIONS.get(flag)?.replace('=', ' ') ?? intendedName(flag, known);
+  if (intended !== undefined) return `Did you mean ${intended}?`;
+  if (!flag.startsWith('--') || value === undefined || value.startsWith('-')) return undefined;
+  return `For a setting of the spec, write --set ${shellQuote(`${flag.slice(2)}=${value}`)}. For the options, see --help.`;
+}
+
+/** With more specs, a message does not list them all. */
+const MAX_LISTED = 20;
+
+/** The message for an unknown spec. The name may be a typo, an abbreviation, or a part of the name of some specs or of their section. */
+export function unknownSpec(name: string, specs: readonly Spec[]): string {
+  const start = `There is no spec named "${name}".`;
+  const names = specs.map((spec) => spec.name);
+  const input = name.toLowerCase();
+  const intended = intendedName(name, names) ?? names.find((one) => initialsOf(one) === input);
+  if (intended !== undefined) return `${start} Did you mean ${intended}?`;
+  const hasWord = (text = '') =>
+    `-${text.toLowerCase().replaceAll(/\W/g, '-')}`.includes(`-${input}`);
+  const related = specs.filter((spec) => hasWord(spec.name) || hasWord(spec.section));
+  const lines = groupBySection(related).map(
+    ([section, members]) =>
+      `\n  ${section && `${section}: `}${members.map((spec) => spec.name).join(', ')}`,
+  );
+  if (input !== '' && lines.length > 0) return `${start} These are related:${lines.join('')}`;
+  if (input === 'list' || names.length > MAX_LISTED)
+    return `${start}${suggestion(name, names)} ${listAdvice()}`;
+  return unknownName('spec', name, names);
+}
+
+const NUMBERS = ['one', 'two', 'three', 'four'];
+
+/** `2pc` for `two-phase-commit`. */
+const initialsOf = (name: string): string =>
+  name
+    .split('-')
+    .map((word) => NUMBERS.indexOf(word) + 1 || word.charAt(0))
+    .join('');
