@@ -88,6 +88,7 @@ const RULES: {
 
   scope: () => undefined,
   coverage: () => undefined,
+  blocked: () => undefined,
   limits: () => [],
   scopes: (results) => results,
   complete: (results) => results.every(({ complete }) => complete),

@@ -12,7 +12,7 @@ import type { CheckResult, SearchOptions, SearchResult } from './engine/result.t
 import { setActivity } from './limits/running-call.ts';
 import { startStopwatch } from './limits/stopwatch.ts';
 import type { SearchRunner } from './search-runner.ts';
-import { outcomeOf } from './verdict.ts';
+import { canBeBlocked, outcomeOf } from './verdict.ts';
 
 /**
  * The options that only some kinds of search accept: a `strategy` other than breadth-first search, a choice of `engine` and in particular the
@@ -86,6 +86,7 @@ export const withVerdict = (
   spendable: spendableBudgets(configuration),
   kind,
   strategy,
+  blocked: canBeBlocked(result, configuration) ? result.blocked : undefined,
   outcome: outcomeOf(result),
   seconds,
 });

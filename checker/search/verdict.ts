@@ -1,3 +1,4 @@
+import type { Selection } from '../language/spec/selection.ts';
 import type { CheckResult, PropertyResult, SearchResult } from './engine/result.ts';
 import { isWitness } from './semantics/evaluate-predicate.ts';
 
@@ -14,3 +15,10 @@ export function outcomeOf(
     status !== 'undecided' || (isOneOfSeveral && isSkipped && isWitness(kind));
   return complete && properties.every(isSettled) ? 'holds' : 'inconclusive';
 }
+
+/** Only a complete search without a violation can be blocked. A variant or a mutant is judged by its violation alone. */
+export const canBeBlocked = (
+  result: Pick<SearchResult, 'properties' | 'complete'>,
+  { variant, mutation }: Selection,
+): boolean =>
+  result.complete && outcomeOf(result) !== 'violated' && (variant ?? mutation) === undefined;

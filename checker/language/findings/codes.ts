@@ -7,6 +7,12 @@ import { type FindingKind, note, warning } from './finding-kind.ts';
  * a scope disproves ("refutes") it.
  */
 export const CODES = {
+  'blocked-scope': warning('one scope', 'A bound on messages always prunes a step or a message'),
+  'blocked-check': {
+    severity: 'untested',
+    needs: 'one scope',
+    title: 'The bounds block every scope',
+  },
   'action-never-taken': warning(
     'no scope refutes it',
     'An action, handler, timer or fault never occurs',

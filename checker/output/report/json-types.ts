@@ -33,6 +33,7 @@ export interface JsonReport extends JsonMethod {
   readonly untriedFaults: readonly string[] | undefined;
   readonly parameters: CheckResult['parameters'];
   readonly limits: CheckResult['limits'];
+  readonly blocked?: CheckResult['blocked'];
   readonly strategy: CheckResult['strategy'];
   readonly seed: number | undefined;
   readonly rounds: number | undefined;
@@ -86,6 +87,7 @@ export interface JsonScope extends JsonMethod {
   readonly name: string | undefined;
   readonly parameters: CheckResult['parameters'];
   readonly limits: CheckResult['limits'];
+  readonly blocked?: CheckResult['blocked'];
   readonly outcome: CheckResult['outcome'];
   readonly complete: boolean;
   readonly states: number;

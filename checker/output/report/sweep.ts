@@ -76,6 +76,10 @@ const resultCells = (report: CheckReport | CheckError): readonly [string, string
 function noteText(report: CheckReport | CheckError): string {
   if (isCheckError(report)) return report.message.replaceAll(/\s+/g, ' ');
   const property = failureToShow(report);
+  const blocked = (report.result.scopes ?? [report.result]).flatMap(({ scope, blocked }) =>
+    blocked ? `${scope === undefined ? '' : `'${scope}' is `}blocked by ${blocked.bound}` : [],
+  );
+  if (blocked.length > 0 && property?.status !== 'violated') return blocked.join(', ');
   if (property === undefined) return warningCountText(report).join();
   return `"${property.name}"${property.status === 'unreachable' ? ' is unreachable' : ''}`;
 }

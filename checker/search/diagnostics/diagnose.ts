@@ -7,6 +7,7 @@ import type { Configuration } from '../../language/spec/configuration.ts';
 import type { Diagnostic } from '../engine/diagnostic.ts';
 import { confirmedFindings, type DiagnosticEvidence, mergeEvidence } from '../engine/evidence.ts';
 import type { CheckResult, PropertyResult } from '../engine/result.ts';
+import { blockingFindings } from './blocked-scopes.ts';
 import { coverageFindings } from './coverage/findings.ts';
 import { findUnusedDefinitions } from './model/unused-definitions.ts';
 import { missingProperties, vacuousProperties } from './properties/vacuity.ts';
@@ -33,6 +34,7 @@ export function diagnose(
   // A resumed search has not repeated the earlier calls, so it may have missed an event that disproves a finding.
   const hasAllCalls = isExhaustive && results.every(({ restored }) => restored === undefined);
   const findings = [
+    ...blockingFindings(configurations, results),
     ...confirmedFindings(hasAllCalls ? results : conclusiveEvidence(results)),
     ...(isExhaustive ? findUnusedDefinitions(configurations, results) : []),
     ...(isExhaustive ? [...missingProperties(configuration), ...vacuousProperties(combined)] : []),

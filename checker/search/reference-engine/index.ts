@@ -81,6 +81,7 @@ export const referenceEngine: Engine = {
       transitions,
       depth,
       prunedCounts,
+      blocked: search.neededLimits.blockingOf(configuration),
       whyUnreduced: 'the reference engine does not use it',
       ...(failure && { failure }),
       samples: failure || search.current === undefined ? [] : [pathOf(search.current)],

@@ -209,7 +209,7 @@ export class DiskSearch {
   }
 
   #save(cursor: number, end: number): void {
-    const { depth, levels, discoveries, samples, expander } = this.search;
+    const { depth, levels, discoveries, samples, expander, steps, compiled } = this.search;
     this.#calls.store(this.#folder.file('calls'));
     const checkpoint: Checkpoint = {
       states: this.#storedCount,
@@ -222,6 +222,9 @@ export class DiskSearch {
       transitions: expander.transitions,
       taken: Array.from(expander.stepCounts(), (times) => times ?? 0),
       cuts: [...expander.pruned],
+      neededLimits: compiled.protocol
+        ? [...steps.results.neededLimits(compiled.protocol.guards)]
+        : [],
       found: discoveries.map((entry) => ({ ...entry, indexPath: entry.indexPath() })),
       apart: samples.stride,
       sampled: samples.states.map((state) => [...state]),
@@ -271,6 +274,7 @@ export class DiskSearch {
     search.samples.states = checkpoint.sampled.map((state) => Int32Array.from(state));
     search.samples.first = checkpoint.first.map((state) => Int32Array.from(state));
     search.expander.resume(checkpoint.transitions, checkpoint.taken, checkpoint.cuts);
+    search.steps.results.earlierLimits = checkpoint.neededLimits;
     this.#rows.resume(checkpoint);
     this.#storedCount = states;
     this.#size = states;

@@ -57,6 +57,8 @@ export interface Checkpoint {
   /** The numbers of steps taken, by label, and pruned (`cuts`), by bound. */
   readonly taken: readonly number[];
   readonly cuts: readonly number[];
+  /** See `StepResults.neededLimits`. */
+  readonly neededLimits: readonly (readonly [label: number, needed: number])[];
   readonly found: readonly {
     readonly property: number;
     readonly indexPath: IndexPath;

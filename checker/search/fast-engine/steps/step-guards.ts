@@ -63,6 +63,11 @@ export class StepGuards {
     });
   }
 
+  /** The number of messages that the steps with a guard add to the network; negative if another bound prunes them. */
+  addedBy(guard: number): number {
+    return this.#all[guard]!.inFlight;
+  }
+
   #intern(change: number, inFlight: number): number {
     return getOrCreate(this.#ids, 2 ** 20 * change + inFlight, () => {
       internCounter.count++;

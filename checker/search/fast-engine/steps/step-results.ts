@@ -5,6 +5,7 @@
  */
 
 import { FINGERPRINT, type KernelMemory, WORD } from '../kernel/kernel-memory.ts';
+import type { StepGuards } from './step-guards.ts';
 
 type SlotWrite = readonly [slot: number, id: number];
 
@@ -16,11 +17,18 @@ export interface StepGroup {
 
 // The sizes of the parts of a result, in integers; see `kernel/source/expand.ts`.
 const HEADER = 3;
-const GROUP = 4;
+const GROUP = 5;
 const STEP = 5;
+
+const NEVER_PRUNED = -1;
+
+/** @param prunedAt the fewest messages in flight with which a bound has pruned the step, or `NEVER_PRUNED` */
+type StepVisitor = (label: number, guard: number, times: number, prunedAt: number) => void;
 
 /** Encodes steps as memo results for the kernel, and reads back how often they were taken. */
 export class StepResults {
+  /** The result of `neededLimits` at the checkpoint from which a search has resumed. */
+  earlierLimits: readonly (readonly [label: number, needed: number])[] = [];
   readonly #memory: KernelMemory;
   /** The addresses of the results of all step tables. */
   #all: number[] = [];
@@ -84,6 +92,7 @@ export class StepResults {
       ints[index++] = payloads.length;
       ints[index++] = 0;
       ints[index++] = WORD * step;
+      ints[index++] = NEVER_PRUNED;
       for (const payload of payloads) {
         ints[start + step + FINGERPRINT / WORD] = payload;
         step += STEP;
@@ -118,6 +127,19 @@ export class StepResults {
     return counts;
   }
 
+  /** The `Occurrence.needed` of each label that has occurred. It is only for a protocol, whose results are never cleared. */
+  neededLimits(guards: StepGuards): ReadonlyMap<number, number> {
+    const limits = new Map(this.earlierLimits);
+    const visit: StepVisitor = (label, guard, times, prunedAt) => {
+      const added = guards.addedBy(guard);
+      if (times !== 0) limits.set(label, 0);
+      else if (prunedAt !== NEVER_PRUNED && added > 0)
+        limits.set(label, Math.min(limits.get(label) ?? Infinity, prunedAt + added));
+    };
+    for (const result of this.#all) this.#visitSteps(result, visit);
+    return limits;
+  }
+
   /** Frees all results. This is allowed only between two blocks of states. */
   clear(): void {
     this.#earlierCounts = this.countsByLabel();
@@ -149,13 +171,18 @@ export class StepResults {
     return labels;
   }
 
-  #visitSteps(result: number, visit: (label: number, guard: number, times: number) => void) {
+  #visitSteps(result: number, visit: StepVisitor) {
     const { ints } = this.#memory;
     const start = result / WORD;
     for (let index = start + HEADER, left = ints[start + 1]!; left > 0; left--, index += GROUP) {
       const first = start + (ints[index + 3]! + FINGERPRINT) / WORD;
       for (let step = 0; step < ints[index + 1]!; step++)
-        visit(this.labelOf(ints[first + STEP * step]!), ints[index]!, ints[index + 2]!);
+        visit(
+          this.labelOf(ints[first + STEP * step]!),
+          ints[index]!,
+          ints[index + 2]!,
+          ints[index + 4]!,
+        );
     }
   }
 }

@@ -168,12 +168,13 @@ function candidatesAbove(
   );
 }
 
-/** The parameters that are one increment above a complete search. Bounds that pruned nothing are not raised. */
+/** The parameters that are one increment above a complete search. Bounds that pruned nothing are not raised, and after a blocked search only the bound that blocked it is. */
 const incrementsOf = (
   base: ExhaustiveSummary,
   settings: readonly IntegerSetting[],
 ): readonly Pick<Candidate, 'parameters' | 'addsProcess'>[] =>
   settings.flatMap((setting) => {
+    if (base.blocked && setting.name !== base.blocked.bound) return [];
     const addsProcess = setting.kind === 'process count';
     const parameters = increment(base.parameters, setting);
     return parameters === undefined || (!addsProcess && prunesNothing(base, setting.name))

@@ -32,6 +32,8 @@ export interface GuidedProgress {
   readonly seconds: number;
   /** Whether a round visited every state. */
   readonly isComplete: boolean;
+  /** Whether that round was blocked by the bound on messages in flight. */
+  readonly isBlocked?: true;
   /** The round that found a violation. The next run begins with it. */
   readonly violatedIn?: PlannedRound['guided'] | undefined;
 }
@@ -188,6 +190,7 @@ function progressAfter(
     states: before.states + result.states,
     seconds: before.seconds + result.seconds,
     isComplete: before.isComplete || (result.complete && !isViolated),
+    ...((before.isBlocked || result.blocked) && { isBlocked: true }),
     violatedIn: isViolated ? guided : isCleared ? undefined : before.violatedIn,
   };
 }

@@ -54,6 +54,7 @@ export const summariseSearch = (result: CheckResult): ExhaustiveSummary => ({
   parameters: result.parameters,
   ...faultNamesOf(result),
   end: endOf(result),
+  ...(result.blocked && { blocked: result.blocked }),
   states: result.states,
   seconds: result.seconds,
   cuts: Object.fromEntries(result.limits.map(({ name, cut }) => [name, cut])),

@@ -2,6 +2,7 @@
 
 import type { ParameterValues } from '../../../language/model/parameters.ts';
 import type { FaultNames } from '../../../language/spec/faults.ts';
+import type { Blocking } from '../../engine/blocking.ts';
 import { type IntegerSetting, subsumes } from '../settings.ts';
 
 /** The summary of an exhaustive search. `--keep` files and the JSON report have these fields. */
@@ -16,6 +17,8 @@ export interface ExhaustiveSummary extends FaultNames {
   readonly seconds: number;
   /** The number of transitions that each bound pruned. */
   readonly cuts: Readonly<Record<string, number>>;
+  /** Present if the search is complete, but verifies nothing about its size. */
+  readonly blocked?: Blocking | undefined;
 }
 
 export const parametersKey = (parameters: ParameterValues): string => JSON.stringify(parameters);
@@ -52,19 +55,20 @@ export class SummaryIndex {
 }
 
 /**
- * Whether a system with more processes has fewer states than its scope, because a bound is too low for it: the messages of four servers may
- * not fit into a network for three. Such a search is complete, but vacuous.
+ * Whether a bound is too low for a system: its search is blocked, or it has more processes than its scope and yet fewer states.
+ * Such a search is complete, but vacuous.
  */
 export const isOverconstrained = (
   summary: ExhaustiveSummary,
   scope: ExhaustiveSummary,
   settings: readonly IntegerSetting[],
 ): boolean =>
-  summary.states < scope.states &&
-  settings.some(
-    ({ name, kind }) =>
-      kind === 'process count' && summary.parameters[name] !== scope.parameters[name],
-  );
+  summary.blocked !== undefined ||
+  (summary.states < scope.states &&
+    settings.some(
+      ({ name, kind }) =>
+        kind === 'process count' && summary.parameters[name] !== scope.parameters[name],
+    ));
 
 /** Whether one of the complete searches has visited every state of a configuration. A bound that pruned nothing might as well be infinite. */
 export const isSubsumed = (

@@ -9,14 +9,15 @@ import { deltaOf, FINGERPRINT, fingerprintRow, get, rowSize, set, slotHash, WORD
 
 // A step table is a memo table whose results are the steps from a state. Such a result consists of:
 // - a header: the number of messages in flight, of groups, and of steps;
-// - the groups of consecutive steps with one guard: the guard's id, the number of steps, the times taken, and the first step's offset;
+// - the groups of consecutive steps with one guard: the guard's id, the number of steps, the times taken, the first step's offset, and the
+//   fewest messages in flight with which a bound has pruned them (all bits set if none has);
 // - the steps: the delta that each adds to the fingerprint, and the address of its payload.
 //
 // A payload holds the label, the numbers of writes and of effect tables, the writes, and the effect tables. An effect table is a memo table
 // for writes that depend on other slots: its result is a delta, a count and the writes. Most payloads are read only if the step leads to a
 // new state. Those with effect tables are needed for the fingerprint, so their address is tagged by setting its lowest bit.
 const HEADER: usize = 12;
-const GROUP: usize = 16;
+const GROUP: usize = 20;
 const STEP: usize = 20;
 const PAYLOAD: usize = 12;
 
@@ -109,6 +110,7 @@ function expandOne(row: usize, index: i32, count: i32): bool {
         hasStep |= bound;
         const counter = pruned + ((<usize>(bound >> 1)) << 3);
         store<f64>(counter, load<f64>(counter) + <f64>(size * isCounting));
+        store<u32>(group + 16, min(load<u32>(group + 16), <u32>inFlight));
         continue;
       }
       hasStep |= entry;

@@ -1,0 +1,16 @@
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { type Blocking, NeededLimits } from '../engine/blocking.ts';
+import type { Search } from './core/search.ts';
+
+/** Reads from the kernel's tables what the bound on messages in flight has blocked in a complete search. */
+export function blockingIn(
+  { compiled: { protocol }, expander, steps }: Search,
+  configuration: Configuration,
+): Blocking | undefined {
+  const bound = configuration.bounds.findIndex(({ measure }) => measure.type === 'in-flight');
+  if (protocol === undefined || !expander.pruned[bound]) return undefined;
+  const limits = new NeededLimits();
+  for (const occurrence of protocol.local.occurrences(steps.results.neededLimits(protocol.guards)))
+    limits.add(occurrence);
+  return limits.blockingOf(configuration);
+}
