@@ -76,11 +76,15 @@ export function callerLocation(): () => SourceLocation | undefined {
 /**
  * Captures the call of a running function, and returns a function that tells whether the user's own code made it, and not Holds, a package or
  * Node.js. Only that function is expensive.
+ * @param depth 2 if a built-in function, such as `Object.keys`, may lie between the user's code and the callee
  */
-export function isCalledByUser(callee: (...args: never[]) => unknown): () => boolean {
-  const call = captureStack(1, callee);
+export function isCalledByUser(callee: (...args: never[]) => unknown, depth = 1): () => boolean {
+  const call = captureStack(depth, callee);
   // Code made by `eval` or `new Function` has no file.
-  return () => framesOf(call).some((frame) => frame.name === 'eval' || locationOf(frame));
+  return () =>
+    framesOf(call)
+      .slice(0, 1)
+      .some((frame) => frame.name === 'eval' || locationOf(frame));
 }
 
 interface Frame {

@@ -99,7 +99,36 @@ function createProxy<Value extends object>(
     return false;
   };
   // The parts are replaced with equal ones, so the value keeps its type.
-  return new Proxy(mapChildren(value, watch) as Value, { get, has });
+  return new Proxy<Value>(mapChildren(value, watch) as Value, {
+    get,
+    has,
+    ...(isCollection(value) && listingTraps(value, report)),
+  });
+}
+
+/** Reports a listing of a collection's own fields, unless the function also freezes it, as a helper that freezes any value does. */
+function listingTraps(
+  owner: object,
+  report: (field: UnknownField) => unknown,
+): ProxyHandler<object> {
+  let isFreezing = false;
+  const misuse = () =>
+    isFreezing
+      ? undefined
+      : `the internal fields of a ${owner.constructor.name} of Immutable.js: Object.values, Object.keys, Object.entries, for…in and { ...it } do not give its contents. Use its own methods, such as valueSeq(), keySeq() or toObject().`;
+  const ownKeys = (target: object) => {
+    report({ name: 'ownKeys', owner, misuse, isByUser: isCalledByUser(ownKeys, 2) });
+    return Reflect.ownKeys(target);
+  };
+  const noting = (trap: (target: object) => boolean) => (target: object) => {
+    isFreezing = true;
+    return trap(target);
+  };
+  return {
+    ownKeys,
+    preventExtensions: noting(Reflect.preventExtensions),
+    isExtensible: noting(Reflect.isExtensible),
+  };
 }
 
 /** Reads a field or a method. Methods run on the target, because those of Immutable.js read internal fields. */
