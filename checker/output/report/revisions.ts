@@ -23,6 +23,8 @@ const REVISIONS: Readonly<Record<string, AppliesTo>> = {
     choices.connections.length > 0 &&
     search.kind !== 'covering' &&
     (allows(search, 'crash') || allows(search, 'disconnect')),
+  'each connection has its own capacity': ({ kind }, { choices }) =>
+    choices.connections.length > 0 && choices.capacity !== Infinity && kind !== 'covering',
   'async calls outlive faults': (search) =>
     search.isAsync === true && (allows(search, 'crash') || allows(search, 'loss')),
   'async replies and timers race': ({ isAsync }) => isAsync === true,

@@ -45,6 +45,21 @@ export type EndedConnection = {
 export const mayPass = (later?: EndedConnection, earlier?: EndedConnection): boolean =>
   earlier?.isOvertaken === true && earlier.number !== later?.number;
 
+/**
+ * Whether a channel has no room for a message, given its tag and those of the messages in the channel. Each connection has the capacity to
+ * itself. No budget limits `close`, so the capacity also limits the closed connections that may wait, which keeps the channel finite.
+ */
+export function isAtCapacity(
+  capacity: number,
+  queued: readonly (EndedConnection | undefined)[],
+  own: EndedConnection | undefined,
+): boolean {
+  const closed = new Set(queued.flatMap((tag) => (tag?.isClosed ? tag.number : [])));
+  return (
+    closed.size > capacity || queued.filter((tag) => tag?.number === own?.number).length >= capacity
+  );
+}
+
 export type ConnectionDetails = {
   /** Present if the connection of the message has ended. */
   readonly connection?: 'ended' | 'overtaken';

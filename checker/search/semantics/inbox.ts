@@ -4,7 +4,7 @@ import type { Envelope } from '../../language/model/subject.ts';
 import { type Environment, isAmong } from '../../language/spec/faults.ts';
 import { canonicalKey } from '../../language/values/canonical-key.ts';
 import { sortedBy } from '../../language/values/sort-by-key.ts';
-import type { EndedConnection } from './connection-end.ts';
+import { type EndedConnection, isAtCapacity } from './connection-end.ts';
 
 /** A message in an inbox. */
 export interface InboxEntry extends Envelope {
@@ -62,13 +62,18 @@ function isInFlight(
   );
 }
 
-/** Whether the channel from a message's sender has reached its capacity. */
+/** Whether the channel from a message's sender has no room for it. */
 export const isFull = (
   { capacity }: Environment,
-  inbox: readonly Envelope[],
-  { from }: Envelope,
+  inbox: readonly InboxEntry[],
+  { from, ended }: InboxEntry,
 ): boolean =>
-  capacity !== Infinity && inbox.filter((queued) => queued.from === from).length >= capacity;
+  capacity !== Infinity &&
+  isAtCapacity(
+    capacity,
+    inbox.filter((queued) => queued.from === from).map((queued) => queued.ended),
+    ended,
+  );
 
 /** Whether a message is of a kind that is sent over connections. */
 export const isOverConnection = (

@@ -94,7 +94,12 @@ export class Network {
     const queue = channel(wire, from, to);
     const last = queue.at(-1);
     const isRepeat = last?.kind === kind && last.socket === socket;
-    if (this.#plan.isMerged && (isRepeat || queue.length >= this.#plan.inFlight)) return;
+    const { isMerged, inFlight: capacity } = this.#plan;
+    const backlog = wire.sockets.filter(
+      (old) => old.wasEndedByClose && queue.some((packet) => packet.socket === old),
+    );
+    const isFull = queue.filter((packet) => !isLate(packet)).length >= capacity;
+    if (isMerged && (isRepeat || isFull || backlog.length > capacity)) return;
     wire.packets.push({ from, to, kind, socket });
   }
 

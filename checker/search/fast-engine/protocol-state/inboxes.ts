@@ -4,6 +4,7 @@
  */
 
 import type { Environment } from '../../../language/spec/faults.ts';
+import { type EndedConnection, isAtCapacity } from '../../semantics/connection-end.ts';
 import { TupleInterner } from '../memo/tuple-interner.ts';
 
 /** The settings of the network that determine the content and the order of inboxes. */
@@ -23,6 +24,7 @@ export class Inboxes {
   readonly #senderOf: (envelope: number) => number;
   readonly #isOverConnection: (envelope: number) => boolean;
   readonly #isMarker: ((envelope: number) => boolean) | undefined;
+  readonly #tagOf: (envelope: number) => EndedConnection | undefined;
 
   /**
    * @param isOverConnection whether a message is of a kind that is sent over connections
@@ -33,7 +35,9 @@ export class Inboxes {
     senderOf: (envelope: number) => number,
     isOverConnection: (envelope: number) => boolean = () => false,
     isMarker?: (envelope: number) => boolean,
+    tagOf: (envelope: number) => EndedConnection | undefined = () => undefined,
   ) {
+    this.#tagOf = tagOf;
     this.#isMarker = isMarker;
     this.#network = network;
     this.#senderOf = senderOf;
@@ -135,7 +139,10 @@ export class Inboxes {
 
   #isFull(inbox: number, envelope: number): boolean {
     const { capacity } = this.#network;
-    return capacity !== Infinity && this.#channel(inbox, envelope).length >= capacity;
+    return (
+      capacity !== Infinity &&
+      isAtCapacity(capacity, this.#channel(inbox, envelope).map(this.#tagOf), this.#tagOf(envelope))
+    );
   }
 
   /** The messages in flight from the sender of an envelope. */
