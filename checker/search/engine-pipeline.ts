@@ -143,6 +143,7 @@ function statisticsOf(exploration: AuditedExploration): EngineStatistics {
     initialStates,
     spotCheck,
     sent,
+    hasOverflowed,
     unsentFields,
     ...statistics
   } = exploration;

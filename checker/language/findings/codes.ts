@@ -55,6 +55,12 @@ export const CODES = {
     'Torn writes cannot separate the parts of a durable field',
   ),
   'recover-never-torn': warning('one scope', 'Torn writes cannot separate the writes of recover'),
+  'unlimited-drops-messages': warning(
+    'one scope',
+    'An unlimited budget drops messages that a finite one keeps',
+  ),
+  'crossed-dials': warning('one scope', 'A close ends a connection that both processes opened'),
+  'initial-array': warning('no scope refutes it', 'An array from initial is taken for one state'),
   'unused-step': warning('no scope refutes it', 'A step is created but never returned'),
   'unsent-message': warning('no scope refutes it', 'A message is created but never sent'),
   'discarded-result': warning('one scope', 'The updated copy of an immutable value is discarded'),

@@ -17,6 +17,7 @@ import { nameChangedVariables, watchHiddenState } from './hidden-state/watch.ts'
 import { findDiscardedResults } from './model/discarded-results.ts';
 import { findMisspeltWrites } from './model/misspelt-writes.ts';
 import { sampleOf } from './model/sample.ts';
+import { droppedByUnlimitedBudget } from './model/unlimited-breaks.ts';
 import { type Premise, premisesOf } from './properties/premises.ts';
 import { UndefinedResponses } from './properties/undefined-responses.ts';
 import { partialWitnesses, trivialWitnesses } from './properties/vacuity.ts';
@@ -81,6 +82,8 @@ export class SearchDiagnosis {
     const lostUpdates = await deadline.run(() => this.#findLostUpdates(examination.states));
     const { complete, restored } = exploration;
     const responses = complete ? await deadline.run(() => this.#responses.findings(!restored)) : [];
+    const isPass = complete && results.every(({ status }) => status !== 'violated');
+    const omissions = isPass ? await deadline.run(() => this.#findOmissions(exploration)) : [];
     const first = this.configuration.properties.length - this.#premises.length;
     const unreached = this.#premises.filter(
       (_, index) => exploration.decisions[first + index]?.kind === 'nothing',
@@ -91,7 +94,15 @@ export class SearchDiagnosis {
     return {
       ...mergeEvidence([
         examination,
-        { findings: [...lostUpdates, ...hiddenFindings, ...roleFindings, ...responses] },
+        {
+          findings: [
+            ...lostUpdates,
+            ...hiddenFindings,
+            ...roleFindings,
+            ...responses,
+            ...omissions,
+          ],
+        },
         this.#monitor.evidence(this.configuration, exploration),
         trivialWitnesses(results),
         { findings: complete ? partialWitnesses(results) : [] },
@@ -114,6 +125,16 @@ export class SearchDiagnosis {
       if (explained instanceof kind)
         explained.message = withSource(explained.message, this.configuration);
     return explained;
+  }
+
+  /** The behaviour of real connections that this model has met, and that the semantics leaves out. */
+  #findOmissions({ hasOverflowed }: Exploration): readonly Finding[] {
+    // Only a search on which a verdict rests watches the outer variables.
+    const crossed = this.#outerVariables && this.#monitor.dials?.findings(this.configuration);
+    return [
+      ...(crossed ?? []),
+      ...(hasOverflowed ? [droppedByUnlimitedBudget(this.configuration)] : []),
+    ];
   }
 
   #findLostUpdates(states: readonly ModelState[]): readonly Finding[] {

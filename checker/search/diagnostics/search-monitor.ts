@@ -9,8 +9,10 @@ import { type AnyFunction, asWrapperOf } from '../../language/values/wrappers.ts
 import type { Exploration } from '../engine/engine.ts';
 import { type DiagnosticEvidence, mergeEvidence, reportUnless } from '../engine/evidence.ts';
 import { watchAdversaryMisuse } from './model/adversary-misuse.ts';
+import { CrossedDials } from './model/crossed-dials.ts';
 import { HandlerEffects } from './model/handler-effects.ts';
 import { IgnoredMessageMonitor } from './model/ignored-messages.ts';
+import { InitialArrays } from './model/initial-array.ts';
 import { watchRoles } from './model/role-watch.ts';
 import { findUnspendableBudgets } from './model/unspendable-budgets.ts';
 import { watchWrites } from './model/untorn-writes.ts';
@@ -30,6 +32,8 @@ export class SearchMonitor {
   readonly #onePerMonitors = new Map<string, OnePerMonitor>();
   readonly #handlers = new HandlerEffects();
   readonly #ignoredMessages = new IgnoredMessageMonitor();
+  readonly #initialArrays = new InitialArrays();
+  readonly dials: CrossedDials | undefined;
   readonly #adversary: ReturnType<typeof watchAdversary>;
   readonly #misuse: ReturnType<typeof watchAdversaryMisuse>;
   readonly #writes: ReturnType<typeof watchWrites>;
@@ -37,6 +41,7 @@ export class SearchMonitor {
 
   constructor(configuration: Configuration) {
     const { model } = configuration;
+    if (configuration.environment.connections.length > 0) this.dials = new CrossedDials();
     this.#writes = watchWrites(configuration);
     this.#adversary = watchAdversary(model);
     this.#misuse = watchAdversaryMisuse(model);
@@ -68,6 +73,7 @@ export class SearchMonitor {
     return mergeEvidence([
       ...Array.from(this.#effects.values(), (effects) => effects.evidence(hasAllCalls)),
       hasAllCalls ? this.#handlers.evidence(configuration.model) : {},
+      complete ? this.#initialArrays.evidence() : {},
       (hasAllCalls && this.#adversary?.evidence()) || {},
       { findings: (complete && this.#misuse?.findings()) || [] },
       (hasAllCalls && this.#writes?.evidence()) || {},
@@ -81,12 +87,16 @@ export class SearchMonitor {
 
   #wrapFunction<Fn extends AnyFunction>(name: string, fn: Fn, isHandler = false, role = ''): Fn {
     const effects = getOrCreate(this.#effects, name, () => new UnusedEffects(name));
+    const isInitial = name === `${role} initial`;
     return asWrapperOf(fn, (...args) => {
       const outcome = effects.track(() => this.roles.call(name, role, fn, args));
       if (isHandler) this.#adversary?.record(name, args[1]!);
       if (isHandler) this.#misuse?.record(role, fn, args, outcome);
       if (isHandler) this.#handlers.record(name, fn, args[0], outcome);
       this.#writes?.record(name, role, fn, args[0], outcome);
+      if (isInitial) this.#initialArrays.recordInitial(role, fn, outcome);
+      else this.#initialArrays.recordSteps(role, args[0], outcome);
+      this.dials?.record(role, outcome, isHandler && args[1]?.['from']);
       return outcome;
     });
   }

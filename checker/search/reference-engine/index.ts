@@ -81,6 +81,7 @@ export const referenceEngine: Engine = {
       transitions,
       depth,
       prunedCounts,
+      hasOverflowed: search.hasOverflowed,
       blocked: search.neededLimits.blockingOf(configuration),
       whyUnreduced: 'the reference engine does not use it',
       ...(failure && { failure }),
@@ -90,14 +91,17 @@ export const referenceEngine: Engine = {
       sent: search.sent,
       // The canonical keys, which are strings, take most of the memory.
       bytesPerState: search.keyLengths / Math.max(1, states + search.frontier),
-      actions: [...new Set([...actionNames(configuration), ...counts.keys()])].map((name) => ({
-        name,
-        taken: counts.get(name) ?? 0,
-      })),
+      actions: actionsTaken(configuration, counts),
       decisions: properties.map((_, number) => decisionOn(number)),
     };
   },
 };
+
+const actionsTaken = (configuration: Configuration, counts: ReadonlyMap<string, number>) =>
+  [...new Set([...actionNames(configuration), ...counts.keys()])].map((name) => ({
+    name,
+    taken: counts.get(name) ?? 0,
+  }));
 
 /** The functions that are called in every state. */
 const functionNames = (configuration: Configuration): readonly string[] => [

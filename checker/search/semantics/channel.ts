@@ -167,14 +167,21 @@ export class PeerChannel<Item> {
     );
   }
 
+  /** Whether a fault must drop messages that a finite budget could keep. With unlimited faults, ended connections would pile up forever. */
+  get overflowsWhenCut(): boolean {
+    return (
+      hasEndlessBreaks(this.#setup.environment) &&
+      this.queue.some(({ ended }) => ended) &&
+      this.queue.some(isOnOpen)
+    );
+  }
+
   /** The possible results of a crash of the peer, or of a break of the open connection. The first keeps no message. */
   cuts(fault: 'crash' | 'disconnect'): readonly PeerChannel<Item>[] {
-    // With unlimited faults, ended connections would pile up forever.
-    const isFull =
-      hasEndlessBreaks(this.#setup.environment) && this.queue.some(({ ended }) => ended);
+    const { overflowsWhenCut } = this;
     const channel = this.#with(
       {},
-      this.queue.filter((queued) => !(isFull && isOnOpen(queued))),
+      this.queue.filter((queued) => !(overflowsWhenCut && isOnOpen(queued))),
     );
     return channel
       .#prefixes(fault === 'crash' ? ({ needsConnection }) => needsConnection : isOnOpen)

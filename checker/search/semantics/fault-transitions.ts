@@ -107,10 +107,14 @@ export function crash(
       transition,
       ...takeStep(context, 'crash', state, new Step(next, [])),
       kept: keptIn(context, state, sides),
+      overflows: overflowsWhenCut(context, sides),
       ...(lostFields.length > 0 && { overriddenCalls: lostFields }),
     }));
   });
 }
+
+const overflowsWhenCut = (context: TransitionContext, sides: readonly ChannelSide[]): boolean =>
+  sides.some((side) => channelOf(context, context.state, side).overflowsWhenCut);
 
 const peersOf = ({ protocol, process }: TransitionContext) =>
   protocol.processes.map(({ id }) => id).filter((id) => id !== process.id);
@@ -130,6 +134,7 @@ export function disconnects(context: TransitionContext): Successors {
       transition: { kind: 'disconnect', between: own.map(String).sort() },
       target,
       kept: keptIn(context, target, sides),
+      overflows: breaksOpen && overflowsWhenCut(context, sides),
     }));
   });
 }

@@ -42,6 +42,8 @@ export interface Successor<State = ModelState> {
   readonly closed?: readonly ProcessId[];
   /** For a crash or a break, the messages that stay in flight although their connection has ended. */
   readonly kept?: readonly Envelope[];
+  /** For a crash or a break, whether `PeerChannel.overflowsWhenCut` is true of one of its channels. */
+  readonly overflows?: boolean;
   /** The message that was received, lost or duplicated. */
   readonly envelope?: Envelope;
   /** For a torn write, the step as it would have ended without the crash. */

@@ -19,6 +19,7 @@ import {
   mayPass,
   UNCONNECTED,
 } from '../../semantics/connection-end.ts';
+import { internCounter } from '../memo/intern-counter.ts';
 import { secondOf } from '../memo/pair-interner.ts';
 import { MARKER, type MessageBatch, type ProtocolValues } from './protocol-values.ts';
 
@@ -33,7 +34,7 @@ const ABSENT: Marker = { kind: MARKER, end: UNCONNECTED, isPeerDown: false };
 
 /**
  * The news that a step has for a peer. With connections, a batch is the tuple of its sender, a signal, and either the envelopes of its sends
- * and closes or the index of one of the receiver's `PeerChannel.cuts`.
+ * and closes or the index of one of the receiver's `PeerChannel.cuts`. That index is followed by 1 if the sender's own channel overflows.
  */
 const SIGNALS = { up: 0, disconnect: 1, crash: 2 } as const;
 
@@ -68,6 +69,8 @@ const markerOf = (values: ProtocolValues, entry: number | undefined): Marker =>
 /** A parameter named `cuts` has the values of the `cutSlots` from its process, in their order. An item of a channel is a message id. */
 export class Connections {
   readonly cutSlots: readonly CutSlot[];
+  /** See `Exploration.hasOverflowed`. */
+  hasOverflowed = false;
   readonly #values: ProtocolValues;
   readonly #environment: Environment;
   readonly #setups: readonly ChannelSetup<number>[];
@@ -148,7 +151,9 @@ export class Connections {
   breaks(process: number, before: number, cuts: readonly number[]) {
     return this.#peersOf(process).flatMap((peer) => {
       const channel = this.#channel(process, before, peer);
-      const batches = channel.end.isOpen ? this.#cutsFor('disconnect', process, peer, cuts) : [];
+      const batches = channel.end.isOpen
+        ? this.#cutsFor('disconnect', process, peer, cuts, channel.overflowsWhenCut)
+        : [];
       const result = (cut: PeerChannel<number>, ...others: MessageBatch[]) => ({
         peer,
         inbox: this.#withChannel(before, peer, cut),
@@ -162,11 +167,19 @@ export class Connections {
   }
 
   /** A batch for each way in which a fault can cut the messages to a peer. */
-  #cutsFor(fault: CutSlot['fault'], process: number, peer: number, cuts: readonly number[]) {
+  #cutsFor(
+    fault: CutSlot['fault'],
+    process: number,
+    peer: number,
+    cuts: readonly number[],
+    overflows = false,
+  ) {
     const index = this.cutSlots
       .filter(({ from }) => from === process)
       .findIndex((slot) => slot.fault === fault && slot.to === peer);
-    return range(0, cuts[index] ?? 0).map((cut) => this.#batch(process, peer, fault, [cut]));
+    return range(0, cuts[index] ?? 0).map((cut) =>
+      this.#batch(process, peer, fault, [cut, Number(overflows)]),
+    );
   }
 
   overtakes(process: number, before: number) {
@@ -229,6 +242,7 @@ export class Connections {
     const channelIn = (inbox: number) => this.#channel(receiver, inbox, from!);
     if (signal !== SIGNALS.up) {
       const isCrash = signal === SIGNALS.crash;
+      if (rest[1] === 1 || channelIn(before).overflowsWhenCut) this.#noteOverflow();
       const cut = channelIn(before).cuts(isCrash ? 'crash' : 'disconnect')[rest[0]!]!;
       return this.#withChannel(before, from!, cut, isCrash);
     }
@@ -240,6 +254,12 @@ export class Connections {
       },
       this.#withChannel(before, from!, channelIn(before), false),
     );
+  }
+
+  /** Counts as a new value, so that a resumed `--disk` search repeats the call. */
+  #noteOverflow(): void {
+    if (!this.hasOverflowed) internCounter.count++;
+    this.hasOverflowed = true;
   }
 
   /** Opens the connections of a process in an initial state. @param sent the first messages of each process */
