@@ -210,7 +210,7 @@ export const paxos = protocol({
   name: 'paxos',
   parameters: {
     proposers: integer(2, { from: 1, to: 5 }),
-    acceptors: integer(3, { from: 1, to: 5 }),
+    acceptors: integer(3, { from: 1, to: 7 }),
     learners: integer(1, { from: 1, to: 3 }),
   },
   rules,

@@ -6,7 +6,8 @@
  * Channels are FIFO, as in ZooKeeper. A session may expire at any moment, since heartbeats may be late. Its client is not
  * told: a notification could arrive at any later time, so the protocol cannot rely on it.
  *
- * Left out: connections that break and are restored. Simplified:
+ * Left out: connections that break and are restored. Progress depends on how a client recovers from those, and
+ * `zookeeper-lock.ts` adds the hard case, a `create` without a reply. Simplified:
  * - One server stands for all. An answer from a server that lags behind is modelled as a slow message.
  * - A client has one session and one node, and watches one node at a time. A client that returns is another client.
  * - The paper's `exists(node, watch)` is `watch`, and is answered only if there is no such node.
@@ -64,6 +65,12 @@ function without(zookeeper: ZooKeeper, isDeleted: (owner: ProcessId, node: numbe
   );
 }
 
+/** Creates a node at the end of the line. */
+export function withNodeOf(zookeeper: ZooKeeper, owner: ProcessId): ZooKeeper {
+  const node = lineRules.nextNumber(zookeeper.last, zookeeper.nodes);
+  return { ...zookeeper, nodes: zookeeper.nodes.set(node, owner), last: node };
+}
+
 export const zookeeper = role<ZooKeeper>({
   initial: () => ({ nodes: Map(), last: 0, watches: Map(), expired: Set() }),
   actions: {
@@ -79,11 +86,8 @@ export const zookeeper = role<ZooKeeper>({
   },
   on: {
     create(zookeeper, { from }) {
-      const node = lineRules.nextNumber(zookeeper.last, zookeeper.nodes);
-      return step(
-        { ...zookeeper, nodes: zookeeper.nodes.set(node, from), last: node },
-        send(from, { kind: 'created', node }),
-      );
+      const next = withNodeOf(zookeeper, from);
+      return step(next, send(from, { kind: 'created', node: next.last }));
     },
     getChildren: (zookeeper, { from }) =>
       lineRules.maySpeak(from, zookeeper.expired) &&

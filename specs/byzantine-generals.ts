@@ -74,10 +74,11 @@ export const byzantineGeneralsSpec: Spec = spec(byzantineGenerals, {
   bounds: { inFlight: messagesInFlight(3) },
   scopes: {
     'one traitor among four': { byzantine: 1 },
-    'one traitor among five': { lieutenants: 4, byzantine: 1 },
+    'one traitor among five': { lieutenants: 4, byzantine: 1, inFlight: 4 },
     // A traitor may also send nothing, so a lost message adds no new case.
     'a message is lost': { loss: 1 },
   },
+  deepScopes: ['one traitor among five'],
   variants: {
     // The proof of the paper that three generals are not enough.
     'three-generals': {

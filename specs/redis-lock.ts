@@ -128,6 +128,7 @@ export const redisLockSpec: Spec = spec(observed, {
       set: { idOf: (client) => `${client}` },
       violates: 'at most one client is inside with a lock that has not expired',
     },
+    // A failover to a replica that has not received the lock has the same effect.
     'redis-loses-its-data': {
       forgets: { redis: ['value'] },
       violates: 'at most one client is inside with a lock that has not expired',
