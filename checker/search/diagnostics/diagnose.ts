@@ -28,13 +28,17 @@ export function diagnose(
 ): CheckResult {
   const [configuration] = configurations;
   if (configuration === undefined) return combined;
-  // Only then is it known that something never happens.
+  const blocking = blockingFindings(configurations, results);
+  const isBlocked = blocking.some(({ code }) => code === 'blocked-check');
+  // Only then is it known that something never happens, and that the model is the reason.
   const isExhaustive =
-    results.length === configurations.length && results.every(({ complete }) => complete);
+    !isBlocked &&
+    results.length === configurations.length &&
+    results.every(({ complete }) => complete);
   // A resumed search has not repeated the earlier calls, so it may have missed an event that disproves a finding.
   const hasAllCalls = isExhaustive && results.every(({ restored }) => restored === undefined);
   const findings = [
-    ...blockingFindings(configurations, results),
+    ...blocking,
     ...confirmedFindings(hasAllCalls ? results : conclusiveEvidence(results)),
     ...(isExhaustive ? findUnusedDefinitions(configurations, results) : []),
     ...(isExhaustive ? [...missingProperties(configuration), ...vacuousProperties(combined)] : []),
@@ -42,7 +46,9 @@ export function diagnose(
     ...reductionFindings(results),
     ...(variantFindings ?? []),
   ];
-  const properties = combined.properties.map((property) => withFindings(property, findings));
+  const properties = combined.properties.map((property) =>
+    withFindings(isBlocked ? asUntested(property) : property, findings),
+  );
   const unused = variantFindings ? unusedAcceptEntries(configuration.accept ?? {}, findings) : [];
   const all = [...findings, ...unused];
   const sorted = (part: readonly Finding[]) =>
@@ -99,6 +105,11 @@ const bySeverityAndLocation = (a: Diagnostic, b: Diagnostic): number =>
   Number(a.severity === 'note') - Number(b.severity === 'note') ||
   Number((a.file ?? '') > (b.file ?? '')) - Number((a.file ?? '') < (b.file ?? '')) ||
   (a.line ?? 0) - (b.line ?? 0);
+
+const asUntested = (property: PropertyResult): PropertyResult =>
+  property.status === 'holds'
+    ? { untested: 'the bounds block every scope', ...property }
+    : property;
 
 /** Repeats the findings about a property in its own result. */
 function withFindings(property: PropertyResult, findings: readonly Finding[]): PropertyResult {

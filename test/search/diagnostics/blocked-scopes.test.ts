@@ -126,6 +126,7 @@ test.each([
 ])('check %s is untested', async (line) => {
   const { text, code } = await checkCommand(twoAcks, ...line.split(' '));
   expect(text).toContain('UNTESTED');
+  expect(text).not.toContain('✓');
   expect(code).toBe(1);
 });
 
