@@ -73,8 +73,11 @@ function largerTitle(widening: WideningResult): string {
     searched.filter((search) => search.end === end).length;
   // A search ends as `refused` if the model rejects its settings.
   const searches = searched.length - countOf('refused') - resumed.searches;
+  const { length: blocked } = searched.filter(
+    (search) => search.end === 'complete' && search.blocked,
+  );
   const outcome = violated === undefined ? noViolationText(widening) : 'one violation';
-  return `Beyond the scopes: ${pluralise(searches, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(countOf('complete'))} complete, ${outcome}`;
+  return `Beyond the scopes: ${pluralise(searches, 'larger search', 'larger searches')} in ${duration(seconds)}${resumedText(resumed.searches)}, ${count(countOf('complete') - blocked)} complete${blocked > 0 ? `, ${count(blocked)} blocked` : ''}, ${outcome}`;
 }
 
 /** A sentence on the scopes that the exhaustive search did not finish. */
@@ -130,8 +133,8 @@ function guidedTable(spec: Spec, { guided }: WideningResult): readonly string[] 
   ];
 }
 
-const progressText = ({ isComplete, states }: GuidedSearch): string =>
-  isComplete ? 'complete' : `partial, ${pluralise(states, 'state')}`;
+const progressText = ({ isComplete, isBlocked, states }: GuidedSearch): string =>
+  isComplete ? (isBlocked ? 'blocked' : 'complete') : `partial, ${pluralise(states, 'state')}`;
 
 const settingsText = (spec: Spec, { scope, set = {} }: GuidedSearch): string =>
   [
@@ -238,7 +241,7 @@ export const jsonWidening = ({
   seconds,
 }: WideningResult): object => ({
   searches: exhaustive.searched.length,
-  complete: exhaustive.searched.filter(({ end }) => end === 'complete').length,
+  complete: exhaustive.searched.filter(({ end, blocked }) => end === 'complete' && !blocked).length,
   seconds: rounded(seconds, 1000),
   scopes: searchedExtents(exhaustive).map((settings, index) => ({
     name: exhaustive.scopes[index]?.scope ?? null,
@@ -246,10 +249,10 @@ export const jsonWidening = ({
   })),
   next: smallestUnfinished(exhaustive) ?? null,
   unfinishedScopes: scopes.unfinished.map(({ scope }) => scope ?? null),
-  guided: guided.map(({ scope, parameters, isComplete, rounds, states, seconds }) => ({
+  guided: guided.map(({ scope, parameters, isComplete, isBlocked, rounds, states, seconds }) => ({
     scope: scope ?? null,
     parameters,
-    complete: isComplete,
+    complete: isComplete && !isBlocked,
     rounds,
     states,
     seconds: rounded(seconds, 1000),

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { packageVersion } from '../../../checker/commands/io/version.ts';
-import { behaviour, integer, invariant, spec, system } from '../../../checker/index.ts';
+import { behaviour, integer, invariant, reachable, spec, system } from '../../../checker/index.ts';
 import { run } from './fake-io.ts';
 import { roomSpec } from './small-specs.ts';
 
@@ -67,9 +67,11 @@ test('--sweep can be combined with --set, --variant, limits and --format json', 
 });
 
 test('a witness that is out of reach is no failure, but is named', async () => {
-  const { code, out } = await swept('--sweep guests=2 --set inside=0');
+  const crowd = reachable('the room is crowded', () => false);
+  const crowded = { ...roomSpec, properties: [...roomSpec.properties, crowd] };
+  const { code, out } = await run(['check', 'room', '--sweep', 'guests=1'], [crowded]);
   expect(code).toBe(0);
-  expect(out).toContain('"everybody has been inside" is unreachable');
+  expect(out).toContain('"the room is crowded" is unreachable');
 });
 
 test.each([

@@ -111,6 +111,7 @@ test('a blocked scope fails a strict check, and the suggested setting finds its 
   expect(text).toContain(
     `[blocked-scope: five] In scope 'five', the bound inFlight ≤ 3 prunes every "write" of role writer.`,
   );
+  expect(text).toContain('five (blocked)');
   expect(text).toContain('try --set inFlight=5');
   expect(code).toBe(1);
   expect((await check(twoAcks)).verdict).toBe('HOLDS');

@@ -23,6 +23,7 @@ import {
 import { searchesOf } from '../scopes-section.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { listLines, paragraph } from './list-lines.ts';
+import { scopeLabel } from './scope-label.ts';
 import { mostFaultsFirst } from './scope-order.ts';
 import {
   differsByScope,
@@ -44,7 +45,9 @@ export function searchSummary(
   const isUnfinished = result.outcome === 'inconclusive' || result.stopped !== undefined;
   const hasFigures = isDetailed || isUnfinished;
   return [
-    ...(result.scope === undefined ? [] : listLines('scope', [result.scope, ...changed])),
+    ...(result.scope === undefined
+      ? []
+      : listLines('scope', [scopeLabel(result, spec), ...changed])),
     ...settingLines(report, mostFaultsFirst(searchesOf(result)), spec),
     ...(result.prefix === undefined
       ? []
@@ -84,7 +87,7 @@ function settingLines(
       ...listLines('assumes', assumptions, ' '),
     ];
   }
-  const names = searches.map(({ scope = '' }) => scope);
+  const names = searches.map((search) => scopeLabel(search, spec));
   const { columns, lines } = scopeTable(names, settings, budgets);
   const legend = [
     ...sharedSettings(settings.filter((setting) => !columns.includes(setting))),

@@ -1,0 +1,53 @@
+/** Tells the user where the name of a scope no longer describes its search, and which scope has the settings that were asked for. */
+
+import { minBy } from '../../../language/collections.ts';
+import { withCurrentNames } from '../../../language/former-names.ts';
+import type { Selection } from '../../../language/spec/selection.ts';
+import type { Spec } from '../../../language/spec/spec.ts';
+import type { CheckResult } from '../../../search/engine/result.ts';
+import { checkCommand } from '../check-command.ts';
+import { wrapAfter } from '../layout.ts';
+
+/** The settings of `--set` for which a scope declares a value of its own. */
+function sharedSettings(spec: Spec, { scope = '', set = {} }: Partial<Selection>) {
+  const own = withCurrentNames(spec, spec.scopes[scope] ?? {});
+  return Object.entries(withCurrentNames(spec, set))
+    .filter(([name]) => Object.hasOwn(own, name))
+    .map(([name, value]) => ({
+      name,
+      own: own[name],
+      isSame: String(own[name]) === String(value),
+    }));
+}
+
+const settingsText = (settings: ReturnType<typeof sharedSettings>): string =>
+  settings.map(({ name, own }) => `${name}=${own}`).join(', ');
+
+/** The name of a scope with its marks: `four servers (blocked; --set overrides servers=4)`. */
+export function scopeLabel(search: CheckResult, spec: Spec | undefined): string {
+  const { scope = '', blocked } = search;
+  const overridden = spec ? sharedSettings(spec, search).filter(({ isSame }) => !isSame) : [];
+  const marks = [
+    ...(blocked ? ['blocked'] : []),
+    ...(overridden.length > 0 ? [`--set overrides ${settingsText(overridden)}`] : []),
+  ];
+  return marks.length === 0 ? scope : `${scope} (${marks.join('; ')})`;
+}
+
+/**
+ * A sentence and a command for the scope that declares the most values of `--set`, since its other settings suit them. It is empty if no
+ * scope does so better than the chosen one.
+ */
+export function matchingScopeHint(
+  spec: Spec,
+  { scope: chosen, variant, set }: Partial<Selection>,
+): string {
+  const names = Object.keys(spec.scopes);
+  if (variant !== undefined || names.length < 2) return '';
+  const matchesIn = (scope?: string) =>
+    sharedSettings(spec, { scope, set }).filter(({ isSame }) => isSame);
+  const scope = minBy(names, (name) => -matchesIn(name).length);
+  if (matchesIn(scope).length <= matchesIn(chosen).length) return '';
+  const text = `The scope '${scope}' already has ${settingsText(matchesIn(scope))}. To check it instead:`;
+  return [...wrapAfter('', text), `  ${checkCommand(spec, { scope })}`, '', ''].join('\n');
+}
