@@ -397,11 +397,11 @@ function explainUndecided({ result }: CheckReport): readonly string[] {
 }
 
 /** Advice for a liveness property that is undecided because a bound prunes an execution. */
-function prunedAdvice({ pruned, isPrunedMissing }: CheckReport): readonly string[] {
+function prunedAdvice({ pruned, isPrunedMissing, result }: CheckReport): readonly string[] {
   if (isPrunedMissing)
     return [
       'No such execution is shown, because the search for one reached its limit.',
-      livelockAdvice('an execution can continue forever'),
+      ...(result.rising ? [] : [livelockAdvice('an execution can continue forever')]),
     ];
   if (pruned === undefined) return [];
   const { trace, bound, isShortest } = pruned;
@@ -410,11 +410,19 @@ function prunedAdvice({ pruned, isPrunedMissing }: CheckReport): readonly string
   const noFaults = faults.map((fault) => `${fault}=0`).join();
   return [
     `The trace shows ${isShortest ? 'a shortest' : 'one'} such execution. If a few more steps would settle the property, raise the bound: --set ${bound.label}=${bound.limit + 1}.`,
-    livelockAdvice('it can continue like this forever'),
+    bound.measure.type === 'range' && !bound.measure.fromFirst
+      ? spreadAdvice(bound.measure.family, pruned.crashedLaggard)
+      : livelockAdvice('it can continue like this forever'),
     ...(noFaults
       ? [`To rule out this execution, leave out its faults (--set ${shellQuote(noFaults)}).`]
       : []),
   ];
+}
+
+/** Explains why rising numbers, which the model already has, show no cycle. */
+function spreadAdvice(family: string, crashed: string | undefined): string {
+  const holder = crashed === undefined ? 'Part of the state' : `The crashed process ${crashed}`;
+  return `${holder} keeps an old ${family} while the others rise, so their distance grows and no state repeats. If the trace can continue like this forever, it may be a livelock that no bound is large enough to show.`;
 }
 
 export const livelockAdvice = (condition: string): string =>

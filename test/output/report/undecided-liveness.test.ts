@@ -4,12 +4,14 @@ import {
   atMostOverall,
   behaviour,
   eventually,
+  rising,
   spec,
   system,
+  vocabulary,
   weak,
 } from '../../../checker/index.ts';
 import { checkConfiguration } from '../../../checker/search/check.ts';
-import { type Outside, run } from '../../commands/cli/fake-io.ts';
+import { checkCommand, type Outside, run } from '../../commands/cli/fake-io.ts';
 
 /** Checks a counter that a bound stops before its goal. Each state has `choices` equal steps. */
 async function report(limit: number, choices: number, outside: Outside = {}) {
@@ -54,4 +56,53 @@ test('a time limit that ends the liveness check is not blamed on the search', as
   const text = await report(50, 1, { check });
   expect(text).toContain('the time limit (--max-seconds) ended the liveness check');
   expect(text).not.toContain('unexplored');
+});
+
+test.each([
+  [0, 'Part of the state keeps an old term'],
+  [1, 'The crashed process voter keeps an old term'],
+])('with %i crashes, a model with rising numbers is told what lags', async (crash, reason) => {
+  const Term = rising('term');
+  const { role, protocol, step, send, start } = vocabulary<
+    { kind: 'ask' | 'vote' },
+    'candidate' | 'voter',
+    'retry'
+  >();
+  const candidate = role({
+    initial: () => ({ term: Term.first, leads: false }),
+    initialTimers: { retry: 1 },
+    timers: {
+      retry: (me) =>
+        me.leads
+          ? step(me)
+          : step({ ...me, term: me.term.next }, send('voter', { kind: 'ask' }), start('retry', 1)),
+    },
+    on: { vote: (me) => step({ ...me, leads: true }) },
+  });
+  // A voter that cannot crash withholds its vote instead.
+  const voter = role({
+    initial: () => ({ term: Term.first }),
+    durable: ['term'],
+    on: { ask: (me) => step(me, crash > 0 && send('candidate', { kind: 'vote' })) },
+  });
+  const roles = () => ({
+    candidate: { count: 1, role: candidate },
+    voter: { count: 1, role: voter },
+  });
+  const election = spec(protocol({ name: 'election', roles }), {
+    about: 'a candidate retries in ever higher terms',
+    synchronous: true,
+    rising: { term: 2 },
+    faults: { crash },
+    crashing: ['voter'],
+    properties: [
+      eventually('it leads', (state) => state.candidate.some(({ leads }) => leads), {
+        fairness: weak(anyStep),
+      }),
+    ],
+  });
+  const { code, text } = await checkCommand(election);
+  expect(text).toContain(reason);
+  expect(text).not.toContain('rising()');
+  expect(code).toBe(3);
 });

@@ -3,6 +3,7 @@
 import type { Subject } from '../../../language/model/subject.ts';
 import type { Predicate, Property } from '../../../language/property/property.ts';
 import type { Configuration, ConfiguredBound } from '../../../language/spec/configuration.ts';
+import { risingSpans } from '../../../language/values/rising-spans.ts';
 import { checkDeadline } from '../../limits/deadline.ts';
 import { exceededBound, transitionSystemOf } from '../../semantics/configured-system.ts';
 import { casesOf } from '../../semantics/evaluate-predicate.ts';
@@ -21,6 +22,8 @@ export interface PrunedExecution {
   readonly trace: Trace;
   readonly bound: ConfiguredBound;
   readonly isShortest: boolean;
+  /** If the bound limits the distance between rising numbers, a crashed process that holds the lowest one. */
+  readonly crashedLaggard: string | undefined;
 }
 
 /** A state, and for each process or pair whether the property is still pending there. */
@@ -64,6 +67,7 @@ export function findPrunedExecution(
           trace: traceOfExecution(configuration, executionTo(system, from), conclusion),
           bound,
           isShortest,
+          crashedLaggard: findCrashedLaggard(bound, successor, view),
         };
       }
       return bound !== undefined && isPending;
@@ -72,6 +76,23 @@ export function findPrunedExecution(
   for (let next = 0; next < queue.length && transitions < 2 * MAX_BREADTH_FIRST; checkDeadline())
     if (expand(transitions < MAX_BREADTH_FIRST ? queue[next++]! : queue.pop()!)) break;
   return found;
+}
+
+function findCrashedLaggard(
+  { measure }: ConfiguredBound,
+  { target }: Successor,
+  view: StateView,
+): string | undefined {
+  if (measure.type !== 'range') return undefined;
+  const lowestIn = (value: unknown) => risingSpans(value).get(measure.family)?.min;
+  const laggard = view
+    .processSummaries()
+    .find(
+      ({ process, status }) =>
+        status === 'down' &&
+        lowestIn(new Map(view.locals(process.role)).get(process)) === lowestIn(target),
+    );
+  return laggard?.process.toString();
 }
 
 /** The conclusion of a trace whose next step a bound prunes. */
