@@ -16,9 +16,9 @@ export function findViolatedScope(
   scopes: readonly Configuration[],
   deadline: Deadline,
 ): Promise<Configuration | undefined> {
-  const hasSameSettings = ({ parameters }: Configuration) =>
-    Object.entries(trace.parameters).every(([name, value]) => parameters[name] === value);
-  const ordered = [...new Set([...scopes.filter(hasSameSettings), ...scopes])];
+  const ordered = [
+    ...new Set([...scopes.filter((scope) => hasSettingsOf(trace, scope)), ...scopes]),
+  ];
   // If the model throws, only a search can say where.
   const showsViolation = (scope: Configuration) =>
     !scope.isLive && ignoringErrors(() => showsViolationIn(trace, scope));
@@ -28,3 +28,6 @@ export function findViolatedScope(
     ),
   );
 }
+
+export const hasSettingsOf = (trace: Trace, { parameters }: Configuration): boolean =>
+  Object.entries(trace.parameters).every(([name, value]) => parameters[name] === value);

@@ -20,14 +20,21 @@ export function describeChanges(before: Json, after: Json, path = ''): readonly 
   const current = decodeJson(after);
   if (old.kind === 'record' && current.kind === 'record')
     return diffRecords(old.fields, current.fields, path);
+  // An ordered collection may have changed only its order.
+  const orWhole = (lines: readonly string[]) =>
+    lines.length > 0 || formatJson(before) === formatJson(after)
+      ? lines
+      : [formatChange(path, before, after)];
   if (old.kind === 'map' && current.kind === 'map')
-    return diffMaps(old.entries, current.entries, path);
+    return orWhole(diffMaps(old.entries, current.entries, path));
   if (old.kind === 'set' && current.kind === 'set')
-    return formatMembership(
-      path,
-      without(old.items, current.items),
-      without(current.items, old.items),
-      '{}',
+    return orWhole(
+      formatMembership(
+        path,
+        without(old.items, current.items),
+        without(current.items, old.items),
+        '{}',
+      ),
     );
   if (old.kind === 'list' && current.kind === 'list')
     return diffLists(old.items, current.items, path);

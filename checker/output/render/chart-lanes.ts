@@ -115,6 +115,35 @@ function initialStateText(
   ];
 }
 
+/** The state of each of some lanes after the last step, one field to a line. The lanes of time and of an adversary have none. */
+export function finalStates(
+  trace: Trace,
+  lanes: readonly string[],
+  width: number,
+): readonly (readonly string[])[] {
+  const state = { ...trace.initial };
+  for (const { meanwhile, changed } of trace.steps) Object.assign(state, meanwhile, changed);
+  const actors = actorsOf(trace);
+  const linesOf = (fields: StateJson) => fieldLines(fields, width).flatMap(({ lines }) => lines);
+  return lanes.map((lane) => {
+    if (trace.processes.length === 0)
+      return linesOf(
+        actors.names.includes(lane)
+          ? actorFields(state, lane, actors)
+          : sharedFields(state, actors),
+      );
+    if (lane === trace.adversary || !trace.processes.includes(lane)) return [];
+    const { status, local, timers, clock } = decodeProcess(state[lane]);
+    const shape = decodeJson(local);
+    return [
+      ...(status ? [`(${status})`] : []),
+      ...linesOf(shape.kind === 'record' ? shape.fields : { state: local }),
+      ...linesOf(clock === null ? {} : { clock }),
+      ...describeTimers(timers),
+    ];
+  });
+}
+
 const SEVERAL_INITIAL = 'one of several initial states';
 
 /** The initial state of a process, with as many fields on a line as fit. */

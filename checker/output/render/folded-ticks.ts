@@ -3,13 +3,14 @@
 import { transitionKey } from '../../search/semantics/transition-text.ts';
 import type { Trace, TraceStep } from '../../search/trace/trace.ts';
 
-/** The trace in which the last of consecutive ticks has the changes of all. A tick that loses a message or has a frame ends such a run. */
+/** The trace in which the last of consecutive ticks has the changes of all. A tick that loses a message or is a key step ends such a run. */
 export function withFoldedTicks(trace: Trace): Trace {
   const { loop, frames = [] } = trace;
   const steps: TraceStep[] = [];
   for (const [index, step] of trace.steps.entries()) {
     const previous = steps[index - 1];
-    const isBoundary = index === loop || frames.some((frame) => frame.step === index);
+    const isBoundary =
+      index === loop || previous?.falsifies || frames.some((frame) => frame.step === index);
     if (previous === undefined || isBoundary || !areFoldable(previous, step)) {
       steps.push(step);
       continue;

@@ -20,7 +20,12 @@ export function stepText(step: DisplayStep, width: number): readonly Paragraph[]
   return [
     paragraph(`${stepNumber(step)}. ${stepTitle(step)}`, TITLE, width),
     ...[...reads, ...step.changes, ...step.signatures].map((line) =>
-      paragraph(line, CHANGE, width),
+      paragraph(
+        line,
+        { ...CHANGE, bold: step.headlines.includes(line) },
+        width,
+        step.written.includes(line) ? Infinity : undefined,
+      ),
     ),
     ...step.wrongResults.map((line) => paragraph(line, WRONG_RESULT, width)),
     ...notesOf(step).map((line) => paragraph(line, NOTE, width)),

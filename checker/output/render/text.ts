@@ -25,30 +25,43 @@ export const scaleFont = (style: TextStyle, scale: number): TextStyle => ({
 /** The height of a line, as a multiple of the font size. */
 export const LINE_HEIGHT = 1.2;
 
-/** The maximum number of lines in a paragraph. The rest is truncated. */
+/** The default maximum number of lines in a paragraph. */
 const MAX_LINES = 8;
 
-/** More characters than `MAX_LINES` lines can hold. */
-const MAX_CHARACTERS = 10_000;
+/** More characters than a line can hold. */
+const MAX_LINE_LENGTH = 1250;
 
-/** Wraps a string to a maximum width. Lines after the first are indented. */
-export function paragraph(text: string, style: TextStyle, width: number): Paragraph {
+/** A line that ends in the first words of a field, after a comma. */
+const UNFINISHED_FIELD = /^(.*,) ([^ ,]+(?: [^ ,]+)?)$/;
+
+/**
+ * Wraps a string to a maximum width, between fields where possible. Lines after the first are indented.
+ * @param maxLines the rest is truncated, so a text that names several changed fields must have no limit
+ */
+export function paragraph(
+  text: string,
+  style: TextStyle,
+  width: number,
+  maxLines = MAX_LINES,
+): Paragraph {
   const lines: string[] = [];
   let line = '';
-  for (const word of escapeInvisible(text.slice(0, MAX_CHARACTERS))
+  for (const word of escapeInvisible(text.slice(0, maxLines * MAX_LINE_LENGTH))
     .split(' ')
     .flatMap((token) => splitWord(token, style, width))) {
     const candidate = line === '' ? word : `${line} ${word}`;
     if (line === '' || widthOf(candidate, style) <= width) {
       line = candidate;
-    } else {
-      lines.push(line);
-      line = `${INDENT}${word}`;
+      continue;
     }
+    const [, finished, field] = UNFINISHED_FIELD.exec(line) ?? [];
+    const carried = `${INDENT}${field} ${word}`;
+    const isCarried = finished !== undefined && widthOf(carried, style) <= width;
+    lines.push(isCarried ? finished : line);
+    line = isCarried ? carried : `${INDENT}${word}`;
   }
   lines.push(line);
-  const visibleLines = lines.length > MAX_LINES ? [...lines.slice(0, MAX_LINES), '…'] : lines;
-  return { lines: visibleLines, style };
+  return { lines: lines.length > maxLines ? [...lines.slice(0, maxLines), '…'] : lines, style };
 }
 
 export const heightOf = (paragraphs: readonly Paragraph[]): number =>

@@ -137,13 +137,15 @@ function titleText(trace: Trace, width: number, scale: number): readonly Paragra
 function verdictText(trace: Trace, width: number, scale: number): readonly Paragraph[] {
   const inner = width - 2 * PADDING;
   const reason = reasonSummary(trace.property.reason).replaceAll('\n', ' ');
+  // The reason of a witness only lists the values that it read, and the spec's storyboard shows them better.
+  const isTold = trace.property.shows === 'witness' && Boolean(trace.frames?.length);
   const fairness = describeFairness(trace);
   const advice = tornWriteAdvice(trace);
   const style = { ...HEADING, size: 14, colour: verdictColour(trace) };
   const noteStyle = scaleFont(FAIRNESS, scale);
   return [
     paragraph(verdictLine(trace), scaleFont(style, scale), inner),
-    paragraph(reason, scaleFont(REASON, scale), inner),
+    ...(isTold ? [] : [paragraph(reason, scaleFont(REASON, scale), inner)]),
     ...(trace.calls === undefined ? [] : [paragraph(LINEARIZATION_LEGEND, noteStyle, inner)]),
     ...(fairness === undefined ? [] : [paragraph(fairness, noteStyle, inner)]),
     ...advice.map((line) => paragraph(line.trim(), scaleFont(FRAME_TEXT, scale), inner)),

@@ -8,6 +8,7 @@ import { canonicalJson, type Json } from '../../language/values/canonical.ts';
 import { isPlain } from '../../language/values/canonical-key.ts';
 import { formatJson } from '../../language/values/format.ts';
 import { decodeJson, isObject } from '../../language/values/json.ts';
+import { keyedAccess } from '../../language/values/keyed-methods.ts';
 import type { ProcessId } from '../../language/values/process-id.ts';
 import { PEEK } from '../../language/values/state-value.ts';
 import type { StateView } from './state-view.ts';
@@ -142,8 +143,12 @@ const recordReads = (value: object, readFields: Set<string>): unknown =>
     get(target, name) {
       if (name === PEEK) return target;
       const member: unknown = Reflect.get(target, name);
-      if (name === 'get' && Record.isRecord(target))
-        return (field: string) => Reflect.get(Object(recordReads(target, readFields)), field);
+      if (typeof member === 'function' && name !== 'constructor' && Record.isRecord(target))
+        return (...args: readonly unknown[]) => {
+          const { access, keys = [] } = keyedAccess(target, String(name), args) ?? {};
+          readFields.add(access === 'get' || access === 'has' ? String(keys[0]) : ALL);
+          return Reflect.apply(member, target, args);
+        };
       if (typeof name === 'string') readFields.add(typeof member === 'function' ? ALL : name);
       return member;
     },

@@ -182,13 +182,14 @@ function runtimeFields(json: Json | undefined): JsonObject {
 }
 
 /**
- * The steps that have an effect, the most important first: the last step, the last wrong result of a variant's rule, the first dropped
+ * The steps that have an effect, the most important first: the last step, the step that makes the property false, and the last
+ * change of what the property reads; then the last wrong result of a variant's rule, the first dropped
  * message or closed connection, and a stale read; then the steps that explain these, and the first wrong result; then faults, certificates,
  * the spec's own key steps (`frames`), the sending of the last step's message, and
  * the decisive changes of each field that the property reads; then the causes of those, the nearest first.
  */
 export function stepsByImportance(
-  { loop = Infinity, frames = [] }: Trace,
+  { loop = Infinity, frames = [], steps: saved }: Trace,
   steps: readonly DisplayStep[],
   histories: readonly FieldHistory[],
 ): readonly DisplayStep[] {
@@ -196,14 +197,15 @@ export function stepsByImportance(
   const faultySteps = steps.filter(({ wrongResults }) => wrongResults.length > 0);
   const [firstFaulty, lastFaulty] = [faultySteps[0], faultySteps.at(-1)];
   const decisive = new Set([
-    steps.at(-1)?.received?.start,
+    // The last step of a cycle is no more decisive than its others.
+    loop < steps.length ? undefined : steps.at(-1)?.received?.start,
     ...steps.filter(({ isCertificate }) => isCertificate).map(({ number }) => number),
     ...frames.map(({ step }) => step),
     ...readFields.flatMap((field) => decisiveChanges(field, loop)),
   ]);
   const drop = steps.find(
     ({ transition: { kind }, networkChanges }) =>
-      kind === 'loss' || kind === 'discard' || networkChanges.length > 0,
+      kind === 'loss' || kind === 'discard' || (kind !== 'tick' && networkChanges.length > 0),
   );
   const stale = findStaleRead(steps);
   const explanations = [
@@ -212,11 +214,22 @@ export function stepsByImportance(
       steps.findLast((step) => step.lane === stale.lane && step.sharedReads.some(isShown))?.number,
     ...(lastFaulty?.sharedReads.map(({ since }) => since) ?? []),
   ];
+  const lastChange = steps.findLast(({ number }) =>
+    readFields.some(({ changes }) => changes.has(number)),
+  );
+  const falsifying = saved.findIndex(({ falsifies }) => falsifies) + 1;
+  const tiers = [
+    { rank: -1, numbers: [steps.length, falsifying, lastChange?.number] },
+    { rank: 0, numbers: [lastFaulty?.number, drop?.number, stale?.number] },
+    { rank: 0.5, numbers: explanations },
+    { rank: 0.75, numbers: [firstFaulty?.number] },
+  ];
   const ranks = steps.map(({ number, transition }) => {
-    if ([steps.length, lastFaulty?.number, drop?.number, stale?.number].includes(number)) return 0;
-    if (explanations.includes(number)) return 0.5;
-    if (number === firstFaulty?.number) return 0.75;
-    if (decisive.has(number) || isFault(transition)) return 1;
+    const tier = tiers.find(({ numbers }) => numbers.includes(number));
+    if (tier !== undefined) return tier.rank;
+    if (decisive.has(number)) return 1;
+    // A restart says less than the crash before it.
+    if (isFault(transition)) return transition.kind === 'restart' ? 1.25 : 1;
     return number > loop || readFields.some(({ changes }) => changes.has(number))
       ? 3
       : steps.length + 3;

@@ -5,14 +5,13 @@
 
 import { addTo, filterEntries, groupBy } from '../../language/collections.ts';
 import { areEqualJson, type Json } from '../../language/values/canonical.ts';
-import { describeChanges } from '../../language/values/describe-changes.ts';
+import { describeChanges, varyingFields } from '../../language/values/describe-changes.ts';
 import { formatJson } from '../../language/values/format.ts';
-import { HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/json.ts';
+import { decodeJson, HIDDEN_FIELD, isHiddenField, isObject } from '../../language/values/json.ts';
 import { attemptedStep, type StateJson, type Transition } from '../semantics/transition.ts';
 import { briefDescriptionOf, laneOf } from '../semantics/transition-text.ts';
 import { actorsOf } from './actors.ts';
 import { describeInterruption, describeWrites } from './causes/torn-writes.ts';
-import { localChanges } from './local-changes.ts';
 import {
   dependsOnNetwork,
   type MessageLifetime,
@@ -37,6 +36,8 @@ export interface DisplayStep {
   readonly isByzantine: boolean;
   /** The changes of local states, or of the fields of a state-machine model, one line each. */
   readonly changes: readonly string[];
+  /** The lines of `changes` that replace one string by another, such as a role or a phase. Diagrams emphasise them. */
+  readonly headlines: readonly string[];
   /** The line of `changes` with the fields that a torn write has stored, which summaries show too. */
   readonly written: readonly string[];
   /** The changes that an actor of a state-machine model makes to shared fields. */
@@ -49,7 +50,7 @@ export interface DisplayStep {
   readonly ticks: number | undefined;
   readonly signatures: readonly string[];
   readonly isCertificate: boolean;
-  /** The changes of the history variable, if nothing else changed. Empty for calls of a shared object, which are drawn separately. */
+  /** The changes of the history variable, or only their fields if they repeat other changes. Empty for calls of a shared object, which are drawn separately. */
   readonly historyChanges: readonly string[];
   /** Whether the step only receives a message that has no effect, and sends none that has one. Charts leave it out, like a folded tick. */
   readonly isNoOp: boolean;
@@ -85,7 +86,6 @@ export const lanesOf = (trace: Trace): readonly string[] =>
 
 /** The steps of a trace, each with its changes and its messages. `meanwhile` has the changes of steps that the trace omits. */
 export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
-  const { reads = [] } = trace.property;
   const actors = actorsOf(trace);
   const lifetimes = messageLifetimes(trace);
   const missing = missingMessages(trace, lifetimes);
@@ -106,11 +106,11 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
     state = { ...before, ...changed };
     const sends = sentIn.get(number) ?? [];
     const received = receivedIn.get(number);
-    const networkChanges = describeNetworkChanges(step, lostIn.get(number) ?? []);
+    const networkChanges = describeNetworkChanges(step, lostIn.get(number) ?? [], before);
     const effects =
       transition.kind === 'action'
-        ? { ...describeSystemStep(step, before, actors, reads), written: [] }
-        : describeProtocolStep(step, before, reads, networkChanges);
+        ? { ...describeSystemStep(step, before, actors), written: [], headlines: [] }
+        : describeProtocolStep(step, before, networkChanges);
     return {
       number,
       ...effects,
@@ -123,8 +123,8 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
       isByzantine:
         'process' in transition && decodeProcess(before[transition.process]).status === 'byzantine',
       historyChanges:
-        trace.calls === undefined && transition.kind !== 'action' && effects.changes.length === 0
-          ? describeHistoryChanges(before, changed)
+        trace.calls === undefined && transition.kind !== 'action'
+          ? describeHistoryChanges(before, changed, effects.changes.length > 0)
           : [],
       wrongResults: [
         ...describeInterruption(step),
@@ -144,28 +144,35 @@ export function displayStepsOf(trace: Trace): readonly DisplayStep[] {
   }));
 }
 
-/** The lane and the changes of a step of a protocol. @param reads the paths that the property reads */
+/** The lane and the changes of a step of a protocol. */
 function describeProtocolStep(
   step: TraceStep,
   before: StateJson,
-  reads: readonly string[],
   networkChanges: readonly string[],
 ) {
   const { transition, changed } = step;
   const stored = describeWrites(step, 'written');
   const written = stored.length === 0 ? [] : [`written: ${stored.join(', ')}`];
-  const changes = [
-    ...choiceOf(step),
-    ...changesOf(before, changed, transition, reads),
-    ...networkChanges,
-  ];
+  const changes = [...choiceOf(step), ...changesOf(before, changed, transition), ...networkChanges];
   return {
     transition: withChoice(step),
     lane: laneOf(transition),
+    headlines: stringChanges(step, before),
     shared: [],
     changes: [...changes.filter((line) => !stored.includes(line)), ...written],
     written,
   };
+}
+
+function stringChanges({ transition, changed }: TraceStep, before: StateJson): readonly string[] {
+  const lane = laneOf(transition) ?? '';
+  const [old, now] = [decodeProcess(before[lane]).local, decodeProcess(changed[lane]).local];
+  if (!isObject(old) || !isObject(now)) return [];
+  return Object.entries(now).flatMap(([name, value]) =>
+    typeof value === 'string' && typeof old[name] === 'string'
+      ? describeChanges(old[name], value, name)
+      : [],
+  );
 }
 
 /** Appends the choice of a process's action to its name: `add b`. */
@@ -181,14 +188,20 @@ const choiceOf = ({ transition, choice }: TraceStep): readonly string[] =>
 function describeNetworkChanges(
   { transition: { kind }, closed = [], kept = [] }: TraceStep,
   lost: readonly MessageLifetime[],
+  before: StateJson,
 ): readonly string[] {
+  const isTick = kind === 'tick' || kind === 'late';
   // A tick may lose anyone's message, so it also names the sender.
   const describe = ({ message, from, to }: Omit<LostMessage, 'sentAt'>) =>
-    `${briefMessage(message)}${kind === 'tick' || kind === 'late' ? ` from ${from}` : ''} to ${to}`;
+    `${briefMessage(message)}${isTick ? ` from ${from}` : ''} to ${to}`;
   return [
     ...closed.map((peer) => `closes its connection to ${peer}`),
     ...kept.map((sent) => `leaves ${describe(sent)} in flight`),
-    ...lost.map((sent) => `loses ${describe(sent)}`),
+    ...lost.map((sent) =>
+      isTick && decodeProcess(before[sent.to]).status === 'down'
+        ? `${sent.to} is down and misses ${briefMessage(sent.message)} from ${sent.from}`
+        : `loses ${describe(sent)}`,
+    ),
   ];
 }
 
@@ -304,13 +317,12 @@ function changesOf(
   before: StateJson,
   changed: StateJson,
   transition: Transition,
-  reads: readonly string[],
 ): readonly string[] {
   const lane = laneOf(transition);
   const processes = new Map<string, string[]>();
   for (const [field, after] of Object.entries(changed)) {
     if (NOT_LOCAL.has(field)) continue;
-    for (const line of changesOfProcess(before[field], after, transition, reads))
+    for (const line of changesOfProcess(before[field], after, transition))
       addTo(processes, line, field);
   }
   return [...processes].map(([line, names]) =>
@@ -318,19 +330,30 @@ function changesOf(
   );
 }
 
-const describeHistoryChanges = (before: StateJson, { history }: StateJson): readonly string[] =>
-  history === undefined ? [] : describeChanges(before['history'] ?? null, history, 'history');
+function describeHistoryChanges(
+  { history: before = null }: StateJson,
+  { history: after }: StateJson,
+  isBrief: boolean,
+): readonly string[] {
+  if (after === undefined) return [];
+  const changes = describeChanges(before, after, 'history');
+  if (!isBrief || changes.length === 0) return changes;
+  const [old, now] = [decodeJson(before), decodeJson(after)];
+  const fields =
+    old.kind === 'record' && now.kind === 'record' ? varyingFields([old.fields, now.fields]) : [];
+  return fields.length === 0
+    ? ['updates history']
+    : fields.map((name) => `updates history.${name}`);
+}
 
 function changesOfProcess(
   before: Json | undefined,
   after: Json,
   transition: Transition,
-  reads: readonly string[],
 ): readonly string[] {
   const [old, now] = [decodeProcess(before), decodeProcess(after)];
   const [from, to] = [withSymbolFields(old.local), withSymbolFields(now.local)];
-  const local =
-    transition.kind === 'crash' ? describeChanges(from, to) : localChanges(from, to, reads);
+  const local = describeChanges(from, to);
   // A mutable role (one written as a class) may change fields that reports hide, and such a step must not be omitted as having no effect.
   const isHidden =
     transition.kind === 'deliver' &&

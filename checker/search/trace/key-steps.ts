@@ -13,13 +13,20 @@ interface Candidate {
 }
 
 /**
- * Selects steps by priority: the last step and the first at which a variant's rule returns a wrong result, then other wrong results, then
- * milestones, which are events that the spec names.
+ * Selects steps by priority: the last step, the one that makes the property false and the first at which a variant's rule returns a wrong
+ * result, then other wrong results, then milestones, which are events that the spec names.
  */
-export function selectKeySteps<Step extends Candidate>(steps: readonly Step[]): readonly Step[] {
+export function selectKeySteps<Step extends Candidate>(
+  steps: readonly Step[],
+  falsifying = 0,
+): readonly Step[] {
   const firstWrong = steps.find(({ hasWrongResult }) => hasWrongResult)?.step;
   const weightOf = ({ step, hasWrongResult, isMilestone }: Step) =>
-    step === steps.length || step === firstWrong ? 3 : hasWrongResult ? 2 : Number(isMilestone);
+    [steps.length, falsifying, firstWrong].includes(step)
+      ? 3
+      : hasWrongResult
+        ? 2
+        : Number(isMilestone);
   return steps
     .filter((candidate) => weightOf(candidate) > 0)
     .toSorted((a, b) => weightOf(b) - weightOf(a) || b.step - a.step)

@@ -9,7 +9,7 @@ import type { ModelState } from '../semantics/transition-system.ts';
 import { changingSuccessors, checkFairness, cycleOf } from './check-fairness.ts';
 import { lastStateOf, type ModelExecution, statesOf } from './execution.ts';
 import { explainFormulaViolation } from './formula-on-lasso.ts';
-import { explainLivenessViolation } from './liveness-on-lasso.ts';
+import { findLivenessViolation } from './liveness-on-lasso.ts';
 import { explainStalledTime } from './stalled-time.ts';
 import { explainStarvedChoices } from './starved-choices.ts';
 
@@ -71,7 +71,7 @@ export function confirmLasso(
             (state, index) => system.key(states[index + 1] ?? state) !== system.key(state),
           ),
         })
-      : explainLivenessViolation(property, views, loop);
+      : findLivenessViolation(property, views, loop)?.reason;
   if (reason === undefined) return `the execution does not violate "${property.name}"`;
   const stalledTime = explainStalledTime(configuration, execution, loop);
   const starved = explainStarvedChoices(configuration.model, fairness, cycle);

@@ -6,17 +6,25 @@ import type { Predicate, Property } from '../../language/property/property.ts';
 import { casesOf, type PredicateCase } from '../semantics/evaluate-predicate.ts';
 import type { StateView } from '../semantics/state-view.ts';
 
+interface LivenessViolation {
+  readonly reason: string;
+  /** The index of the state from which the goal is required and false. */
+  readonly since: number;
+  /** Whether a state satisfies the goal, for the process that misses it. */
+  readonly isGoal: (state: StateView) => boolean;
+}
+
 /**
  * Why an execution that goes on forever violates a liveness property, naming the process; undefined if it does not.
  *
  * @param states the states of the execution, in order
  * @param loop the index at which the infinite cycle begins; if it is the last, the execution stops there
  */
-export function explainLivenessViolation(
+export function findLivenessViolation(
   property: Property<Subject>,
   states: readonly StateView[],
   loop: number,
-): string | undefined {
+): LivenessViolation | undefined {
   const goals = states.map((state) => casesIn(property.predicate, state));
   const triggers = states.map((state) =>
     property.trigger === undefined ? [] : casesIn(property.trigger, state),
@@ -31,8 +39,13 @@ export function explainLivenessViolation(
     const index = satisfied.indexOf(false, loop);
     const failing = selectCase(goals[index] ?? []);
     const when = index === states.length - 1 ? 'at the end' : describePosition(index);
-    if (failing !== undefined)
-      return `${violation}${describeCase(failing, violation.endsWith(when) ? '' : `${when}: `)}`;
+    if (failing === undefined) continue;
+    const falseSince = satisfied.lastIndexOf(true, index) + 1;
+    return {
+      reason: `${violation}${describeCase(failing, violation.endsWith(when) ? '' : `${when}: `)}`,
+      since: Math.max(falseSince, triggered.indexOf(true, falseSince)),
+      isGoal: (state) => selectCase(casesIn(property.predicate, state))?.verdict === true,
+    };
   }
   return undefined;
 }

@@ -23,7 +23,7 @@ interface ProcessJson {
 /** Reads a process's state from a trace. */
 export function decodeProcess(json: Json = null): ProcessJson {
   const status = STATUSES.find((name) => isObject(json) && `#${name}` in json);
-  const inner = (isObject(json) ? json[`#${status}`] : undefined) ?? json;
+  const inner = status !== undefined && isObject(json) ? (json[`#${status}`] ?? null) : json;
   if (!isObject(inner) || inner['#timed'] === undefined)
     return { status, local: inner, timers: {}, skew: 0, clock: null };
   const { '#timed': local, timers = {}, ahead: skew = 0, clock = null } = inner;

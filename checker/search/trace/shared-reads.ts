@@ -6,7 +6,7 @@ import { areEqualJson, type Json } from '../../language/values/canonical.ts';
 import { joinNames } from '../../language/values/format.ts';
 import { decodeJson } from '../../language/values/json.ts';
 import type { StateJson } from '../semantics/transition.ts';
-import { type Actors, actorIn, entriesByName } from './actors.ts';
+import { type Actors, actorIn, entriesByName, nameOf } from './actors.ts';
 import type { StatePath, Trace } from './trace.ts';
 
 /** A part of the state that a step reads, and that another actor changes at some point of the trace. */
@@ -18,7 +18,7 @@ export interface SharedRead {
   readonly isWritten: boolean;
   /** The step that has last changed the part. */
   readonly since: number | undefined;
-  /** The step that next changes it, if that is another actor's and the reader continues afterwards: the read is then stale. */
+  /** The step that next changes what was read of it, if that is another actor's and the reader continues afterwards: the read is then stale. */
   readonly until: number | undefined;
 }
 
@@ -38,13 +38,13 @@ export function sharedReadsOf(trace: Trace, actors: Actors): readonly (readonly 
       addTo(writes, JSON.stringify(part), index + 1);
     states.push({ ...states[index], ...changed });
   }
-  return steps.map(({ inputs = [] }, index) => {
+  return steps.map(({ inputs = [], outdatedBy = [] }, index) => {
     const isOthers = (step: number) => lanes[step - 1] !== lanes[index];
-    return inputs.flatMap((part) => {
+    return inputs.flatMap((part, position) => {
       const all = writes.get(JSON.stringify(part)) ?? [];
       if (!all.some(isOthers)) return [];
       const [isWritten, since] = [all.includes(index + 1), all.findLast((step) => step <= index)];
-      const next = all.find((step) => step > index + 1) ?? Infinity;
+      const next = outdatedBy[position] || Infinity;
       const until = isOthers(next) && next < lastSteps.get(lanes[index]!)! ? next : undefined;
       return {
         part,
@@ -60,11 +60,19 @@ export function sharedReadsOf(trace: Trace, actors: Actors): readonly (readonly 
 /** The fields that a step changes, and their entries that it changes. */
 const changedParts = (before: StateJson, changed: StateJson): readonly StatePath[] =>
   Object.entries(changed).flatMap(([field, after]) => {
-    const [old, now] = [entriesByName(before[field] ?? null), entriesByName(after)];
+    const [old, now] = [entriesOf(before[field] ?? null), entriesOf(after)];
     const keys = [...new Set([...old.keys(), ...now.keys()])];
     const changedKeys = keys.filter((key) => !areEqualJson(old.get(key), now.get(key)));
     return [[field], ...changedKeys.map((key): StatePath => [field, key])];
   });
+
+/** The entries of a value by name. Each member of a set is `present`. */
+function entriesOf(json: Json): ReadonlyMap<string, Json> {
+  const shape = decodeJson(json);
+  return shape.kind === 'set'
+    ? new Map(shape.items.map((item) => [nameOf(item), 'present']))
+    : entriesByName(json);
+}
 
 /** A read of a part that the step also changes needs no words, because the change shows the old value. */
 export const isShown = ({ isWritten }: SharedRead): boolean => !isWritten;
@@ -83,7 +91,7 @@ export const describeReads = (reads: readonly SharedRead[]): readonly string[] =
   });
 
 function describeRead({ part: [field, key], json, until }: SharedRead): string {
-  const value = key === undefined ? json : entriesByName(json).get(key);
+  const value = key === undefined ? json : entriesOf(json).get(key);
   const entry = decodeJson(json).kind === 'record' ? `${field}.${key}` : `${field}[${key}]`;
   const name = key === undefined ? field : entry;
   const text = value === undefined ? 'absent' : formatAbbreviated(value, VALUE_WIDTH);

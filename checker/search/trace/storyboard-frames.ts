@@ -15,10 +15,14 @@ import { type ModelExecution, statesOf } from './execution.ts';
 import { isLong, selectKeySteps } from './key-steps.ts';
 import type { StoryboardFrame } from './trace.ts';
 
-/** The storyboard of an execution; empty if it is short, and undefined if its spec has none. */
+/**
+ * The storyboard of an execution; empty if it is short, and undefined if its spec has none.
+ * @param falsifying the number of the step that makes a liveness property false
+ */
 export function framesOf(
   { storyboard, model }: Configuration,
   execution: ModelExecution,
+  falsifying = 0,
 ): readonly StoryboardFrame[] | undefined {
   const { steps } = execution;
   if (storyboard === undefined) return undefined;
@@ -36,6 +40,7 @@ export function framesOf(
         hasWrongResult: overriddenCalls !== undefined || 'fault' in transition,
       };
     }),
+    falsifying,
   );
   return keySteps.map(({ step, milestones }) => ({
     step,

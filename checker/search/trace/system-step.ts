@@ -2,7 +2,6 @@ import { describeChanges } from '../../language/values/describe-changes.ts';
 import { formatJson } from '../../language/values/format.ts';
 import type { StateJson, Transition } from '../semantics/transition.ts';
 import { type Actors, actorFields, actorIn, nameOf, sharedFields } from './actors.ts';
-import { localChanges } from './local-changes.ts';
 import type { TraceStep } from './trace.ts';
 
 /** A step of a state-machine model, prepared for display. */
@@ -23,7 +22,6 @@ export function describeSystemStep(
   { transition, changed, rewritten = [] }: TraceStep,
   before: StateJson,
   actors: Actors,
-  reads: readonly string[],
 ): SystemStep {
   const after = { ...before, ...changed };
   const rewrites = rewritten.map((field) => `${field} stays ${formatJson(before[field] ?? null)}`);
@@ -36,7 +34,7 @@ export function describeSystemStep(
       shared: [],
     };
   const changesOf = (name: string) =>
-    localChanges(actorFields(before, name, actors), actorFields(after, name, actors), reads);
+    describeChanges(actorFields(before, name, actors), actorFields(after, name, actors));
   const others = actors.names.filter((name) => name !== lane);
   const hasDescription = transition.kind === 'action' && transition.words !== undefined;
   return {

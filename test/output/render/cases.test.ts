@@ -11,9 +11,13 @@ import { endlessPing } from './cases/blocked-steps-noise.ts';
 import { expiringLease } from './cases/clock-not-shown.ts';
 import { nested } from './cases/diagram-hides-nested-message.ts';
 import { hello } from './cases/every-message-is-delivered.ts';
+import { shopSpec } from './cases/false-stale-read.ts';
+import { fastRestartSpec } from './cases/key-steps.ts';
 import { staleRead } from './cases/key-steps-omit-the-stale-read.ts';
 import { lostGreeting } from './cases/lost-message-in-loop.ts';
 import { staleClose } from './cases/needless-fault.ts';
+import { forgetful } from './cases/trace-hides-the-cause.ts';
+import { drain } from './cases/trace-hides-the-cause-2.ts';
 
 const traceOf = async (subject: Spec, variant?: string): Promise<Trace> =>
   (await check(subject, variant === undefined ? {} : { variant })).counterexample!.trace;
@@ -66,10 +70,10 @@ test('a stale read is a key step, has a row in the storyboard, and a dashed arro
 
     Key steps:
        2  writer-2  read: total is 0 (stale after step 27); at 0 → 1
-      25  writer-2  put: files + {writer-2-11}
-      26  writer-2  put: files + {writer-2-12}
-      27  writer-1  commit: total 0 → 1; commits 0 → 1
-      28  writer-2  commit: commits 1 → 2"
+      25  writer-2  put: at 11 → 12; files + {writer-2-11}
+      26  writer-2  put: at 12 → 13; files + {writer-2-12}
+      27  writer-1  commit: at 13 → 14; total 0 → 1; commits 0 → 1
+      28  writer-2  commit: at 13 → 14; commits 1 → 2; total stays 1"
   `);
   expect(textIn(trace, 'frame_2_2')).toContain('total is 0 (stale after step');
   expect(textIn(trace, 'shared_2')).toContain('total is 0');
@@ -101,4 +105,32 @@ test('a fair cycle that loses every message claims only the delivery of notices'
   const text = traceToText(await traceOf(hello));
   expect(text).toContain('loses hello');
   expect(text).toContain('The execution is fair: deliveries of connection notices repeat.');
+});
+
+test('a step that changes a phase also shows the fields that it clears', async () => {
+  expect(traceToText(await traceOf(forgetful))).toContain(
+    'rest: phase busy → idle, votedFor candidate-1 → none',
+  );
+  expect(traceToText(await traceOf(drain))).toContain('drain: mode open → draining, seen − {7}');
+});
+
+test('a change to the entry of another actor makes no read stale', async () => {
+  expect(traceToText(await traceOf(shopSpec))).not.toContain('stale');
+});
+
+test('the key steps of a cycle include the crash, and the steps that make the property false', async () => {
+  const trace = await traceOf(fastRestartSpec);
+  expect(traceToText(trace)).toMatch(/node-\d is down and misses ping/);
+  expect(causeToText(trace, Infinity)).toMatchInlineSnapshot(`
+    "  the condition is false infinitely often for node-1 (after step 12: node-1 {peer dead})
+      The execution is fair: the system keeps taking steps.
+
+    Key steps:
+       1  node-2  crashes: timer probe stops
+       5  node-1  timer probe fires: peer alive → suspect; waits true → false; timer probe: 1 tick
+                  timer suspicion: 2 ticks
+       9  node-1  timer suspicion fires: peer suspect → dead
+      12  node-1  the network loses alive {incarnation 0} from node-2
+      17  node-2  receives ack from node-1: waits true → false"
+  `);
 });

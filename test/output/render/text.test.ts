@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { CHANGE } from '../../../checker/output/render/chart-style.ts';
 import { paragraph, widthOf } from '../../../checker/output/render/text.ts';
 
 const style = { size: 10, colour: '#000000' };
@@ -27,4 +28,9 @@ test('bold text is wider', () => {
 
 test('characters that SVG cannot contain become escapes', () => {
   expect(paragraph('a\nb\u0000c\ud800d', style, 200).lines).toEqual(['a\\nb\\u0000c\\ud800d']);
+});
+
+test('a line breaks between fields', () => {
+  const { lines } = paragraph('matchIndex + {server-2: 0, server-3: 0}', CHANGE, 190);
+  expect(lines.map((line) => line.trim())).toEqual(['matchIndex + {server-2: 0,', 'server-3: 0}']);
 });

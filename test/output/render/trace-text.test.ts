@@ -22,11 +22,11 @@ const textOfChange = (before: Json, after: Json, reads: readonly string[] = []):
     ],
   });
 
-test('a field that is cleared with a change of phase is shown only if the property reads it', () => {
+test('a field that is cleared with a change of phase is shown, whether or not the property reads it', () => {
   const before = { mode: 'empty', keys: [1], votes: [2] };
   const after = { mode: 'following', keys: [], votes: [] };
   expect(textOfChange(before, after, ['node.keys'])).toContain(
-    'load: mode empty → following, keys [1] → []\n',
+    'load: mode empty → following, keys [1] → [], votes [2] → []\n',
   );
 });
 
@@ -88,9 +88,15 @@ test('a counterexample of up to 25 steps fits on a screen of 100 columns and 50 
     const lines = wrapLines(traceToText(trace));
     return lines.length + ABOVE > 50 || lines.some(({ length }) => length > WIDTH);
   });
-  // The one exception needs further rows for the reads of its 23 steps. Its key steps are repeated below the verdict.
+  // The exceptions need further rows to show all their reads and writes. Their key steps are repeated below the verdict.
   expect(tooLarge.map(({ spec, variant }) => `${spec} ${variant}`)).toEqual([
     'object-store-log trusts-its-fence',
+    'paxos proposal-written-before-the-promise',
+    'paxos-refines-consensus ignores-the-accepted-value',
+    'raft no-previous-entry-check',
+    'raft-one-server counts-who-is-no-member',
+    'raft-snapshots discards-a-matching-suffix',
+    'raft-snapshots installs-a-stale-snapshot',
   ]);
   expect(traces.length).toBeGreaterThan(100);
 });

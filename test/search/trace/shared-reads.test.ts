@@ -1,6 +1,6 @@
 import { List, Map, Set } from 'immutable';
 import { expect, test } from 'vitest';
-import { behaviour, invariant, spec, system } from '../../../checker/index.ts';
+import { behaviour, forEach, invariant, processes, spec, system } from '../../../checker/index.ts';
 import { configure } from '../../../checker/language/spec/configuration.ts';
 import { displayStepsOf } from '../../../checker/search/trace/display-steps.ts';
 import { describeReads } from '../../../checker/search/trace/shared-reads.ts';
@@ -58,7 +58,76 @@ test.each<[string, (state: State) => unknown, string[]]>([
   ['an entry of a list', ({ list }) => list.get(1), ['list[1] is 0']],
   ['the end of a list', ({ list }) => list.get(-1), ['list is [0, 0]']],
   ['an entry of an array', ({ flags }) => flags[1], ['flags[1] is false']],
-  ['a set', ({ members }) => members.has(1), ['members is {}']],
+  ['a member of a set', ({ members }) => members.has(1), ['members[1] is absent']],
 ])('a step reads %s', (_, read, expected) => {
   expect(readsOf(read)).toEqual(expected);
 });
+
+const before = {
+  rows: Map<string, { credit: number; name: string }>({
+    a: { credit: 1, name: 'x' },
+    b: { credit: 1, name: 'x' },
+  }),
+  plain: { a: { credit: 1, name: 'x' } },
+  served: Set([1]),
+  list: List([1, 2]),
+  same: 1,
+};
+const after: typeof before = {
+  rows: before.rows.set('a', { credit: 0, name: 'x' }),
+  plain: { a: { credit: 0, name: 'x' } },
+  served: Set([1, 2]),
+  list: List([1, 3]),
+  same: 1,
+};
+
+const READS: readonly ((state: typeof before) => unknown)[] = [
+  ({ rows }) => rows.getIn(['a', 'credit']),
+  ({ rows }) => rows.getIn(['a', 'name']),
+  ({ rows }) => rows.getIn(['b', 'credit']),
+  ({ rows }) => rows.get('a')?.credit,
+  ({ rows }) => rows.get('a')?.name,
+  ({ rows }) => rows.get('a')?.name === 'x' && rows.get('a'),
+  ({ rows }) => rows.has('a'),
+  ({ rows }) => rows.hasIn(['a', 'credit']),
+  ({ rows }) => rows.size,
+  ({ rows }) => rows.isEmpty(),
+  ({ rows }) => rows.every(({ credit }) => credit > 0),
+  ({ rows }) => rows,
+  ({ plain }) => plain.a.credit,
+  ({ plain }) => plain.a.name,
+  ({ plain }) => ({ ...plain.a }),
+  ({ served }) => served.has(1),
+  ({ served }) => served.includes(2),
+  ({ served }) => served.contains(3),
+  ({ served }) => served.size,
+  ({ list }) => list.includes(1),
+  ({ list }) => list.includes(2),
+  ({ list }) => list.first(),
+  ({ list }) => list.get(-1),
+  ({ same }) => same,
+];
+
+test.each(READS.map((read) => [String(read), read] as const))(
+  '%s is stale only if its result changes',
+  (_, read) => {
+    const [reader, writer] = [processes('reader', 1), processes('writer', 1)];
+    const define = () =>
+      behaviour<typeof before & { at: number; seen: unknown }>(
+        { ...before, at: 0, seen: null },
+        {
+          read: forEach(reader, (state) => state.at === 0 && { at: 1, seen: read(state) }),
+          write: forEach(writer, ({ at }) => at === 1 && { ...after, at: 2 }),
+          use: forEach(reader, ({ at }) => at === 2 && { at: 3 }),
+        },
+      );
+    const race = spec(system({ name: 'race', define }), {
+      about: 'a race',
+      properties: [invariant('unused', ({ at }) => at < 3)],
+    });
+    const [first] = displayStepsOf(findTrace(configure(race), 'unused'));
+    expect(describeReads(first!.sharedReads).join().includes('(stale after step 2)')).toBe(
+      JSON.stringify(read(before)) !== JSON.stringify(read(after)),
+    );
+  },
+);

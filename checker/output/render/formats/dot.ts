@@ -1,6 +1,6 @@
 /**
  * Exports a trace as a graph for Graphviz to lay out: a node for each step, and edges for messages and for the order within a lane.
- * `group` keeps a lane in one column, and `minlen` gives each step its own row. Edges have no labels, which other edges could cross.
+ * `group` keeps a lane in one column, and `minlen` gives each step its own row.
  */
 
 import { isFault } from '../../../search/semantics/configured-system.ts';
@@ -12,17 +12,26 @@ import {
   displayStepsOf,
   effectsOf,
   isIgnored,
+  lanesOf,
 } from '../../../search/trace/display-steps.ts';
 import { describeEnding, describeFairness, reasonSummary } from '../../../search/trace/phrases.ts';
 import { describeReads } from '../../../search/trace/shared-reads.ts';
 import type { Trace } from '../../../search/trace/trace.ts';
 import { storyOf } from '../adversary-story.ts';
-import { laneHeaders, lanesToDraw } from '../chart-lanes.ts';
+import { finalStates, laneHeaders, lanesToDraw } from '../chart-lanes.ts';
 import { CHANGE } from '../chart-style.ts';
-import { dotComment, dotLabel } from '../dot-syntax.ts';
-import { describeSettings, describeVariant, headline, verdictLine } from '../heading.ts';
+import { dotComment, dotLabel, escapeDot } from '../dot-syntax.ts';
+import {
+  describeSettings,
+  describeSources,
+  describeVariant,
+  handlerSource,
+  headline,
+  verdictLine,
+} from '../heading.ts';
 import { laneIndex } from '../sequence-diagram.ts';
 import { foldStatements } from '../statements/folding.ts';
+import { withKeyedRows } from '../statements/rows.ts';
 import { paragraph } from '../text.ts';
 import { abstractStep, transitionText } from '../trace-text.ts';
 
@@ -32,13 +41,14 @@ const NODE_WIDTH = 300;
 /** The look of each `class` of nodes and edges. */
 const STYLES = {
   initial: 'fillcolor=gray92',
-  loop: 'color=purple4, peripheries=2',
-  repeat: 'color=purple4, penwidth=3',
+  final: 'fillcolor=gray92',
+  loop: 'fillcolor=lavender, color=purple4, peripheries=2',
+  repeat: 'fillcolor=purple4, fontcolor=white',
   fault: 'fillcolor=peachpuff',
   restart: 'fillcolor=honeydew2',
   cause: 'fontcolor=orangered4, color=red3, penwidth=3',
-  message: 'color=dodgerblue4',
-  lost: 'color=orangered3, style=dashed',
+  message: 'color=dodgerblue4, fontcolor=dodgerblue4',
+  lost: 'color=orangered3, fontcolor=orangered3, style=dashed',
   violation: 'fillcolor=orangered3, fontcolor=white',
   witness: 'fillcolor=darkgreen, fontcolor=white',
   pruned: 'fillcolor=cornsilk',
@@ -51,6 +61,7 @@ interface Row {
   readonly lane: string | undefined;
   readonly lines: readonly string[];
   readonly classes: readonly Class[];
+  readonly tooltip?: string | undefined;
   readonly received?: DisplayStep['received'];
 }
 
@@ -59,7 +70,8 @@ export function traceToDot(original: Trace): string {
   const trace = withThrowingStep(storyOf(original));
   const steps = allSteps(trace);
   const lanes = lanesToDraw(trace, steps, false);
-  const rows = steps.map((step) => stepRow(trace, step));
+  const rows = [...steps.map((step) => stepRow(trace, step)), ...repeatRow(trace, steps)];
+  const finals = finalNodes(trace, lanes);
   const title = [headline(trace), ...describeVariant(trace), describeSettings(trace).join(', ')];
   const statements = [
     ...dotComment(`${verdictLine(trace)}\n${trace.property.reason}`),
@@ -67,13 +79,18 @@ export function traceToDot(original: Trace): string {
     '',
     'graph [layout=dot, ranksep=0.15, nodesep=0.5, fontname=Helvetica, labelloc=t, labeljust=l]',
     'node [shape=box, style="rounded,filled", fillcolor=white, fontname=Helvetica, fontsize=11]',
-    'edge [color=gray60, arrowhead=none]',
+    'edge [color=gray60, arrowhead=none, fontname=Helvetica, fontsize=11]',
     labelOf([...title, ''], 2 * NODE_WIDTH),
     '',
     ...headerStatements(trace, lanes),
     ...rowStatements(rows, lanes),
     '',
-    ...verdictStatements(trace, rows.at(-1)?.id ?? 'lane1'),
+    ...finalStatements(finals, rows, lanes),
+    '',
+    ...verdictStatements(
+      trace,
+      finals[Math.floor(finals.length / 2)]?.id ?? rows.at(-1)?.id ?? 'lane1',
+    ),
   ];
   return `digraph trace {\n${statements.map((line) => line && `  ${line}`).join('\n')}\n}\n`;
 }
@@ -105,8 +122,48 @@ function stepRow(trace: Trace, step: DisplayStep): Row {
     ...describeUndelivered(step.sends),
     ...abstractStep(trace, step),
   ];
-  return { id: `step${number}`, lane, lines, classes, received };
+  const listsFields = [...step.written, ...abstractStep(trace, step)];
+  const wrapped = lines.flatMap(
+    (line) =>
+      paragraph(line, CHANGE, NODE_WIDTH, listsFields.includes(line) ? Infinity : undefined).lines,
+  );
+  const tooltip = handlerSource(trace, trace.steps[number - 1]!);
+  return { id: `step${number}`, lane, lines: wrapped, classes, tooltip, received };
 }
+
+/** The node that ends a cycle, below its last step. */
+function repeatRow({ loop = Infinity }: Trace, steps: readonly DisplayStep[]): readonly Row[] {
+  if (loop >= steps.length) return [];
+  const lines = [`Repeat from step ${loop + 1}, forever`];
+  return [{ id: 'repeat', lane: steps.at(-1)?.lane, lines, classes: ['repeat'] }];
+}
+
+/** The final state of each lane, and then of the processes that take no part. */
+function finalNodes(trace: Trace, lanes: readonly string[]) {
+  const names = [...lanes, ...lanesOf(trace).filter((name) => !lanes.includes(name))];
+  return finalStates(withKeyedRows(trace), names, NODE_WIDTH).flatMap((lines, lane) =>
+    lines.length === 0
+      ? []
+      : { id: `final${lane + 1}`, lane, lines: [`${names[lane]} at the end`, ...lines] },
+  );
+}
+
+function finalStatements(
+  finals: ReturnType<typeof finalNodes>,
+  rows: readonly Row[],
+  lanes: readonly string[],
+): readonly string[] {
+  const statements = finals.flatMap(({ id, lane, lines }) => {
+    const node = `${id} [group=lane${lane + 1}, ${styleOf('final')}${dotLabel(lines)}]`;
+    if (lane >= lanes.length) return [node];
+    const last = rows.findLastIndex((row) => laneIndex(lanes, row) === lane);
+    return [node, `${rows[last]?.id ?? `lane${lane + 1}`} -> ${id} [minlen=${rows.length - last}]`];
+  });
+  return [...statements, inOneRow(finals.map(({ id }) => id))];
+}
+
+const inOneRow = (ids: readonly string[]): string =>
+  `{ rank=same; edge [style=invis]; ${ids.join(' -> ')} }`;
 
 /** A node for each lane, with its initial state. */
 function headerStatements(trace: Trace, lanes: readonly string[]): readonly string[] {
@@ -115,31 +172,31 @@ function headerStatements(trace: Trace, lanes: readonly string[]): readonly stri
     const label = labelOf(header.flatMap(({ lines }) => lines));
     return `lane${lane + 1} [group=lane${lane + 1}, ${styleOf('initial')}${label}]`;
   });
-  const order = headers.map((_, lane) => `lane${lane + 1}`).join(' -> ');
-  return [...nodes, `{ rank=same; edge [style=invis]; ${order} }`];
+  return [...nodes, inOneRow(headers.map((_, lane) => `lane${lane + 1}`))];
 }
 
 function rowStatements(rows: readonly Row[], lanes: readonly string[]): readonly string[] {
   const idOf = (number: number, lane: number) => rows[number - 1]?.id ?? `lane${lane + 1}`;
   const latest = lanes.map(() => 0);
   return rows.flatMap((row, index) => {
-    const { id, lines, classes, received } = row;
+    const { id, lines, classes, tooltip, received } = row;
+    const source = tooltip === undefined ? '' : `tooltip="${escapeDot(tooltip)}", `;
     const [number, lane] = [index + 1, laneIndex(lanes, row)];
     const previous = latest[lane]!;
     latest[lane] = number;
     const statements = [
       '',
-      `${id} [group=lane${lane + 1}, ${styleOf(...classes)}${labelOf(lines)}]`,
+      `${id} [group=lane${lane + 1}, ${styleOf(...classes)}${source}${dotLabel(lines)}]`,
       `${idOf(previous, lane)} -> ${id} [minlen=${number - previous}]`,
     ];
     if (received === undefined) return statements;
     const sender = idOf(received.start, lanes.lastIndexOf(received.from));
     const isLost = received.end?.step === number && received.end.how !== 'deliver';
-    return [...statements, arrow(sender, id, isLost ? 'lost' : 'message')];
+    return [...statements, arrow(sender, id, isLost ? 'lost' : 'message', received.message.kind)];
   });
 }
 
-/** The verdict follows the node `last`. In a cycle, an arrow leads from the last step back to the first. */
+/** The verdict follows the node `last`. The edge that closes a cycle is there for queries, and is not drawn across the picture. */
 function verdictStatements(trace: Trace, last: string): readonly string[] {
   const { property, steps, loop = steps.length } = trace;
   const lines = [
@@ -147,17 +204,20 @@ function verdictStatements(trace: Trace, last: string): readonly string[] {
     ...reasonSummary(property.reason).split('\n'),
     describeEnding(trace) ?? [],
     describeFairness(trace) ?? [],
+    describeSources(trace),
     tornWriteAdvice(trace),
   ].flat();
   return [
-    ...(loop < steps.length ? [arrow(`step${steps.length}`, `step${loop + 1}`, 'repeat')] : []),
+    ...(loop < steps.length
+      ? [`step${steps.length} -> step${loop + 1} [class="repeat", style=invis, constraint=false]`]
+      : []),
     `verdict [${styleOf(property.shows)}${labelOf(lines, 2 * NODE_WIDTH)}]`,
     `${last} -> verdict [style=invis]`,
   ];
 }
 
-const arrow = (from: string, to: string, kind: Class): string =>
-  `${from} -> ${to} [${styleOf(kind)}arrowhead=normal, constraint=false]`;
+const arrow = (from: string, to: string, kind: Class, label: string): string =>
+  `${from} -> ${to} [${styleOf(kind)}arrowhead=normal, constraint=false, ${labelOf([label])}]`;
 
 /** The attributes of the classes, each followed by a comma. */
 const styleOf = (...classes: readonly Class[]): string =>

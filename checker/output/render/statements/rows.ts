@@ -65,7 +65,13 @@ export const rowChanges = (
         .join(' → '),
     );
 
-export const limitChanges = (max: number, changes: readonly string[]): readonly string[] =>
-  changes.length <= max
-    ? changes
-    : [...changes.slice(0, max - 1), `and ${changes.length - max + 1} more changes`];
+/** The column or key of a change: `db.accounts.balance`. */
+const columnOf = (change: string): string => change.replace(/\[.*?\]/, '').replace(/ .*/s, '');
+
+/** At most `max` lines, of which the last names the columns of the changes that do not fit. */
+export function limitChanges(max: number, changes: readonly string[]): readonly string[] {
+  if (changes.length <= max) return changes;
+  const rest = changes.slice(max - 1);
+  const columns = [...new Set(rest.map(columnOf))].join(', ');
+  return [...changes.slice(0, max - 1), `and ${rest.length} more changes to ${columns}`];
+}

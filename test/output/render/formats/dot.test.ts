@@ -12,7 +12,7 @@ import { everyFault, exclusion, gossipTrace, lostCount } from '../traces.ts';
 /** The part of Graphviz's JSON output that the tests read. Only nodes have a position. */
 interface Layout {
   objects: { name: string; class?: string; pos?: string; _ldraw_?: { text?: string }[] }[];
-  edges: { tail: number; head: number; class?: string }[];
+  edges: { tail: number; head: number; class?: string; label?: string; style?: string }[];
 }
 
 /** The graph of a trace, as Graphviz parses and draws it. */
@@ -29,6 +29,7 @@ async function graphOf(trace: Trace) {
     }));
   return {
     nodes,
+    edges,
     nodesOf: (name: string) => nodes.filter(({ classes }) => classes.includes(name)),
     edgesOf: (name: string) =>
       edges
@@ -76,6 +77,19 @@ test.each([
   expect(nodesOf(kind).map((node) => node.text)).toContainEqual(expect.stringMatching(text));
 });
 
+test('arrows name their messages, and the final states follow the last step', async () => {
+  const { nodes, nodesOf, edges } = await graphOf(committed('raft/vote-not-durable'));
+  const kinds = edges.flatMap(({ label }) => label?.match(/^\w+/) ?? []);
+  expect(kinds).toEqual(['requestVote', 'voteReply', 'requestVote', 'voteReply']);
+  expect(nodesOf('final').map(({ text }) => text.replace(/ log .*/, ''))).toEqual([
+    'server-1 at the end role = leader term = 1 votedFor = server-1',
+    'server-2 at the end role = follower term = 1 votedFor = server-3',
+    'server-3 at the end role = leader term = 1 votedFor = server-3',
+  ]);
+  const last = nodes.find(({ name }) => name === 'step8')!;
+  for (const { y } of nodesOf('final')) expect(y).toBeLessThan(last.y);
+});
+
 test('a step that throws follows the others', async () => {
   const throwing = { ...exclusion.steps[1]!, changed: {}, sent: [] };
   const { nodesOf } = await graphOf({ ...exclusion, steps: exclusion.steps.slice(0, 1), throwing });
@@ -89,6 +103,8 @@ test('a cycle is marked and closed, and an execution that stops has none', async
   const cycle = await graphOf({ ...exclusion, steps, loop: 1 });
   expect(cycle.nodesOf('loop').map(({ name }) => name)).toEqual(['step2', 'step3']);
   expect(cycle.edgesOf('repeat')).toEqual(['step3 step2']);
+  expect(cycle.edges.find((edge) => edge.class === 'repeat')?.style).toBe('invis');
+  expect(cycle.nodesOf('repeat')).toMatchObject([{ text: 'Repeat from step 2, forever' }]);
   const stop = await graphOf({ ...exclusion, steps, loop: 3 });
   expect([...stop.nodesOf('loop'), ...stop.edgesOf('repeat')]).toEqual([]);
   expect(stop.nodesOf('violation')[0]?.text).toContain('may stay in this state forever');
@@ -112,7 +128,7 @@ test('a statement against a real database shows its rows, and why it matters', a
 async function verdictOf(name: string): Promise<string> {
   const property = { ...exclusion.property, name, reason: name };
   const svg = await graphviz(traceToDot({ ...exclusion, steps: [], property }));
-  expect(svg.match(/(?<=<title>)(?!lane)[^<]*/g)).toEqual(['trace', 'verdict']);
+  expect(svg.match(/(?<=<title>)(?!lane|final)[^<]*/g)).toEqual(['trace', 'verdict']);
   const lines = /<title>verdict.*?<\/g>/s.exec(svg)?.[0].match(/[^>]+(?=<\/text>)/g) ?? [];
   return lines.join(' ').replaceAll(/&#?(\w+);/g, (entity, code) => ENTITIES[code] ?? entity);
 }

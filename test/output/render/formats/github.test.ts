@@ -60,12 +60,12 @@ test('the summary of a job', () => {
       p1->>p0: 2. acquire
       Note over p0: queue [] → [client-1]<br/>token 0 → 1
       p0->>p1: 3. granted {token 1}
-      Note over p1: at waiting → inside<br/>token 0 → 1
+      Note over p1: at waiting → inside<br/>token 0 → 1<br/>updates history
       Note over p2: 4. ask<br/>at idle → waiting
       p2->>p0: 5. acquire
       Note over p0: queue + [client-2]<br/>token 1 → 2
       p0->>p2: 6. granted {token 2}
-      Note over p2: at waiting → inside<br/>token 0 → 2
+      Note over p2: at waiting → inside<br/>token 0 → 2<br/>updates history
       Note over p0,p2: Violated: two clients are never inside at once<br/>client-1 {at inside} and client-2 {at inside}
     \`\`\`
 
@@ -77,10 +77,12 @@ test('the summary of a job', () => {
 
        1  client-1  ask: at idle → waiting
        2  server    receives acquire from client-1: queue [] → [client-1], token 0 → 1
-       3  client-1  receives granted {token 1} from server: at waiting → inside, token 0 → 1
+       3  client-1  receives granted {token 1} from server
+                    at waiting → inside, token 0 → 1, updates history
        4  client-2  ask: at idle → waiting
        5  server    receives acquire from client-2: queue + [client-2], token 1 → 2
-       6  client-2  receives granted {token 2} from server: at waiting → inside, token 0 → 2
+       6  client-2  receives granted {token 2} from server
+                    at waiting → inside, token 0 → 2, updates history
 
     Violated: two clients are never inside at once
       client-1 {at inside} and client-2 {at inside}

@@ -1,0 +1,109 @@
+/** Records what an action of a state-machine model learns from the state, in a form that can be read again from a later state. */
+
+import { getIn, isImmutable, isRecord, List } from 'immutable';
+import { canonicalJson } from '../../language/values/canonical.ts';
+import { isPlain } from '../../language/values/canonical-key.ts';
+import { keyedAccess } from '../../language/values/keyed-methods.ts';
+import type { ModelState } from '../semantics/transition-system.ts';
+
+/** One read of an action, such as an entry, its presence, or the size of a collection. */
+export interface Read {
+  /** The keys that lead from the state to the value on which it depends. */
+  readonly keys: readonly unknown[];
+  /** Its result in a state. It may throw if the value no longer exists there. */
+  readonly resultIn: (state: ModelState) => unknown;
+}
+
+const isContainer = (value: unknown): value is object =>
+  isPlain(value) || Array.isArray(value) || isImmutable(value);
+
+/** A read that continues from the result of another. */
+const derive = (
+  parent: Read,
+  keys: readonly unknown[],
+  next: (value: object) => unknown,
+): Read => ({
+  keys: [...parent.keys, ...keys],
+  resultIn: (state) => next(Object(parent.resultIn(state))),
+});
+
+export class ReadRecorder {
+  readonly reads: Read[] = [];
+
+  /** The proxies of whole fields, with their names. */
+  readonly #fields = new Map<unknown, unknown>();
+
+  /** Wraps a state in proxies that add to `reads`. */
+  trackState(state: ModelState): object {
+    return this.#trackPlain(state, { keys: [], resultIn: (whole) => whole });
+  }
+
+  /** Counts the values that an action's changes copy to another place as read. */
+  noteCopies(changes: object): void {
+    for (const [field, value] of Object.entries(changes))
+      if (this.#fields.get(value) !== field) canonicalJson(value);
+  }
+
+  #track(value: unknown, read: Read): unknown {
+    if (!isContainer(value)) {
+      this.reads.push(read);
+      return value;
+    }
+    const proxy = isImmutable(value)
+      ? this.#trackImmutable(value, read)
+      : this.#trackPlain(value, read);
+    if (read.keys.length === 1) this.#fields.set(proxy, read.keys[0]);
+    // No trap notices a test for the presence of an entry, as in `if (rows.get(id))`.
+    else this.reads.push({ ...read, resultIn: (state) => isContainer(read.resultIn(state)) });
+    return proxy;
+  }
+
+  /** A spread of the state is no read of its fields, since it mostly carries them over. */
+  #trackPlain(value: object, read: Read): object {
+    let copied = new Set<string | symbol>();
+    // A proxy cannot replace the fields of a frozen target.
+    return new Proxy<object>(Array.isArray(value) ? [...value] : { ...value }, {
+      ownKeys: (target) => {
+        if (read.keys.length > 0) this.reads.push(read);
+        copied = new Set(Reflect.ownKeys(target));
+        return [...copied];
+      },
+      get: (target, name) => {
+        const get = (owner: object): unknown => Reflect.get(owner, name);
+        if (typeof name !== 'string' || !Object.hasOwn(target, name) || copied.delete(name))
+          return get(target);
+        const keys = name === 'length' && Array.isArray(target) ? [] : [name];
+        return this.#track(get(target), derive(read, keys, get));
+      },
+    });
+  }
+
+  #trackImmutable(value: object, read: Read): object {
+    return new Proxy(Object.create(value), {
+      get: (_, name) => {
+        const get = (owner: object): unknown => Reflect.get(owner, name);
+        const member = get(value);
+        if (typeof member === 'function' && name !== 'constructor')
+          return (...args: readonly unknown[]) => this.#call(value, name, args, read);
+        if (isRecord(value) && value.has(String(name)))
+          return this.#track(member, derive(read, [name], get));
+        this.reads.push(name === 'size' ? derive(read, [], get) : read);
+        return member;
+      },
+    });
+  }
+
+  #call(target: object, method: string | symbol, args: readonly unknown[], read: Read): unknown {
+    const call = (owner: object): unknown => Reflect.apply(Reflect.get(owner, method), owner, args);
+    const result = call(target);
+    const { access, keys = [] } = keyedAccess(target, String(method), args) ?? {};
+    if (access === 'get' || access === 'has') return this.#track(result, derive(read, keys, call));
+    if (access === 'update')
+      this.reads.push(derive(read, keys, (owner) => getIn(owner, List(keys))));
+    if (access !== undefined) return result;
+    // A callback or a lazy result may reveal more than can be compared.
+    const isOpaque = typeof result === 'object' || args.some((arg) => typeof arg === 'function');
+    this.reads.push(isOpaque ? read : derive(read, [], call));
+    return result;
+  }
+}
