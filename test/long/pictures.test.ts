@@ -31,7 +31,8 @@ test('the README shows the graph that its command draws', async () => {
   const [, trace = ''] = /replay -- (\S+) --output dot=/.exec(pages.get('README.md') ?? '') ?? [];
   const file = join(project, 'readme.svg');
   expect(await started([trace, '--output', `dot=${file}`], 'replay')).toMatchObject({ code: 0 });
-  await expect(readFileSync(file, 'utf8')).toMatchFileSnapshot(
+  // An edit that only moves a line of the model must not change the picture.
+  await expect(readFileSync(file, 'utf8').replaceAll(/(?<=\.ts):\d+/g, '')).toMatchFileSnapshot(
     resolve('docs/images/decides-alone-graph.svg'),
   );
 });

@@ -1,6 +1,6 @@
 import { hashOf } from '../../async/tasks/values/snapshot.ts';
 import { filterEntries } from '../../language/collections.ts';
-import { UsageError } from '../../language/errors.ts';
+import { ignoringErrors, UsageError } from '../../language/errors.ts';
 import { requireStates } from '../../language/model/live-model.ts';
 import { configure } from '../../language/spec/configuration.ts';
 import { scopesOf } from '../../language/spec/scopes.ts';
@@ -65,7 +65,7 @@ export async function runExplore(
 }
 
 async function loadPageContent(request: ExploreRequest, loaded: LoadedSpecs, io: Io) {
-  const isTrace = request.spec.endsWith('.json');
+  const isTrace = /\.(json|dot|svg)$/.test(request.spec);
   const start = await runInMacrotask(() =>
     (isTrace ? savedPath : initialPath)(request, loaded, io),
   );
@@ -93,9 +93,14 @@ function savedPath(
   const trace = readTrace(file, io.files);
   const spec = specNamed(specs, trace.spec);
   const variant = trace.variant ?? undefined;
-  const declared = configure(spec, { variant }).parameters;
-  const set = filterEntries(trace.parameters, ([name, value]) => declared[name] !== value);
-  const configuration = configure(spec, { variant, set });
+  const differencesFrom = (scope: string | undefined) => {
+    const declared = ignoringErrors(() => configure(spec, { variant, scope }).parameters);
+    return filterEntries(trace.parameters, ([name, value]) => declared?.[name] !== value);
+  };
+  const scope = scopesOf(spec, true).find(
+    (name) => Object.keys(differencesFrom(name)).length === 0,
+  );
+  const configuration = configure(spec, { variant, scope, set: differencesFrom(scope) });
   // A replay migrates a trace of an earlier format.
   const replayed = isLegacyAsyncTrace(trace, configuration) && replayTrace(trace, configuration);
   const path = pathOfTrace(configuration, replayed && 'trace' in replayed ? replayed.trace : trace);

@@ -16,6 +16,7 @@ import { savedFileLines } from '../../output/report/terminal.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
 import { buildStateGraph } from '../../search/trace/state-graph.ts';
 import type { Trace } from '../../search/trace/trace.ts';
+import { imageFormatOf, renderImage } from '../io/installed-graphviz.ts';
 import type { Io } from '../io/io.ts';
 import { saveFiles } from '../result-files/counterexample-files.ts';
 import { type Format, type OutputFile, STDOUT_PATH } from './option-values.ts';
@@ -83,7 +84,11 @@ export async function writeOutputs(
       const maxBytes = MAX_SUMMARY_BYTES - files.sizeOf(path);
       const text = await RENDERERS[format]({ ...results, suites }, maxBytes);
       const isDot = format === 'dot' || format === 'graph';
-      return isDot && path.endsWith('.svg') ? dotToSvg(text, graphviz) : text;
+      const image = imageFormatOf(path);
+      if (image === undefined)
+        return isDot && /\.svg$/i.test(path) ? dotToSvg(text, graphviz) : text;
+      if (isDot) return renderImage(text, image);
+      throw new Error(`${format} is a text format; for an image, use --output dot=${path}`);
     },
   }));
   const hasCommands = outputs.some(
@@ -91,8 +96,9 @@ export async function writeOutputs(
   );
   // The commands of a GitHub job share one summary file, so it is appended to.
   const summaries = outputs.flatMap(({ format, path }) => (format === 'summary' ? path : []));
-  const write = (path: string, text: string) => {
-    if (path === STDOUT_PATH) out.write(text, hasCommands);
+  const write = (path: string, text: string | Uint8Array) => {
+    if (typeof text !== 'string') files.write(path, text);
+    else if (path === STDOUT_PATH) out.write(text, hasCommands);
     else if (summaries.includes(path)) files.append(path, text);
     else files.write(path, text);
   };

@@ -9,7 +9,7 @@ import { deepScopesOf } from '../../language/spec/scopes.ts';
 import type { Selection } from '../../language/spec/selection.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
-import { createLocator } from '../../output/render/formats/source-locator.ts';
+import { createLocator, withSources } from '../../output/render/formats/source-locator.ts';
 import {
   suiteOfError,
   suiteOfFiles,
@@ -308,7 +308,7 @@ async function checkAndCompare(
   const scope = deepScopesOf(spec).find((name) => name === report.result.scope);
   const command = checkCommand(spec, { variant, scope });
   if (trace === undefined) return { report, command, files: [] };
-  const all = traceFiles(withRuleComments(trace, spec));
+  const all = traceFiles(withSources(withRuleComments(trace, spec), spec, false));
   const isEquivalent = traceEquivalence(trace, spec, files, signal);
   return { report, command, files: await compareFiles(all, request.update, files, isEquivalent) };
 }

@@ -4,8 +4,9 @@ import type { Spec } from '../../language/spec/spec.ts';
 import { suggestion } from '../../language/suggestions.ts';
 import { blockedToText } from '../../output/render/blocked-text.ts';
 import { withRuleComments } from '../../output/render/formats/rule-comments.ts';
+import { withSources } from '../../output/render/formats/source-locator.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
-import { traceToText } from '../../output/render/trace-text.ts';
+import { executionToText, traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
 import { accepts } from '../../search/check.ts';
@@ -43,14 +44,16 @@ export async function runReplay(
     : interruptible(io, (signal) => replaySchedule(saved, configuration, signal)));
   const trace =
     replayed.verdict === 'confirmed'
-      ? withRuleComments(replayed.trace, spec)
+      ? withSources(withRuleComments(replayed.trace, spec), spec)
       : hasSchedules
         ? replayed.current
         : saved;
   const text =
     trace === undefined
       ? `${spec.name}: the schedule of ${file}`
-      : traceToText(trace, { isWhole: true }) + blockedToText(trace, { isWhole: true });
+      : trace === saved
+        ? executionToText(saved, { isWhole: true })
+        : traceToText(trace, { isWhole: true }) + blockedToText(trace, { isWhole: true });
   io.out.write(replayReport(text, replayed, createColours(io.out.isTerminal)));
   // The file of a trace that the model no longer allows would claim a violation.
   const traces = trace !== undefined && replayed.verdict === 'confirmed' ? [trace] : [];
@@ -59,10 +62,15 @@ export async function runReplay(
   return replayed.verdict === 'confirmed' ? EXIT.ok : EXIT.violated;
 }
 
-/** @throws UsageError if there is no such file, or it is no trace */
-export function readTrace(file: string, files: Files): Trace {
+/**
+ * Reads a trace. A graph or a diagram stands for the JSON file beside it.
+ * @throws UsageError if there is no such file, or it is no trace
+ */
+export function readTrace(name: string, files: Files): Trace {
+  const file = name.replace(/\.(dot|svg)$/, '.json');
   const text = files.read(file);
   if (text !== undefined) return traceFromJson(text);
   const known = listSavedFiles(files).filter((path) => path.endsWith('.json'));
-  throw new UsageError(`The file ${file} does not exist.${suggestion(file, known)}`);
+  const reason = file === name ? '' : `${name} is only a drawing, and needs the trace beside it. `;
+  throw new UsageError(`${reason}The file ${file} does not exist.${suggestion(file, known)}`);
 }

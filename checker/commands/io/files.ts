@@ -33,7 +33,7 @@ export interface Files {
    * Writes a file, and creates missing folders. If this fails, an existing regular file stays as it was.
    * @throws Error if the file cannot be written
    */
-  write(path: string, text: string): void;
+  write(path: string, text: string | Uint8Array): void;
   /** Appends to a file, or creates it. @throws Error if this fails */
   append(path: string, text: string): void;
   /** The size of a file in bytes; 0 if there is none. */

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { ignoringErrors, thrownMessage } from '../../language/errors.ts';
+import { NO_EXCEPTION, NO_TASK_FAILURE } from '../../language/model/built-in-properties.ts';
 import type { Spec } from '../../language/spec/spec.ts';
 import { traceFromJson, traceToJson } from '../../output/render/trace-json.ts';
 import { PAGE_MARK } from '../../output/report/guarantees/spec-page.ts';
@@ -11,9 +12,9 @@ import type { Trace } from '../../search/trace/trace.ts';
 import type { Files } from '../io/files.ts';
 
 /** A file to be written or compared. `text` may throw, for instance if a diagram is too large. */
-export interface TextFile {
+export interface TextFile<Content = string> {
   readonly path: string;
-  text(): string | Promise<string>;
+  text(): Content | Promise<Content>;
 }
 
 /** The folder of the counterexamples, with one folder for each spec. */
@@ -58,7 +59,22 @@ export function primaryPath(trace: Trace, files: Files): string {
   const existing = trace.module === undefined ? undefined : files.read(`${path}.json`);
   return existing === undefined || existing.includes(`"module": ${JSON.stringify(trace.module)}`)
     ? path
-    : path.replace(COUNTEREXAMPLES, `${COUNTEREXAMPLES}/${fileNameOf(trace.module ?? '')}`);
+    : inFolderOfModule(path, trace.module ?? '');
+}
+
+const inFolderOfModule = (path: string, module: string): string =>
+  path.replace(COUNTEREXAMPLES, `${COUNTEREXAMPLES}/${fileNameOf(module)}`);
+
+/** The `module` of a spec's traces. */
+export const moduleOf = ({ file }: Spec): string | undefined =>
+  file?.startsWith('specs/') ? undefined : file;
+
+/** The JSON files in which a check of the original model may have saved a violation of these properties, or of a built-in one. */
+export function violationPaths(spec: Spec, properties: readonly string[]): readonly string[] {
+  const module = moduleOf(spec);
+  return [...new Set([...properties, NO_EXCEPTION, NO_TASK_FAILURE])]
+    .map((name) => `${pathOf(spec.name, name)}.json`)
+    .flatMap((path) => (module === undefined ? path : [path, inFolderOfModule(path, module)]));
 }
 
 /** The path for the files of a second counterexample of a check: that of a variant is named after its property, too. */
@@ -146,7 +162,7 @@ const EXTENSIONS = ['json', 'dot', 'svg'];
 
 /** Writes files. If one fails, its `failure` is set and the others are still written. */
 export async function saveFiles(
-  all: readonly TextFile[],
+  all: readonly TextFile<string | Uint8Array>[],
   files: Files,
 ): Promise<readonly SavedFile[]> {
   const saved: SavedFile[] = [];

@@ -1,10 +1,20 @@
-import type { ReplayResult } from '../../search/trace/replay.ts';
+import type { ReplayMismatch, ReplayResult } from '../../search/trace/replay.ts';
 import type { Colours } from './colours.ts';
 import { wrapAfter, wrapLines } from './layout.ts';
 
-/** Formats the output of the `replay` command: a saved trace, and then whether the current model still reproduces it. */
-export const replayReport = (trace: string, result: ReplayResult, ansi: Colours): string =>
-  [...wrapLines(trace), '', ...verdictLines(result, ansi), ''].join('\n');
+/** Formats the output of the `replay` command: a saved trace, and whether the current model still reproduces it. */
+export function replayReport(trace: string, result: ReplayResult, ansi: Colours): string {
+  const lead = result.verdict === 'differs' ? [ansi.bold(mismatchSummary(result)), ''] : [];
+  return [...lead, ...wrapLines(trace), '', ...verdictLines(result, ansi), ''].join('\n');
+}
+
+/** What has become of a trace that the model does not confirm, in a sentence. */
+export function mismatchSummary({ location }: ReplayMismatch): string {
+  if (location === 'property' || location === 'heading')
+    return 'The current model allows these steps, but no longer gives their verdict.';
+  const place = location === 'start' ? 'its initial state' : `step ${location}`;
+  return `The current model no longer allows this execution (${place}).`;
+}
 
 function verdictLines(result: ReplayResult, ansi: Colours): readonly string[] {
   if (result.verdict === 'confirmed' && result.isPartial)

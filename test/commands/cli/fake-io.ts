@@ -60,7 +60,7 @@ export async function run(
       write(path, text) {
         events.push(path);
         if (outside.isWritable?.(path) === false) throw new Error('ENOSPC: no space left');
-        files.set(path, text);
+        files.set(path, typeof text === 'string' ? text : Buffer.from(text).toString('latin1'));
       },
       append: (path, text) => void files.set(path, (files.get(path) ?? '') + text),
       sizeOf: (path) => files.get(path)?.length ?? 0,

@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { spawnSync } from 'node:child_process';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { run } from './fake-io.ts';
 import { smallSpecs } from './small-specs.ts';
 
@@ -43,6 +44,10 @@ test.each([
   const { code, out } = await replayed(from, to);
   expect(code).toBe(1);
   expect(out).toContain(said);
+  expect(out.split('\n')[0]).toBe(
+    `The current model no longer allows this execution (step ${said.at(-1)}).`,
+  );
+  expect(out).not.toContain('Violated');
 });
 
 test.each([
@@ -73,3 +78,33 @@ test.each([PATH, 'counterexamples/house/room/unlocked.json'])(
     expect(err).toBe(`The file ${nearly} does not exist. Did you mean ${path}?\n`);
   },
 );
+
+async function replayedWith(...args: readonly string[]) {
+  const { files } = await run(['check', 'room', '--variant', 'unlocked'], smallSpecs);
+  return run(['replay', ...args], smallSpecs, { files });
+}
+
+test('a graph stands for the trace beside it', async () => {
+  expect(await replayedWith(PATH.replace('.json', '.dot'))).toMatchObject({ code: 0 });
+  expect(await replayedWith('copy.dot')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('needs the trace beside it. The file copy.json'),
+  });
+});
+
+test.skipIf(spawnSync('dot', ['-V']).status !== 0)('Graphviz draws a PNG and a PDF', async () => {
+  const { files } = await replayedWith(PATH, '--output', 'dot=a.PNG', '--output', 'dot=a.pdf');
+  expect(files.get('a.PNG')?.slice(0, 4)).toBe('\x89PNG');
+  expect(files.get('a.pdf')?.slice(0, 4)).toBe('%PDF');
+});
+
+test.each([
+  ['dot', 'Install Graphviz, or end the name in .svg'],
+  ['mermaid', 'for an image, use --output dot=a.png'],
+])('without Graphviz, no %s text is written under the name of an image', async (format, advice) => {
+  vi.stubEnv('PATH', 'no-such-folder');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { out, files } = await replayedWith(PATH, '--output', `${format}=a.png`);
+  expect(files.has('a.png')).toBe(false);
+  expect(out.replaceAll(/\s+/g, ' ')).toContain(advice);
+});

@@ -33,10 +33,23 @@ export const tickets = spec(protocol({ name: 'tickets', rules, roles }), {
 
 test('a counterexample has the lines of its property and its handlers, and quotes the rule that it breaks', async () => {
   const project = projectWith({ 'tickets.ts': code });
-  const args = 'tickets --variant sells --workers 1 --output sarif=a.sarif'.split(' ');
+  const args =
+    'tickets --variant sells --workers 1 --output sarif=a.sarif --output dot=a.dot'.split(' ');
   const { out } = await started(args, 'check', {}, project);
   expect(out).toContain('The rule says “The office has no ticket.”\n');
-  const sarif = readFileSync(join(project, 'a.sarif'), 'utf8');
+  expect(out).toContain(
+    'See the property in specs/tickets.ts:24 and step 3 in specs/tickets.ts:19',
+  );
+  const read = (file: string) => readFileSync(join(project, file), 'utf8');
+  const tooltipsIn = (file: string) => read(file).match(/(?<=tooltip=")[^"]*/g);
+  expect(tooltipsIn('a.dot')).toEqual([18, 14, 19].map((line) => `specs/tickets.ts:${line}`));
+  const saved = 'counterexamples/tickets/sells';
+  expect(tooltipsIn(`${saved}.dot`)).toEqual(
+    ['ask', 'receive ask', 'receive ask'].map((name) => `specs/tickets.ts (${name})`),
+  );
+  expect(read(`${saved}.dot`)).not.toMatch(/\.ts:\d/);
+  expect(read(`${saved}.json`) + read(`${saved}.svg`)).not.toContain('tickets.ts');
+  const sarif = read('a.sarif');
   const [{ locations, codeFlows }] = JSON.parse(sarif).runs[0].results;
   const at = (startLine: number) => ({
     physicalLocation: { artifactLocation: { uri: 'specs/tickets.ts' }, region: { startLine } },
