@@ -26,6 +26,7 @@ import { replayPath } from './trace/build-trace.ts';
 import { type ModelExecution, statesOf } from './trace/execution.ts';
 import { exceptionAt } from './trace/failure.ts';
 import { confirmLasso } from './trace/lasso.ts';
+import { isGoalUnreachable } from './trace/liveness-goal.ts';
 import { finalInput } from './trace/replay.ts';
 import type { SearchPath } from './trace/trace.ts';
 
@@ -118,7 +119,19 @@ export function confirmPath(
     );
   }
   const status = isWitness(kind) ? 'reached' : 'violated';
-  return { name, kind, status, path, ...explanation, reason: explanation.reason };
+  const isHopeless =
+    path.loop === path.steps.length &&
+    !('isStuck' in explanation) &&
+    isGoalUnreachable(configuration, property, executions[0]!);
+  return {
+    name,
+    kind,
+    status,
+    path,
+    ...explanation,
+    reason: explanation.reason,
+    ...(isHopeless && { isGoalUnreachable: true }),
+  };
 }
 
 /** @throws ModelError naming a function that is impure in a state of these executions */

@@ -61,6 +61,8 @@ export interface CheckReport {
   readonly controlStop?: Stop | undefined;
   /** Whether the variant replaces rules, yet they return the original values in every step of the counterexample. */
   readonly isChangeUnused?: boolean;
+  /** Whether each violated property has its trace in the report. */
+  readonly showsAllViolations?: boolean;
   /** An execution that shows why the bounds leave a liveness property undecided. */
   readonly pruned?: PrunedExecution | undefined;
   /** Whether there is such an execution, but the search for it reached a limit. */

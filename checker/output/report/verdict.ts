@@ -269,11 +269,17 @@ function explainFailures(report: CheckReport, isTraceShown: boolean): readonly s
   return [
     ...all
       .sort((a, b) => Number(b === mainFailure) - Number(a === mainFailure))
-      .flatMap((property) =>
-        isTraceShown && property === mainFailure && property.path && !property.unconfirmed
-          ? failureSummary(property, report)
-          : failureText(property, report),
-      ),
+      .flatMap((property) => {
+        if (!isTraceShown || !property.path || property.unconfirmed)
+          return failureText(property, report);
+        if (property === mainFailure) return failureSummary(property, report);
+        const isShown =
+          report.showsAllViolations ||
+          JSON.stringify(property.path) === JSON.stringify(mainFailure?.path);
+        return isShown
+          ? failureText(property, report)
+          : `"${property.name}" also fails, in another execution (--keep-going shows it).`;
+      }),
     ...(outOfScope.length > 0 ? [notInScopeText(outOfScope, report)] : []),
     ...(isTypeError ? [NOT_TYPE_CHECKED] : []),
   ];
@@ -297,10 +303,16 @@ const NOT_TYPE_CHECKED =
 /** Summarises a counterexample whose reason is printed separately, and adds the facts that the reason omits. */
 function failureSummary(property: PropertyResult, report: CheckReport): readonly string[] {
   const { name, state, path } = property;
+  // The history variable only repeats the steps, which the author's reason has summed up.
+  const readsOnlyHistory = report
+    .traceOf(property)
+    ?.property.reads?.every((read) => read.split('.')[0] === 'history');
   const label = titleOf(property, report) === name ? '' : ` (${report.labels?.[name]})`;
   return [
     `"${name}"${label} fails ${path?.loop === undefined ? '' : 'in '}${traceLengthText(property, report)}.`,
-    ...(state === undefined ? [] : [`In the last state: ${reasonSummary(state)}.`]),
+    ...(state === undefined || readsOnlyHistory
+      ? []
+      : [`In the last state: ${reasonSummary(state)}.`]),
     ...(endsInStuttering(property)
       ? [explainStuttering(property, report).trim()].filter(Boolean)
       : []),
@@ -374,9 +386,14 @@ function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
 }
 
 /** Explains an execution that stutters forever. Unless it is deadlocked (`isStuck`), the property cannot already assume `weak(anyStep)`. */
-function explainStuttering({ isStuck }: PropertyResult, { result }: CheckReport): string {
+function explainStuttering(
+  { isStuck, isGoalUnreachable }: PropertyResult,
+  { result }: CheckReport,
+): string {
   // That finding already explains why a task cannot continue.
   if (result.diagnostics?.some(({ code }) => code === 'task-waits-forever')) return '';
+  if (isGoalUnreachable)
+    return ' From there, no steps without a fault or a restart can satisfy the property, so more fairness would not help.';
   return isStuck
     ? ' No step that changes the state is enabled there, so more fairness would not help.'
     : ' Actions without a fairness assumption may never happen. To assume that the system keeps taking steps, add { fairness: weak(anyStep) } to the property.';

@@ -66,10 +66,10 @@ test('the last step, its cause, the first dropped message and the faults are the
     ['loss', 'duplication', 'crash', 'restart'].includes(kind) ? at + 1 : [],
   );
   expect(faults).toHaveLength(4);
-  const [last, ...earlier] = faults.toReversed();
+  const [last, restart, ...earlier] = faults.toReversed();
   const discard = everyFault.steps.findIndex(({ transition }) => transition.kind === 'discard') + 1;
   const cause = everyFault.steps.at(-1)?.sentAt;
-  expect(ranked(everyFault).slice(0, 6)).toEqual([last, discard, cause, ...earlier]);
+  expect(ranked(everyFault).slice(0, 6)).toEqual([last, discard, cause, ...earlier, restart]);
 });
 
 test('a milestone of the spec comes next after the last step and a stale read', () => {
