@@ -8,6 +8,7 @@ import { withSources } from '../../output/render/formats/source-locator.ts';
 import { traceFromJson } from '../../output/render/trace-json.ts';
 import { executionToText, traceToText } from '../../output/render/trace-text.ts';
 import { createColours } from '../../output/report/colours.ts';
+import { fitTo } from '../../output/report/fit.ts';
 import { replayReport } from '../../output/report/replay-report.ts';
 import { accepts } from '../../search/check.ts';
 import { runInMacrotask } from '../../search/limits/macrotask.ts';
@@ -48,16 +49,18 @@ export async function runReplay(
       : hasSchedules
         ? replayed.current
         : saved;
-  const text =
-    trace === undefined
-      ? `${spec.name}: the schedule of ${file}`
-      : trace === saved
-        ? executionToText(saved, { isWhole: true })
-        : traceToText(trace, { isWhole: true }) + blockedToText(trace, { isWhole: true });
-  io.out.write(replayReport(text, replayed, createColours(io.out.isTerminal)));
+  const text = () => {
+    if (trace === undefined) return `${spec.name}: the schedule of ${file}`;
+    // The verdict of the saved trace is no longer true.
+    if (trace === saved) return executionToText(saved, { isWhole: true });
+    return traceToText(trace, { isWhole: true }) + blockedToText(trace, { isWhole: true });
+  };
+  io.out.write(
+    fitTo(io.out, () => replayReport(text(), replayed, createColours(io.out.isTerminal))),
+  );
   // The file of a trace that the model no longer allows would claim a violation.
   const traces = trace !== undefined && replayed.verdict === 'confirmed' ? [trace] : [];
-  const results = { traces, report: () => text, suites: () => [], results: [], configurations: [] };
+  const results = { traces, report: text, suites: () => [], results: [], configurations: [] };
   await writeOutputs({ outputs, format: 'text' }, results, io);
   return replayed.verdict === 'confirmed' ? EXIT.ok : EXIT.violated;
 }

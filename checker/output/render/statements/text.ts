@@ -1,5 +1,5 @@
 import type { Trace } from '../../../search/trace/trace.ts';
-import { maxLength, WIDTH } from '../../report/layout.ts';
+import { lineWidth, maxLength } from '../../report/layout.ts';
 import { foldStatements } from './folding.ts';
 
 /** Formats the statements of a trace against a real database for the terminal. A star marks those that are relevant to the violation. */
@@ -9,9 +9,9 @@ export function statementLines(trace: Trace, isWhole: boolean): readonly string[
   const lines = entries.flatMap(({ number = '', task, text, changes, note }) => {
     const line = `${note ? '*' : ' '}${String(number).padStart(3)}  ${task.padEnd(width)}${text}`;
     const joined = changes.length === 0 ? line : `${line}: ${changes.join(', ')}`;
-    const pieces = line.length <= WIDTH ? [line] : line.split(/ (?=→ )/);
+    const pieces = line.length <= lineWidth() ? [line] : line.split(/ (?=→ )/);
     const all = [
-      ...(joined.length <= WIDTH ? [joined] : [...pieces, ...changes]),
+      ...(joined.length <= lineWidth() ? [joined] : [...pieces, ...changes]),
       ...(note ? [`^ ${note}`] : []),
     ];
     return all.map((piece, index) => (index === 0 ? piece : ' '.repeat(6 + width) + piece));
