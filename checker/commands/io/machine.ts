@@ -11,6 +11,13 @@ export function allowedMegabytes(): number {
   return Math.min(constrained, totalmem()) / 2 ** 20;
 }
 
+/** The share of that memory that all searches may take together. */
+export const MEMORY_SHARE = 0.75;
+
+/** The default memory limit of the command, a queue worker and the library. */
+export const searchMegabytes = (megabytes = allowedMegabytes()): number =>
+  Math.max(1, Math.floor(MEMORY_SHARE * megabytes));
+
 /** The files in which Linux gives the CPU quota and period of a container: one in cgroup v2, two in v1. */
 const QUOTAS = [
   ['/sys/fs/cgroup/cpu.max'],

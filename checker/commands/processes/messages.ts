@@ -4,7 +4,8 @@
  */
 
 import { LimitReached, ModelError, UsageError } from '../../language/errors.ts';
-import type { Selection } from '../../language/spec/selection.ts';
+import type { Configuration } from '../../language/spec/configuration.ts';
+import { type Selection, selectionOf } from '../../language/spec/selection.ts';
 import {
   findDifferentInput,
   type InputDigests,
@@ -14,13 +15,32 @@ import type { CheckResult, SearchOptions } from '../../search/engine/result.ts';
 
 /** The spec, variant and settings to search, and the options of the search. */
 export interface SearchRequest extends Selection {
-  readonly options: Omit<SearchOptions, 'signal' | 'onProgress'>;
+  readonly options: Omit<SearchOptions, 'signal' | 'onProgress' | 'runOnIdleCore'>;
   /** For a worker of a queue: the id of the command, the specs that it may submit, and the inputs that this spec has there. */
   readonly origin?: {
     readonly command: string;
     readonly specs: readonly string[];
     readonly inputs: InputDigests;
   };
+}
+
+export function toRequest(
+  configuration: Configuration,
+  { signal, onProgress, runOnIdleCore, ...options }: SearchOptions,
+): SearchRequest {
+  return { ...selectionOf(configuration), options };
+}
+
+/** A child process asks its parent to run a search on an idle core. */
+export interface IdleCoreRequest {
+  readonly id: number;
+  readonly request: SearchRequest;
+}
+
+/** The parent's reply, which has no result if no core was idle. */
+export interface IdleCoreReply {
+  readonly id: number;
+  readonly result?: CheckResult | undefined;
 }
 
 /** The result of a search with the inputs on which it depends, or the error that it threw. */

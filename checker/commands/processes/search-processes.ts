@@ -2,8 +2,13 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
-import type { SearchRequest, SearchResponse } from './messages.ts';
+import {
+  type CheckResult,
+  RESULT_NOT_NEEDED,
+  type SearchProgress,
+} from '../../search/engine/result.ts';
+import { type Grant, PROCESS_MEGABYTES } from './allocator.ts';
+import type { IdleCoreReply, IdleCoreRequest, SearchRequest, SearchResponse } from './messages.ts';
 
 /** The number of characters of error output that are retained. */
 const MAX_ERROR_OUTPUT = 2000;
@@ -27,10 +32,19 @@ interface ChildProgram {
   readonly task: 'searches';
 }
 
-/** A message from `loading/child.mjs`: a `SearchResponse` as JSON, or the progress of the search. */
+/** A message from `loading/child.mjs`: a `SearchResponse` as JSON, the progress of the search, or its request for an idle core. */
 interface ChildMessage {
   readonly response?: string;
   readonly progress?: SearchProgress;
+  readonly forIdleCore?: IdleCoreRequest;
+}
+
+/** The options of a search that cannot be sent to its process. */
+export interface SearchHooks {
+  /** Stops the search, whose response then has the states so far. With the reason `RESULT_NOT_NEEDED` it ends the process. */
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: ((progress: SearchProgress) => void) | undefined;
+  readonly runOnIdleCore?: (request: SearchRequest) => Promise<CheckResult | undefined>;
 }
 
 /**
@@ -55,17 +69,17 @@ export class SearchProcesses {
 
   /**
    * Runs a search in an idle process that has loaded its program, or else in a new one, which replaces an idle one.
-   * @param signal stops the search, whose response then has the states so far; with the reason `RESULT_NOT_NEEDED` it ends the process
    * @returns a `SearchResponse` as JSON
-   * @throws Error if the process was killed
+   * @throws Error if the process was killed, which it also is if its grant is revoked
    */
   async run(
     script: string,
     request: SearchRequest,
-    signal?: AbortSignal,
-    onProgress: (progress: SearchProgress) => void = () => {},
+    grant: Grant,
+    hooks: SearchHooks,
   ): Promise<string> {
-    if (this.#isClosed) throw new Error(KILLED);
+    const signal = AbortSignal.any([hooks.signal ?? [], grant.revoked].flat());
+    if (this.#isClosed || signal.aborted) throw new Error(KILLED);
     // A file that the program read when it was loaded may have changed since an earlier command.
     const command = request.origin?.command;
     const index = this.#idle.findIndex(
@@ -75,17 +89,24 @@ export class SearchProcesses {
     if (reusable === undefined) this.#idle.shift()?.end();
     const child = reusable ?? new SearchProcess(script, this.#args, this.#onOutput);
     child.command = command;
-    const stop = () => (signal?.reason === RESULT_NOT_NEEDED ? child.end() : child.interrupt());
-    signal?.addEventListener('abort', stop);
+    const stop = () => (signal.reason === RESULT_NOT_NEEDED ? child.end() : child.interrupt());
+    signal.addEventListener('abort', stop);
     this.#busy.add(child);
     let isReusable = false;
+    // An idle process has no grant, so it must not keep much memory.
+    let isLarge = false;
+    const onProgress = (progress: SearchProgress) => {
+      isLarge = progress.megabytes > PROCESS_MEGABYTES;
+      grant.report(progress.megabytes);
+      hooks.onProgress?.(progress);
+    };
     try {
-      const response = await child.run(request, onProgress);
+      const response = await child.run(request, { ...hooks, onProgress });
       // The supervisor of an interrupted process ends it at the next signal, or if a function takes long.
-      isReusable = child.isRunning && !signal?.aborted && !ranOutOfMemory(response);
+      isReusable = child.isRunning && !signal.aborted && !isLarge && !ranOutOfMemory(response);
       return response;
     } finally {
-      signal?.removeEventListener('abort', stop);
+      signal.removeEventListener('abort', stop);
       this.#busy.delete(child);
       if (isReusable) this.#idle.push(child);
       else child.end();
@@ -98,13 +119,16 @@ export class SearchProcesses {
     for (const child of [...this.#busy, ...this.#idle]) child.end();
   }
 
+  get hasIdle(): boolean {
+    return this.#idle.length > 0;
+  }
+
   get isClosed(): boolean {
     return this.#isClosed;
   }
 }
 
-export const ranOutOfMemory = (response: string): boolean =>
-  response.includes('"stopped":"memory"');
+const ranOutOfMemory = (response: string): boolean => response.includes('"stopped":"memory"');
 
 /** One child process. */
 class SearchProcess {
@@ -133,7 +157,7 @@ class SearchProcess {
   }
 
   /** Runs a search. The response is a failure if the process ends by itself, even while it loads the program. */
-  run(request: SearchRequest, onProgress: (progress: SearchProgress) => void): Promise<string> {
+  run(request: SearchRequest, { onProgress, runOnIdleCore }: SearchHooks): Promise<string> {
     return new Promise((resolve, reject) => {
       const onEnd = (code: number | null) => {
         if (code === null || code === EXIT_INTERRUPTED) return reject(new Error(KILLED));
@@ -142,8 +166,11 @@ class SearchProcess {
           JSON.stringify({ failure, message: this.#errorOutput.trim() } satisfies SearchResponse),
         );
       };
-      const onMessage = ({ response, progress }: ChildMessage) => {
-        if (progress !== undefined) onProgress(progress);
+      const reply = async ({ id, request }: IdleCoreRequest) =>
+        this.#send({ id, result: await runOnIdleCore?.(request) });
+      const onMessage = ({ response, progress, forIdleCore }: ChildMessage) => {
+        if (progress !== undefined) onProgress?.(progress);
+        if (forIdleCore !== undefined) void reply(forIdleCore);
         if (response === undefined) return;
         this.#process.off('close', onEnd);
         this.#process.off('message', onMessage);
@@ -165,7 +192,7 @@ class SearchProcess {
   }
 
   /** Sends a message to `loading/child.mjs`. Errors are ignored, because the `close` event reports a process that has ended. */
-  #send(message: SearchRequest | 'SIGINT' | ChildProgram): void {
+  #send(message: SearchRequest | IdleCoreReply | 'SIGINT' | ChildProgram): void {
     this.#process.send(message, () => {});
   }
 }

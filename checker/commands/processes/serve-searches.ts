@@ -10,15 +10,24 @@ import {
   recordingBehaviour,
   recordValues,
 } from '../../search/diagnostics/hidden-state/program-inputs.ts';
-import type { SearchProgress } from '../../search/engine/result.ts';
+import type { SearchOptions, SearchProgress } from '../../search/engine/result.ts';
+import { startStopwatch } from '../../search/limits/stopwatch.ts';
 import type { Io } from '../io/io.ts';
-import { requireSameInputs, type SearchRequest, type SearchResponse } from './messages.ts';
+import {
+  type IdleCoreReply,
+  type IdleCoreRequest,
+  requireSameInputs,
+  type SearchRequest,
+  type SearchResponse,
+  toRequest,
+} from './messages.ts';
 
 /** Runs the searches that another process sends to this thread. */
 export function serveSearches(specs: readonly Spec[], io: Io): void {
-  parentPort?.on('message', async (request: SearchRequest | 'interrupt') => {
+  parentPort?.on('message', async (request: SearchRequest | IdleCoreReply | 'interrupt') => {
     // `onInterrupt` handles it.
     if (request === 'interrupt') return;
+    if ('id' in request) return awaitedReplies[request.id]?.(request.result);
     io.setTimeLimit(request.options.limits.seconds);
     const response = await handleRequest(request, specs, io);
     // `onInterrupt` calls `unref`, which would let this thread end.
@@ -35,10 +44,10 @@ async function handleRequest(
 ): Promise<SearchResponse> {
   const controller = new AbortController();
   const removeHandler = io.onInterrupt(() => controller.abort());
-  let lastReport = 0;
+  let sinceReport = startStopwatch();
   const onProgress = (progress: SearchProgress) => {
-    if (progress.seconds < lastReport + 1) return;
-    lastReport = progress.seconds;
+    if (sinceReport() < 1) return;
+    sinceReport = startStopwatch();
     parentPort?.postMessage({ progress });
   };
   try {
@@ -54,7 +63,9 @@ async function handleRequest(
     const configuration = configure(spec, request);
     const { signal } = controller;
     const runSearch = origin ? recordingBehaviour(checkConfiguration) : checkConfiguration;
-    const result = await runSearch(configuration, { ...request.options, onProgress, signal });
+    // The cores of a queue's worker belong to its jobs.
+    const options = { ...request.options, onProgress, signal, ...(!origin && { runOnIdleCore }) };
+    const result = await runSearch(configuration, options);
     return { result, inputs: inputsOf(spec.name) };
   } catch (error) {
     return toFailure(error);
@@ -62,6 +73,19 @@ async function handleRequest(
     removeHandler();
   }
 }
+
+/** The functions that await the parent's replies, by the id of their request. */
+const awaitedReplies: ((result: IdleCoreReply['result']) => void)[] = [];
+
+/** Asks the parent, which also stops that search together with this one. */
+const runOnIdleCore: NonNullable<SearchOptions['runOnIdleCore']> = (configuration, options) =>
+  new Promise((resolve) => {
+    const id = awaitedReplies.push(resolve) - 1;
+    const forIdleCore: IdleCoreRequest = { id, request: toRequest(configuration, options) };
+    // The reply may be all that this thread is waiting for.
+    parentPort?.ref();
+    parentPort?.postMessage({ forIdleCore });
+  });
 
 function toFailure(error: unknown): SearchResponse {
   const isKnown =

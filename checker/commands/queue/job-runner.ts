@@ -1,14 +1,11 @@
-/**
- * The part of `holds worker` that runs a job: it fetches the program from Redis and searches in a child process, within a share of the
- * memory.
- */
+/** The part of `holds worker` that runs a job: it fetches the program from Redis and searches in a child process. */
 
 import type { Redis } from 'ioredis';
 import { RESULT_NOT_NEEDED, type SearchProgress } from '../../search/engine/result.ts';
+import type { Allocator, Grant } from '../processes/allocator.ts';
 import type { SearchRequest, SearchResponse } from '../processes/messages.ts';
-import { ranOutOfMemory, type SearchProcesses } from '../processes/search-processes.ts';
+import type { SearchProcesses } from '../processes/search-processes.ts';
 import { commandKey, programKey, type SearchJob } from './job.ts';
-import { Semaphore } from './semaphore.ts';
 
 /** The time between checks whether a command still waits, in milliseconds. */
 const POLL_INTERVAL = 2000;
@@ -17,34 +14,20 @@ const POLL_INTERVAL = 2000;
 export class JobRunner {
   readonly #redis: Redis;
   readonly #version: string;
-  readonly #concurrency: number;
-  readonly #megabytes: number;
-  readonly #memory: Semaphore;
+  readonly #allocator: Allocator;
   readonly #processes: SearchProcesses;
   /** The script of the last program, and its digest. */
   #cached: { readonly program: string; readonly script: string } | undefined;
 
-  /**
-   * @param concurrency the maximum number of searches at a time
-   * @param megabytes the memory of all searches together
-   */
-  constructor(
-    redis: Redis,
-    version: string,
-    concurrency: number,
-    megabytes: number,
-    processes: SearchProcesses,
-  ) {
+  constructor(redis: Redis, version: string, allocator: Allocator, processes: SearchProcesses) {
     this.#redis = redis;
     this.#version = version;
-    this.#concurrency = concurrency;
-    this.#megabytes = megabytes;
+    this.#allocator = allocator;
     this.#processes = processes;
-    this.#memory = new Semaphore(concurrency);
   }
 
   /**
-   * Runs a search with its share of the memory, and again with all memory if that was too little.
+   * Runs a search, and repeats it on the main core if other searches needed its memory.
    * @param onProgress is called once a second
    * @returns a `SearchResponse` as JSON; empty if the command that submitted the search has ended
    * @throws Error if the process of the search was killed
@@ -53,21 +36,23 @@ export class JobRunner {
     const { version, question: request } = job;
     if (version !== this.#version) return versionMismatch(version, this.#version);
     const { megabytes = Infinity } = request.options.limits;
-    const maxMegabytes = Math.min(megabytes, this.#megabytes);
-    const share = Math.floor(this.#megabytes / this.#concurrency);
-    const search = (shares: number, memory: number) =>
-      this.#memory.withPermits(shares, () =>
-        this.#search(job, withMemory(request, memory), onProgress),
-      );
-    const response = await search(1, Math.min(maxMegabytes, share));
-    return maxMegabytes > share && ranOutOfMemory(response)
-      ? search(this.#concurrency, maxMegabytes)
-      : response;
+    const allocator = this.#allocator;
+    const limited = withMemory(request, Math.min(megabytes, allocator.megabytes));
+    const search = (grant: Grant) =>
+      this.#search(job, limited, grant, onProgress).finally(() => grant.release());
+    const spare = allocator.isMainFree ? undefined : allocator.trySpare();
+    try {
+      if (spare) return await search(spare);
+    } catch (error) {
+      if (!spare?.revoked.aborted) throw error;
+    }
+    return search(await allocator.main());
   }
 
   async #search(
     { run: commandId, program }: SearchJob,
     request: SearchRequest,
+    grant: Grant,
     onProgress: (progress: SearchProgress) => void,
   ): Promise<string> {
     const script = (await this.#isWaiting(commandId)) ? await this.#fetchScript(program) : null;
@@ -78,7 +63,10 @@ export class JobRunner {
     // The worker reports errors of the server.
     const timer = setInterval(() => poll().catch(() => {}), POLL_INTERVAL);
     try {
-      return await this.#processes.run(script, request, controller.signal, onProgress);
+      return await this.#processes.run(script, request, grant, {
+        signal: controller.signal,
+        onProgress,
+      });
     } catch (error) {
       if (await this.#isWaiting(commandId)) throw error;
       return '';

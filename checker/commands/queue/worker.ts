@@ -7,18 +7,13 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { UsageError } from '../../language/errors.ts';
 import { ON_SIGNAL, STOPS_SEARCH } from '../../loading/shared-status.mjs';
 import { commandLine, setPackageRunner } from '../../output/report/command-line.ts';
-import { allowedCores, allowedMegabytes } from '../io/machine.ts';
+import { allowedCores, searchMegabytes } from '../io/machine.ts';
 import { holdsVersion } from '../io/version.ts';
+import { Allocator, usableCores } from '../processes/allocator.ts';
 import { SearchProcesses } from '../processes/search-processes.ts';
 import { connect } from './connection.ts';
 import { MAX_ATTEMPTS, QUEUE, SEARCH_JOB, type SearchJob } from './job.ts';
 import { JobRunner } from './job-runner.ts';
-
-/** The part of the machine's memory that all searches may take together. */
-const MEMORY_SHARE = 0.75;
-
-/** The minimum memory for each search in megabytes, unless `--searches` is set. */
-const MIN_MEGABYTES = 1024;
 
 /** A worker that has not renewed its lock for this time counts as dead, in milliseconds. */
 const LOCK_TIME = 10_000;
@@ -40,13 +35,17 @@ Options:
 async function runWorker(args: readonly string[]): Promise<void> {
   if (args.includes('--help') || args.includes('-h'))
     return void process.stdout.write(`${USAGE}\n`);
-  const megabytes = Math.floor(MEMORY_SHARE * allowedMegabytes());
+  const megabytes = searchMegabytes();
   const { url, searches, disk } = parseArguments(args);
-  const concurrency =
-    searches ?? Math.max(1, Math.min(allowedCores(), Math.floor(megabytes / MIN_MEGABYTES)));
+  const concurrency = searches ?? usableCores(allowedCores(), megabytes);
   const { bullmq, redis, options, address, describeError } = await connect(url, log);
   const processes = new SearchProcesses((text) => log(text.trimEnd()));
-  const runner = new JobRunner(redis, holdsVersion(), concurrency, megabytes, processes);
+  const runner = new JobRunner(
+    redis,
+    holdsVersion(),
+    new Allocator(concurrency, megabytes),
+    processes,
+  );
   const worker = new bullmq.Worker<SearchJob, string>(
     QUEUE,
     async (job, token) => {

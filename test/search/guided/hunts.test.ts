@@ -25,6 +25,7 @@ import { stateSearch } from '../../../checker/search/state-search.ts';
 import { inSyncReplicasSpec } from '../../bench/models/in-sync-replicas.ts';
 import { slateSpec } from '../../bench/models/slate-spec.ts';
 import { checkCommand, run } from '../../commands/cli/fake-io.ts';
+import { clocks } from '../../output/report/next-steps/drafts.ts';
 import { searching, withoutCosts } from '../../reference/agreement.ts';
 
 const jsonOf = async (checked: Spec, ...args: readonly string[]) =>
@@ -75,10 +76,10 @@ async function huntOnce(configuration: Configuration, options: Partial<SearchOpt
 
 describe('deep bugs', () => {
   test('the plain command finds one, at the same point in every run, and does not call it shortest', async () => {
-    const { code, out } = await checkCommand(race, '--max-states', '100000', '--details');
+    const { code, out } = await checkCommand(race, '--max-states', '1000000', '--details');
     expect(code).toBe(1);
     expect(out).toMatch(/after 60 steps \(.*may not be the shortest\)/);
-    const json = await jsonOf(race, '--max-states', '100000');
+    const json = await jsonOf(race, '--max-states', '1000000');
     expect(json).toMatchObject({ complete: false, properties: [{ mayNotBeShortest: true }] });
     expect(out).toContain(`${json.states.toLocaleString('en-US')} distinct states`);
   });
@@ -86,7 +87,7 @@ describe('deep bugs', () => {
   test('a hunt changes nothing in a pass, and does not count towards the state limit', async () => {
     const short = configure(race, { set: { length: 5 } });
     const limits = { states: 6 ** 4 };
-    const plain = await checkConfiguration(short, searching('bfs', { limits }));
+    const plain = await checkConfiguration(short, searching('bfs', { limits, purpose: 'verdict' }));
     const hunted = await huntOnce(short, { limits });
     expect(hunted).toMatchObject({ outcome: 'holds', states: 6 ** 4 });
     expect(withoutCosts(hunted)).toEqual(withoutCosts(plain));
@@ -104,18 +105,58 @@ describe('deep bugs', () => {
   });
 });
 
+describe('a hunt on another core', () => {
+  /** Searches with one hunt at the very start, which `run` performs. */
+  function huntElsewhere(
+    configuration: Configuration,
+    run: NonNullable<SearchOptions['runOnIdleCore']>,
+    options: Partial<SearchOptions> = {},
+  ) {
+    return huntOnce(configuration, {
+      ...options,
+      runOnIdleCore(...hunt) {
+        huntSchedule.interval = Infinity;
+        return run(...hunt);
+      },
+    });
+  }
+
+  test('is cancelled by a complete pass', async () => {
+    let signal: AbortSignal | undefined;
+    const result = await huntElsewhere(configure(race, { set: { length: 3 } }), (_, options) => {
+      signal = options.signal;
+      return new Promise(() => {});
+    });
+    expect([result.outcome, signal?.aborted]).toEqual(['holds', true]);
+  });
+
+  test('is awaited at a state limit, and wins with the counts at which it was due', async () => {
+    const options = { limits: { states: 500 } };
+    const paused = await huntOnce(configure(race), options);
+    const search = vi.spyOn(stateSearch, 'search');
+    onTestFinished(() => search.mockRestore());
+    const afterTheSearch: typeof checkConfiguration = async (...hunt) => {
+      await search.mock.results[0]!.value;
+      return checkConfiguration(...hunt);
+    };
+    const late = await huntElsewhere(configure(race), afterTheSearch, options);
+    expect(late).toMatchObject({ outcome: 'violated', states: 5 });
+    expect(withoutCosts(late)).toEqual(withoutCosts(paused));
+  });
+});
+
 describe('the limits of hunts', () => {
   test('a hunt leaves memory for the search, and inherits its layout', async () => {
     const search = vi.spyOn(stateSearch, 'search');
     onTestFinished(() => search.mockRestore());
-    await huntOnce(configure(race), {
+    await huntOnce(configure(clocks({})), {
       engine: 'plain',
       limits: { states: 100, megabytes: 40_000 },
     });
     expect(search.mock.calls[1]?.[1]).toMatchObject({
       round: { kind: 'chains' },
       limits: { megabytes: 30_000 },
-      layout: { split: { at: 8 } },
+      layout: { split: { clock: expect.any(Number) } },
     });
   });
 

@@ -54,7 +54,7 @@ function search(
     properties: [invariant('small', ({ table }) => table['a']!.n <= SIZE)],
   });
   return withSizeLimits({ minMisses: 16, unsharedValues: 16 }, () =>
-    searchSpec(small, { engine: 'auto', isControl: true }),
+    searchSpec(small, { engine: 'auto', purpose: 'control' }),
   );
 }
 
