@@ -189,7 +189,7 @@ export function ignoringErrors<Result>(compute: () => Result): Result | undefine
 /** @param maker the function whose result was spread into another call of it */
 export const cannotSpread = (maker: string): ModelError =>
   new ModelError(
-    `A finished ${maker} cannot be spread into ${maker}(…). Edit a copy of its file, or share the parts of its definition. See docs/how-to/changing-a-model-of-the-catalogue.md.`,
+    `A finished ${maker} cannot be spread into ${maker}(…). Edit a copy of its file, or share the parts of its definition. See docs/how-to/changing-a-model-of-the-catalogue.md in the folder of Holds.`,
   );
 
 export const TWO_COPIES =

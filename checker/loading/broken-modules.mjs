@@ -79,7 +79,7 @@ function catalogueAdvice(path, text) {
   const remedy = existsSync(`${CHECKER}examples`)
     ? `Copy it into your project: npx holds init --example ${example}`
     : 'In a clone, import it by a relative path.';
-  return `\nThe package does not export the catalogue. ${remedy}\nSee docs/how-to/changing-a-model-of-the-catalogue.md.`;
+  return `\nThe package does not export the catalogue. ${remedy}\nSee docs/how-to/changing-a-model-of-the-catalogue.md in the folder of Holds.`;
 }
 
 function encodingErrorOf(module) {

@@ -30,7 +30,7 @@ describe.each([
 
   test('reports use the current names', async () => {
     const { out } = await checkWith('--details');
-    expect(out).toMatch(/scopes +maxSteps\n.*\n +current +≤ 2\n/);
+    expect(out).toMatch(/scope .* maxSteps .*\n.*\n +current +2 /);
     expect(out).toContain('--set maxSteps=4');
     expect(out).not.toMatch(/interruptions|answers/);
   });

@@ -162,7 +162,7 @@ describe('other features', () => {
     };
     const variants = { 'two-traitors': { set: { traitors: 2 }, violates: 'agreement' } };
     const { text } = await checkCommand(voting({ model: { parameters }, settings: { variants } }));
-    expect(text).toContain('(try --set rounds=2)');
+    expect(text).toContain('(--set rounds=2)');
   });
 
   test('messages may contain symmetric values', async () => {
@@ -311,7 +311,7 @@ describe('the fault byzantine points to adversary', () => {
 
   test('after a pass', async () => {
     expect((await checkCommand(lying)).text).toMatch(
-      /HOLDS.*sends only the fixed alphabet.*use adversary/,
+      /sends only the fixed alphabet.*use adversary.*HOLDS/,
     );
   });
 

@@ -123,7 +123,7 @@ describe('the budget', () => {
   test('is 3 by default, and the verdict names it', async () => {
     const report = await reportOf(never('. . . .', beat));
     expect(report).toContain('4 distinct states');
-    expect(report).toMatch(/HOLDS.*within its budget of timer firings, timeouts=3/);
+    expect(report).toMatch(/within its budget of timer firings, timeouts=3.*HOLDS/);
     await expect(never('. . . .', beat)).toHold();
     expect(await outcomeOf(never('. . . .', beat), { set: { timeouts: 4 } })).toBe('violated');
   });

@@ -97,6 +97,6 @@ describe('a rule that a property calls', () => {
   ])('explains why the variant holds, if %s calls it', async (_, subject) => {
     const { code, text } = await reportOf(subject, '--variant', 'lax');
     expect(code).toBe(1);
-    expect(text.slice(text.indexOf('HOLDS'))).toContain(SEEN);
+    expect(text.slice(text.indexOf('Search:'))).toContain(SEEN);
   });
 });
