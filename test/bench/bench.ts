@@ -7,6 +7,7 @@ import { CASES } from './cases.ts';
 import { DEEP_BUG_NAMES, measureDeepBugs } from './deep-bugs.ts';
 import { type Figures, writeFigures } from './figures.ts';
 import { measure } from './measure.ts';
+import { compareWithNaive, NAIVE_CASES } from './naive/compare.ts';
 import { PEER_CASES } from './peers/cases.ts';
 import { PeerError, type PeerPaths } from './peers/checkers.ts';
 import { compareWithPeers } from './peers/compare.ts';
@@ -51,6 +52,7 @@ function shown(name: string, figures: object): string {
 
 interface Options extends PeerPaths {
   readonly peers?: true;
+  readonly naive?: true;
   readonly only?: readonly string[];
   readonly against?: string;
   readonly pairs: string;
@@ -63,8 +65,16 @@ const values = new Command('npm run bench --')
   .description('Measures searches as whole commands, with the default number of workers.')
   .option('--only <text...>', 'only cases whose names contain one of these')
   .option('--against <commit>', 'compares time and memory with an earlier commit')
-  .option('--pairs <n>', 'with --against: how often each case is measured in both', '3')
+  .option('--pairs <n>', 'with --against or --naive: how often each case is measured in both', '3')
   .option('--workers <1,2,4,8>', 'only the time, with each number of workers')
+  .addOption(
+    new Option('--naive', 'compares one worker with a naive search').conflicts([
+      'against',
+      'workers',
+      'json',
+      'peers',
+    ]),
+  )
   .addOption(
     new Option('--peers', 'compares with TLC, and with spin from the PATH').conflicts([
       'against',
@@ -80,6 +90,9 @@ const values = new Command('npm run bench --')
     new Option('--raft <folder>', 'a checkout of ongardie/raft.tla').implies({ peers: true }),
   )
   .addOption(
+    new Option('--pingcap <folder>', 'a checkout of pingcap/tla-plus').implies({ peers: true }),
+  )
+  .addOption(
     new Option(
       '--write',
       'puts the figures of all cases into docs/explanations/performance.md',
@@ -91,6 +104,7 @@ const values = new Command('npm run bench --')
     `\nCases:\n  ${[...Object.keys(CASES), TRANSACTIONS, ...DEEP_BUG_NAMES].join('\n  ')}`,
   )
   .addHelpText('after', `\nCases of --peers:\n  ${Object.keys(PEER_CASES).join('\n  ')}`)
+  .addHelpText('after', `\nCases of --naive:\n  ${Object.keys(NAIVE_CASES).join('\n  ')}`)
   .allowExcessArguments(false)
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
   .parse()
@@ -162,6 +176,12 @@ async function measureAll(texts: readonly string[]): Promise<void> {
 try {
   const texts = values.only ?? [''];
   if (values.peers) await compareWithPeers(casesWith(texts, PEER_CASES), values);
+  else if (values.naive)
+    await compareWithNaive(
+      casesWith(texts, NAIVE_CASES),
+      numbersIn('--pairs', values.pairs)[0]!,
+      values.write,
+    );
   else if (values.workers !== undefined)
     await measureWorkers(casesWith(texts, CASES), numbersIn('--workers', values.workers));
   else if (values.against !== undefined) await compareAll(casesWith(texts, CASES), values.against);

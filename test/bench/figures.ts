@@ -36,7 +36,10 @@ export function machine(): string {
 }
 
 /** Replaces one of the generated parts of `docs/explanations/performance.md`. */
-export function writeBlock(name: 'figures' | 'comparison', lines: readonly string[]): void {
+export function writeBlock(
+  name: 'figures' | 'comparison' | 'baseline',
+  lines: readonly string[],
+): void {
   const [begin, end] = [`<!-- begin of the ${name} -->`, `<!-- end of the ${name} -->`];
   const [before, rest] = readFileSync(PAGE, 'utf8').split(begin);
   const [, after] = rest?.split(end) ?? [];

@@ -1,7 +1,11 @@
 import { MODELS } from '../cases.ts';
 
 /** The repositories with TLC's models, by the option that gives the path of a checkout. */
-export const CHECKOUTS = { examples: 'tlaplus/Examples', raft: 'ongardie/raft.tla' } as const;
+export const CHECKOUTS = {
+  examples: 'tlaplus/Examples',
+  raft: 'ongardie/raft.tla',
+  pingcap: 'pingcap/tla-plus',
+} as const;
 
 /** One model, with the same states and properties for each checker. */
 export interface PeerCase {
@@ -67,6 +71,10 @@ export const PEER_CASES: Readonly<Record<string, PeerCase>> = {
   'liveness with a bound: EWD687a': {
     holds: `${MODELS}/ewd687a.ts`,
     tlc: { module: 'BoundedEWD687a', checkout: 'examples', folder: 'specifications/ewd687a' },
+  },
+  'objects and arrays: Percolator': {
+    holds: `${MODELS}/percolator.ts`,
+    tlc: { module: 'MCPercolator', checkout: 'pingcap', folder: 'Percolator' },
   },
   'one value: eight puzzle': {
     holds: `${MODELS}/eight-puzzle.ts`,

@@ -36,6 +36,8 @@ export interface PeerPaths {
   readonly examples?: string;
   /** A checkout of ongardie/raft.tla. */
   readonly raft?: string;
+  /** A checkout of pingcap/tla-plus. */
+  readonly pingcap?: string;
 }
 
 /** A peer failed, or counted other states than Holds. */
