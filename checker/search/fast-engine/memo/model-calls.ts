@@ -80,8 +80,8 @@ export class ModelCalls {
   }
 
   /**
-   * The function that memoisation helps least in a search, if there is one worth naming. A `forEach` that has a faster spelling comes first
-   * and needs fewer calls, because each of them runs the action for every member.
+   * The function that takes the most work despite memoisation, if the counts show one: it has most of all calls, or the most calls and reads a
+   * whole collection in them. A `forEach` that has a faster spelling needs fewer calls, because each runs the action for every member.
    */
   hottestIn(
     states: number,
@@ -91,7 +91,11 @@ export class ModelCalls {
       count > states / (selectors.size > 0 ? 10 : 2);
     const hottest =
       all.find(([, { wholeReads }]) => wholeReads.selectors.size > 0 && readsAll(wholeReads)) ??
-      all.find(([, { calls }]) => calls > states / 2);
+      all
+        .slice(0, 1)
+        .find(([, { calls, wholeReads }]) =>
+          readsAll(wholeReads) ? calls > states / 2 : calls > Math.max(states, this.runs) / 2,
+        );
     if (hottest === undefined) return undefined;
     const [location, { wholeReads }] = hottest;
     return { location, reason: readsAll(wholeReads) ? wholeReads.explain?.() : undefined };

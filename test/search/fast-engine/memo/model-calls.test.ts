@@ -40,3 +40,12 @@ test('after the first calls a non-empty result is still tested if the function h
   expect(calls.sampled).toEqual([called.location]);
   expect(() => calls.call(called, () => [++runs])).toThrow('returned different results');
 });
+
+test('a function is named as the slow one only if it stands out', () => {
+  const calls = new ModelCalls(new globalThis.Map());
+  const call = (location: string) => calls.call({ location, keyOf: String }, () => true);
+  for (const location of ['types', 'send', 'receive']) call(location);
+  expect(calls.hottestIn(1)).toBeUndefined();
+  for (const location of ['send', 'send']) call(location);
+  expect(calls.hottestIn(1)?.location).toBe('send');
+});

@@ -15,10 +15,13 @@ const real: Votes = Map([
 ]);
 
 /** The same map, as a function of a model sees it: each key is a slot, and read when it is needed. */
-function tracked(): Votes {
+function tracked(reads: number[] = []): Votes {
   const values = new Interner();
   const ids = [0, 1, 2].map((vote) => values.idOf(vote));
-  const read = (slot: number) => ids[slot] ?? -1;
+  const read = (slot: number) => {
+    reads.push(slot);
+    return ids[slot] ?? -1;
+  };
   return TrackedProcessMap.mapOf({
     field: {
       name: 'votes',
@@ -231,4 +234,10 @@ test('every method of a Map is called', () => {
     for (const name of Object.getOwnPropertyNames(one))
       if (/^(?!constructor)[a-z]/.test(name)) methods.add(name);
   expect([...methods].sort()).toEqual([...Object.keys(CALLS), ...OTHERS].sort());
+});
+
+test('setIn reads only the process that it changes', () => {
+  const reads: number[] = [];
+  expect(tracked(reads).setIn([q], 7).getIn([q])).toBe(7);
+  expect(Set(reads).toArray()).toEqual([1]);
 });
