@@ -11,29 +11,38 @@ import {
   recordValues,
 } from '../../search/diagnostics/hidden-state/program-inputs.ts';
 import type { SearchOptions, SearchProgress } from '../../search/engine/result.ts';
+import { runInMacrotask } from '../../search/limits/macrotask.ts';
 import { startStopwatch } from '../../search/limits/stopwatch.ts';
+import { replayTrace } from '../../search/trace/replay.ts';
 import type { Io } from '../io/io.ts';
 import {
+  type FailureResponse,
   type IdleCoreReply,
   type IdleCoreRequest,
+  type ReplayResponse,
   requireSameInputs,
   type SearchRequest,
   type SearchResponse,
+  type TraceRequest,
   toRequest,
 } from './messages.ts';
 
 /** Runs the searches that another process sends to this thread. */
 export function serveSearches(specs: readonly Spec[], io: Io): void {
-  parentPort?.on('message', async (request: SearchRequest | IdleCoreReply | 'interrupt') => {
-    // `onInterrupt` handles it.
-    if (request === 'interrupt') return;
-    if ('id' in request) return awaitedReplies[request.id]?.(request.result);
-    io.setTimeLimit(request.options.limits.seconds);
-    const response = await handleRequest(request, specs, io);
-    // `onInterrupt` calls `unref`, which would let this thread end.
-    parentPort?.ref();
-    parentPort?.postMessage({ response: JSON.stringify(response) });
-  });
+  parentPort?.on(
+    'message',
+    async (request: SearchRequest | TraceRequest | IdleCoreReply | 'interrupt') => {
+      // `onInterrupt` handles it.
+      if (request === 'interrupt') return;
+      if ('id' in request) return awaitedReplies[request.id]?.(request.result);
+      const response = await ('trace' in request
+        ? replay(request, specs)
+        : handleRequest(request, specs, io));
+      // `onInterrupt` calls `unref`, which would let this thread end.
+      parentPort?.ref();
+      parentPort?.postMessage({ response: JSON.stringify(response) });
+    },
+  );
 }
 
 /** Runs a search with the specs of this program. An error becomes a failure response. */
@@ -42,6 +51,7 @@ async function handleRequest(
   specs: readonly Spec[],
   io: Io,
 ): Promise<SearchResponse> {
+  io.setTimeLimit(request.options.limits.seconds);
   const controller = new AbortController();
   const removeHandler = io.onInterrupt(() => controller.abort());
   let sinceReport = startStopwatch();
@@ -55,11 +65,7 @@ async function handleRequest(
     recordValues(specs.filter(({ name }) => origin?.specs.includes(name)));
     // This comes first, because a spec fails to load if a file is missing.
     requireSameInputs(request.spec, origin?.inputs ?? {});
-    const spec = specs.find(({ name }) => name === request.spec);
-    if (spec === undefined)
-      throw new UsageError(
-        `The spec ${request.spec} could not be loaded in the process that was to search it. Does it need a file or a service that is missing there?`,
-      );
+    const spec = loadedSpec(specs, request.spec);
     const configuration = configure(spec, request);
     const { signal } = controller;
     const runSearch = origin ? recordingBehaviour(checkConfiguration) : checkConfiguration;
@@ -87,7 +93,20 @@ const runOnIdleCore: NonNullable<SearchOptions['runOnIdleCore']> = (configuratio
     parentPort?.postMessage({ forIdleCore });
   });
 
-function toFailure(error: unknown): SearchResponse {
+const replay = ({ trace }: TraceRequest, specs: readonly Spec[]): Promise<ReplayResponse> =>
+  runInMacrotask(() =>
+    replayTrace(trace, configure(loadedSpec(specs, trace.spec), { set: trace.parameters })),
+  ).catch(toFailure);
+
+function loadedSpec(specs: readonly Spec[], name: string): Spec {
+  const spec = specs.find((candidate) => candidate.name === name);
+  if (spec !== undefined) return spec;
+  throw new UsageError(
+    `The spec ${name} could not be loaded in the process that was to search it. Does it need a file or a service that is missing there?`,
+  );
+}
+
+function toFailure(error: unknown): FailureResponse {
   const isKnown =
     error instanceof ModelError || error instanceof UsageError || error instanceof LimitReached;
   if (isKnown) return { failure: error.name, message: messageWithStack(error) };
