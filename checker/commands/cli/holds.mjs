@@ -89,7 +89,9 @@ function resolveModuleArgument(argument) {
 
 /** The module that a trace file names, whose spec is not in specs/; undefined if there is none. */
 function moduleOfTrace(commandArgs) {
-  const file = commandArgs.find((argument) => argument.endsWith('.json') && existsSync(argument));
+  const file = commandArgs
+    .map((argument) => argument.replace(/\.(dot|svg)$/, '.json'))
+    .find((argument) => argument.endsWith('.json') && existsSync(argument));
   if (file === undefined || !['replay', 'explore'].includes(command)) return undefined;
   try {
     const { module } = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''));
