@@ -83,6 +83,7 @@ const RULES: {
   parts: firstDefined,
   readsEnvironment: firstDefined,
   hashBits: firstDefined,
+  heapLimit: firstDefined,
   memoryNeeded: firstDefined,
   hotFunction: firstDefined,
 

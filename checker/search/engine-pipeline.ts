@@ -52,7 +52,7 @@ export async function searchWithEngine(
   const restoreBuiltIns = patchBuiltIns();
   try {
     const monitored = await monitorOf(model)(
-      engine,
+      withHeapLimit(engine),
       instrumented,
       configuration.properties,
       options,
@@ -102,6 +102,16 @@ export async function searchWithEngine(
     restoreBuiltIns();
   }
 }
+
+/** Makes an engine record the limit of the heap if it has filled it. */
+const withHeapLimit = (engine: Engine): Engine => ({
+  async explore(configuration, options) {
+    const full: { heapLimit?: number } = {};
+    const onFullHeap = (heapLimit: number) => Object.assign(full, { heapLimit });
+    const exploration = await engine.explore(configuration, { ...options, onFullHeap });
+    return { ...exploration, ...full };
+  },
+});
 
 /**
  * The results after the audit of a complete search by the fast engine, with any violation that the engine has missed.

@@ -28,5 +28,7 @@ test('a search whose heap is full ends with a report', { timeout: 240_000, retry
   expect(code).toBe(3);
   expect(out).toContain('INCONCLUSIVE  lists');
   expect(out).toContain('The search ran out of memory');
+  expect(out).toContain('NODE_OPTIONS=--max-old-space-size=192');
+  expect(out).not.toContain('--memory');
   expect(out).not.toContain(' holds');
 });

@@ -148,8 +148,10 @@ function explainUnfinished(report: CheckReport): readonly string[] {
 const isLivenessCutOff = ({ complete, isUnchecked, frontier }: CheckResult): boolean =>
   (complete || isUnchecked === true) && frontier !== undefined;
 
-function limitName({ stopped }: CheckResult): string {
+function limitName({ stopped, heapLimit }: CheckResult): string {
   if (stopped === 'time') return 'the time limit (--max-seconds)';
+  if (stopped === 'memory' && heapLimit !== undefined)
+    return `the JavaScript heap's limit of ${count(heapLimit)} MB (NODE_OPTIONS=--max-old-space-size)`;
   return stopped === 'memory' ? 'the memory limit (--memory)' : 'the interruption';
 }
 
@@ -506,6 +508,8 @@ function explainStop(report: CheckReport): string {
   const { result, limits, seed, hasTimeBudget, declaredLimit } = report;
   if (declaredLimit !== undefined && exceedsDeclaredLimit(report))
     return declaredLimitText(declaredLimit, unitOf(result));
+  if (result.stopped === 'memory' && result.heapLimit !== undefined)
+    return `The search ran out of memory: the JavaScript heap, which holds the model's values, is limited to ${count(result.heapLimit)} MB. To double that, set NODE_OPTIONS=--max-old-space-size=${2 * result.heapLimit}.`;
   if (result.memoryNeeded !== undefined) return outOfMemoryText(result, result.memoryNeeded);
   if (result.isUnchecked)
     return `Every state was explored, but ${limitName(result)} cut off the checks that follow a search, such as those for purity.`;

@@ -3,13 +3,15 @@
  * so that a search that is too large ends with a report instead of a crash.
  */
 
-import { getHeapSpaceStatistics, getHeapStatistics } from 'node:v8';
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import { resourceLimits } from 'node:worker_threads';
 import { DiskFull } from '../../language/errors.ts';
 import { Deadline } from '../limits/deadline.ts';
 import { runInMacrotask } from '../limits/macrotask.ts';
 import { noteProgress } from '../limits/running-call.ts';
 import { startStopwatch } from '../limits/stopwatch.ts';
+import { type HasPurpose, PURPOSES, type PurposeRules, purposeOf } from './purposes.ts';
 import type {
   DiskProgress,
   Restored,
@@ -30,8 +32,8 @@ const YIELD_GRACE = 0.5;
 const HEAP_SHARE = 0.9;
 /** The corresponding fraction for the liveness check that follows an incomplete search. */
 const LIVENESS_HEAP_SHARE = 0.97;
-/** The minimum free heap, in bytes. */
-const MIN_FREE_HEAP = 8 * 2 ** 20;
+/** The minimum free heap, in bytes. One collection of the young generation can move this much into the old one. */
+const MIN_FREE_HEAP = 24 * 2 ** 20;
 
 /** The fraction of each limit that is reserved for checking liveness after an incomplete search, and the minimum time in seconds. */
 const LIVENESS_SHARE = 0.1;
@@ -74,16 +76,15 @@ export interface Stoppable
  * Runs a search until it finishes, reaches a limit or is interrupted. `slices` should yield often, and must end soon after `search.stop`.
  */
 export async function runWithin(
-  {
-    limits,
-    signal,
-    onProgress,
-    pause,
-  }: Pick<SearchOptions, 'limits' | 'signal' | 'onProgress' | 'pause'>,
+  options: Pick<
+    SearchOptions,
+    'limits' | 'signal' | 'onProgress' | 'onFullHeap' | 'pause' | 'purpose'
+  >,
   search: Stoppable,
   slices: Generator<void, void, void>,
   seconds: () => number = startStopwatch(),
 ): Promise<void> {
+  const { limits, signal, onProgress, pause } = options;
   let lastCheck = 0;
   const isPauseDue = () => !search.isOver && pause?.isDue(search);
   /** Runs the search for one interval, and returns whether it has finished. */
@@ -109,7 +110,7 @@ export async function runWithin(
         (await pause?.run(progressOf(search, lastCheck, megabytes), search.layout))
       )
         search.end?.();
-      const reason = stopReason(search, megabytes, searchSeconds(), limits, signal);
+      const reason = stopReason(search, megabytes, searchSeconds(), options);
       if (reason !== undefined) search.stop(reason);
     }
   } catch (error) {
@@ -179,24 +180,33 @@ function stopReason(
   { isCheckingLiveness, awaitsCheckpoint }: Stoppable,
   megabytes: number,
   seconds: number,
-  limits: SearchLimits,
-  signal: AbortSignal | undefined,
+  options: HasPurpose & Pick<SearchOptions, 'limits' | 'signal' | 'onFullHeap'>,
 ): Stop | undefined {
+  const { limits, signal } = options;
   if (signal?.aborted) return 'interrupted';
   if (limits.seconds !== undefined && seconds >= limits.seconds) return 'time';
   const maxMegabytes =
     (limits.megabytes ?? Infinity) * (awaitsCheckpoint ? FIRST_CHECKPOINT_SLACK : 1);
   if (megabytes >= maxMegabytes) return 'memory';
-  return isHeapFull(isCheckingLiveness ? LIVENESS_HEAP_SHARE : HEAP_SHARE) ? 'memory' : undefined;
+  const { memoryShare = 1 }: PurposeRules = PURPOSES[purposeOf(options)];
+  const limit = getHeapStatistics().heap_size_limit - YOUNG_HEAP;
+  const share = isCheckingLiveness ? LIVENESS_HEAP_SHARE : HEAP_SHARE;
+  if (!isHeapFull(memoryShare * Math.min(share * limit, limit - MIN_FREE_HEAP))) return undefined;
+  options.onFullHeap?.(Math.round(limit / 2 ** 20));
+  return 'memory';
 }
 
-/** Whether the old generation has filled the given fraction of its limit. */
-function isHeapFull(fraction: number): boolean {
-  const usage = getHeapSpaceStatistics()
+const oldGenerationBytes = (): number =>
+  getHeapSpaceStatistics()
     .filter(({ space_name }) => !space_name.startsWith('new'))
     .reduce((sum, { space_used_size }) => sum + space_used_size, 0);
-  const limit = getHeapStatistics().heap_size_limit - YOUNG_HEAP;
-  return usage > Math.min(fraction * limit, limit - MIN_FREE_HEAP);
+
+/** Garbage does not count, such as the tables of a hunt that has ended. Collecting it is slow, so it must free a tenth of the allowance. */
+function isHeapFull(allowedBytes: number): boolean {
+  if (oldGenerationBytes() <= allowedBytes) return false;
+  setFlagsFromString('--expose-gc');
+  runInNewContext('gc()');
+  return oldGenerationBytes() > 0.9 * allowedBytes;
 }
 
 /** Whether an error means that an array or a Map cannot grow. */
