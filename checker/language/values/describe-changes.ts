@@ -1,5 +1,6 @@
 /** Describes how a value has changed, for traces and error messages. Values are canonical JSON. */
 
+import { groupBy } from '../collections.ts';
 import { areEqualJson, type Json, stringifyJson } from './canonical.ts';
 import { formatJson } from './format.ts';
 import { decodeJson, type JsonObject } from './json.ts';
@@ -129,9 +130,10 @@ function formatItems(path: string, sign: string, items: readonly string[], brack
   return items.length === 0 ? [] : [joinWithSpaces(path, sign, open + items.join(', ') + close)];
 }
 
+/** Each of `others` removes one item, because a table without a key is a set that may have equal rows. */
 function without(items: readonly Json[], others: readonly Json[]): readonly Json[] {
-  const keys = new Set(others.map(stringifyJson));
-  return items.filter((item) => !keys.has(stringifyJson(item)));
+  const unmatched = groupBy(others, stringifyJson);
+  return items.filter((item) => unmatched.get(stringifyJson(item))?.pop() === undefined);
 }
 
 const fieldPath = (path: string, name: string): string =>

@@ -93,3 +93,10 @@ test('malformed tags are shown unchanged', () => {
   expect(formatJson({ '#map': 3 })).toBe('{#map 3}');
   expect(formatJson({ '#map': [[1]] })).toBe('{#map [[1]]}');
 });
+
+test('a second equal row of a table without a key is a change', () => {
+  const row = { id: 7 };
+  expect(describeChanges({ '#set': [row] }, { '#set': [row, row] }, 'jobs')).toEqual([
+    'jobs + {id 7}',
+  ]);
+});
