@@ -6,8 +6,12 @@ export type Graphviz = (dot: string) => Promise<string>;
 /** Renders DOT source as SVG. Deterministic, byte for byte. */
 export async function dotToSvg(dot: string, graphviz: Graphviz): Promise<string> {
   const characters = [...new Set(dot.match(UNMEASURED))];
-  return decode(await graphviz(encode(dot, characters)), characters);
+  return shrinkText(decode(await graphviz(encode(dot, characters)), characters));
 }
+
+/** Graphviz sizes its boxes for Helvetica. The text must also fit in DejaVu Sans, which is wider and often replaces it on Linux. */
+const shrinkText = (svg: string): string =>
+  svg.replaceAll(/(?<= font-size=")[\d.]+/g, (size) => (0.86 * Number(size)).toFixed(2));
 
 /** The characters that Graphviz has no width for, and `|`, which starts a code. */
 const UNMEASURED = /[|\u0080-\u{10ffff}]/gu;

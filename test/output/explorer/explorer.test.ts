@@ -132,7 +132,8 @@ async function readWithoutScripts(browser: Browser, address: string): Promise<vo
 
 /** Reads the counterexample of Raft, the source of its last step, and a watch expression. */
 async function inspect(page: Page): Promise<void> {
-  // On a laptop all eight steps are in view.
+  // On a laptop the initial states and all eight steps are in view.
+  expect(await page.locator('.chart').evaluate((chart) => chart.scrollTop)).toBeLessThan(3);
   expect(await isVisible(page, '.chart .steps', '.chart')).toBe(true);
   await page.getByRole('button', { name: /models\/raft\.ts:\d+$/ }).click();
   expect(await page.locator('#source mark').textContent()).toMatch(/^ +voteReply\(/);
