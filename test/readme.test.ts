@@ -40,3 +40,10 @@ test.each([raftSpec, paxosSpec, twoPhaseCommitSpec, fencingSpec])(
     expect(row).toContain(`${spec.labels[variant.violates]}: ${variant.violates} |`);
   },
 );
+
+test('the count of states beside a command is that of its scope', () => {
+  const [, name, count] = /--scope '(.*)' +# breadth-first: (\S+) states/.exec(readme) ?? [];
+  const scope = resultsOf(raftSpec).scopes.find((one) => one.name === name);
+  assert(scope, 'the README names no scope of Raft');
+  expect(count).toBe(scope.states.toLocaleString('en-US'));
+});
