@@ -42,8 +42,8 @@ const TRACE = 'counterexamples/counter/read-then-write.json';
 test('the report of a pass counts executions, and states its bound and faults', async () => {
   const { code, out } = await run(['check', 'counter', '--set', 'interruptions=1'], specs);
   expect(code).toBe(0);
-  expect(out).toMatch(/violates a property \(\d+ executions, /);
-  expect(out).toContain('late   ≤ 1 late response');
+  expect(out).toMatch(/Search: re-execution \(\d+ executions\)/);
+  expect(out).toMatch(/late +1 late response/);
   expect(out.replaceAll(/\s+/g, ' ')).toContain('every interleaving with up to 1 preemption.');
   expect(out).not.toMatch(/\bstates\b/);
 });
