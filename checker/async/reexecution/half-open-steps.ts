@@ -20,6 +20,8 @@ interface ServerEnd {
   readonly repetitions: Map<string, number>;
   /** The length of the schedule when its last request arrived. */
   arrivedAt?: number;
+  /** Whether a living task has since used another connection to the same server, which shows that it can do without this one. */
+  isReplaced?: boolean;
 }
 
 /** Code that polls for the end of a session would never finish, so the server's end closes once some step has been taken this often. */
@@ -77,8 +79,8 @@ export class HalfOpenSteps {
   /** Whether time stands still, because the tasks may be waiting for a server's end to close, and only their drivers have timers. */
   get stopsClock(): boolean {
     const { tasks, environment, servers } = this.#context;
-    const isAwaited = ({ connection }: ServerEnd) =>
-      connection.stallsClient ||
+    const isAwaited = ({ connection, isReplaced }: ServerEnd) =>
+      (connection.stallsClient && !isReplaced) ||
       servers.connections.some(({ pending }) => pending?.blockers.includes(connection));
     const sleeps = ({ isActive, host }: Task) =>
       isActive && [...host.timers.pending().keys()].some(environment.isUserTimer);
@@ -86,8 +88,12 @@ export class HalfOpenSteps {
   }
 
   async endStep({ kind, key, label }: NamedStep): Promise<void> {
-    if (kind === 'progress')
-      for (const { repetitions } of this.#ends) addCount(repetitions, `${key} ${label}`);
+    for (const end of this.#ends) {
+      if (kind === 'progress') addCount(end.repetitions, `${key} ${label}`);
+      end.isReplaced ||= this.#context.servers.connections.some(
+        ({ server, next }) => server === end.connection.server && next?.task?.isActive,
+      );
+    }
     await this.#discardResponses();
   }
 
