@@ -256,12 +256,16 @@ async function otherCheck(ending: string) {
   return { child, ended };
 }
 
-test.each(['exit', 'SIGKILL'])('the data is restored after %s', async (ending) => {
+test.each(['exit', 'SIGINT', 'SIGKILL'] as const)('nothing is left after %s', async (ending) => {
   const { child, ended } = await otherCheck(ending);
-  if (ending === 'SIGKILL') child.kill(ending);
+  if (ending !== 'exit') child.kill(ending);
   expect(await ended).toEqual(ending === 'exit' ? [3, null] : [null, ending]);
   await expect.poll(notes, { timeout: 20_000 }).toEqual([{ id: 1 }]);
   await expect.poll(() => cache.command('DBSIZE').trim(), { timeout: 20_000 }).toBe('0');
+  const sessions = () =>
+    db.sql('postgres', "SELECT query FROM pg_stat_activity WHERE datname = 'app_test'");
+  await expect.poll(sessions, { timeout: 20_000 }).toEqual([]);
+  expect(await notes()).toEqual([{ id: 1 }]);
 });
 
 test.each([
