@@ -136,7 +136,7 @@ export class HalfOpenSteps {
       );
       return this.#close(end);
     });
-    if (connection.next === undefined) return [close];
+    if (connection.next === undefined || !connection.hasEffectsToCome) return [close];
     const continuesPipeline = arrivedAt === context.schedule.length;
     const arrive = step('arrives', isIdle || continuesPipeline, () => this.#arrive(end));
     // Without locks or any effect, closing equals the fault that closes both ends at once.

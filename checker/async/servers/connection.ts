@@ -191,10 +191,12 @@ export abstract class ProxiedConnection<
   }
 
   get canOutliveClient(): boolean {
-    if (this.isHalfOpen || !this.channel.isOpen) return false;
+    return !this.isHalfOpen && this.channel.isOpen && (this.holdsLocks || this.hasEffectsToCome);
+  }
+
+  get hasEffectsToCome(): boolean {
     const requests = this.pending?.isBlocked ? [this.pending.request, ...this.queue] : this.queue;
-    const matters = (request: Wire) => request.kind === 'step' && this.hasEffect(request);
-    return this.holdsLocks || requests.some(matters);
+    return requests.some((request) => request.kind === 'step' && this.hasEffect(request));
   }
 
   get stallsClient(): boolean {

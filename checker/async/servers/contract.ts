@@ -104,7 +104,9 @@ export interface ServerConnection<Task extends TaskRef = TaskRef> {
    */
   readonly isAbandoned: boolean;
   readonly hasSubscriptions: boolean;
-  /** Whether it has locks, or requests with an effect, so that it would matter if the server's end closed later than the client's. */
+  /** Whether a request that is unsent or blocked may write, lock or unlock. */
+  readonly hasEffectsToCome: boolean;
+  /** Whether it has those or locks, so that it would matter if the server's end closed later than the client's. */
   readonly canOutliveClient: boolean;
   /** Whether only the server's end is open. The requests in `queue` can still be sent, but `deliver` discards their responses. */
   readonly isHalfOpen: boolean;
