@@ -87,6 +87,7 @@ function callInThread(method: string, args: readonly unknown[]): Reply | undefin
   }
   Atomics.store(thread.done, 0, 0);
   thread.port.postMessage({ method, args });
-  Atomics.wait(thread.done, 0, 0, THREAD_TIMEOUT);
+  // The notification of the previous call may come only now, so waking up does not mean that the reply is there.
+  while (Atomics.wait(thread.done, 0, 0, THREAD_TIMEOUT) === 'ok');
   return receiveMessageOnPort(thread.port)?.message;
 }
