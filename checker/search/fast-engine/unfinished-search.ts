@@ -25,36 +25,39 @@ export function unfinishedStatistics(
   };
 }
 
-const profileOf = (search: Search): StateProfile => ({
-  parts: measureStateParts(search),
+const profileOf = (search: Search, maxSize?: number): StateProfile => ({
+  parts: measureStateParts(search, maxSize),
   readsEnvironment: search.compiled.protocol?.values.isEnvironmentRead,
 });
 
 /** The time after which a search counts as long, in seconds. */
 const LONG_SEARCH = 10;
 
-/** Adds a profile, which is measured only once, to the progress reports of a long breadth-first search. */
+/** Adds a profile to the progress reports of a long breadth-first search of a protocol. It delays the search, so it has one small sample. */
 export function withProfile(search: Search, options: SearchOptions): SearchOptions {
-  if (options.strategy !== 'bfs' || options.onProgress === undefined) return options;
+  if (options.strategy !== 'bfs' || search.compiled.protocol === undefined) return options;
   let profile: StateProfile | undefined;
   return {
     ...options,
     onProgress(progress) {
-      if (progress.seconds >= LONG_SEARCH) profile ??= profileOf(search);
+      if (progress.seconds >= LONG_SEARCH) profile ??= profileOf(search, MAX_SAMPLE_SIZE / 8);
       options.onProgress?.({ ...progress, ...(profile && { profile }) });
     },
   };
 }
 
 /** The parts of a sample of the states. A field whose values the engine has counted gets that count instead of the sample's. */
-function measureStateParts({ compiled, samples, states }: Search): readonly StatePart[] {
+function measureStateParts(
+  { compiled, samples, states }: Search,
+  maxSize?: number,
+): readonly StatePart[] {
   const { first, stride } = samples;
   // Even if the states multiply with each depth, these lie in the first half of the depths.
   const start = first.slice(0, Math.sqrt(states));
   const rest = samples.states.slice(Math.ceil(start.length / stride), Math.ceil(states / stride));
   const jsonOf = (state: Int32Array) => compiled.jsonOf(state);
-  const opening = downsample(start, jsonOf);
-  const sample = [...opening, ...downsample(rest, jsonOf)];
+  const opening = downsample(start, jsonOf, maxSize);
+  const sample = [...opening, ...downsample(rest, jsonOf, maxSize)];
   const parts = statePartsOf(sample, compiled.protocol !== undefined, opening.length);
   if (sample.length === states) return parts;
   const fields = compiled.slotLayout?.fields ?? [];
@@ -77,11 +80,15 @@ const MAX_SAMPLE_SIZE = 2 ** 19;
  * Selects evenly spaced states from a sample of large ones. The last state, which tends to be the largest, serves as the estimate of their
  * size.
  */
-export function downsample<State>(states: readonly State[], jsonOf: (state: State) => StateJson) {
+export function downsample<State>(
+  states: readonly State[],
+  jsonOf: (state: State) => StateJson,
+  maxSize = MAX_SAMPLE_SIZE,
+) {
   const last = states.at(-1);
   if (last === undefined) return [];
   const size = states.length * JSON.stringify(jsonOf(last)).length;
-  const stride = Math.ceil(size / MAX_SAMPLE_SIZE);
+  const stride = Math.ceil(size / maxSize);
   return states.filter((_, index) => index % stride === 0).map(jsonOf);
 }
 
