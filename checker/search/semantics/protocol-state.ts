@@ -114,7 +114,9 @@ export function viewOfProtocolState(
       status: state.processes[index]!.status,
       messageKinds: Object.keys(role.on ?? {}),
     }));
-  return { view, world, inFlight, locals, processSummaries };
+  const hasEnded = (envelope: Envelope) =>
+    stateOf(envelope.to)!.inbox.some(({ original }) => original === envelope);
+  return { view, world, inFlight, hasEnded, locals, processSummaries };
 }
 
 /** The state as plain data: see `StateJson`. */

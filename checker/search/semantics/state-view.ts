@@ -7,6 +7,8 @@ export interface StateView {
   readonly world: unknown;
   /** The messages sent and not yet received. Each is a distinct object, even if it equals another. */
   readonly inFlight: readonly Envelope[];
+  /** Whether a message in flight belongs to a connection that has ended. */
+  hasEnded?(envelope: Envelope): boolean;
   /** The processes of a role and their local states, in order; none in a state-machine model. */
   locals(role: string): readonly (readonly [ProcessId, unknown])[];
   /** The status of each process and the messages that it handles, to explain deadlocks; empty for a state-machine model. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
-import { each, eventually, spec, vocabulary, weak } from '../../../checker/index.ts';
+import { each, eventually, invariant, spec, vocabulary, weak } from '../../../checker/index.ts';
+import { checkCommand } from '../../commands/cli/fake-io.ts';
 import { searchSpec } from '../search-spec.ts';
 
 const { role, protocol, step, send, close } = vocabulary<
@@ -68,3 +69,29 @@ test.each(['fast', 'reference'] as const)(
     });
   },
 );
+
+test('a trace blames the capacity, although a closed connection has an equal message', async () => {
+  const counting = role<number>({
+    initial: () => 0,
+    actions: {
+      ask: (count) => step(count + 1, close('server'), send('server', { kind: 'request' })),
+    },
+  });
+  const model = protocol({
+    name: 'counting',
+    roles: () => ({ client: { count: 1, role: counting }, server: { count: 1, role: server } }),
+  });
+  const thrice = spec(model, {
+    about: 'three requests',
+    network: 'fifo',
+    connections: 'all',
+    capacity: 1,
+    properties: [
+      invariant(
+        'at most two',
+        each('client', (count) => count < 3),
+      ),
+    ],
+  });
+  expect((await checkCommand(thrice)).text).toContain('dropped by a full channel');
+});
