@@ -20,11 +20,23 @@ const RELEASES = [
 
 const checksOf = ({ results }: Entry) => 1 + results.variants.length;
 
+/** These releases shipped a scope in which a loyal commander never gives an order. Its warning rightly fails `--strict`. */
+const WARNINGS: Readonly<Record<string, readonly string[]>> = {
+  'byzantine-generals': ['blocked-scope: one traitor among five'],
+};
+
 async function expectPass(entry: Entry) {
   const { project, spec } = entry;
   const { code, out, err } = await runScript(project, `check ${spec.name} --all --strict`);
-  expect.soft(out, err).toContain(`${checksOf(entry)} of ${checksOf(entry)} check`);
-  expect.soft(code, out).toBe(0);
+  const warnings = WARNINGS[spec.name] ?? [];
+  const failures = Math.min(1, warnings.length);
+  expect
+    .soft(Array.from(out.matchAll(/Warning: \S+\s+\[(.+?)\]/gs), ([, key]) => key))
+    .toEqual(warnings);
+  // Any other problem of that check would be printed between these two lines.
+  if (failures > 0) expect.soft(out).toMatch(/ holds .*\n +With --strict, a warning fails/);
+  expect.soft(out, err).toContain(`${checksOf(entry) - failures} of ${checksOf(entry)} check`);
+  expect.soft(code, out).toBe(failures);
 }
 
 async function expectReplays({ project, spec, results }: Entry) {
