@@ -62,7 +62,8 @@ export class Interner {
   /** The value to pass to a model function, which is a clone during a purity test. */
   inputOf(id: number): unknown {
     const value = this.#values[id];
-    return activeCloner.value?.copyOf(value) ?? value;
+    // Only the clones of marked values are cached; see `SharedParts.store`.
+    return activeCloner.value?.copyOf(toStateValue(value)) ?? value;
   }
 
   /** Whether the canonical key of any value contains all these substrings. */

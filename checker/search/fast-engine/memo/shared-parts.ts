@@ -1,4 +1,4 @@
-import { isMarkedFrozen, isPlain, markFrozen } from '../../../language/values/canonical-key.ts';
+import { isMarkedFrozen, isPlain, markFrozen, unmarkFrozen } from '../../../language/values/canonical-key.ts';
 import { mapChildren } from '../../../language/values/map-children.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import { isProxy } from '../../reflection/hidden-contents.ts';
@@ -17,6 +17,7 @@ export class SharedParts {
   /**
    * Like `toStateValue`, but replaces new objects and arrays by stored ones that are equal and iterate in the same order. Siblings stay
    * distinct objects, so that `items.filter((other) => other !== item)` removes one item.
+   * A new object or array is not itself marked as frozen, because the WeakMap of the marks all but stops beyond two million entries.
    * @param value a valid value
    */
   store(value: unknown): unknown {
@@ -28,9 +29,9 @@ export class SharedParts {
       isSame &&= stored === child;
       return stored;
     });
-    if (isSame) return toStateValue(value);
-    markFrozen(Object.freeze(copy));
-    return copy;
+    const stored = isSame ? toStateValue(value) : Object.freeze(copy);
+    unmarkFrozen(stored);
+    return stored;
   }
 
   #share(value: object, siblings: unknown[]): unknown {
@@ -38,6 +39,7 @@ export class SharedParts {
     let part = this.#parts.get(number);
     if (siblings.some((other) => other === part) || !iteratesAlike(part, value)) {
       part = this.store(value);
+      markFrozen(Object(part));
       this.#parts.set(number, part);
     }
     siblings.push(part);
