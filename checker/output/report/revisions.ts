@@ -15,7 +15,7 @@ const allows = ({ parameters }: CheckResult, fault: string): boolean => Boolean(
  * A variant's seed and state limit suit only the rounds and the order of steps with which they were chosen. Raise this number after changing
  * either, so that `--all` allows more states to the variants with earlier results.
  */
-export const PORTFOLIO_REVISION = 'guided search 2';
+export const PORTFOLIO_REVISION = 'guided search 3';
 
 /** The names are saved in users' files. To change the same searches again, add another name. */
 const REVISIONS: Readonly<Record<string, AppliesTo>> = {
