@@ -1,4 +1,9 @@
-import { isMarkedFrozen, isPlain, markFrozen, unmarkFrozen } from '../../../language/values/canonical-key.ts';
+import {
+  isMarkedFrozen,
+  isPlain,
+  markFrozen,
+  unmarkFrozen,
+} from '../../../language/values/canonical-key.ts';
 import { mapChildren } from '../../../language/values/map-children.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import { isProxy } from '../../reflection/hidden-contents.ts';

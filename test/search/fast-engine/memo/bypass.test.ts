@@ -24,7 +24,7 @@ const SIZE = 10;
 const STATES = 2 * SIZE ** KEYS.length;
 
 /**
- * A control search only samples the purity tests, as a large search does.
+ * With this purpose a search only samples the purity tests, as a large one does, and no audit calls the model.
  * @param late runs only long after direct calls have begun. It returns a guard, or more fields for the row
  */
 function search(
@@ -54,7 +54,7 @@ function search(
     properties: [invariant('small', ({ table }) => table['a']!.n <= SIZE)],
   });
   return withSizeLimits({ minMisses: 16, unsharedValues: 16 }, () =>
-    searchSpec(small, { engine: 'auto', purpose: 'control' }),
+    searchSpec(small, { engine: 'auto', purpose: 'proof of reduction' }),
   );
 }
 

@@ -9,6 +9,7 @@ import {
   system,
 } from '../../../../checker/index.ts';
 import type { ProcessId } from '../../../../checker/language/values/process-id.ts';
+import { searchSpec } from '../../search-spec.ts';
 import { errorOf, firstLine } from './asymmetry.ts';
 
 describe('a state-machine model that treats symmetric ids differently is reported by name', () => {
@@ -83,4 +84,22 @@ describe('a state-machine model that treats symmetric ids differently is reporte
       `"votes: initial treats voter-3 specially, which breaks the declared symmetry."`,
     );
   });
+});
+
+test('a symmetry stays unproven if few tests would look up very many actions', async () => {
+  const ids = processes('voter', 8);
+  const idle = Array.from({ length: 600 }, (_, index) => index);
+  const model = system({
+    name: 'many-actions',
+    define: () =>
+      behaviour<{ n: number }>(
+        { n: 0 },
+        { count: ({ n }) => n < 5 && { n: n + 1 }, idle: forEach(idle, ({ n }) => n < 0 && { n }) },
+        { symmetric: [ids] },
+      ),
+  });
+  const result = await searchSpec(spec(model, { about: 'six states', properties: [] }), {
+    symmetry: true,
+  });
+  expect(result).toMatchObject({ states: 6, symmetry: { group: 40_320, isProven: false } });
 });

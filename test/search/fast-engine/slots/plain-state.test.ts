@@ -65,7 +65,7 @@ test('an invariant that reads everything gets plain states, and sees those of th
         if (engine === 'plain' && !types.isProxy(state)) plainStates++;
         return seen[engine].add(textOf(state)).size > 0;
       },
-      { engine, purpose: 'control' },
+      { engine, purpose: 'proof of reduction' },
     );
   expect(seen.plain).toEqual(seen.reference);
   // The others are the initial state, and six trials of the memo table.
