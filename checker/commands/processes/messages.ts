@@ -43,6 +43,7 @@ export interface IdleCoreRequest {
 export interface IdleCoreReply {
   readonly id: number;
   readonly result?: CheckResult | undefined;
+  readonly error?: string;
 }
 
 /** The result of a search with the inputs on which it depends, or the error that it threw. */

@@ -175,8 +175,11 @@ export class SearchProcess {
           JSON.stringify({ failure, message: this.#errorOutput.trim() } satisfies SearchResponse),
         );
       };
-      const reply = async ({ id, request }: IdleCoreRequest) =>
-        this.#send({ id, result: await runOnIdleCore?.(request) });
+      const reply = ({ id, request }: IdleCoreRequest) =>
+        Promise.resolve(runOnIdleCore?.(request)).then(
+          (result) => this.#send({ id, result }),
+          (error) => this.#send({ id, error: String(error) }),
+        );
       const onMessage = ({ response, progress, forIdleCore }: ChildMessage) => {
         if (progress !== undefined) onProgress?.(progress);
         if (forIdleCore !== undefined) void reply(forIdleCore);

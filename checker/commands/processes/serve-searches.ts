@@ -34,7 +34,7 @@ export function serveSearches(specs: readonly Spec[], io: Io): void {
     async (request: SearchRequest | TraceRequest | IdleCoreReply | 'interrupt') => {
       // `onInterrupt` handles it.
       if (request === 'interrupt') return;
-      if ('id' in request) return awaitedReplies[request.id]?.(request.result);
+      if ('id' in request) return awaitedReplies[request.id]?.(request);
       const response = await ('trace' in request
         ? replay(request, specs)
         : handleRequest(request, specs, io));
@@ -81,12 +81,15 @@ async function handleRequest(
 }
 
 /** The functions that await the parent's replies, by the id of their request. */
-const awaitedReplies: ((result: IdleCoreReply['result']) => void)[] = [];
+const awaitedReplies: ((reply: IdleCoreReply) => void)[] = [];
 
 /** Asks the parent, which also stops that search together with this one. */
 const runOnIdleCore: NonNullable<SearchOptions['runOnIdleCore']> = (configuration, options) =>
-  new Promise((resolve) => {
-    const id = awaitedReplies.push(resolve) - 1;
+  new Promise((resolve, reject) => {
+    const id = awaitedReplies.length;
+    awaitedReplies.push(({ result, error }) =>
+      error ? reject(new Error(error)) : resolve(result),
+    );
     const forIdleCore: IdleCoreRequest = { id, request: toRequest(configuration, options) };
     // The reply may be all that this thread is waiting for.
     parentPort?.ref();

@@ -14,6 +14,8 @@ interface Hunt<Result> {
 export class DueHunts<Result> {
   /** Whether a hunt has found a bug or thrown an error, so that the search need not go on. */
   isDecided = false;
+  /** Whether a hunt has failed on another core. It is repeated in the thread, where its error has a cause, and even a pass must wait for that. */
+  hasFailed = false;
   readonly #isBug: (result: Result) => boolean;
   readonly #isStopped: () => boolean;
   /** The result of the earliest hunt so far that finds a bug. */
@@ -57,12 +59,21 @@ export class DueHunts<Result> {
   }
 
   async #run(hunt: Hunt<Result>, earlier: Promise<Result | undefined>) {
-    let result = await hunt.runOnIdleCore();
+    let result = await this.#onIdleCore(hunt);
     if (result === undefined && ((await earlier) || this.#isStopped())) return undefined;
-    result ??= (await hunt.runOnIdleCore()) ?? (await this.#inThread(hunt));
+    result ??= (await this.#onIdleCore(hunt)) ?? (await this.#inThread(hunt));
     if (!this.#isBug(result)) return undefined;
     this.isDecided = true;
     return result;
+  }
+
+  async #onIdleCore(hunt: Hunt<Result>): Promise<Result | undefined> {
+    try {
+      return this.hasFailed ? undefined : await hunt.runOnIdleCore();
+    } catch {
+      this.hasFailed = true;
+      return undefined;
+    }
   }
 
   #inThread(hunt: Hunt<Result>): Promise<Result> {

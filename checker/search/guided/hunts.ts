@@ -71,7 +71,8 @@ class HuntingSearch {
       });
       const isPass =
         result.complete && !result.stopped && !violates(result, configuration.violates);
-      const winner = isPass && !this.#hunts.isDecided ? undefined : await this.#awaitWinner();
+      const { isDecided, hasFailed } = this.#hunts;
+      const winner = isPass && !isDecided && !hasFailed ? undefined : await this.#awaitWinner();
       return winner ? resultOfWinner(configuration, result, winner) : result;
     } catch (error) {
       if (!(await this.#awaitWinner())?.ranElsewhere) throw error;

@@ -1,4 +1,5 @@
 import assert from 'node:assert';
+import { setImmediate } from 'node:timers/promises';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
   behaviour,
@@ -128,6 +129,24 @@ describe('a hunt on another core', () => {
       return new Promise(() => {});
     });
     expect([result.outcome, signal?.aborted]).toEqual(['holds', true]);
+  });
+
+  test('that has failed is repeated in the thread, even after a complete pass', async () => {
+    const { search: original } = stateSearch;
+    let fail = (_: Error) => {};
+    const search = vi.spyOn(stateSearch, 'search').mockImplementation(async (scope, options) => {
+      if (options.purpose === 'hunt') throw new Error('impure here');
+      const result = await original(scope, options);
+      fail(new Error('impure there'));
+      return setImmediate(result);
+    });
+    onTestFinished(() => search.mockRestore());
+    const failLater = () =>
+      new Promise<never>((_, reject) => {
+        fail = reject;
+      });
+    const short = configure(race, { set: { length: 3 } });
+    await expect(huntElsewhere(short, failLater)).rejects.toThrow('impure here');
   });
 
   test('is awaited at a state limit, and wins with the counts at which it was due', async () => {
