@@ -22,8 +22,8 @@ export const sizeLimits = {
   minEntries: 2 ** 14,
   /** The number of misses after which an action or invariant may be called without its memo table; see `Bypass`. */
   minMisses: 2 ** 10,
-  /** The number of values that an interner stores as they are, with any constants of the model. Later ones share their equal parts. */
-  unsharedValues: 2 ** 10,
+  /** The number of an interner's values that stay marked as frozen. The WeakMap of these marks all but stops beyond two million entries. */
+  markedValues: 2 ** 18,
   /** The number of decoded values that are cached for each collection with one slot per key. */
   decodedCollections: 2 ** 12,
   /** The number of a protocol's local views that are always stored. A large search stores more. */

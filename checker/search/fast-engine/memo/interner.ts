@@ -4,26 +4,23 @@
  */
 
 import { canonicalJson, type Json } from '../../../language/values/canonical.ts';
-import { canonicalKey } from '../../../language/values/canonical-key.ts';
+import { canonicalKey, unmarkFrozen } from '../../../language/values/canonical-key.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
 import { sizeLimits } from '../size-limits.ts';
 import { activeCloner } from './call-context.ts';
 import { ensureLength, growingInts } from './growing-ints.ts';
 import { recordInternedHash } from './intern-counter.ts';
-import { SharedParts } from './shared-parts.ts';
 import { Structures } from './structures.ts';
 
 /** Assigns consecutive ids to values. Structurally equal values share an id. */
 export class Interner {
   readonly #values: unknown[] = [];
   readonly structures: Structures;
-  readonly #parts: SharedParts;
   /** One more than the id of a value, by the number of its structure; 0 for a structure that is only a part of values. */
   readonly #ids = growingInts(1 << 4);
 
   constructor(structures = new Structures()) {
     this.structures = structures;
-    this.#parts = new SharedParts(structures);
   }
 
   get size(): number {
@@ -38,8 +35,8 @@ export class Interner {
     const number = this.structures.numberOf(value);
     ensureLength(this.#ids, number + 1);
     if (this.#ids.data[number] === 0) {
-      const stored =
-        this.size < sizeLimits.unsharedValues ? toStateValue(value) : this.#parts.store(value);
+      const stored = toStateValue(value);
+      if (this.size >= sizeLimits.markedValues) unmarkFrozen(Object(stored));
       this.#ids.data[number] = this.#values.push(stored);
       recordInternedHash(number);
     }
@@ -62,7 +59,7 @@ export class Interner {
   /** The value to pass to a model function, which is a clone during a purity test. */
   inputOf(id: number): unknown {
     const value = this.#values[id];
-    // Only the clones of marked values are cached; see `SharedParts.store`.
+    // Only the clones of marked values are cached; see `sizeLimits.markedValues`.
     return activeCloner.value?.copyOf(toStateValue(value)) ?? value;
   }
 

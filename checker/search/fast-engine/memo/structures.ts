@@ -201,7 +201,7 @@ const isUnordered = (collection: object): boolean =>
   !isOrdered(collection) && !collectionProblem(collection);
 
 /** Compares two lists of the same length. */
-export function areSameNames(first: readonly string[], second: readonly string[]): boolean {
+function areSameNames(first: readonly string[], second: readonly string[]): boolean {
   for (let index = 0; index < first.length; index++)
     if (first[index] !== second[index]) return false;
   return true;

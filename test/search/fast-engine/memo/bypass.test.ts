@@ -53,7 +53,7 @@ function search(
     about: 'a table',
     properties: [invariant('small', ({ table }) => table['a']!.n <= SIZE)],
   });
-  return withSizeLimits({ minMisses: 16, unsharedValues: 16 }, () =>
+  return withSizeLimits({ minMisses: 16, markedValues: 16 }, () =>
     searchSpec(small, { engine: 'auto', purpose: 'proof of reduction' }),
   );
 }
@@ -69,11 +69,12 @@ test('an action that always misses gets real states, and its neighbour stays mem
   expect(direct.filter((name) => name === 'toggle')).toEqual([]);
 });
 
+const OLD = ['old'];
 let calls = 0;
 
 test.each<[string, (table: Table) => boolean | object, RegExp]>([
   ['order', (table) => Object.keys(table)[0] === 'a', /order/],
-  ['identity', ({ a, b }) => a!.tags === b!.tags, /identity/],
+  ['identity', ({ a }) => (a!.tags === OLD ? false : { tags: OLD }), /identity/],
   ['hidden state', () => ++calls % 3 > 0, /different results/],
   ['mutation', ({ a }) => a!.tags.push('x') > 0, /mutat|extensible/],
   ['a random number', () => Math.random() < 1, /Math.random/],

@@ -50,7 +50,7 @@ const leaf = fc.constantFrom<unknown>(0, -0, 'a');
 const nested = nestedOf(fc.oneof(leaf, nestedOf(leaf)));
 
 test('nested values have one id exactly if they have one key, and the first keeps its order', () =>
-  withSizeLimits({ unsharedValues: 0 }, async () => {
+  withSizeLimits({ markedValues: 0 }, async () => {
     const interner = new Interner();
     const ids = new globalThis.Map<string, number>();
     for (const one of fc.sample(nested, { numRuns: 3000, seed: 1 })) {
@@ -62,17 +62,13 @@ test('nested values have one id exactly if they have one key, and the first keep
     }
   }));
 
-test('stored values share equal parts, but equal siblings stay distinct', () =>
-  withSizeLimits({ unsharedValues: 0 }, async () => {
-    const interner = new Interner();
-    const store = (items: readonly object[]): object[] =>
-      Object(interner.valueOf(interner.idOf(items)));
-    const [first] = store([{ n: 1 }]);
-    const pair = store([{ n: 1 }, { n: 1 }]);
-    expect(pair[0]).toBe(first);
-    expect(pair[1]).not.toBe(first);
-    expect([pair, ...pair].every(Object.isFrozen)).toBe(true);
-  }));
+test('equal parts stay distinct objects, however many values there are', () => {
+  const interner = new Interner();
+  for (let n = 0; n < 2000; n++) interner.idOf([{ job: { id: 1 }, n }]);
+  const id = interner.idOf([{ job: { id: 1 } }, { job: { id: 1 }, n: -1 }]);
+  const [first, second] = Object(interner.valueOf(id));
+  expect(first.job).not.toBe(second.job);
+});
 
 test('a frozen value keeps its meaning in two interners', () => {
   const [one, other] = [new Interner(), new Interner()];
