@@ -82,7 +82,8 @@ export function lateRequests(setup: Setup): void {
     async function ann() {
       if ((await valueOf(shared, '(SELECT count(*) FROM events)')) === '0') await shared.query(PAY);
     }
-    expect(await passOf({ world, runs: { ann }, end: paidOnce, set: CRASH })).toContain(
+    const end = (view: View) => view.ann.at === 'done' && paidOnce(view);
+    expect(await passOf({ world, runs: { ann }, end, set: CRASH })).toContain(
       'never raced with the old session',
     );
     expect(await valueOf(shared, '1')).toBe(1);
@@ -136,7 +137,12 @@ export function deadSessions({ db, pool, rows, transaction, database }: Setup): 
       await client.end();
     }
   }
-  violates(END, 'a dead task cannot close its session', { world, runs: { ann }, end, set: CRASH });
+  violates(END, 'a dead task cannot close its session', {
+    world,
+    runs: { ann },
+    end,
+    set: { ...CRASH, interruptions: 0 },
+  });
 }
 
 export function idleConnections(setup: Setup): void {
