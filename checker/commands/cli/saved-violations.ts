@@ -13,6 +13,7 @@ import type { Io } from '../io/io.ts';
 import type { ReplayResponse } from '../processes/messages.ts';
 import { SearchProcess } from '../processes/search-processes.ts';
 import { moduleOf, violationPaths } from '../result-files/counterexample-files.ts';
+import { subjectsOf } from './load-specs.ts';
 import type { CheckRequest } from './request.ts';
 
 /** The time for all replays of a spec, including the start of their process. */
@@ -32,13 +33,13 @@ export async function replaySavedViolations(
   const isPlain = !(variant ?? scope ?? from) && Object.keys({ ...set, ...limits }).length === 0;
   const saved = isPlain && !spec.model.isLive ? savedViolations(spec, scopes, files) : [];
   if (saved.length === 0 || script === undefined) return;
-  const child = new SearchProcess(script, [request.spec], () => {});
+  const child = new SearchProcess(script, subjectsOf(request), () => {});
   const timer = setTimeout(() => child.end(), 1000 * MAX_SECONDS);
   for (const { path, trace } of saved) {
     const text = await child.run({ trace }, {}).catch(() => undefined);
     const outcome =
       text === undefined
-        ? `Its replay was stopped after ${MAX_SECONDS} seconds.`
+        ? `Its replay did not finish within ${MAX_SECONDS} seconds.`
         : describeOutcome(JSON.parse(text), trace, scopes);
     if (outcome !== undefined)
       err.write(`${escapeInvisible(path)}:\n  ${escapeInvisible(outcome)}\n`);

@@ -43,7 +43,7 @@ test.for([
     0,
     'This saved violation still fails, with settings that this check does not search.',
   ],
-  ['(count < 2 || hang())', 2, 0, 'Its replay was stopped after 3 seconds.'],
+  ['(count < 2 || hang())', 2, 0, 'Its replay did not finish within 3 seconds.'],
 ] as const)(
   'with the guard %s and max %i, the search alone decides the exit code',
 
