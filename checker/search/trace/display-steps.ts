@@ -244,11 +244,27 @@ function noOpSteps(
 export const isIgnored = (step: DisplayStep): boolean =>
   step.transition.kind === 'deliver' && !hasChanges(step) && step.sends.length === 0;
 
+const isUndelivered = (sent: MessageLifetime): boolean =>
+  !sent.end && !sent.isCopy && !isDuplicated(sent) && !isLostLater(sent);
+
+/** Describes every message that a step sends, with its fields: `sends vote {term 1} to server-2 (has not arrived)`. */
+export function describeSends({ sends }: DisplayStep): readonly string[] {
+  const lines = sends
+    .filter(({ isCopy }) => !isCopy)
+    .map((sent) => ({
+      to: sent.to,
+      text: briefMessage(sent.message),
+      note: isUndelivered(sent) ? ` (${deliveryStatus(sent)})` : '',
+    }));
+  return Array.from(
+    groupBy(lines, ({ text, note }) => text + note).values(),
+    (all) => `sends ${all[0]!.text} to ${all.map(({ to }) => to).join(', ')}${all[0]!.note}`,
+  );
+}
+
 /** Describes the messages that no later step receives or loses, by kind: `ack → coordinator: has not arrived`. */
 export function describeUndelivered(sends: readonly MessageLifetime[]): readonly string[] {
-  const undelivered = sends.filter(
-    (sent) => !sent.end && !sent.isCopy && !isDuplicated(sent) && !isLostLater(sent),
-  );
+  const undelivered = sends.filter(isUndelivered);
   const groups = groupBy(undelivered, (sent) => `${sent.message.kind} ${deliveryStatus(sent)}`);
   return Array.from(groups.values(), (all) => {
     const receivers = all.map(({ to }) => to).join(', ');

@@ -17,5 +17,5 @@ test('the diagram, its storyboard and the graph give a thick border to the same 
 });
 
 test('the sender names a message that has not arrived, also if others have received it', () => {
-  expect(traceToDot(trace)).toContain('prepare -> acceptor-3: has not arrived');
+  expect(traceToDot(trace)).toMatch(/sends prepare \{ballot \d\} to acceptor-3 \(has not/);
 });

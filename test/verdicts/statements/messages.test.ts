@@ -68,6 +68,8 @@ function statementsIn(text: string): readonly string[] {
     );
     for (const [, lost, to] of block.matchAll(/loses (p[io]ng).*? to ([\w-]+)/g))
       sends.push(fact('', lost, to, `lost in step ${number}`));
+    for (const [, to, missed] of block.matchAll(/([\w-]+) is down and misses (p[io]ng)/g))
+      sends.push(fact('', missed, to, `lost in step ${number}`));
     return block.includes('  receives ')
       ? [...sends, fact(origin, kind, lane, `deliver in step ${number}`)]
       : sends;

@@ -8,7 +8,7 @@ import { withThrowingStep } from '../../../search/trace/causes/throwing-step.ts'
 import { tornWriteAdvice } from '../../../search/trace/causes/torn-writes.ts';
 import {
   type DisplayStep,
-  describeUndelivered,
+  describeSends,
   displayStepsOf,
   effectsOf,
   isIgnored,
@@ -69,7 +69,8 @@ interface Row {
 export function traceToDot(original: Trace): string {
   const trace = withThrowingStep(storyOf(original));
   const steps = allSteps(trace);
-  const lanes = lanesToDraw(trace, steps, false);
+  const active = lanesToDraw(trace, steps, false);
+  const lanes = [...active, ...lanesOf(trace).filter((name) => !active.includes(name))];
   const rows = [...steps.map((step) => stepRow(trace, step)), ...repeatRow(trace, steps)];
   const finals = finalNodes(trace, lanes);
   const title = [headline(trace), ...describeVariant(trace), describeSettings(trace).join(', ')];
@@ -119,7 +120,7 @@ function stepRow(trace: Trace, step: DisplayStep): Row {
     ...(isIgnored(step) ? ['no effect'] : []),
     ...describeReads(step.sharedReads),
     ...effectsOf({ ...step, wrongResults: wrongResults.map((line) => `!! ${line}`) }),
-    ...describeUndelivered(step.sends),
+    ...describeSends(step),
     ...abstractStep(trace, step),
   ];
   const listsFields = [...step.written, ...abstractStep(trace, step)];
@@ -138,13 +139,12 @@ function repeatRow({ loop = Infinity }: Trace, steps: readonly DisplayStep[]): r
   return [{ id: 'repeat', lane: steps.at(-1)?.lane, lines, classes: ['repeat'] }];
 }
 
-/** The final state of each lane, and then of the processes that take no part. */
+/** The final state of each lane. */
 function finalNodes(trace: Trace, lanes: readonly string[]) {
-  const names = [...lanes, ...lanesOf(trace).filter((name) => !lanes.includes(name))];
-  return finalStates(withKeyedRows(trace), names, NODE_WIDTH).flatMap((lines, lane) =>
+  return finalStates(withKeyedRows(trace), lanes, NODE_WIDTH).flatMap((lines, lane) =>
     lines.length === 0
       ? []
-      : { id: `final${lane + 1}`, lane, lines: [`${names[lane]} at the end`, ...lines] },
+      : { id: `final${lane + 1}`, lane, lines: [`${lanes[lane]} at the end`, ...lines] },
   );
 }
 
@@ -155,7 +155,6 @@ function finalStatements(
 ): readonly string[] {
   const statements = finals.flatMap(({ id, lane, lines }) => {
     const node = `${id} [group=lane${lane + 1}, ${styleOf('final')}${dotLabel(lines)}]`;
-    if (lane >= lanes.length) return [node];
     const last = rows.findLastIndex((row) => laneIndex(lanes, row) === lane);
     return [node, `${rows[last]?.id ?? `lane${lane + 1}`} -> ${id} [minlen=${rows.length - last}]`];
   });
