@@ -35,7 +35,7 @@ import {
 } from './load-specs.ts';
 import { runLog } from './log-command.ts';
 import { runMutation } from './mutation-command.ts';
-import { rejectConsumedSettings } from './npm-options.ts';
+import { npmWarning, rejectConsumedSettings } from './npm-options.ts';
 import { OBSOLETE_OPTIONS } from './options.ts';
 import { formatQueueProgress, ProgressLine } from './progress.ts';
 import { runRegression } from './regression-command.ts';
@@ -89,6 +89,7 @@ export async function main(
       return await dispatch(request, loaded, { io, runSearch: pool.run, concurrency });
     } finally {
       pool.close();
+      warnOfNpm(request, io);
     }
   } catch (error) {
     return printError(error, io);
@@ -115,6 +116,12 @@ function validateSubjects(
     for (const spec of loaded.specs.filter(({ name }) => isFile(subject) || name === subject))
       rejectConsumedSettings(spec, given, environment);
   }
+}
+
+/** The warning follows the report, which would otherwise push it off the screen. */
+function warnOfNpm({ command }: CommandRequest, { environment = {}, err }: Io): void {
+  const warning = command === 'check' && npmWarning(environment);
+  if (warning) err.write(fitTo(err, () => warning));
 }
 
 /** The maximum number of parallel searches on this machine: one if there is a memory limit, since the limit is for one process. */

@@ -89,8 +89,6 @@ test.each<[string, Record<string, string>, string]>([
   ['room', { npm_config_locked: '' }, 'room -- --set locked=false'],
   ['lock-server', { npm_config_tornwrite: '1' }, 'lock-server -- --set tornWrite=1'],
   ['room', { npm_config_symmetry: '' }, 'room -- --symmetry=off'],
-  ['room', { npm_config_depth: '10' }, 'room -- --max-depth=10'],
-  ['room', { npm_config_force: 'true', npm_config_loglevel: 'silent' }, 'room -- --strategy=dfs'],
 ])('a forgotten -- stops check %s with %j', async (line, environment, command) => {
   expect(await underNpm(line, environment)).toMatchObject({
     code: 2,
@@ -106,4 +104,14 @@ test('settings of npm itself, and those that a script passes on, stop nothing', 
     npm_config_guests: '3',
   };
   expect((await underNpm('room --set guests=3', environment)).code).toBe(0);
+});
+
+test.each([
+  [{ npm_config_depth: '10' }, '--max-depth'],
+  [{ npm_config_force: 'true', npm_config_loglevel: 'silent' }, '--strategy=dfs'],
+])('%j may be meant for npm, so the check runs with a warning', async (environment, option) => {
+  expect(await underNpm('room', environment)).toMatchObject({
+    code: 0,
+    err: expect.stringContaining(`use ${option}.`),
+  });
 });
