@@ -58,8 +58,12 @@ export interface ReplayMismatch {
  * the same states, steps and verdict. Explanations may differ, because they vary between versions of Holds.
  */
 export function replayTrace(trace: Trace, configuration: Configuration): ReplayResult {
-  if (isLegacyAsyncTrace(trace, configuration)) return replayVisibleSteps(trace, configuration);
   const result = replay(trace, configuration);
+  const { model } = configuration;
+  if (result.verdict === 'differs' && model.kind === 'system' && model.withEqualUptimes) {
+    const earlier = replay(trace, { ...configuration, model: model.withEqualUptimes() });
+    if (earlier.verdict === 'confirmed') return earlier;
+  }
   const kinds = trace.steps.map(({ transition: { kind } }) => kind);
   return result.verdict === 'differs' &&
     configuration.environment.synchronous &&
@@ -73,6 +77,7 @@ const PAUSED_TICK_HINT =
   'This trace may come from an earlier version of Holds, in which a tick consumed the messages waiting for a paused process.';
 
 function replay(trace: Trace, configuration: Configuration): ReplayResult {
+  if (isLegacyAsyncTrace(trace, configuration)) return replayVisibleSteps(trace, configuration);
   const executions = executionsOfTrace(trace, configuration);
   if ('verdict' in executions) return executions;
   const results = executions.map((execution) => replayProperty(trace, configuration, execution));

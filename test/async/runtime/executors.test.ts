@@ -3,6 +3,7 @@ import { EventEmitter } from 'node:events';
 import { describe, expect, test } from 'vitest';
 import { check } from '../../../checker/commands/library/check.ts';
 import { FakeRedis, inEveryOrder, invariant, spec } from '../../../checker/index.ts';
+import { run } from '../../commands/cli/fake-io.ts';
 import { sleep } from '../fakes/outcomes.ts';
 
 type Cache = Pick<FakeRedis, 'get' | 'set' | 'incr'>;
@@ -120,7 +121,7 @@ describe.each(FORMS)('clocks with %s fakes', (form) => {
   });
 
   test('a later start counts from itself', async () => {
-    const code = async (cache: Cache) => {
+    const code = async () => {
       await sleep(5000);
       const uptime = Math.floor(process.uptime());
       await sleep(10);
@@ -164,4 +165,27 @@ describe('two replies of a FakeRedis', () => {
     expect(await valuesOf(form, code, { preemptions: 0 })).toEqual([3]);
     expect(await valuesOf(form, code, { preemptions: 1 })).toEqual([2, 3]);
   });
+});
+
+test('a trace in which all processes have the uptime of version 1.3 replays', async () => {
+  const a: Code = ({ cache }) => cache.set('stamp', performance.now());
+  const model = inEveryOrder({
+    name: 'stamps',
+    world: { cache: new FakeRedis() },
+    tasks: { a, b: () => {} },
+  });
+  const specs = [
+    spec(model, {
+      about: 'a stamp',
+      properties: [invariant('empty', ({ cache }) => !cache.texts['stamp'])],
+    }),
+  ];
+  const { files } = await run(['check', 'stamps'], specs);
+  const path = 'counterexamples/stamps/empty.json';
+  const replayWith = (uptime: string) => {
+    const text = files.get(path)?.replaceAll('86401000', uptime) ?? '';
+    return run(['replay', path], specs, { files: new Map([[path, text]]) });
+  };
+  expect(await replayWith('1000')).toMatchObject({ code: 0 });
+  expect(await replayWith('7')).toMatchObject({ code: 1 });
 });

@@ -52,8 +52,8 @@ export type Connect = (callFake: CallFake) => {
 /** The code of a process, and its connection to the fakes. */
 export interface ProcessProgram {
   readonly name: string;
-  /** The names of all declared tasks. */
-  readonly tasks: readonly string[];
+  /** The names of all declared tasks. Without them, all processes have the same uptime. */
+  readonly tasks: readonly string[] | undefined;
   readonly code: TaskCode;
   readonly connect: Connect;
   /** See `HostOptions`. */
@@ -119,7 +119,7 @@ class ProcessReplay implements Runtime {
     this.#time = startTime;
     this.host = new VirtualHost({
       seed: `${name} ${incarnation}`,
-      start: startOf(tasks, name, incarnation),
+      start: tasks && startOf(tasks, name, incarnation),
       time: () => this.#time,
       identify: () => [this.#count++, this.#current],
       onChoice,

@@ -30,9 +30,9 @@ export class ReplayGroup {
   readonly replayers: Replayer[] = [];
   readonly choices = new RandomChoices();
   readonly changedResults = new ChangedResults();
-  readonly tasks: readonly string[];
+  readonly tasks: ProcessProgram['tasks'];
 
-  constructor(tasks: readonly string[]) {
+  constructor(tasks: ProcessProgram['tasks']) {
     this.tasks = tasks;
   }
 
