@@ -36,7 +36,8 @@ describe('the format dot', () => {
 
   test('is the saved graph, or its image, for check and replay', async () => {
     const { files } = await ran(`${broken} --output dot=a.dot --output dot=a.svg`);
-    expect(files.get('a.dot')).toBe(files.get(`${path}.dot`));
+    // The saved graph of a variant has no line numbers.
+    expect(files.get('a.dot')?.replace(/\.ts:\d+/, '.ts')).toBe(files.get(`${path}.dot`));
     expect(files.get('a.svg')).toContain('<title>step2</title>');
     for (const name of ['a.dot', 'a.svg']) {
       const replayed = await replay(`dot=${name}`, files.get(`${path}.json`));
