@@ -30,7 +30,7 @@ test('several outputs at once, beside the report', async () => {
 describe('the format dot', () => {
   const path = 'counterexamples/room/unlocked';
   const replay = (output: string, json = '') =>
-    run(['replay', 'a.json', '--output', output], smallSpecs, {
+    run(['replay', 'a.json', '--output', output], [{ ...roomSpec, file: FILE }], {
       files: new Map([['a.json', json]]),
     });
 
