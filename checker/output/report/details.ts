@@ -12,6 +12,7 @@ import { doubtedProperties } from './diagnostics.ts';
 import { clip, lineWidth, maxLength, table, wrap, wrapAfter, wrapItems } from './layout.ts';
 import { count, perSecond, pluralise } from './numbers.ts';
 import { boundsToShow, type CheckReport, stepsText, titleOf, unitOf } from './outcome.ts';
+import { checkedOnlyElsewhere } from './scopes-section.ts';
 
 /** A checklist that is shortened to fit still names the first properties that hold, and more of them if they have labels. */
 const MIN_LISTED = { plain: 2, labelled: 5 };
@@ -32,6 +33,8 @@ export function checklistLines(
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
   const branches = coverageSummary(report.result);
   const doubted = doubtedProperties(result);
+  // The line on what was not checked explains the mark. A violation has no such line.
+  const marked = result.outcome === 'violated' ? [] : checkedOnlyElsewhere(result);
   const holding = all.filter(
     (one) => statusText(one, result) === 'holds' && !doubted.includes(one.name),
   );
@@ -50,7 +53,8 @@ export function checklistLines(
     ...all
       .filter((property) => !witnesses.includes(property) && !counted.includes(property))
       .flatMap((property) => {
-        const [title, status] = [titleOf(property, report), statusText(property, result)];
+        const title = `${titleOf(property, report)}${marked.includes(property.name) ? ' *' : ''}`;
+        const status = statusText(property, result);
         if (holding.includes(property)) return checklistItem(['✓', ansi.green], title);
         return status === 'holds'
           ? checklistItem(['!', ansi.yellow], `${title} (holds, but see below)`)

@@ -6,6 +6,7 @@
 import { groupBy } from '../../language/collections.ts';
 import { CODES, type FindingCode } from '../../language/findings/codes.ts';
 import { acceptKey } from '../../language/spec/accept.ts';
+import { isFaultName } from '../../language/spec/faults.ts';
 import { escapeInvisible } from '../../language/values/escape.ts';
 import { type Diagnostic, warningsOf } from '../../search/engine/diagnostic.ts';
 import type { CheckResult } from '../../search/engine/result.ts';
@@ -39,20 +40,34 @@ const isSuspicious = (diagnostic: Diagnostic): boolean =>
 export const doubtedProperties = ({ diagnostics = [] }: CheckResult): readonly string[] =>
   diagnostics.filter(isSuspicious).flatMap(({ property }) => property ?? []);
 
+/** The headline's words for a note that is shown like a warning, because other scopes are unlikely to excuse it. Otherwise undefined. */
+export function alertOf(
+  { code, subject, severity, accepted }: Diagnostic,
+  { set = {} }: CheckResult,
+): string | undefined {
+  if (severity !== 'note' || accepted !== undefined) return undefined;
+  if (code === 'unknown-field' || code === 'unknown-message-field')
+    return 'a missing field is read';
+  const isUnusedFault = code === 'action-never-taken' && isFaultName(subject) && subject in set;
+  return isUnusedFault ? `${subject} never happened` : undefined;
+}
+
 /** The warnings and notes of a text report. Accepted findings, and notes that the checklist summarises, appear only in a detailed one. */
 export function diagnosticLines(
   result: CheckResult,
   ansi: Colours,
   isDetailed: boolean,
 ): readonly string[] {
-  const warnings = warningsOf(result);
+  const { diagnostics = [], scope, variant } = result;
+  const warnings = [...warningsOf(result), ...diagnostics.filter((one) => alertOf(one, result))];
   const visible = isDetailed ? warnings : warnings.slice(0, MAX_WARNINGS);
   const hiddenCount = warnings.length - visible.length;
-  const notes = (result.diagnostics ?? []).filter(
-    ({ code, severity, accepted }) =>
-      severity === 'note' &&
-      (isDetailed || (accepted === undefined && code !== 'variant-beyond-scopes')),
-  );
+  const notes = diagnostics
+    .filter((one) => !warnings.includes(one))
+    .filter(
+      ({ code, accepted }) =>
+        isDetailed || (accepted === undefined && code !== 'variant-beyond-scopes'),
+    );
   return [
     ...visible.flatMap((warning, index) => [
       // Not wrapped, so that the key can be copied.
@@ -68,15 +83,22 @@ export function diagnosticLines(
     ...(hiddenCount > 0
       ? [`  ${pluralise(hiddenCount, 'more warning')}; --details shows all.`]
       : []),
-    ...formatNotes(notes, isDetailed).flatMap((text) => wrapAfter('  ', text)),
+    ...formatNotes(notes, isDetailed, scope !== undefined && variant === undefined).flatMap(
+      (text) => wrapAfter('  ', text),
+    ),
   ];
 }
 
 /** A short report has one paragraph for all notes with the same code, and only counts the expected ones. */
-function formatNotes(notes: readonly Diagnostic[], isDetailed: boolean): readonly string[] {
+function formatNotes(
+  notes: readonly Diagnostic[],
+  isDetailed: boolean,
+  isOneScope: boolean,
+): readonly string[] {
   if (isDetailed) return notes.map(diagnosticText);
   const { length } = notes.filter(isExpected);
   const unused = `This check leaves ${pluralise(length, 'part')} of the model or its properties unused (--details).`;
+  const mark = isOneScope ? '! In this scope (others may differ): ' : '! ';
   const paragraphs = Array.from(
     groupBy(
       notes.filter((note) => !isExpected(note)),
@@ -84,7 +106,7 @@ function formatNotes(notes: readonly Diagnostic[], isDetailed: boolean): readonl
     ),
     ([code, [first, ...others]]) => {
       const more = others.length === 0 ? '' : ` (--details shows ${others.length} more like this.)`;
-      return `${first && isSuspicious(first) ? '! ' : ''}${first?.seen}${more}${code === 'sampled-symmetry' ? ` ${first?.remedy}` : ''}`;
+      return `${first && isSuspicious(first) ? mark : ''}${first?.seen}${more}${code === 'sampled-symmetry' ? ` ${first?.remedy}` : ''}`;
     },
   );
   return length === 0 ? paragraphs : [...paragraphs, unused];

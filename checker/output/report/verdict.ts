@@ -18,6 +18,7 @@ import { describeLength, reasonSummary } from '../../search/trace/phrases.ts';
 import { storyOf } from '../render/adversary-story.ts';
 import type { Colours } from './colours.ts';
 import { manualPage, shellQuote } from './command-line.ts';
+import { alertOf } from './diagnostics.ts';
 import { count, pluralise } from './numbers.ts';
 import {
   type CheckReport,
@@ -176,6 +177,7 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
   return [
     ...witnessRemarks(report),
     ...weakPassRemarks(report.result),
+    ...alertRemarks(report.result),
     ...(report.result.prefix !== undefined && expectation === 'undecided'
       ? ['searched only from the end of the trace']
       : []),
@@ -189,6 +191,11 @@ export function headlineRemarks(report: CheckReport): readonly string[] {
       : []),
   ];
 }
+
+const alertRemarks = (result: CheckResult): readonly string[] =>
+  result.outcome === 'holds'
+    ? [...new Set(result.diagnostics?.flatMap((one) => alertOf(one, result) ?? []))]
+    : [];
 
 /** The warnings that leave a pass with no meaning, which a reader of the verdict alone must not miss. */
 function weakPassRemarks(result: CheckResult): readonly string[] {
@@ -216,7 +223,12 @@ function witnessRemarks(report: CheckReport): readonly string[] {
   const missing = missingWitnesses(report).map(({ name }) => name);
   if (expectationOf(report) === 'as expected')
     return missing.flatMap((name) => (name === report.violates ? `"${name}" is unreachable` : []));
-  const text = `${pluralise(missing.length, 'witness', 'witnesses')} not reached${isSingleScope(report) ? ' in this scope' : ''}`;
+  const where = isSingleScope(report) ? ' in this scope' : '';
+  const witnesses = report.result.properties.filter(({ kind }) => isWitness(kind));
+  const isNoneReached =
+    witnesses.length > 0 && witnesses.every(({ status }) => status !== 'reached');
+  if (isNoneReached && verdictOf(report) === 'holds') return [`no witness reached${where}`];
+  const text = `${pluralise(missing.length, 'witness', 'witnesses')} not reached${where}`;
   return missing.length === 0 ? [] : [text];
 }
 

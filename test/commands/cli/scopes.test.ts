@@ -58,7 +58,7 @@ test('the witnesses of other scopes do not make the verdict of one scope worse',
   });
   const { code, out } = await checked('stairs --scope low', stairsSpec);
   expect(code).toBe(0);
-  expect(out).toContain('HOLDS  stairs  1 witness not reached in this scope');
+  expect(out).toContain('HOLDS  stairs  no witness reached in this scope');
   expect(out).toContain(
     `"the fifth step" is not reached in scope 'low'. Other scopes or settings may reach it.`,
   );

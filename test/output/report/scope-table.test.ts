@@ -57,7 +57,7 @@ test('faults and the settings that get no column end the row', () => {
       quiet                                  2        2         none; maxBallot ≤ 3
 
       Unless noted: quorum = majority, fifo network, maxBallot ≤ 4. "Unlimited" covers message loss,
-      duplication, partitions and crashes. Crashes allow restarts."
+      duplication, partitions, pauses and crashes. Crashes allow restarts."
   `);
 });
 

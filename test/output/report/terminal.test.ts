@@ -96,7 +96,7 @@ test('what was not checked follows the traces, directly before the verdict', () 
   expect(report).toContain(`a witness
 
   Search: breadth-first (1,234,567 distinct states), without symmetry reduction.
-  Not checked: lost disks; torn writes (--all); larger sizes (--for 10m).
+  Not checked: torn writes (--all); larger sizes (--for 10m).
   Known not to survive lost disks: --variant wiped
 
   HOLDS`);
@@ -311,10 +311,23 @@ test('in one scope, unused code is only counted, and a property with a likely mi
   const note = { severity: 'note', subject: '', why: '', remedy: '', message: '' } as const;
   const diagnostics = [
     { ...note, code: 'unreached-branch', seen: 'It never ran.' },
-    { ...note, code: 'unknown-field', seen: 'It reads balot.', property: 'ballots never fall' },
+    {
+      ...note,
+      code: 'unknown-field',
+      seen: '',
+      message: 'It reads balot.',
+      property: 'ballots never fall',
+    },
   ] as const;
   const report = terminalReport({ ...holding, result: { ...holding.result, diagnostics } }, plain);
   expect(report).toContain('! ballots never fall (holds, but see below)');
-  expect(report).toContain('! It reads balot.\n  This check leaves 1 part of the model');
+  expect(report).toContain('    It reads balot.\n  This check leaves 1 part of the model');
   expect(report).not.toContain('never ran');
+});
+
+test('a pass gives up three empty lines at most, and only if it then fits', () => {
+  const heightWith = (length: number) =>
+    terminalReport(holding, plain, { traces: [Array(length).fill('step').join('\n')] }).split('\n')
+      .length;
+  expect([11, 12, 13, 15, 16].map(heightWith)).toEqual([29, 30, 30, 30, 34]);
 });

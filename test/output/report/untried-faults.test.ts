@@ -62,20 +62,20 @@ test.each<[Spec['scopes'], string, string, number]>([
   [
     {},
     'crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss',
-    '--set crash=1',
+    '--set crash=1 --set restart=1',
     0,
   ],
   [{ calm: {}, rough: common }, 'tornWrite, diskLoss, partitions=one-way', '--set tornWrite=1', 1],
   [
     { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
-    'partitions=one-way; tornWrite, 1 slow scope (--all)',
+    'partitions=one-way; tornWrite, 1 slow scope (--all checks both)',
     '--set partitions=one-way',
     0,
   ],
   [{ any: { network: 'any', ...reboot } }, 'tornWrite, diskLoss', '--set tornWrite=1', 1],
   [
     { calm: {}, deep: { ...reboot, loss: 1 } },
-    'tornWrite, duplication, partition, pause, diskLoss; crash, restart, loss, 1 slow scope (--all)',
+    'tornWrite, duplication, partition, pause, diskLoss; crash, restart, loss, 1 slow scope (--all checks these 4)',
     '--set crash=1 --set restart=1 --set tornWrite=1',
     1,
   ],
@@ -87,7 +87,7 @@ test.each<[Spec['scopes'], string, string, number]>([
   ],
   [
     { calm: {}, timed: { synchronous: true }, deep: { ...common, tornWrite: 1, diskLoss: 1 } },
-    'late; crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, 1 slow scope (--all)',
+    'late; crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, 1 slow scope (--all checks these 9)',
     '--set late=1',
     0,
   ],
@@ -162,7 +162,9 @@ test('a first crash is suggested without the reduction of rising numbers', () =>
     [],
     [],
   );
-  expect(command).toBe('npm run check lamport-mutex -- --set crash=1 --set rising=false');
+  expect(command).toBe(
+    'npm run check lamport-mutex -- --set crash=1 --set restart=1 --set rising=false',
+  );
 });
 
 test('async code has its own faults', async () => {

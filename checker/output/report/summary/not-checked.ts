@@ -34,12 +34,14 @@ export function notCheckedLines(
     ...(deep > 0 ? [pluralise(deep, 'slow scope')] : []),
     ...skipped,
   ];
+  const them = withAll.length === 2 ? 'both' : `these ${withAll.length}`;
   const groups = [
     faults
-      .filter((fault) => !inDeepScopes.includes(fault))
+      .filter((fault) => !inDeepScopes.includes(fault) && fault !== failing?.fault)
       .map(named)
       .join(', '),
-    withAll.length > 0 && `${withAll.join(', ')} (--all)`,
+    withAll.length > 0 &&
+      `${withAll.join(', ')} (--all${withAll.length > 1 ? ` checks ${them}` : ''})`,
     result.outcome === 'holds' && wideningOption && `larger sizes (${wideningOption})`,
   ];
   const advice = failing
@@ -71,7 +73,9 @@ function partlyChecked(
 ): readonly string[] {
   const names = checkedOnlyElsewhere(result).map((name) => `"${name}"`);
   if (names.length === 0) return sentence('Not checked for some properties:', faults.join(', '));
-  const subject = isBrief ? pluralise(names.length, 'property', 'properties') : names.join(', ');
+  const subject = isBrief
+    ? `${pluralise(names.length, 'property', 'properties')} (marked * if named above)`
+    : names.join(', ');
   const separator = names.length > 1 ? '; for some of them, also ' : ', ';
   return sentence(
     `Not checked for ${subject}:`,

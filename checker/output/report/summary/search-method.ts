@@ -11,12 +11,10 @@ export function searchMethod({ result }: CheckReport): string {
   const hasSymbolic = searches.some(isSymbolic);
   const [method = STRATEGIES[result.strategy].title] = KIND_TRAITS[result.kind].method ?? [];
   const size =
-    unitOf(result) === 'state' && !hasSymbolic
-      ? pluralise(result.states, 'distinct state')
-      : sizeText(result);
+    unitOf(result) === 'state' ? pluralise(result.states, 'distinct state') : sizeText(result);
   const methods = searches.every(isSymbolic)
-    ? 'symbolic (whole sets of states at once)'
-    : `${method} (${size})${hasSymbolic ? ' and symbolic' : ''}`;
+    ? 'a proof for any network'
+    : `${method} (${size})${hasSymbolic ? ' and a proof for any network' : ''}`;
   return `Search: ${methods}, ${symmetryText(result)}.`;
 }
 

@@ -112,8 +112,8 @@ function sharedSettings(settings: readonly Setting[]): readonly string[] {
 function faultsLegend(searches: readonly CheckResult[]): readonly string[] {
   const covering = searches.filter(({ parameters }) => parameters['network'] === 'any');
   const crashes = covering.some(hasUnlimitedCrashes)
-    ? ', partitions and crashes'
-    : ' and partitions';
+    ? ', partitions, pauses and crashes'
+    : ', partitions and pauses';
   return [
     ...(covering.length > 0 ? [`"Unlimited" covers message loss, duplication${crashes}.`] : []),
     ...(searches.some(restartsAfterEachCrash) ? ['Crashes allow restarts.'] : []),

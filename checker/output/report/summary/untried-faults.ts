@@ -87,7 +87,8 @@ function selectionToTry(
   const isPlain = !(selection.variant || selection.scope || selection.set) && specs.length === 1;
   const variant = isPlain ? variantWithFault(spec, faults) : undefined;
   if (variant !== undefined) return { variant };
-  for (const fault of faults) {
+  // A restart brings a crash with it, whereas a crash alone would leave recovery untested.
+  for (const fault of faults.filter((one) => one !== 'crash' || !faults.includes('restart'))) {
     const trial = selectionsWith(fault, selection, scopes).find((candidate) =>
       specs.every((one) => acceptsFault(one, candidate, fault)),
     );

@@ -1,0 +1,33 @@
+/** Explains, next to the verdict, the settings whose effect is easy to misjudge. */
+
+import { isRuleSetting } from '../../../language/spec/rule-settings.ts';
+import type { Spec } from '../../../language/spec/spec.ts';
+import type { CheckResult } from '../../../search/engine/result.ts';
+import { shellQuote } from '../command-line.ts';
+import { pluralise } from '../numbers.ts';
+import { searchesOf } from '../scopes-section.ts';
+
+export const settingNotes = (result: CheckResult, spec: Spec): readonly string[] => [
+  ...messageBoundNotes(result, spec),
+  ...numericRuleNotes(result, spec),
+];
+
+/** No other scope makes up for what the bound of a single one prunes. A blocked scope has a warning with better advice. */
+function messageBoundNotes(result: CheckResult, { bounds }: Spec): readonly string[] {
+  if (result.outcome !== 'holds' || result.blocked || searchesOf(result).length > 1) return [];
+  return result.limits
+    .filter(({ name, cut }) => cut > 0 && bounds[name]?.measure.type === 'in-flight')
+    .map(
+      ({ name, limit, cut }) =>
+        `The bound on messages in transit pruned ${pluralise(cut, 'step')}, which may hide a violation. Try a higher one (--set ${shellQuote(`${name}=${limit + 1}`)}).`,
+    );
+}
+
+/** The result type of a rule is unknown here, because the search never calls the original of a replaced rule. */
+const numericRuleNotes = ({ set = {} }: CheckResult, spec: Spec): readonly string[] =>
+  Object.entries(set)
+    .filter(([name, value]) => isRuleSetting(spec, name) && !Number.isNaN(Number(String(value))))
+    .map(
+      ([name, value]) =>
+        `${name} is a rule, not a parameter: --set makes it return ${value} for every input. For a rule that returns a boolean, ${value} means always ${Number(value) !== 0}.`,
+    );
