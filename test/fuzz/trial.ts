@@ -114,6 +114,7 @@ function drawSizeLimits({ below, oneIn, pick }: RandomSource, states: number): P
     splitThresholds: [review, 2 * review],
     earlySplitThresholds: [Math.ceil(review / 4)],
     minMisses: [states, 1, 2][review % 3]!,
+    testsBeforeDirectCalls: 0,
     markedValues: 8 ** (review % 4),
     decodedCollections: 8 ** (review % 2),
     localViews: 4 ** (review % 4),

@@ -22,6 +22,8 @@ export const sizeLimits = {
   minEntries: 2 ** 14,
   /** The number of misses after which an action or invariant may be called without its memo table; see `Bypass`. */
   minMisses: 2 ** 10,
+  /** The number of test calls after which direct calls may begin, even if the budget for testing every call is not spent. */
+  testsBeforeDirectCalls: Infinity,
   /** The number of an interner's values that stay marked as frozen. The WeakMap of these marks all but stops beyond two million entries. */
   markedValues: 2 ** 18,
   /** The number of decoded values that are cached for each collection with one slot per key. */

@@ -3,6 +3,7 @@
  * first they test every call, and once the budget is spent only a sample.
  */
 
+import { sizeLimits } from '../size-limits.ts';
 import { mix } from './hash.ts';
 
 /** The number of extra calls to model functions that the checks may make. */
@@ -62,6 +63,11 @@ export class CheckBudget {
   /** The quota that is left for a restart. Each function keeps its own share, since another layout can expose another impurity. */
   get rest(): Quota {
     return { ...this.#quota, total: this.#quota.total - this.#runs };
+  }
+
+  /** Direct calls may repeat their inputs, so they wait until the total has been spent on distinct ones. */
+  get allowsDirectCalls(): boolean {
+    return this.#runs >= Math.min(this.#quota.total, sizeLimits.testsBeforeDirectCalls);
   }
 
   /** Whether every call is still tested. */

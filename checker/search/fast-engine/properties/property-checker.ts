@@ -229,7 +229,7 @@ export class PropertyChecker {
     const bypass = this.#bypasses[property]!;
     const { runs } = this.#calls;
     const result =
-      bypass.isActive && this.#components.directReaderOf
+      bypass.isActive && this.#components.directReaderOf && this.#calls.budget.allowsDirectCalls
         ? predicate.evaluateDirectly(state)
         : predicate.evaluate(
             state,

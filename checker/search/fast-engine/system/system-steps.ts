@@ -146,7 +146,7 @@ export class SystemSteps implements Steps {
     const action = this.#actions[number]!;
     const { tree, label } = action;
     const bypass = this.#bypasses[number]!;
-    const isDirect = bypass.isActive && this.#blockSize > 0;
+    const isDirect = bypass.isActive && this.#blockSize > 0 && this.#calls.budget.allowsDirectCalls;
     // If the action reads everything that its group reads, the kernel's memo table already covers it.
     const isStored =
       !isDirect && (sizeOf(tree) < sizeLimits.minEntries || countComponentsReadBy(tree) < slots);

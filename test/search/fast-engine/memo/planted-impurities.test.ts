@@ -131,5 +131,8 @@ test.each(Object.entries(LATE))('rejects %s', { tags: ['nightly'] }, expectRejec
 test.each(Object.entries({ ...EARLY, ...LATE }))(
   'rejects %s in direct calls',
   { tags: ['nightly'] },
-  (name, guard) => withSizeLimits({ minMisses: 1 }, () => expectRejection(name, guard)),
+  (name, guard) =>
+    withSizeLimits({ minMisses: 1, testsBeforeDirectCalls: name in EARLY ? 0 : Infinity }, () =>
+      expectRejection(name, guard),
+    ),
 );

@@ -12,7 +12,11 @@ export async function errorOf(asymmetric: Spec): Promise<string> {
   const error = await errorWithSymmetry(asymmetric);
   // Direct calls must expose the same asymmetry.
   if (configure(asymmetric).model.kind === 'system')
-    expect(await withSizeLimits({ minMisses: 1 }, () => errorWithSymmetry(asymmetric))).toBe(error);
+    expect(
+      await withSizeLimits({ minMisses: 1, testsBeforeDirectCalls: 0 }, () =>
+        errorWithSymmetry(asymmetric),
+      ),
+    ).toBe(error);
   return error;
 }
 

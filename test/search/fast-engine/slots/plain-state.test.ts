@@ -46,7 +46,7 @@ const textOf = ({ counts, store: { files, writes } }: State): string =>
 
 /** Checks an invariant that reads the whole state. Equal hashes are frequent in the cache of collections. */
 const check = (holds: (state: State) => boolean, options: Partial<SearchOptions> = {}) =>
-  withSizeLimits({ minMisses: 4, decodedCollections: 2 }, () =>
+  withSizeLimits({ minMisses: 4, testsBeforeDirectCalls: 0, decodedCollections: 2 }, () =>
     searchSpec(
       spec(model, {
         about: 'an invariant that no memo table helps',
