@@ -521,7 +521,7 @@ function explainStop(report: CheckReport): string {
   if (declaredLimit !== undefined && exceedsDeclaredLimit(report))
     return declaredLimitText(declaredLimit, unitOf(result));
   if (result.stopped === 'memory' && result.heapLimit !== undefined)
-    return `The search ran out of memory: the JavaScript heap, which holds the model's values, is limited to ${count(result.heapLimit)} MB. To double that, set NODE_OPTIONS=--max-old-space-size=${2 * result.heapLimit}.`;
+    return `The search ran out of memory: the JavaScript heap, which stores the model's values, is limited to ${count(result.heapLimit)} MB. To double that, set NODE_OPTIONS=--max-old-space-size=${2 * result.heapLimit}.`;
   if (result.memoryNeeded !== undefined) return outOfMemoryText(result, result.memoryNeeded);
   if (result.isUnchecked)
     return `Every state was explored, but ${limitName(result)} cut off the checks that follow a search, such as those for purity.`;
