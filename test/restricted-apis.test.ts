@@ -88,6 +88,10 @@ const RESTRICTED_APIS: readonly {
       'checker/commands/queue/worker.ts',
       'checker/systems/driving/load-counterexample.ts',
       'checker/async/modules/fresh-modules.ts',
+      'checker/commands/io/installed-graphviz.ts',
+      // It only tests whether a path is absolute.
+      'checker/output/render/formats/source-locator.ts',
+      'checker/async/reexecution/quiescence.ts',
       'checker/async/runtime/',
       'checker/async/servers/',
     ],
@@ -117,6 +121,8 @@ const RESTRICTED_APIS: readonly {
       'checker/commands/queue/submit.ts',
       'checker/commands/queue/probe-server.ts',
       'checker/commands/io/version.ts',
+      // It limits the time of replays, on which no result depends.
+      'checker/commands/cli/saved-violations.ts',
       // The names of lists in a database differ between runs.
       'checker/systems/transactions/transactions.ts',
       // It parses the dates in a history.
@@ -136,6 +142,7 @@ const RESTRICTED_APIS: readonly {
       'checker/search/engine/run-within.ts',
       'checker/loading/supervisor.mjs',
       'checker/search/diagnostics/hidden-state/pending-work.ts',
+      'checker/commands/processes/search-pool.ts',
     ],
   },
 ];

@@ -41,9 +41,10 @@ function addBound({ spec, scope, parts = [] }: UnfinishedScope): SuggestedStep |
     const lowest = part.lowest?.slice(0, VALUES_WITHIN_BOUND) ?? [];
     const code = boundOn(path, scope.model, Math.ceil(Math.max(VALUES_WITHIN_BOUND, ...lowest)));
     if (code === undefined || name in spec.parameters) continue;
+    const hasBounds = Object.keys(spec.bounds).length > 0;
     return [
-      `If nothing limits ${part.name}, add this bound to the spec, with its import. It can hide bugs that need larger values.`,
-      `bounds: { ${name}: ${code} },`,
+      `If nothing limits ${part.name}, add this bound to ${hasBounds ? "the spec's bounds" : 'the spec'}, with its import. It can hide bugs that need larger values, so raise it if a quorum or a window needs more.`,
+      hasBounds ? `${name}: ${code},` : `bounds: { ${name}: ${code} },`,
     ];
   }
   return undefined;

@@ -59,7 +59,7 @@ function startAlike(scope: Configuration, processes: ModelInstance['processes'])
 
 export function useFewerProcesses(search: UnfinishedScope): SuggestedStep | undefined {
   const caveat =
-    'Bugs often show at small sizes, but a pass covers only those, and any quorum must fit them.';
+    'Bugs often show at small sizes, but a pass covers only those, and any quorum or constant that depends on the count must change with it.';
   for (const [role, { length }] of rolesOf(search.scope.model)) {
     if (length <= MIN_COUNT) break;
     const setting = settingOfCount(search, role, length);

@@ -220,6 +220,7 @@ test('after another process has taken over, the first one cannot write', async (
     levels: [],
     taken: [],
     cuts: [],
+    neededLimits: [],
     found: [],
     sampled: [],
     first: [],
