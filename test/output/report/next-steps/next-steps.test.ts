@@ -147,7 +147,7 @@ describe('network=any', () => {
 test('parts are bounded one at a time, and none twice', async () => {
   expect((await report(meter, 100)).match(/atMostOverall/g)).toHaveLength(1);
   const first = paste(stepWith(await report(journal({})), 'bounds'));
-  const second = paste(stepWith(await report(journal(first)), 'bounds'));
+  const second = paste(`bounds: { ${stepWith(await report(journal(first)), 'atMost')} }`);
   expect(Object.keys({ ...first.bounds, ...second.bounds }).sort()).toEqual([
     'maxNodeLogLength',
     'maxNodeStatisticsReads',
