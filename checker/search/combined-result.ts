@@ -90,6 +90,7 @@ const RULES: {
   scope: () => undefined,
   coverage: () => undefined,
   blocked: () => undefined,
+  idleProcesses: () => undefined,
   limits: () => [],
   scopes: (results) => results,
   complete: (results) => results.every(({ complete }) => complete),

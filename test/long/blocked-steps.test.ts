@@ -24,7 +24,7 @@ test('a deadlock, a starved action and a stuck protocol name their causes', asyn
   expect(await blockedSteps('stuck-models.ts')).toMatchInlineSnapshot(`
     [
       "receive ask (replica in step 1) makes no progress: \`isReady\` is false <ready>, with replica false",
-      "boot (replica) is not enabled, with replica true",
+      "boot (replica) changes nothing, with replica true",
       "takeRight (0 and 1) is not enabled: \`free.has(1 - seat)\` is false <right>, with at [left, left], free {}",
       "takeLeft (0 and 1) is not enabled: \`at.get(seat) !== 'idle'\` is true <>, with at [left, left], free {}",
       "eat (0 and 1) is not enabled: \`at.get(seat) === 'both'\` is false <>, with at [left, left]",

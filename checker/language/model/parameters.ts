@@ -103,19 +103,23 @@ export function describeRange(parameter: Parameter): string {
 
 /**
  * Parses a parameter's value from the string after `--set name=`, or from the setting of a variant.
+ * @param findIntended names another parameter for which an invalid value may be meant
  * @throws UsageError with the range and the nearest valid value, if the value is not valid.
  */
 export function parseParameter(
   name: string,
   parameter: Parameter,
   setting: ParameterValue,
+  findIntended?: () => string | undefined,
 ): ParameterValue {
   const text = String(setting);
   const value = tryParseParameter(parameter, text);
   if (value !== undefined) return value;
   const closest = nearestValidValue(parameter, text);
+  const intended = findIntended?.();
+  const guess = intended === undefined ? '' : ` Did you mean ${intended}=${text}?`;
   throw new UsageError(
-    `${name}=${typeof setting === 'string' ? text : describeValue(setting)} is invalid: ${name} must be ${describeRange(parameter)}.${closest === undefined ? '' : ` Try ${name}=${closest}.`}`,
+    `${name}=${typeof setting === 'string' ? text : describeValue(setting)} is invalid: ${name} must be ${describeRange(parameter)}.${closest === undefined ? '' : ` Try ${name}=${closest}.`}${guess}`,
   );
 }
 

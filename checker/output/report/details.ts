@@ -21,15 +21,16 @@ const MIN_LISTED = { plain: 2, labelled: 5 };
  * One line for each property and one that counts the witnesses and variants. Empty unless the search has shown that some property holds.
  * @param excess the number of lines to save, by only counting the last of the properties that hold
  */
-export function checklistLines(
+export function checklistOf(
   report: CheckReport,
   ansi: Colours,
   variants: readonly VariantCheck[] | undefined,
   excess = 0,
-): readonly string[] {
+): { readonly lines: readonly string[]; readonly hasMarks: boolean } {
   const { result } = report;
   const { properties: all, complete } = result;
-  if (!complete && !all.some(({ status }) => status === 'holds')) return [];
+  if (!complete && !all.some(({ status }) => status === 'holds'))
+    return { lines: [], hasMarks: false };
   const witnesses = all.filter(({ kind }) => kind.startsWith('reachable'));
   const branches = coverageSummary(report.result);
   const doubted = doubtedProperties(result);
@@ -49,20 +50,20 @@ export function checklistLines(
     ...(witnesses.length > 0 ? [witnessTally(witnesses)] : []),
     ...(variants ? [variantTally(variants)] : []),
   ];
-  return [
-    ...all
-      .filter((property) => !witnesses.includes(property) && !counted.includes(property))
-      .flatMap((property) => {
-        const title = `${titleOf(property, report)}${marked.includes(property.name) ? ' *' : ''}`;
-        const status = statusText(property, result);
-        if (holding.includes(property)) return checklistItem(['✓', ansi.green], title);
-        return status === 'holds'
-          ? checklistItem(['!', ansi.yellow], `${title} (holds, but see below)`)
-          : checklistItem(symbolOf(property, ansi), `${title} (${status})`);
-      }),
+  const named = all.filter((one) => !witnesses.includes(one) && !counted.includes(one));
+  const lines = [
+    ...named.flatMap((property) => {
+      const title = `${titleOf(property, report)}${marked.includes(property.name) ? ' *' : ''}`;
+      const status = statusText(property, result);
+      if (holding.includes(property)) return checklistItem(['✓', ansi.green], title);
+      return status === 'holds'
+        ? checklistItem(['!', ansi.yellow], `${title} (holds, but see below)`)
+        : checklistItem(symbolOf(property, ansi), `${title} (${status})`);
+    }),
     ...tallyLines(tallies, ansi),
     ...(branches && !branches.isComplete ? checklistItem(['·', String], branches.text) : []),
   ];
+  return { lines, hasMarks: named.some(({ name }) => marked.includes(name)) };
 }
 
 /** An item of the checklist that counts something. */

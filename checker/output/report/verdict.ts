@@ -19,6 +19,7 @@ import { storyOf } from '../render/adversary-story.ts';
 import type { Colours } from './colours.ts';
 import { manualPage, shellQuote } from './command-line.ts';
 import { alertOf } from './diagnostics.ts';
+import { budgetAdvice, staysPartitioned } from './fault-advice.ts';
 import { count, pluralise } from './numbers.ts';
 import {
   type CheckReport,
@@ -95,6 +96,7 @@ function explainOutcome(
     case 'violated':
       return [
         ...explainFailures(report, isTraceShown),
+        ...budgetAdvice(report),
         ...(report.isChangeUnused ? [UNUSED_CHANGE] : []),
         ...unexpectedResult(report),
         ...unfinishedRemark(report),
@@ -327,9 +329,7 @@ function failureSummary(property: PropertyResult, report: CheckReport): readonly
     ...(state === undefined || readsOnlyHistory
       ? []
       : [`In the last state: ${reasonSummary(state)}.`]),
-    ...(endsInStuttering(property)
-      ? [explainStuttering(property, report).trim()].filter(Boolean)
-      : []),
+    ...[fairnessAdvice(property, report).trim()].filter(Boolean),
   ];
 }
 
@@ -358,7 +358,7 @@ export function failureText(property: PropertyResult, report: CheckReport): stri
   if (property.unconfirmed)
     return `The search found a violation of "${property.name}" after ${pluralise(length, 'step')}, but was stopped before a replay confirmed it.`;
   if (property.path?.loop !== undefined)
-    return `"${property.name}" is violated by ${traceLengthText(property, report)}: ${property.reason}.${endsInStuttering(property) ? explainStuttering(property, report) : ''}`;
+    return `"${property.name}" is violated by ${traceLengthText(property, report)}: ${property.reason}.${fairnessAdvice(property, report)}`;
   // The author's reason may leave out the state.
   const state = property.state === undefined ? '' : reasonSummary(property.state);
   return `"${property.name}" is violated ${traceLengthText(property, report)}${state && `, with ${state}`}${reasonText(property)}`;
@@ -397,6 +397,12 @@ function reasonText({ reason, stack: [frame] = [] }: PropertyResult): string {
   if (reason === undefined) return '.';
   const location = frame === undefined ? '' : ` It was thrown ${formatFrame(frame)}.`;
   return `: ${reasonSummary(reason).replace(/\.?$/, '.')}${location}`;
+}
+
+function fairnessAdvice(property: PropertyResult, report: CheckReport): string {
+  if (staysPartitioned(property) && !property.isGoalUnreachable)
+    return " The partition never heals. To assume that it does, add weak('heal') to the property's fairness.";
+  return endsInStuttering(property) ? explainStuttering(property, report) : '';
 }
 
 /** Explains an execution that stutters forever. Unless it is deadlocked (`isStuck`), the property cannot already assume `weak(anyStep)`. */

@@ -45,13 +45,18 @@ const describeShifts = (shifts: Trace['rises'] = {}): string =>
     .map(([family, by], index) => `${index === 0 ? ', with' : ' and'} every ${family} ${by} higher`)
     .join('');
 
-/** Why an infinite execution is fair, in a sentence; undefined for other traces. */
-export function describeFairness(trace: Trace): string | undefined {
-  const { fairness, initial, steps, processes } = trace;
-  if (fairness === undefined) return undefined;
+/** The processes that are down in the last state. */
+export function downAtEnd({ initial, steps, processes }: Trace): readonly string[] {
   const end = { ...initial };
   for (const { changed } of steps) Object.assign(end, changed);
-  const down = processes.filter((name) => decodeProcess(end[name]).status === 'down');
+  return processes.filter((name) => decodeProcess(end[name]).status === 'down');
+}
+
+/** Why an infinite execution is fair, in a sentence; undefined for other traces. */
+export function describeFairness(trace: Trace): string | undefined {
+  const { fairness } = trace;
+  if (fairness === undefined) return undefined;
+  const down = downAtEnd(trace);
   const downNote =
     down.length === 0 ? '' : `${joinNames(down)} ${down.length === 1 ? 'stays' : 'stay'} down. `;
   return fairness.length === 0

@@ -96,7 +96,7 @@ test('what was not checked follows the traces, directly before the verdict', () 
   expect(report).toContain(`a witness
 
   Search: breadth-first (1,234,567 distinct states), without symmetry reduction.
-  Not checked: torn writes (--all); larger sizes (--for 10m).
+  Not checked: larger sizes (--for 10m). Only --all checks: torn writes.
   Known not to survive lost disks: --variant wiped
 
   HOLDS`);

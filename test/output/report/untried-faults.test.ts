@@ -47,8 +47,8 @@ async function followAdvice(specs: SpecSource, ...args: readonly string[]) {
   const files = new Map([['store.ts', '']]);
   const { out, code } = await run(['check', ...args, '--details'], specs, { files });
   expect(code).toBe(0);
-  const faults = /Not checked: (?!larger)(.*?)(?:; larger|\.)/.exec(
-    out.replaceAll(/\s+/g, ' '),
+  const faults = /Not checked: (?!larger)(.*?)\.(?! Only)/.exec(
+    out.replaceAll(/\s+/g, ' ').replace(/; larger sizes \(.*?\)/, ''),
   )?.[1];
   const command = /To add a fault: npm run check (.+)/.exec(out)?.[1]?.replace(' -- ', ' ');
   return [
@@ -68,14 +68,14 @@ test.each<[Spec['scopes'], string, string, number]>([
   [{ calm: {}, rough: common }, 'tornWrite, diskLoss, partitions=one-way', '--set tornWrite=1', 1],
   [
     { rough: { ...common, tornWrite: 0, diskLoss: 1 }, deep: { ...reboot, tornWrite: 1 } },
-    'partitions=one-way; tornWrite, 1 slow scope (--all checks both)',
+    'partitions=one-way. Only --all checks: tornWrite, 1 slow scope',
     '--set partitions=one-way',
     0,
   ],
   [{ any: { network: 'any', ...reboot } }, 'tornWrite, diskLoss', '--set tornWrite=1', 1],
   [
     { calm: {}, deep: { ...reboot, loss: 1 } },
-    'tornWrite, duplication, partition, pause, diskLoss; crash, restart, loss, 1 slow scope (--all checks these 4)',
+    'tornWrite, duplication, partition, pause, diskLoss. Only --all checks: crash, restart, loss, 1 slow scope',
     '--set crash=1 --set restart=1 --set tornWrite=1',
     1,
   ],
@@ -87,7 +87,7 @@ test.each<[Spec['scopes'], string, string, number]>([
   ],
   [
     { calm: {}, timed: { synchronous: true }, deep: { ...common, tornWrite: 1, diskLoss: 1 } },
-    'late; crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, 1 slow scope (--all checks these 9)',
+    'late. Only --all checks: crash, restart, tornWrite, loss, duplication, partition, pause, diskLoss, 1 slow scope',
     '--set late=1',
     0,
   ],

@@ -84,3 +84,11 @@ test.each(['calm', 'any'])(
 test('the checklist marks the properties that were not checked under any network', async () => {
   expect((await check(misspelt)).text).toMatch(/✓ small . quiet \* .*1 property \(marked \*/);
 });
+
+test('the mark is not mentioned if the checklist only counts those properties', async () => {
+  const { properties } = misspelt;
+  const many = Array.from({ length: 30 }, (_, index) => ({ ...properties[0]!, name: `p${index}` }));
+  const { text } = await check({ ...misspelt, properties: [...many, ...properties] });
+  expect(text).toContain('1 property (not named above)');
+  expect(text).not.toContain('*');
+});

@@ -13,10 +13,12 @@ import { paragraph } from './list-lines.ts';
 /**
  * A brief report describes faults in words, and a detailed one gives their names for `--set`.
  * @param skipped the other parts of the spec that only `--all` would check
+ * @param hasMarks whether the checklist marks a property with `*`
  */
 export function notCheckedLines(
   report: CheckReport,
   skipped: readonly string[],
+  hasMarks: boolean,
 ): readonly string[] {
   const { result, untried, omittedScopes = [], violates, wideningOption, isBrief } = report;
   const {
@@ -34,22 +36,26 @@ export function notCheckedLines(
     ...(deep > 0 ? [pluralise(deep, 'slow scope')] : []),
     ...skipped,
   ];
-  const them = withAll.length === 2 ? 'both' : `these ${withAll.length}`;
   const groups = [
     faults
       .filter((fault) => !inDeepScopes.includes(fault) && fault !== failing?.fault)
       .map(named)
       .join(', '),
-    withAll.length > 0 &&
-      `${withAll.join(', ')} (--all${withAll.length > 1 ? ` checks ${them}` : ''})`,
     result.outcome === 'holds' && wideningOption && `larger sizes (${wideningOption})`,
   ];
   const advice = failing
     ? `Known not to survive ${nounOf(failing.fault)}: --variant ${shellQuote(failing.variant)}`
     : command && `To add a fault: ${command}`;
+  const omissions = [
+    sentence('Not checked:', groups.filter(Boolean).join('; ')),
+    sentence('Only --all checks:', withAll.join(', ')),
+  ];
+  const partial =
+    result.outcome === 'violated'
+      ? ''
+      : partlyChecked(report, forSomeProperties.map(named), hasMarks);
   return [
-    ...(result.outcome === 'violated' ? [] : partlyChecked(report, forSomeProperties.map(named))),
-    ...sentence('Not checked:', groups.filter(Boolean).join('; ')),
+    ...[partial, omissions.join(' ').trim()].flatMap((text) => (text ? paragraph(text) : [])),
     // Not wrapped, so that it can be copied.
     ...(advice ? [`  ${escapeInvisible(advice)}`] : []),
   ];
@@ -70,11 +76,12 @@ const nounOf = (fault: string): string =>
 function partlyChecked(
   { result, isBrief }: CheckReport,
   faults: readonly string[],
-): readonly string[] {
+  hasMarks: boolean,
+): string {
   const names = checkedOnlyElsewhere(result).map((name) => `"${name}"`);
   if (names.length === 0) return sentence('Not checked for some properties:', faults.join(', '));
   const subject = isBrief
-    ? `${pluralise(names.length, 'property', 'properties')} (marked * if named above)`
+    ? `${pluralise(names.length, 'property', 'properties')} (${hasMarks ? 'marked * if' : 'not'} named above)`
     : names.join(', ');
   const separator = names.length > 1 ? '; for some of them, also ' : ', ';
   return sentence(
@@ -83,5 +90,4 @@ function partlyChecked(
   );
 }
 
-const sentence = (start: string, list: string): readonly string[] =>
-  list === '' ? [] : paragraph(`${start} ${list}.`);
+const sentence = (start: string, list: string): string => list && `${start} ${list}.`;

@@ -40,7 +40,7 @@ export function scopeLabel(search: CheckResult, spec: Spec | undefined): string 
  */
 export function matchingScopeHint(
   spec: Spec,
-  { scope: chosen, variant, set }: Partial<Selection>,
+  { scope: chosen, variant, set = {} }: Partial<Selection>,
 ): string {
   const names = Object.keys(spec.scopes);
   if (variant !== undefined || names.length < 2) return '';
@@ -49,5 +49,9 @@ export function matchingScopeHint(
   const scope = minBy(names, (name) => -matchesIn(name).length);
   if (matchesIn(scope).length <= matchesIn(chosen).length) return '';
   const text = `The scope '${scope}' already has ${settingsText(matchesIn(scope))}. To check it instead:`;
-  return [...wrapAfter('', text), `  ${checkCommand(spec, { scope })}`, '', ''].join('\n');
+  const lacking = Object.entries(withCurrentNames(spec, set)).filter(
+    ([setting]) => !matchesIn(scope).some(({ name }) => name === setting),
+  );
+  const command = checkCommand(spec, { scope, set: Object.fromEntries(lacking) });
+  return [...wrapAfter('', text), `  ${command}`, '', ''].join('\n');
 }

@@ -2,15 +2,32 @@
 
 import { isRuleSetting } from '../../../language/spec/rule-settings.ts';
 import type { Spec } from '../../../language/spec/spec.ts';
+import { joinNames } from '../../../language/values/format.ts';
 import type { CheckResult } from '../../../search/engine/result.ts';
 import { shellQuote } from '../command-line.ts';
 import { pluralise } from '../numbers.ts';
 import { searchesOf } from '../scopes-section.ts';
 
 export const settingNotes = (result: CheckResult, spec: Spec): readonly string[] => [
+  ...idleProcessNotes(result),
   ...messageBoundNotes(result, spec),
   ...numericRuleNotes(result, spec),
 ];
+
+/** One of several declared scopes may leave a process idle on purpose. A blocked scope already has a warning. */
+function idleProcessNotes(result: CheckResult): readonly string[] {
+  const searches = searchesOf(result);
+  const isAsDeclared = Object.keys(result.set ?? {}).length === 0;
+  if (result.outcome !== 'holds' || (searches.length > 1 && isAsDeclared)) return [];
+  return searches.flatMap(({ scope, idleProcesses, limits, blocked }) => {
+    const bounds = limits
+      .filter(({ cut }) => cut > 0)
+      .map(({ name, limit }) => `${name} ≤ ${limit}`);
+    if (!idleProcesses?.length || blocked || bounds.length === 0) return [];
+    const where = searches.length > 1 ? ` in scope '${scope}'` : '';
+    return `! ${joinNames(idleProcesses)} never took a step${where}. Use --set to raise a bound that pruned steps: ${bounds.join(', ')}.`;
+  });
+}
 
 /** No other scope makes up for what the bound of a single one prunes. A blocked scope has a warning with better advice. */
 function messageBoundNotes(result: CheckResult, { bounds }: Spec): readonly string[] {

@@ -89,7 +89,9 @@ function explain(calls: readonly Attempt[], probes: readonly Probe[]) {
   const overrides = overrideJsons(decisive).map((json) => describeOverride(json, transition));
   const causes = [...overrides, ...obstaclesOf(probes, reached)];
   if (step && causes.length === 0) return [];
-  const disabled = candidates.length < calls.length ? 'is repeatedly disabled' : 'is not enabled';
+  const idle =
+    isAction(call) && toAlternatives(result).length > 0 ? 'changes nothing' : 'is not enabled';
+  const disabled = candidates.length < calls.length ? 'is repeatedly disabled' : idle;
   const verdict = step ? 'makes no progress' : disabled;
   const rank = overrides[0] ? -Number.MAX_VALUE : causes[0] ? -reached.length : 1;
   return [{ ...call, rank, text: causes[0] ? `${verdict}: ${causes.join('; ')}` : verdict }];

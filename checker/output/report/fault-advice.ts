@@ -1,0 +1,45 @@
+/** Explains the counterexamples that may be due to the settings of a fault, or to missing fairness for its end. */
+
+import { UNLIMITED } from '../../language/model/parameters.ts';
+import { faultSettingsOf } from '../../language/spec/faults.ts';
+import { joinNames } from '../../language/values/format.ts';
+import type { PropertyResult } from '../../search/engine/result.ts';
+import { downAtEnd } from '../../search/trace/phrases.ts';
+import type { Trace } from '../../search/trace/trace.ts';
+import { type CheckReport, expectationOf, failureToShow } from './outcome.ts';
+
+/** A variant that fails as expected needs no advice, since its budgets are deliberate. */
+export function budgetAdvice(report: CheckReport): readonly string[] {
+  if (expectationOf(report) === 'as expected') return [];
+  return report.result.properties.flatMap((property) => {
+    const trace = property.status === 'violated' && report.traceOf(property);
+    if (!trace) return [];
+    const isShownLoop = property === failureToShow(report) && property.path?.loop !== undefined;
+    return [...uncountedFaults(trace), ...(isShownLoop ? missingRestarts(trace) : [])];
+  });
+}
+
+const uncountedFaults = (trace: Trace): readonly string[] =>
+  faultSettingsOf(trace)
+    .filter((fault) => trace.parameters[fault] === UNLIMITED)
+    .filter((fault) => trace.property.reads?.includes(`faults.${fault}`))
+    .map(
+      (fault) =>
+        `"${trace.property.name}" reads faults.${fault}, which stays 0 because an unlimited fault is not counted. Check it with a finite budget, such as --set ${fault}=2.`,
+    );
+
+function missingRestarts(trace: Trace): readonly string[] {
+  const down = downAtEnd(trace);
+  const { length: used } = trace.steps.filter(({ transition }) => transition.kind === 'restart');
+  if (down.length === 0 || trace.parameters['restart'] !== used) return [];
+  return [
+    `${joinNames(down)} cannot restart within the budget restart=${used}. To allow that, use --set restart=${used + down.length}.`,
+  ];
+}
+
+/** Whether a partition begins before the cycle of an infinite execution, and never heals. */
+export function staysPartitioned({ path }: PropertyResult): boolean {
+  const kinds = path?.steps.map(({ transition }) => transition.kind) ?? [];
+  const start = kinds.lastIndexOf('partition');
+  return start > kinds.lastIndexOf('heal') && start < (path?.loop ?? 0);
+}
