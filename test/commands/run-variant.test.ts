@@ -50,7 +50,9 @@ test.each(COMMANDS)('check %s sees that the original fails by a longer trace', a
 });
 
 test('check says that its brief control search was cut short', async () => {
-  const { text, code } = await outputOf(argumentsOf('jumping --strict --details'), [jumping(4, 99)]);
+  const { text, code } = await outputOf(argumentsOf('jumping --strict --details'), [
+    jumping(4, 99),
+  ]);
   expect(text).toContain('the original model was only partly searched');
   expect(code).toBe(0);
 });
