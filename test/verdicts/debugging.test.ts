@@ -102,15 +102,16 @@ const kettle = system({
 });
 
 test.each([
-  [[], true],
-  [[weak(anyStep)], false],
-  [[weak('heat')], false],
+  [[], 80, true],
+  [[], 100, false],
+  [[weak(anyStep)], 100, false],
+  [[weak('heat')], 100, false],
 ])(
-  'fairness is advised only if a step is enabled where the execution stops (%#)',
-  async (fairness, isAdvised) => {
+  'fairness is advised only if further steps can reach the goal (%#)',
+  async (fairness, goal, isAdvised) => {
     const kettleSpec = spec(kettle, {
       about: 'heats',
-      properties: [eventually('it boils', ({ degrees }) => degrees >= 100, { fairness })],
+      properties: [eventually('it gets hot', ({ degrees }) => degrees >= goal, { fairness })],
     });
     const { outcome, report } = await checked(kettleSpec);
     expect(outcome).toBe('violated');

@@ -16,7 +16,7 @@ const { protocol, role, sendAll, step } = vocabulary<{ readonly kind: 'write' },
 
 async function outcomeOfWalks(checked: Spec) {
   const round = { kind: 'chains', maxEffort: 40_000 } as const;
-  const options = { round, limits: { states: 1_000_000 } };
+  const options = { round, purpose: 'partial round', limits: { states: 1_000_000 } } as const;
   return (await checkConfiguration(configure(checked), searching('random', options))).outcome;
 }
 
