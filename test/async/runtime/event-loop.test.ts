@@ -41,22 +41,37 @@ const callbacks = (depth: number): fc.Arbitrary<readonly Callback[]> =>
         { minLength: depth === 3 ? 2 : 0, maxLength: depth === 3 ? 3 : 2 },
       );
 
+/** One call of a callback. Calls are numbered from 1. */
+interface Call {
+  readonly how: Callback['how'];
+  readonly number: number;
+  /** The number of callbacks that are still to run, including this one. */
+  readonly pending: number;
+  /** For a timer, the call that last started it, or 0 for the program itself. */
+  readonly startedBy: number | undefined;
+}
+
 /** Runs a program on the globals that it finds, and resolves to the order of its callbacks. */
-function orderOf(
-  program: readonly Callback[],
-  observe?: (how: string, pending: number) => void,
-): Promise<string> {
+function orderOf(program: readonly Callback[], observe?: (call: Call) => void): Promise<string> {
   const order: string[] = [];
   const timers: NodeJS.Timeout[] = [];
   /** How often each timer or other callback is still to run. */
   const pending = new Map<unknown, number>();
   const cleared = new Set<unknown>();
+  const startedBy = new Map<unknown, number>();
   return new Promise((resolve) => {
     const schedule = (callback: Callback, name: string) => {
       let isFirst = true;
       const handle: Handle = SCHEDULERS[callback.how](() => {
         order.push(name);
-        observe?.(callback.how, [...pending.values()].filter((count) => count > 0).length);
+        observe?.({
+          how: callback.how,
+          number: order.length,
+          pending: [...pending.values()].filter((count) => count > 0).length,
+          startedBy: startedBy.get(key),
+        });
+        // An interval starts itself again.
+        startedBy.set(key, order.length);
         pending.set(key, pending.get(key)! - 1);
         if (pending.get(key) === 0 && callback.how === 'interval') clear(timer!);
         if (isFirst) act(callback, name);
@@ -65,7 +80,10 @@ function orderOf(
       });
       const key = handle ?? name;
       const timer = handle !== undefined && 'refresh' in handle ? handle : undefined;
-      if (timer !== undefined) timers.push(timer);
+      if (timer !== undefined) {
+        timers.push(timer);
+        startedBy.set(timer, order.length);
+      }
       pending.set(key, callback.how === 'interval' ? 2 : 1);
     };
     const clear = (timer: NodeJS.Timeout) => {
@@ -78,19 +96,37 @@ function orderOf(
       if (timer !== undefined && effect === 'clear') clear(timer);
       // Node.js picks the next timer before it runs microtasks, so a refresh in one may come too late. Holds does not imitate that.
       const canRefresh = !['tick', 'promise', 'microtask'].includes(how) && !cleared.has(timer);
-      if (timer !== undefined && effect === 'refresh' && canRefresh)
+      if (timer !== undefined && effect === 'refresh' && canRefresh) {
         pending.set(timer.refresh(), Math.max(1, pending.get(timer)!));
+        startedBy.set(timer, order.length);
+      }
       for (const [at, child] of children.entries()) schedule(child, `${name}${at}`);
     };
     for (const [at, callback] of program.entries()) schedule(callback, String(at));
   });
 }
 
-/** The order in plain Node.js; undefined if a long timer competed with another callback, which depends on how long the code took. */
+/**
+ * If a millisecond passes in the microtasks after a timer, the libuv of Node.js 20 repeats the phase of timers before any immediate runs.
+ * Holds follows later versions, as the manual says.
+ */
+const MAY_REPEAT_TIMERS = Number.parseInt(process.versions.node, 10) < 22;
+
+/**
+ * The order in plain Node.js, unless it depends on how long the code took: a long timer competed with another callback, or the phase of
+ * timers was repeated.
+ */
 async function realOrderOf(program: readonly Callback[]): Promise<string | undefined> {
   let isTimed = false;
-  const observe = (how: string, pending: number) => {
+  let firstOfPhase: number | undefined;
+  const observe = ({ how, number, pending, startedBy }: Call) => {
     isTimed ||= how === 'long' && pending > 1;
+    if (!MAY_REPEAT_TIMERS || startedBy === undefined) return;
+    firstOfPhase ??= number;
+    isTimed ||= startedBy >= firstOfPhase;
+    setImmediate(() => {
+      firstOfPhase = undefined;
+    });
   };
   const order = await new Promise<string>((resolve) =>
     setImmediate(() => resolve(orderOf(program, observe))),
