@@ -115,7 +115,6 @@ function drawSizeLimits({ below, oneIn, pick }: RandomSource, states: number): P
     earlySplitThresholds: [Math.ceil(review / 4)],
     minMisses: [states, 1, 2][review % 3]!,
     testsBeforeDirectCalls: 0,
-    markedValues: 8 ** (review % 4),
     decodedCollections: 8 ** (review % 2),
     localViews: 4 ** (review % 4),
     recentOrbits: 4 ** (review % 5),

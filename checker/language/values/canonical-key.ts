@@ -13,6 +13,7 @@ import {
   objectProblem,
   recordProblem,
 } from './malformed-values.ts';
+import { objectTags } from './object-tags.ts';
 import { ProcessId } from './process-id.ts';
 import { fieldOfRecord, type RecordType, recordTypeOf } from './record-fields.ts';
 import { isRising } from './rising.ts';
@@ -29,7 +30,7 @@ interface FrozenInfo {
 const emptyInfo = (): FrozenInfo => ({ key: undefined, table: 0, number: 0 });
 
 /** The deeply frozen values. One map serves all purposes, because its entries and look-ups are the expensive part. */
-const frozen = new WeakMap<object, FrozenInfo>();
+const frozen = objectTags<FrozenInfo>();
 
 export const frozenInfoOf = (value: object): FrozenInfo | undefined => frozen.get(value);
 
@@ -38,17 +39,17 @@ const MAX_DEPTH = 200;
 
 /** Registers a value as deeply frozen. Returns false if it already was. */
 export function markFrozen(value: object): boolean {
-  if (frozen.has(value)) return false;
+  if (isMarkedFrozen(value)) return false;
   frozen.set(value, emptyInfo());
   return true;
 }
 
 /** Whether a value is registered as deeply frozen, as all parts of states are. */
-export const isMarkedFrozen = (value: object): boolean => frozen.has(value);
+export const isMarkedFrozen = (value: object): boolean => frozen.get(value) !== undefined;
 
 /** Undoes `markFrozen`. */
 export function unmarkFrozen(value: object): void {
-  frozen.delete(value);
+  frozen.set(value, undefined);
 }
 
 /** Registers a value as deeply frozen and equal to another, whose key it shares. */

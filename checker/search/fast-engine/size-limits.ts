@@ -24,8 +24,6 @@ export const sizeLimits = {
   minMisses: 2 ** 10,
   /** The number of test calls after which direct calls may begin, even if the budget for testing every call is not spent. */
   testsBeforeDirectCalls: Infinity,
-  /** The number of an interner's values that stay marked as frozen. The WeakMap of these marks all but stops beyond two million entries. */
-  markedValues: 2 ** 18,
   /** The number of decoded values that are cached for each collection with one slot per key. */
   decodedCollections: 2 ** 12,
   /** The number of a protocol's local views that are always stored. A large search stores more. */

@@ -4,9 +4,8 @@
  */
 
 import { canonicalJson, type Json } from '../../../language/values/canonical.ts';
-import { canonicalKey, unmarkFrozen } from '../../../language/values/canonical-key.ts';
+import { canonicalKey } from '../../../language/values/canonical-key.ts';
 import { toStateValue } from '../../../language/values/state-value.ts';
-import { sizeLimits } from '../size-limits.ts';
 import { activeCloner } from './call-context.ts';
 import { ensureLength, growingInts } from './growing-ints.ts';
 import { recordInternedHash } from './intern-counter.ts';
@@ -35,9 +34,7 @@ export class Interner {
     const number = this.structures.numberOf(value);
     ensureLength(this.#ids, number + 1);
     if (this.#ids.data[number] === 0) {
-      const stored = toStateValue(value);
-      if (this.size >= sizeLimits.markedValues) unmarkFrozen(Object(stored));
-      this.#ids.data[number] = this.#values.push(stored);
+      this.#ids.data[number] = this.#values.push(toStateValue(value));
       recordInternedHash(number);
     }
     return this.#ids.data[number]! - 1;
@@ -59,8 +56,7 @@ export class Interner {
   /** The value to pass to a model function, which is a clone during a purity test. */
   inputOf(id: number): unknown {
     const value = this.#values[id];
-    // Only the clones of marked values are cached; see `sizeLimits.markedValues`.
-    return activeCloner.value?.copyOf(toStateValue(value)) ?? value;
+    return activeCloner.value?.copyOf(value) ?? value;
   }
 
   /** Whether the canonical key of any value contains all these substrings. */

@@ -53,7 +53,7 @@ function search(
     about: 'a table',
     properties: [invariant('small', ({ table }) => table['a']!.n <= SIZE)],
   });
-  return withSizeLimits({ minMisses: 16, markedValues: 16 }, () =>
+  return withSizeLimits({ minMisses: 16 }, () =>
     searchSpec(small, { engine: 'auto', purpose: 'proof of reduction' }),
   );
 }

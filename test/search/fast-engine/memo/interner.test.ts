@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { canonicalKey } from '../../../../checker/language/values/canonical-key.ts';
 import { value } from '../../../../checker/language/values/value.ts';
 import { Interner } from '../../../../checker/search/fast-engine/memo/interner.ts';
-import { withSizeLimits } from '../../../reference/size-limits.ts';
 
 /** Few different members, so that many sets are equal or differ by one. */
 const member = fc.oneof(
@@ -49,18 +48,17 @@ const nestedOf = (child: fc.Arbitrary<unknown>) =>
 const leaf = fc.constantFrom<unknown>(0, -0, 'a');
 const nested = nestedOf(fc.oneof(leaf, nestedOf(leaf)));
 
-test('nested values have one id exactly if they have one key, and the first keeps its order', () =>
-  withSizeLimits({ markedValues: 0 }, async () => {
-    const interner = new Interner();
-    const ids = new globalThis.Map<string, number>();
-    for (const one of fc.sample(nested, { numRuns: 3000, seed: 1 })) {
-      const key = canonicalKey(one);
-      const id = interner.idOf(one);
-      expect(id).toBe(ids.get(key) ?? ids.size);
-      if (!ids.has(key)) expect(JSON.stringify(interner.valueOf(id))).toBe(JSON.stringify(one));
-      ids.set(key, id);
-    }
-  }));
+test('nested values have one id exactly if they have one key, and the first keeps its order', () => {
+  const interner = new Interner();
+  const ids = new globalThis.Map<string, number>();
+  for (const one of fc.sample(nested, { numRuns: 3000, seed: 1 })) {
+    const key = canonicalKey(one);
+    const id = interner.idOf(one);
+    expect(id).toBe(ids.get(key) ?? ids.size);
+    if (!ids.has(key)) expect(JSON.stringify(interner.valueOf(id))).toBe(JSON.stringify(one));
+    ids.set(key, id);
+  }
+});
 
 test('equal parts stay distinct objects, however many values there are', () => {
   const interner = new Interner();
