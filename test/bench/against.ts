@@ -64,7 +64,7 @@ const usage = (of: (figure: keyof Usage) => number): Usage => ({
   megabytes: of('megabytes'),
 });
 
-const medians = (all: readonly Usage[]): Usage =>
+export const medians = (all: readonly Usage[]): Usage =>
   usage((figure) => medianOf(all.map((one) => one[figure])));
 
 /** The median of some numbers; for an even count the mean of the two in the middle. */

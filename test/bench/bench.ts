@@ -64,8 +64,8 @@ interface Options extends PeerPaths {
 const values = new Command('npm run bench --')
   .description('Measures searches as whole commands, with the default number of workers.')
   .option('--only <text...>', 'only cases whose names contain one of these')
-  .option('--against <commit>', 'compares time and memory with an earlier commit')
-  .option('--pairs <n>', 'with --against or --naive: how often each case is measured in both', '3')
+  .option('--against <commit>', 'compares time and memory with an earlier commit, in turns')
+  .option('--pairs <n>', 'how often each case is measured, on each side of a comparison', '3')
   .option('--workers <1,2,4,8>', 'only the time, with each number of workers')
   .addOption(
     new Option('--naive', 'compares one worker with a naive search').conflicts([
@@ -95,7 +95,7 @@ const values = new Command('npm run bench --')
   .addOption(
     new Option(
       '--write',
-      'puts the figures of all cases into docs/explanations/performance.md',
+      'rewrites the table of benchmarks, of --peers or of --naive in docs/explanations/performance.md',
     ).conflicts(['only', 'workers']),
   )
   .option('--json', 'prints the figures as JSON')
@@ -128,8 +128,7 @@ async function each<Result>(
   return results;
 }
 
-async function compareAll(cases: Cases, commit: string): Promise<void> {
-  const [pairs = 1] = numbersIn('--pairs', values.pairs);
+async function compareAll(cases: Cases, commit: string, pairs: number): Promise<void> {
   const folder = await checkOut(commit);
   say(HEADER);
   const rows = await each(cases, (args) => compare(args, folder, pairs), rowOf);
@@ -163,11 +162,11 @@ async function measureWorkers(cases: Cases, workers: readonly number[]): Promise
   await each(cases, secondsOf, row);
 }
 
-async function measureAll(texts: readonly string[]): Promise<void> {
+async function measureAll(texts: readonly string[], runs: number): Promise<void> {
   const bugs = deepBugsWith(texts);
   const cases = casesWith(texts, CASES, hasTransactions(texts) || bugs.length > 0);
-  const rows = await each(cases, measure, shown);
-  if (values.write) writeFigures(rows);
+  const rows = await each(cases, (args) => measure(args, runs), shown);
+  if (values.write) writeFigures(rows, runs);
   if (values.write || values.json) return;
   if (hasTransactions(texts)) say(shown(TRANSACTIONS, await measureTransactions()));
   if (bugs.length > 0) await measureDeepBugs(bugs);
@@ -175,17 +174,14 @@ async function measureAll(texts: readonly string[]): Promise<void> {
 
 try {
   const texts = values.only ?? [''];
-  if (values.peers) await compareWithPeers(casesWith(texts, PEER_CASES), values);
-  else if (values.naive)
-    await compareWithNaive(
-      casesWith(texts, NAIVE_CASES),
-      numbersIn('--pairs', values.pairs)[0]!,
-      values.write,
-    );
+  const [pairs = 1] = numbersIn('--pairs', values.pairs);
+  if (values.peers) await compareWithPeers(casesWith(texts, PEER_CASES), pairs, values);
+  else if (values.naive) await compareWithNaive(casesWith(texts, NAIVE_CASES), pairs, values.write);
   else if (values.workers !== undefined)
     await measureWorkers(casesWith(texts, CASES), numbersIn('--workers', values.workers));
-  else if (values.against !== undefined) await compareAll(casesWith(texts, CASES), values.against);
-  else await measureAll(texts);
+  else if (values.against !== undefined)
+    await compareAll(casesWith(texts, CASES), values.against, pairs);
+  else await measureAll(texts, pairs);
 } catch (error) {
   if (!(error instanceof UsageError || error instanceof PeerError)) throw error;
   console.error(error.message);

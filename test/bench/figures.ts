@@ -2,6 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism, cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { pluralise } from '../../checker/output/report/numbers.ts';
+import { CASES } from './cases.ts';
+import { PEER_CASES } from './peers/cases.ts';
 import { HERE, type Usage } from './run.ts';
 
 const PAGE = join(HERE, 'docs/explanations/performance.md');
@@ -21,15 +23,15 @@ export const headerOf = (labels: readonly string[], numbers: readonly string[]):
     lineOf([...labels.map(() => '---'), ...numbers.map(() => '---:')]),
   ].join('\n');
 
-export const USAGE_COLUMNS: readonly string[] = ['wall seconds', 'CPU seconds', 'memory (MB)'];
+/** Further digits of a measurement would be noise. */
+export const twoDigits = (value: number): string =>
+  value.toLocaleString('en', { minimumSignificantDigits: 2, maximumSignificantDigits: 2 });
 
-export const usageCells = ({ seconds, cpuSeconds, megabytes }: Usage): readonly string[] => [
-  seconds.toFixed(1),
-  cpuSeconds.toFixed(1),
-  Math.round(megabytes).toLocaleString('en'),
-];
+/** The sentence below a table. @param versions those of the other programs that were measured */
+export const captionOf = (runs: number, versions: Iterable<string> = []): string =>
+  `\nEach figure is ${runs === 1 ? 'from one run' : `the median of ${runs} runs`} on ${[machine(), ...versions].join(', ')}.`;
 
-export function machine(): string {
+function machine(): string {
   const cores = pluralise(availableParallelism(), 'core');
   const cpu = cpus()[0]?.model.trim() ?? 'an unknown processor';
   return `${cores} of ${cpu} with ${Math.round(totalmem() / 2 ** 30)} GB, Node ${process.versions.node}`;
@@ -48,23 +50,26 @@ export function writeBlock(
 }
 
 /**
- * Replaces the table of benchmarks.
+ * Replaces the table of benchmarks, which leaves out the cases that the comparison with TLC shows.
  * @param runs how often each case was measured
  */
 export function writeFigures(
   rows: readonly (readonly [name: string, figures: Figures])[],
-  runs = 1,
+  runs: number,
 ): void {
+  const compared = Object.values(PEER_CASES).map(({ holds }) => holds);
+  const others = rows.filter(([name]) => !compared.some((args) => args === CASES[name]));
   writeBlock('figures', [
-    headerOf(['case'], ['states', 'transitions', ...USAGE_COLUMNS]),
-    ...rows.map(([name, row]) =>
+    headerOf(['case'], ['states', 'transitions', 'CPU seconds', 'memory (MB)']),
+    ...others.map(([name, row]) =>
       lineOf([
         name,
         row.states.toLocaleString('en'),
         row.transitions.toLocaleString('en'),
-        ...usageCells(row),
+        twoDigits(row.cpuSeconds),
+        twoDigits(row.megabytes),
       ]),
     ),
-    `\nEach row is ${runs === 1 ? 'one run' : `the median of ${runs} runs`} on ${machine()}.`,
+    captionOf(runs),
   ]);
 }

@@ -1,3 +1,4 @@
+import { medianOf, medians } from './against.ts';
 import type { Figures } from './figures.ts';
 import { dependentReadsPerSecond } from './memory-probe.ts';
 import { run, warmUp } from './run.ts';
@@ -12,13 +13,15 @@ export interface Measured extends Figures {
   readonly timesProbe: number;
 }
 
-export async function measure(args: string): Promise<Measured> {
+export async function measure(args: string, count: number): Promise<Measured> {
   await warmUp(args);
-  const { report, ...usage } = await run(args);
-  const { states, transitions, seconds, bytesPerState, modelRuns = 0 } = report;
-  const transitionsPerSecond = transitions / seconds;
+  const first = await run(args);
+  const runs = [first];
+  while (runs.length < count) runs.push(await run(args));
+  const { states, transitions, bytesPerState, modelRuns = 0 } = first.report;
+  const transitionsPerSecond = transitions / medianOf(runs.map(({ report }) => report.seconds));
   return {
-    ...{ states, transitions, ...usage, transitionsPerSecond, bytesPerState, modelRuns },
+    ...{ states, transitions, ...medians(runs), transitionsPerSecond, bytesPerState, modelRuns },
     timesProbe: transitionsPerSecond / dependentReadsPerSecond(),
   };
 }

@@ -3,10 +3,9 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { build, type Plugin } from 'esbuild';
-import { pluralise } from '../../../checker/output/report/numbers.ts';
 import { medianOf } from '../against.ts';
 import { MODELS } from '../cases.ts';
-import { type Figures, headerOf, lineOf, machine, writeBlock } from '../figures.ts';
+import { captionOf, type Figures, headerOf, lineOf, twoDigits, writeBlock } from '../figures.ts';
 import { PeerError } from '../peers/checkers.ts';
 import { HERE, run, warmUp } from '../run.ts';
 
@@ -60,12 +59,10 @@ async function rowOf(name: string, model: NaiveCase, count: number): Promise<str
       );
     pairs.push({ holds: { ...report, ...usage }, naive });
   }
-  const cellsOf = (figure: keyof Search, digits: number) => [
-    medianOf(pairs.map(({ holds }) => holds[figure])).toFixed(digits),
-    medianOf(pairs.map(({ holds, naive }) => holds[figure] / naive[figure])).toFixed(2),
-  ];
+  const ratioOf = (figure: keyof Search) =>
+    twoDigits(medianOf(pairs.map(({ holds, naive }) => holds[figure] / naive[figure])));
   const states = pairs[0]!.naive.states.toLocaleString('en');
-  return lineOf([name, states, ...cellsOf('cpuSeconds', 1), ...cellsOf('megabytes', 0)]);
+  return lineOf([name, states, ratioOf('cpuSeconds'), ratioOf('megabytes')]);
 }
 
 /** Prints a Markdown table, each row as soon as it is measured. */
@@ -74,15 +71,13 @@ export async function compareWithNaive(
   pairs: number,
   writes = false,
 ): Promise<void> {
-  const lines = [
-    headerOf(['case'], ['states', 'CPU seconds', '÷ naive', 'memory (MB)', '÷ naive']),
-  ];
+  const lines = [headerOf(['case'], ['states', 'CPU time ÷ naive', 'memory ÷ naive'])];
   console.log(lines[0]);
   for (const [name, model] of cases) {
     lines.push(await rowOf(name, model, pairs));
     console.log(lines.at(-1));
   }
-  lines.push(`\nEach row is the median of ${pluralise(pairs, 'pair')} of runs on ${machine()}.`);
+  lines.push(captionOf(pairs));
   console.log(lines.at(-1));
   if (writes) writeBlock('baseline', lines);
 }

@@ -12,7 +12,6 @@ import {
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { UsageError } from '../../../checker/language/errors.ts';
-import { pluralise } from '../../../checker/output/report/numbers.ts';
 import { HERE, type Usage } from '../run.ts';
 import { CHECKOUTS, type PeerCase } from './cases.ts';
 
@@ -45,17 +44,16 @@ export class PeerError extends Error {}
 
 /** The peers that have a model of a case. */
 export const peersOf = ({ tlc, spin }: PeerCase, paths: PeerPaths): readonly Peer[] => [
-  ...tlcPeers(tlc, paths),
+  tlcPeer(tlc, paths),
   ...(spin ? [spinPeer(spin)] : []),
 ];
 
-export const tlcName = (workers: number): string => `TLC, ${pluralise(workers, 'worker')}`;
-
-function tlcPeers(
+/** Like Holds, TLC gets a worker for each core that this process may use. */
+function tlcPeer(
   { module, checkout, folder = '' }: PeerCase['tlc'],
   { tlc, ...checkouts }: PeerPaths,
-): readonly Peer[] {
-  const skip = (skipped: string) => [{ name: 'TLC', skipped }];
+): Peer {
+  const skip = (skipped: string) => ({ name: 'TLC', skipped });
   if (tlc === undefined) return skip('pass --tlc with the path of tla2tools.jar');
   const jar = existingPath('--tlc', tlc);
   const sources = [MODELS];
@@ -68,15 +66,8 @@ function tlcPeers(
   const missing = missingPrograms('java', 'time');
   if (missing) return skip(missing);
   const java = ['java', '-XX:+UseParallelGC', '-Duser.home=.', '-cp', jar, 'tlc2.TLC'];
-  return [...new Set([1, availableParallelism()])].map((workers) => ({
-    name: tlcName(workers),
-    run: () =>
-      timeCommand(
-        [...java, '-workers', `${workers}`, '-lncheck', 'final', module],
-        sources,
-        parseTlc,
-      ),
-  }));
+  const command = [...java, '-workers', `${availableParallelism()}`, '-lncheck', 'final', module];
+  return { name: 'TLC', run: () => timeCommand(command, sources, parseTlc) };
 }
 
 function spinPeer({ file, options }: NonNullable<PeerCase['spin']>): Peer {

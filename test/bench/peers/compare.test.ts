@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import type { PeerCase } from './cases.ts';
-import { type Peer, parseSpin, parseTlc, peersOf } from './checkers.ts';
-import { compareCase, compareWithPeers, summariseTlc } from './compare.ts';
+import { parseSpin, parseTlc, peersOf } from './checkers.ts';
+import { compareWithPeers, rowOf, type Search, summariseTlc } from './compare.ts';
 
 const TLC = `TLC2 Version 2026.04.29.135030 (rev: cc6b616)
 Running breadth-first search Model-Checking with 1 worker (Linux 7.3.0 amd64, Debian 17.0.15 64bit, MSBDiskFPSet, DiskStateQueue).
@@ -35,45 +35,45 @@ describe("a peer's output", () => {
   });
 });
 
-describe('a case', () => {
-  const holds = { states: 1200, seconds: 2, cpuSeconds: 4, megabytes: 200 };
-  const spinCounting = (states: number): Peer => ({
-    name: 'Spin',
-    run: () => ({ states, seconds: 1, cpuSeconds: 1, megabytes: 50.4, version: 'Spin 6' }),
-  });
+const runsOf = (checker: string, ...times: number[]): Search[] =>
+  times.map((cpuSeconds) => ({
+    checker,
+    states: 1234,
+    cpuSeconds,
+    seconds: cpuSeconds / 2,
+    megabytes: 2285,
+  }));
 
-  test('has a row for Holds and for each peer that ran', () => {
-    const rows: string[] = [];
-    const peers = [{ name: 'TLC', skipped: 'no Java' }, spinCounting(1200)];
-    expect(compareCase('ring', holds, peers, (row) => rows.push(row))).toEqual([
-      { peer: 'Spin', version: 'Spin 6', cpuRatio: 0.25 },
-    ]);
-    expect(rows).toEqual([
-      '| ring | Holds | 1,200 | 2.0 | 4.0 | 200 | 1.00 | 1.00 |',
-      '|  | Spin | 1,200 | 1.0 | 1.0 | 50 | 0.50 | 0.25 |',
-    ]);
+describe('a case', () => {
+  test('has one row, with the medians of each checker that ran', () => {
+    expect(rowOf('ring', [...runsOf('Holds', 9, 3, 4), ...runsOf('TLC', 113, 100, 500)])).toBe(
+      '| ring | 1,234 | 4.0 s, 2,300 MB | 110 s, 2,300 MB |  | 28 |',
+    );
+    expect(rowOf('ring', [...runsOf('Holds', 4), ...runsOf('Spin', 1)], true)).toBe(
+      '| ring | 1,234 | 4.0 s (wall 2.0 s), 2,300 MB |  | 1.0 s (wall 0.50 s), 2,300 MB |  |',
+    );
   });
 
   test('fails if the counts differ', () => {
-    expect(() => compareCase('ring', holds, [spinCounting(1201)], vi.fn())).toThrow(
-      "The state counts of 'ring' differ: 1200 (Holds) and 1201 (Spin).",
+    const spin = runsOf('Spin', 1, 1).map((search) => ({ ...search, states: 1235 }));
+    expect(() => rowOf('ring', [...runsOf('Holds', 4, 4), ...spin])).toThrow(
+      "The state counts of 'ring' differ: 1234 (Holds) and 1235 (Spin).",
     );
   });
 });
 
 describe('the summary', () => {
-  const resultsOf = (peer: string, ...ratios: number[]) =>
-    ratios.map((cpuRatio) => ({ peer, version: '', cpuRatio }));
-  const others = [...resultsOf('Spin', 0.1), ...resultsOf('TLC, 2 workers', 20)];
+  const others = [...runsOf('Holds', 1), ...runsOf('Spin', 0.1)];
 
-  test('counts only TLC with one worker', () => {
-    expect(summariseTlc([...others, ...resultsOf('TLC, 1 worker', 14, 0.8, 3, 2)])).toBe(
-      "With one worker, TLC's median CPU ratio over 4 cases is 2.50, and the range is 0.80 to 14.00.",
+  test('counts only TLC', () => {
+    const cases = [14, 0.8, 3, 2].map((time) => [...others, ...runsOf('TLC', time)]);
+    expect(summariseTlc([others, ...cases])).toBe(
+      'The median ratio over 4 cases is 2.5, and the range is 0.80 to 14.',
     );
   });
 
-  test('is left out without such a row', () => {
-    expect(summariseTlc(others)).toBeUndefined();
+  test('is left out without TLC', () => {
+    expect(summariseTlc([others])).toBeUndefined();
   });
 });
 
@@ -100,7 +100,7 @@ describe('a missing peer', () => {
   ] as const)('is named with the remedy (%#)', async (options, remedy, error) => {
     vi.stubEnv('PATH', import.meta.dirname);
     const log = vi.spyOn(console, 'log').mockReturnValue();
-    await expect(compareWithPeers([['ring', ring]], options)).rejects.toThrow(error);
+    await expect(compareWithPeers([['ring', ring]], 1, options)).rejects.toThrow(error);
     expect(log.mock.calls.flat()).toEqual([
       `Skipped TLC for 'ring': ${remedy}.`,
       "Skipped Spin for 'ring': put spin, gcc, time on the PATH.",

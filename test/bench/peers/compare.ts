@@ -1,68 +1,85 @@
+import { availableParallelism } from 'node:os';
 import { UsageError } from '../../../checker/language/errors.ts';
 import { pluralise } from '../../../checker/output/report/numbers.ts';
-import { medianOf } from '../against.ts';
-import { headerOf, lineOf, machine, USAGE_COLUMNS, usageCells, writeBlock } from '../figures.ts';
+import { medianOf, medians } from '../against.ts';
+import { captionOf, headerOf, lineOf, twoDigits, writeBlock } from '../figures.ts';
 import { run, type Usage, warmUp } from '../run.ts';
 import type { PeerCase } from './cases.ts';
-import { type Peer, PeerError, type PeerPaths, peersOf, tlcName } from './checkers.ts';
+import { type Peer, PeerError, type PeerPaths, peersOf } from './checkers.ts';
 
-const HEADER = headerOf(
-  ['case', 'checker'],
-  ['states', ...USAGE_COLUMNS, 'wall ratio', 'CPU ratio'],
-);
+const CHECKERS = ['Holds', 'TLC', 'Spin'];
 
-type Search = Usage & { readonly states: number };
+const HEADER = headerOf(['case'], ['states', ...CHECKERS, 'TLC ÷ Holds']);
 
-interface PeerResult {
-  readonly peer: string;
-  readonly version: string;
-  /** The peer's CPU time, divided by that of Holds. */
-  readonly cpuRatio: number;
+/** One run of a checker. */
+export interface Search extends Usage {
+  readonly checker: string;
+  readonly states: number;
+  readonly version?: string;
+}
+
+/** The checkers take turns, because the speed of a machine changes from minute to minute. */
+async function measureCase(
+  args: string,
+  peers: readonly Peer[],
+  rounds: number,
+): Promise<readonly Search[]> {
+  await warmUp(args);
+  const searches: Search[] = [];
+  for (let round = 0; round < rounds; round++) {
+    const { report, ...usage } = await run(args);
+    searches.push({ checker: 'Holds', states: report.states, ...usage });
+    for (const peer of peers)
+      if ('run' in peer) searches.push({ checker: peer.name, ...peer.run() });
+  }
+  return searches;
+}
+
+function usageOf(name: string, searches: readonly Search[]): Usage | undefined {
+  const own = searches.filter(({ checker }) => checker === name);
+  return own.length > 0 ? medians(own) : undefined;
+}
+
+function tlcRatioOf(searches: readonly Search[]): number | undefined {
+  const [holds, tlc] = [usageOf('Holds', searches), usageOf('TLC', searches)];
+  return holds && tlc && tlc.cpuSeconds / holds.cpuSeconds;
 }
 
 /**
- * Runs the peers of a case, and emits a row for Holds and for each of them as soon as it is measured.
- * @returns the results of the peers that ran
- * @throws PeerError if one fails, or counts other states than Holds
+ * @param showsWallTime whether to add the wall time, which says more than the CPU time only on several cores
+ * @throws PeerError if the checkers count different states
  */
-export function compareCase(
-  name: string,
-  holds: Search,
-  peers: readonly Peer[],
-  emit: (row: string) => void,
-): readonly PeerResult[] {
-  const cpuRatioOf = (search: Search) => search.cpuSeconds / holds.cpuSeconds;
-  const cellsOf = (search: Search) => [
-    search.states.toLocaleString('en'),
-    ...usageCells(search),
-    (search.seconds / holds.seconds).toFixed(2),
-    cpuRatioOf(search).toFixed(2),
-  ];
-  emit(lineOf([name, 'Holds', ...cellsOf(holds)]));
-  return peers
-    .filter((peer) => 'run' in peer)
-    .map((peer) => {
-      const search = peer.run();
-      if (search.states !== holds.states)
-        throw new PeerError(
-          `The state counts of '${name}' differ: ${holds.states} (Holds) and ${search.states} (${peer.name}). Compare the two models.`,
-        );
-      emit(lineOf(['', peer.name, ...cellsOf(search)]));
-      return { peer: peer.name, version: search.version, cpuRatio: cpuRatioOf(search) };
-    });
+export function rowOf(name: string, searches: readonly Search[], showsWallTime = false): string {
+  const counts = new Set(searches.map(({ states }) => states));
+  if (counts.size > 1) {
+    const all = new Set(searches.map(({ checker, states }) => `${states} (${checker})`));
+    throw new PeerError(
+      `The state counts of '${name}' differ: ${[...all].join(' and ')}. Compare the models.`,
+    );
+  }
+  const cells = CHECKERS.map((checker) => {
+    const usage = usageOf(checker, searches);
+    if (usage === undefined) return '';
+    const wall = showsWallTime ? ` (wall ${twoDigits(usage.seconds)} s)` : '';
+    return `${twoDigits(usage.cpuSeconds)} s${wall}, ${twoDigits(usage.megabytes)} MB`;
+  });
+  const [states = 0] = counts;
+  const ratio = tlcRatioOf(searches);
+  return lineOf([name, states.toLocaleString('en'), ...cells, ratio ? twoDigits(ratio) : '']);
 }
 
-/** The median and range of TLC's CPU ratio with one worker, unless TLC was skipped. */
-export function summariseTlc(results: readonly PeerResult[]): string | undefined {
-  const ratios = results.filter(({ peer }) => peer === tlcName(1)).map(({ cpuRatio }) => cpuRatio);
+/** The median and range of TLC's ratio, unless TLC was skipped. */
+export function summariseTlc(cases: readonly (readonly Search[])[]): string | undefined {
+  const ratios = cases.flatMap((searches) => tlcRatioOf(searches) ?? []);
   if (ratios.length === 0) return undefined;
-  const range = `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`;
-  return `With one worker, TLC's median CPU ratio over ${pluralise(ratios.length, 'case')} is ${medianOf(ratios).toFixed(2)}, and the range is ${range}.`;
+  const range = `${twoDigits(Math.min(...ratios))} to ${twoDigits(Math.max(...ratios))}`;
+  return `The median ratio over ${pluralise(ratios.length, 'case')} is ${twoDigits(medianOf(ratios))}, and the range is ${range}.`;
 }
 
 /** Prints what is skipped, and then a Markdown table of Holds and its peers. */
 export async function compareWithPeers(
   cases: readonly (readonly [name: string, model: PeerCase])[],
+  rounds: number,
   options: PeerPaths & { readonly write?: true },
 ): Promise<void> {
   const all = cases.map(([name, model]) => ({
@@ -86,16 +103,15 @@ export async function compareWithPeers(
     lines.push(line);
     console.log(line);
   };
-  const results: PeerResult[] = [];
+  const results: (readonly Search[])[] = [];
   emit(HEADER);
   for (const { name, args, peers } of comparable) {
-    await warmUp(args);
-    const { report, ...usage } = await run(args);
-    results.push(...compareCase(name, { ...usage, states: report.states }, peers, emit));
+    const searches = await measureCase(args, peers, rounds);
+    results.push(searches);
+    emit(rowOf(name, searches, availableParallelism() > 1));
   }
   const summary = summariseTlc(results);
   if (summary) emit(`\n${summary}`);
-  const versions = results.map(({ version }) => version);
-  emit(`\nEach row is one run on ${[machine(), ...new Set(versions)].join(', ')}.`);
+  emit(captionOf(rounds, new Set(results.flat().flatMap(({ version }) => version ?? []))));
   if (options.write) writeBlock('comparison', lines);
 }
