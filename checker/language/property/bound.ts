@@ -1,5 +1,6 @@
 /** Bounds (state constraints), which keep the state space of a model finite. */
 
+import { minBy } from '../collections.ts';
 import { describeValue } from '../errors.ts';
 import type { Subject } from '../model/subject.ts';
 import { aFunction, aNumber, aString, validateArguments } from '../validators.ts';
@@ -90,3 +91,14 @@ export const messagesInFlight = <S extends Subject>(limit: number): Bound<S> => 
   validateArguments('messagesInFlight', { limit: aNumber }, { limit });
   return { limit, measure: { type: 'in-flight' } };
 };
+
+/** The index of the tightest bound on the messages in flight, which makes any other redundant, or -1. */
+export function inFlightBoundIndex(
+  bounds: readonly { readonly limit: number; readonly measure: { readonly type: string } }[],
+): number {
+  const tightest = minBy(
+    bounds.filter(({ measure }) => measure.type === 'in-flight'),
+    ({ limit }) => limit,
+  );
+  return tightest ? bounds.indexOf(tightest) : -1;
+}

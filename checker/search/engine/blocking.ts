@@ -5,6 +5,7 @@
 
 import { groupBy, minBy } from '../../language/collections.ts';
 import type { Message } from '../../language/model/effects.ts';
+import { inFlightBoundIndex } from '../../language/property/bound.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { sortedBy } from '../../language/values/sort-by-key.ts';
 
@@ -46,7 +47,7 @@ export class NeededLimits {
 
   /** Returns undefined if nothing is blocked. The search must be complete. */
   blockingOf({ bounds }: Configuration): Blocking | undefined {
-    const bound = bounds.find(({ measure }) => measure.type === 'in-flight');
+    const bound = bounds[inFlightBoundIndex(bounds)];
     const all = sortedBy(([key]) => key, [...this.#entries]).map(([, entry]) => entry);
     const cheapest = groupBy(all, ({ role, action, message }) => message ?? `${role}\n${action}`);
     const blocked = Array.from(

@@ -1,3 +1,4 @@
+import { inFlightBoundIndex } from '../../language/property/bound.ts';
 import type { Configuration } from '../../language/spec/configuration.ts';
 import { type Blocking, NeededLimits } from '../engine/blocking.ts';
 import type { Search } from './core/search.ts';
@@ -7,7 +8,7 @@ export function blockingIn(
   { compiled: { protocol }, expander, steps }: Search,
   configuration: Configuration,
 ): Blocking | undefined {
-  const bound = configuration.bounds.findIndex(({ measure }) => measure.type === 'in-flight');
+  const bound = inFlightBoundIndex(configuration.bounds);
   if (protocol === undefined || !expander.pruned[bound]) return undefined;
   const limits = new NeededLimits();
   for (const occurrence of protocol.local.occurrences(steps.results.neededLimits(protocol.guards)))

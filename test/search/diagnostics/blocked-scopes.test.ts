@@ -190,3 +190,20 @@ test('--for counts a larger size only with a bound that does not block it', asyn
     with: { inFlight: 8 },
   });
 });
+
+test.each(['fast', 'reference'] as const)(
+  'the %s engine applies the tightest of several bounds on messages',
+  async (engine) => {
+    const search = (first: number) => {
+      const bounded = spec(model, {
+        about: 'two bounds',
+        bounds: { first: messagesInFlight(first), second: messagesInFlight(2) },
+        properties: [invariant('true', () => true)],
+      });
+      return checkConfiguration(configure(bounded, {}), { ...searching('bfs'), engine });
+    };
+    // The only first step sends three messages.
+    expect(await search(9)).toMatchObject({ states: 1, blocked: { bound: 'second' } });
+    expect(await search(1)).toMatchObject({ states: 1, blocked: { bound: 'first' } });
+  },
+);
